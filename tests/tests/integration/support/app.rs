@@ -60,7 +60,7 @@ impl TestApp {
         let url = database.url().to_owned();
         let (started, starts) = std::sync::mpsc::channel();
         let thread = std::thread::spawn(move || {
-            actix_rt::System::new().block_on(async move {
+            actix_web::rt::System::new().block_on(async move {
                 let store =
                     permanence_api::store::Store::connect(&url).await.expect("the database opens");
                 let state = AppState::new(config, Clock::Fixed(now), auth, store, councils)
