@@ -82,7 +82,7 @@ pub(crate) async fn child_of(
 ///
 /// # Errors
 /// [`ServiceError::NotFound`] if the record does not exist or its case is outside the caller's scope.
-pub(crate) async fn with_child<R>(
+pub(crate) async fn with_child<R: Send + 'static>(
     context: &CouncilContext,
     get: impl AsyncFnOnce(&mut Conn, &CouncilCode) -> Result<Option<R>, StoreError>,
     case_of: impl FnOnce(&R) -> CaseId,

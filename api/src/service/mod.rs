@@ -131,18 +131,18 @@ impl<T> Idempotent<T> {
         now: DateTime<Utc>,
         work: impl AsyncFnOnce(&mut Tx) -> Result<T, ServiceError>,
     ) -> Result<Creation<T>, ServiceError> {
-        let Some((claim, answer)) = self.keyed else {
-            return work(tx).await.map(Creation::New);
-        };
-        match idempotency_claim_in_txn(tx, &claim, now).await? {
-            Claimed::Again(first) => Ok(Creation::Again(first)),
-            Claimed::Reused => Err(ServiceError::KeyReused),
-            Claimed::New => {
-                let made = work(tx).await?;
-                idempotency_answer_in_txn(tx, &claim, &answer(&made)?).await?;
-                Ok(Creation::New(made))
+        if let Some((claim, _)) = &self.keyed {
+            match idempotency_claim_in_txn(tx, claim, now).await? {
+                Claimed::Again(first) => return Ok(Creation::Again(first)),
+                Claimed::Reused => return Err(ServiceError::KeyReused),
+                Claimed::New => {}
             }
         }
+        let made = work(tx).await?;
+        if let Some((claim, answer)) = &self.keyed {
+            idempotency_answer_in_txn(tx, claim, &answer(&made)?).await?;
+        }
+        Ok(Creation::New(made))
     }
 }
 

@@ -21,9 +21,13 @@ pub(crate) mod prepared;
 pub(crate) mod schema;
 pub(crate) mod sqlite;
 pub mod types;
+pub(crate) mod work;
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+
+use futures_util::FutureExt as _;
+use futures_util::future::LocalBoxFuture;
 
 pub use conn::{Conn, Tx};
 pub use error::StoreError;
@@ -31,6 +35,7 @@ pub use types::{Document, Moment};
 
 use postgres::PgPool;
 use sqlite::SqlitePool;
+use work::{Movable, Outcome, Work, typed};
 
 /// The database with the records of all councils; clones share the same connections.
 #[derive(Clone)]
@@ -70,26 +75,19 @@ impl Store {
     ///
     /// If the database is not available, or its schema does not match this version (see [`migrations::run`]).
     pub async fn connect(url: &str) -> Result<Self, StoreError> {
-        let (backend, applied) = match Location::parse(url) {
+        let backend = match Location::parse(url) {
             Location::Postgres(url) => {
                 let pool = PgPool::new(&url)?;
                 pool.check().await?;
-                let applied =
-                    pool.read(async |conn: &mut Conn| migrations::applied(conn).await).await?;
-                (Backend::Pg(Arc::new(pool)), applied)
+                Backend::Pg(Arc::new(pool))
             }
-            Location::Sqlite(path) => {
-                if !path.exists() {
-                    return Err(migrations::behind(&[]));
-                }
-                let pool = SqlitePool::open(&path)?;
-                let applied =
-                    pool.read(async |conn: &mut Conn| migrations::applied(conn).await).await?;
-                (Backend::Sqlite(Arc::new(pool)), applied)
-            }
+            Location::Sqlite(path) if !path.exists() => return Err(migrations::behind(&[])),
+            Location::Sqlite(path) => Backend::Sqlite(Arc::new(SqlitePool::open(&path)?)),
         };
+        let store = Self { backend };
+        let applied = store.read(async |conn: &mut Conn| migrations::applied(conn).await).await?;
         migrations::check(&applied)?;
-        Ok(Self { backend })
+        Ok(store)
     }
 
     /// Checks that the database can be read and written.
@@ -109,15 +107,13 @@ impl Store {
     /// # Errors
     ///
     /// Those of `work`, and [`StoreError::Unavailable`].
-    pub async fn read<T, E, F>(&self, work: F) -> Result<T, E>
+    pub fn read<'a, T, E, F>(&'a self, work: F) -> impl Future<Output = Result<T, E>>
     where
-        E: From<StoreError>,
-        F: AsyncFnOnce(&mut Conn) -> Result<T, E>,
+        T: Send + 'static,
+        E: From<StoreError> + Send + 'static,
+        F: AsyncFnOnce(&mut Conn) -> Result<T, E> + 'a,
     {
-        match &self.backend {
-            Backend::Pg(pool) => pool.read(work).await,
-            Backend::Sqlite(pool) => pool.read(work).await,
-        }
+        self.backend.read(Box::new(work)).map(typed)
     }
 
     /// Runs longer reads (lists, reports); with SQLite on a separate thread.
@@ -127,16 +123,13 @@ impl Store {
     /// # Errors
     ///
     /// Those of `work`, and [`StoreError::Unavailable`].
-    pub async fn list<T, E, F>(&self, work: F) -> Result<T, E>
+    pub fn list<T, E, F>(&self, work: F) -> impl Future<Output = Result<T, E>>
     where
         T: Send + 'static,
         E: From<StoreError> + Send + 'static,
         F: AsyncFnOnce(&mut Conn) -> Result<T, E> + Send + 'static,
     {
-        match &self.backend {
-            Backend::Pg(pool) => pool.read(work).await,
-            Backend::Sqlite(pool) => pool.list(work).await,
-        }
+        self.backend.list(Box::new(work)).map(typed)
     }
 
     /// Collects statistics for PostgreSQL's planner, for use while a table grows fast.
@@ -164,16 +157,17 @@ impl Store {
     /// # Errors
     ///
     /// Those of `work`, and errors when starting or committing the transaction.
-    pub async fn write<T, E, F>(&self, work: F) -> Result<T, E>
+    pub fn write<T, E, F>(&self, work: F) -> impl Future<Output = Result<T, E>>
     where
         T: Send + 'static,
         E: From<StoreError> + Send + 'static,
         F: AsyncFnOnce(&mut Tx) -> Result<T, E> + Clone + Send + 'static,
     {
-        match &self.backend {
-            Backend::Pg(pool) => pool.write(work).await,
-            Backend::Sqlite(pool) => pool.write(work).await,
-        }
+        let outcome = match &self.backend {
+            Backend::Pg(pool) => pool.write(Box::new(move || Box::new(work.clone()))).boxed_local(),
+            Backend::Sqlite(_) => self.backend.write_once(Box::new(work)),
+        };
+        outcome.map(typed)
     }
 
     /// Like [`Store::write`] without a repetition after a conflict, for batches that are too large to copy.
@@ -183,15 +177,35 @@ impl Store {
     /// # Errors
     ///
     /// Those of `work`, and errors when starting or committing the transaction.
-    pub async fn write_once<T, E, F>(&self, work: F) -> Result<T, E>
+    pub fn write_once<T, E, F>(&self, work: F) -> impl Future<Output = Result<T, E>>
     where
         T: Send + 'static,
         E: From<StoreError> + Send + 'static,
         F: AsyncFnOnce(&mut Tx) -> Result<T, E> + Send + 'static,
     {
-        match &self.backend {
-            Backend::Pg(pool) => pool.write_once(work).await,
-            Backend::Sqlite(pool) => pool.write(work).await,
+        self.backend.write_once(Box::new(work)).map(typed)
+    }
+}
+
+impl Backend {
+    fn read<'a>(&'a self, work: Box<dyn Work<Conn> + 'a>) -> LocalBoxFuture<'a, Outcome> {
+        match self {
+            Self::Pg(pool) => Box::pin(pool.read(work)),
+            Self::Sqlite(pool) => Box::pin(pool.read(work)),
+        }
+    }
+
+    fn list(&self, work: Movable<Conn>) -> LocalBoxFuture<'_, Outcome> {
+        match self {
+            Self::Pg(pool) => Box::pin(pool.read(work)),
+            Self::Sqlite(pool) => Box::pin(pool.list(work)),
+        }
+    }
+
+    fn write_once(&self, work: Movable<Tx>) -> LocalBoxFuture<'_, Outcome> {
+        match self {
+            Self::Pg(pool) => Box::pin(pool.write_once(work)),
+            Self::Sqlite(pool) => Box::pin(pool.write(work)),
         }
     }
 }

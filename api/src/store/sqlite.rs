@@ -12,6 +12,7 @@ use tokio::runtime::Handle;
 use super::StoreError;
 use super::conn::{Conn, Tx};
 use super::log_sync::LogSync;
+use super::work::{Movable, Outcome, Work, typed};
 use crate::audit::store_chain::append_recorded_in_txn;
 
 /// Time after a successful transaction in which the file counts as writable.
@@ -66,28 +67,19 @@ impl SqlitePool {
     }
 
     /// Runs reads on the current thread, for look-ups by key that take less time than switching threads.
-    pub(crate) async fn read<T, E, F>(&self, work: F) -> Result<T, E>
-    where
-        E: From<StoreError>,
-        F: AsyncFnOnce(&mut Conn) -> Result<T, E>,
-    {
+    pub(crate) async fn read(&self, work: Box<dyn Work<Conn> + '_>) -> Outcome {
         let mut conn = Conn::Sqlite(self.reader()?);
-        let outcome = work(&mut conn).await;
+        let outcome = work.run(&mut conn).await;
         self.give_back(conn);
         outcome
     }
 
     /// Runs reads on a separate thread.
-    pub(crate) async fn list<T, E, F>(self: &Arc<Self>, work: F) -> Result<T, E>
-    where
-        T: Send + 'static,
-        E: From<StoreError> + Send + 'static,
-        F: AsyncFnOnce(&mut Conn) -> Result<T, E> + Send + 'static,
-    {
+    pub(crate) async fn list(self: &Arc<Self>, work: Movable<Conn>) -> Outcome {
         let pool = Arc::clone(self);
         off_thread(move |runtime| {
             let mut conn = Conn::Sqlite(pool.reader()?);
-            let outcome = runtime.block_on(work(&mut conn));
+            let outcome = runtime.block_on(work.run(&mut conn));
             pool.give_back(conn);
             outcome
         })
@@ -97,12 +89,7 @@ impl SqlitePool {
     /// Runs a transaction on a separate thread, one at a time, and returns once it is on the disk.
     ///
     /// It runs to its end even if the caller is cancelled.
-    pub(crate) async fn write<T, E, F>(self: &Arc<Self>, work: F) -> Result<T, E>
-    where
-        T: Send + 'static,
-        E: From<StoreError> + Send + 'static,
-        F: AsyncFnOnce(&mut Tx) -> Result<T, E> + Send + 'static,
-    {
+    pub(crate) async fn write(self: &Arc<Self>, work: Movable<Tx>) -> Outcome {
         let mut writer = Arc::clone(&self.writer).lock_owned().await;
         let pool = Arc::clone(self);
         off_thread(move |runtime| {
@@ -111,7 +98,7 @@ impl SqlitePool {
             // A panic in `work` drops the connection with its open transaction.
             let mut tx = Tx::new(Conn::Sqlite(pool.begin(&mut writer)?));
             let outcome = runtime.block_on(async {
-                let done = work(&mut tx).await?;
+                let done = work.run(&mut tx).await?;
                 append_recorded_in_txn(&mut tx).await?;
                 Ok(done)
             });
@@ -144,8 +131,9 @@ impl SqlitePool {
             return Ok(());
         }
         // Nothing reads this value, but SQLite writes the page that contains it.
-        let write = async |tx: &mut Tx| Ok(tx.batch("PRAGMA user_version = 1").await?);
-        self.write::<_, StoreError, _>(write).await
+        let write =
+            async |tx: &mut Tx| tx.batch("PRAGMA user_version = 1").await.map_err(StoreError::from);
+        typed(self.write(Box::new(write)).await)
     }
 
     fn set_last_write(&self, at: Option<Instant>) {
@@ -227,13 +215,7 @@ fn empty_log(conn: &mut SqliteConnection) -> Result<(), StoreError> {
 }
 
 /// Runs blocking work on a separate thread; a panic there fails only this call.
-async fn off_thread<T, E>(
-    work: impl FnOnce(Handle) -> Result<T, E> + Send + 'static,
-) -> Result<T, E>
-where
-    T: Send + 'static,
-    E: From<StoreError> + Send + 'static,
-{
+async fn off_thread(work: impl FnOnce(Handle) -> Outcome + Send + 'static) -> Outcome {
     let runtime = Handle::current();
     match tokio::task::spawn_blocking(move || work(runtime)).await {
         Ok(outcome) => outcome,

@@ -11,7 +11,8 @@ use tokio::time::timeout;
 
 use super::connect::{NotConnected, STATEMENT_TIMEOUT};
 use super::{PgConn, PgPool};
-use crate::store::StoreError;
+use crate::store::work::typed;
+use crate::store::{Conn, StoreError};
 
 /// Work that takes longer is a reason to ask whether the server still answers.
 const PATIENCE: Duration = Duration::from_secs(2);
@@ -46,7 +47,6 @@ impl Failures {
 impl PgPool {
     /// Waits for work on a connection as long as the server answers.
     ///
-    /// The work is pinned by the caller, because the future of a use case is large and would be copied here.
     /// If it has stopped answering, all connections are closed, because others would only wait in vain as well.
     pub(super) async fn attended<T, E: From<StoreError>>(
         &self,
@@ -79,9 +79,9 @@ impl PgPool {
 
     /// Checks that the server answers. A long report on the read connection does not delay this.
     pub(crate) async fn ping(&self) -> Result<(), StoreError> {
-        let reading = self.read(async |conn| Ok(conn.batch("SELECT 1").await?));
-        if let Ok(answer) = timeout(PATIENCE, reading).await {
-            return answer;
+        let select = async |conn: &mut Conn| conn.batch("SELECT 1").await.map_err(StoreError::from);
+        if let Ok(answer) = timeout(PATIENCE, self.read(Box::new(select))).await {
+            return typed(answer);
         }
         match timeout(ANSWER, self.ask()).await {
             Ok(answer) => Ok(answer?),

@@ -5,6 +5,7 @@ use diesel::sql_types::Text;
 
 use super::PgPool;
 use crate::store::conn::on;
+use crate::store::work::typed;
 use crate::store::{Conn, StoreError};
 
 /// The tables of this database on which the role lacks a right, separated by commas.
@@ -22,13 +23,13 @@ impl PgPool {
     /// If the role may not even read which migrations were applied. Other findings are warnings, because a table may belong to
     /// another program.
     pub(crate) async fn check(&self) -> Result<(), StoreError> {
-        let (language, tables): (String, String) = self
-            .read(async |conn: &mut Conn| {
-                let language = sql::<Text>("current_setting('lc_messages')");
-                let found = diesel::select((language, sql::<Text>(TABLES_WITHOUT_RIGHTS)));
-                Ok::<_, StoreError>(on!(conn, get_result(found))?)
-            })
-            .await?;
+        let ask = async |conn: &mut Conn| {
+            let language = sql::<Text>("current_setting('lc_messages')");
+            let found = diesel::select((language, sql::<Text>(TABLES_WITHOUT_RIGHTS)));
+            Ok::<(String, String), StoreError>(on!(conn, get_result(found))?)
+        };
+        let (language, tables) =
+            typed::<(String, String), StoreError>(self.read(Box::new(ask)).await)?;
         if tables.split(", ").any(|table| table == "__diesel_schema_migrations") {
             return Err(StoreError::unavailable(
                 "the role has no rights on the tables. Run the GRANT statements of `docs/postgresql.md` as their owner",

@@ -26,6 +26,7 @@ use uuid::Uuid;
 
 use super::StoreError;
 use super::conn::{Conn, Tx};
+use super::work::{Movable, Outcome, Work};
 use crate::audit::store_chain::append_recorded_in_txn;
 use crate::audit::store_rows::Recorded;
 
@@ -76,14 +77,10 @@ impl PgPool {
     }
 
     /// Runs reads on the connection of this thread, together with other reads.
-    pub(crate) async fn read<T, E, F>(&self, work: F) -> Result<T, E>
-    where
-        E: From<StoreError>,
-        F: AsyncFnOnce(&mut Conn) -> Result<T, E>,
-    {
+    pub(crate) async fn read(&self, work: Box<dyn Work<Conn> + '_>) -> Outcome {
         let reader = self.reader().await?;
         let mut conn = Conn::Pg(Arc::clone(&reader));
-        self.attended(&reader, pin!(work(&mut conn))).await
+        self.attended(&reader, pin!(work.run(&mut conn))).await
     }
 
     /// The read connection of this thread; reopened if it was closed.
@@ -112,13 +109,9 @@ impl PgPool {
     }
 
     /// Runs a transaction, and runs it again if another one was in its way.
-    pub(crate) async fn write<T, E, F>(&self, work: F) -> Result<T, E>
-    where
-        E: From<StoreError>,
-        F: AsyncFnOnce(&mut Tx) -> Result<T, E> + Clone,
-    {
+    pub(crate) async fn write(&self, copy: Box<dyn Fn() -> Movable<Tx>>) -> Outcome {
         for pause in PAUSES {
-            match self.attempt(work.clone()).await {
+            match self.attempt(copy()).await {
                 (Err(_), Some(Trouble::Conflict)) => {
                     tracing::debug!("a transaction runs again after a conflict with another one");
                     tokio::time::sleep(lengthened(pause)).await;
@@ -126,15 +119,11 @@ impl PgPool {
                 (outcome, _) => return outcome,
             }
         }
-        self.write_once(work).await
+        self.write_once(copy()).await
     }
 
     /// Runs a transaction once.
-    pub(crate) async fn write_once<T, E, F>(&self, work: F) -> Result<T, E>
-    where
-        E: From<StoreError>,
-        F: AsyncFnOnce(&mut Tx) -> Result<T, E>,
-    {
+    pub(crate) async fn write_once(&self, work: Movable<Tx>) -> Outcome {
         self.attempt(work).await.0
     }
 
@@ -142,11 +131,7 @@ impl PgPool {
     ///
     /// Its connection returns to the pool only after a successful end.
     /// If the caller is cancelled, the connection is dropped and PostgreSQL rolls back the transaction.
-    async fn attempt<T, E, F>(&self, work: F) -> (Result<T, E>, Option<Trouble>)
-    where
-        E: From<StoreError>,
-        F: AsyncFnOnce(&mut Tx) -> Result<T, E>,
-    {
+    async fn attempt(&self, work: Movable<Tx>) -> (Outcome, Option<Trouble>) {
         let asked = Instant::now();
         let Ok(Ok(_permit)) = timeout(WRITER_TIMEOUT, self.permits.acquire()).await else {
             return (Err(StoreError::busy("too many transactions are in progress").into()), None);
@@ -157,7 +142,7 @@ impl PgPool {
         };
         let mut tx = Tx::new(Conn::Pg(Arc::clone(&writer)));
         let working = async {
-            let done = work(&mut tx).await?;
+            let done = work.run(&mut tx).await?;
             let turns = self.append_recorded(&mut tx, &writer).await?;
             Ok((done, turns))
         };
