@@ -1,7 +1,7 @@
 //! The clock: the only source of the current time and date.
 
 use chrono::{DateTime, NaiveDate, Utc};
-use chrono_tz::Europe::London;
+use permanence_core::calendar::london;
 
 /// Returns the real time or a fixed time.
 #[derive(Debug, Clone, Copy, Default)]
@@ -25,7 +25,7 @@ impl Clock {
 
     /// The current date in England.
     pub fn today(&self) -> NaiveDate {
-        self.now().with_timezone(&London).date_naive()
+        london::local(self.now()).date()
     }
 }
 

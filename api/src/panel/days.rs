@@ -1,7 +1,6 @@
 //! Dates from policy answers, and the deadline for a panel's papers.
 
 use chrono::{DateTime, NaiveDate, Utc};
-use chrono_tz::Europe::London;
 use permanence_core::calendar::{CutOff, london};
 use permanence_core::rulebook::{Panel, PapersDue};
 use permanence_core::{Answer, ClauseId};
@@ -79,7 +78,7 @@ pub fn papers_due(panel: &Panel, sitting: NaiveDate) -> Option<NamedDay> {
 /// Whether a paper was received after the deadline for a sitting.
 #[must_use]
 pub fn is_late(panel: &Panel, sitting: NaiveDate, received_at: DateTime<Utc>) -> bool {
-    let received = received_at.with_timezone(&London).naive_local();
+    let received = london::local(received_at);
     match panel.papers {
         PapersDue::On(offset) => offset.from(sitting).is_some_and(|due| received.date() > due),
         PapersDue::At(cut_off) => {

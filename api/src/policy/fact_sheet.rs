@@ -1,7 +1,7 @@
 //! Builds the facts of a policy question from records and from the request.
 
 use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
-use chrono_tz::Europe::London;
+use permanence_core::calendar::london;
 use permanence_core::facts::{Dictionary, FactValue};
 use permanence_core::{Code, FactName, Facts};
 use serde_json::{Map, Value};
@@ -83,13 +83,13 @@ impl FactSheet {
 /// Converts a timestamp to local time.
 #[must_use]
 pub fn local(at: DateTime<Utc>) -> FactValue {
-    FactValue::DateTime(at.with_timezone(&London).naive_local())
+    FactValue::DateTime(london::local(at))
 }
 
 /// The local day of a moment.
 #[must_use]
 pub fn local_day(at: DateTime<Utc>) -> NaiveDate {
-    at.with_timezone(&London).date_naive()
+    london::local(at).date()
 }
 
 /// Builds a record from the members that have a value.

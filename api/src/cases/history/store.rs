@@ -5,6 +5,7 @@
 use chrono::NaiveDate;
 use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _};
 use permanence_core::CouncilCode;
+use permanence_core::calendar::london;
 
 use super::record::{TimelineEntry, TimelineKind};
 use crate::store::conn::on;
@@ -179,7 +180,7 @@ async fn imported(
         }
         last = one;
         entries.push(TimelineEntry {
-            on: at.utc().with_timezone(&chrono_tz::Europe::London).date_naive(),
+            on: london::local(at.utc()).date(),
             kind: TimelineKind::Import,
             subject_id: subject_id.unwrap_or_else(|| case_id.untyped()),
             code: operation,

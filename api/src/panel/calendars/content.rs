@@ -2,9 +2,9 @@
 
 use std::collections::HashMap;
 
-use chrono::{DateTime, Days, Months, NaiveDate, NaiveTime, TimeDelta, TimeZone as _, Utc};
-use chrono_tz::Europe::London;
+use chrono::{DateTime, Days, Months, NaiveDate, NaiveTime, TimeDelta, Utc};
 use icalendar::{Calendar, Class, Component as _, Event, EventLike as _, EventStatus, Property};
+use permanence_core::calendar::london;
 use permanence_core::{Code, CouncilCode};
 
 use super::record::CalendarOf;
@@ -113,16 +113,12 @@ fn on_day(event: &mut Event, day: NaiveDate) {
 
 /// Sets the time of an entry, or the whole day if it has none.
 fn at(event: &mut Event, day: NaiveDate, starts: Option<NaiveTime>, ends: Option<NaiveTime>) {
-    let moment = |time: NaiveTime| {
-        London.from_local_datetime(&day.and_time(time)).earliest().map(|at| at.to_utc())
-    };
-    let Some(start) = starts.and_then(moment) else {
+    let moment = |time: NaiveTime| london::moment(day.and_time(time)).to_utc();
+    let Some(start) = starts.map(moment) else {
         return on_day(event, day);
     };
     event.starts(start);
-    event.ends(
-        ends.and_then(moment).filter(|end| *end > start).unwrap_or(start + TimeDelta::hours(1)),
-    );
+    event.ends(ends.map(moment).filter(|end| *end > start).unwrap_or(start + TimeDelta::hours(1)));
 }
 
 fn of_sitting(context: &CouncilContext, sitting: &Sitting) -> Event {

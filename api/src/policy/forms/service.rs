@@ -1,7 +1,7 @@
 //! Submitted forms and their check against the council's policy.
 
-use chrono_tz::Europe::London;
 use permanence_core::Code;
+use permanence_core::calendar::london;
 use permanence_core::rulebook::{About, Form, Policy};
 use serde_json::{Map, Value};
 
@@ -295,7 +295,7 @@ async fn judged(
     child: Option<&Child>,
     booking: Option<&Booking>,
 ) -> Result<CheckedForm, ServiceError> {
-    let as_of = submission.updated_at.with_timezone(&London).date_naive();
+    let as_of = london::local(submission.updated_at).date();
     let check = check(context, &submission, child, booking, as_of).await?;
     Ok(CheckedForm { submission, check })
 }
