@@ -215,7 +215,9 @@ fn read_rulebook(instance: &Instance) -> Result<CouncilPolicy, Vec<LoadProblem>>
             }
         })
     })?;
-    let document: PolicyDocument = serde_json::from_slice(&bytes)
+    let text = str::from_utf8(&bytes)
+        .map_err(|error| bad(format!("its rulebook cannot be read: {error}")))?;
+    let document = PolicyDocument::from_json(text)
         .map_err(|error| bad(format!("its rulebook cannot be read: {error}")))?;
     CouncilPolicy::new(document).map_err(|problems| {
         problems

@@ -27,6 +27,9 @@ const MARK: &str = "permanence-probe-report: ";
 /// Maximum number of bytes read from a stream of the child.
 const STREAM_LIMIT: u64 = 1024 * 1024;
 
+/// Time between two looks at whether the child has ended. The start of the server waits for it.
+const LOOK_EVERY: Duration = Duration::from_millis(2);
+
 /// A run of the child process.
 #[derive(Debug, Clone, Copy)]
 pub struct Probe<'a> {
@@ -149,7 +152,6 @@ fn has_ended_within(child: &Child, limit: Duration) -> bool {
         return false;
     };
     let deadline = Instant::now() + limit;
-    let mut pause = Duration::from_micros(500);
     let look = WaitIdOptions::EXITED | WaitIdOptions::NOWAIT | WaitIdOptions::NOHANG;
     loop {
         match waitid(WaitId::Pid(number), look) {
@@ -160,8 +162,7 @@ fn has_ended_within(child: &Child, limit: Duration) -> bool {
         if Instant::now() >= deadline {
             return false;
         }
-        std::thread::sleep(pause);
-        pause = (pause * 2).min(Duration::from_millis(10));
+        std::thread::sleep(LOOK_EVERY);
     }
 }
 

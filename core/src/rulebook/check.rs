@@ -64,6 +64,7 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
         problems.push(Problem { place: format!("edition {edition}, {place}"), text });
     };
     let mut seen = BTreeSet::new();
+    let mut named = held::Named::new();
     for clause in &rulebook.clauses {
         if !seen.insert(&clause.id) {
             add(format!("clause {}", clause.id), "this id stands twice".into());
@@ -81,7 +82,7 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
             );
         }
         for held in &clause.held_in {
-            for text in held::problems(held, clause, rulebook, dictionary) {
+            for text in held::problems(held, clause, rulebook, dictionary, &mut named) {
                 add(format!("clause {}", clause.id), text);
             }
         }

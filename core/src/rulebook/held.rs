@@ -1,13 +1,16 @@
 //! Checks that a clause of kind `data` refers to something that exists.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
 use super::{Clause, ClauseKind, Held, Rulebook};
-use crate::code::Code;
+use crate::code::{ClauseId, Code};
 use crate::facts::{Dictionary, FactType};
 use crate::mechanism::Mechanism;
+
+/// The names in the rules of each clause that was looked at so far. Many clauses refer to the same one.
+pub(super) type Named = BTreeMap<ClauseId, BTreeSet<String>>;
 
 /// Errors in a reference from a clause to the place that holds its content; empty if all of it exists.
 pub(super) fn problems(
@@ -15,6 +18,7 @@ pub(super) fn problems(
     clause: &Clause,
     rulebook: &Rulebook,
     dictionary: &Dictionary,
+    named: &mut Named,
 ) -> Vec<String> {
     match held {
         Held::Form { form, fields } => {
@@ -79,7 +83,7 @@ pub(super) fn problems(
             )
         }),
         Held::Entries { clause: other, entries } => {
-            let named = named_by(rulebook, other);
+            let named = named.entry(other.clone()).or_insert_with(|| named_by(rulebook, other));
             missing(
                 entries,
                 |entry| named.contains(entry.as_str()),
@@ -153,7 +157,7 @@ fn takes(kind: &FactType, code: &Code, dictionary: &Dictionary) -> bool {
 
 /// All names in the rules of a clause: those in their parameters, and for coded rules those in the values of their
 /// clauses.
-fn named_by(rulebook: &Rulebook, clause: &crate::ClauseId) -> BTreeSet<String> {
+fn named_by(rulebook: &Rulebook, clause: &ClauseId) -> BTreeSet<String> {
     let mut names = BTreeSet::new();
     for rule in &rulebook.rules {
         if !rule.clauses.contains(clause) {

@@ -45,6 +45,14 @@ pub struct PolicyDocument {
     pub editions: Vec<Rulebook>,
 }
 
+impl PolicyDocument {
+    /// Reads the JSON that a plugin provides. Unlike `serde_json::from_str`, this does not compile the large reader again in the
+    /// crate that calls it.
+    pub fn from_json(text: &str) -> serde_json::Result<Self> {
+        serde_json::from_str(text)
+    }
+}
+
 /// A council.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]

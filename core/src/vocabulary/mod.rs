@@ -44,8 +44,8 @@ pub struct Vocabulary(Arc<Words>);
 #[derive(Debug, Default)]
 struct Words {
     lists: BTreeMap<Code, CodeList>,
-    facts: BTreeMap<FactName, FactDefinition>,
-    older_forms: BTreeMap<FactName, OlderForms>,
+    facts: Arc<BTreeMap<FactName, FactDefinition>>,
+    older_forms: Arc<BTreeMap<FactName, OlderForms>>,
 }
 
 /// Older names and forms of facts.
@@ -75,8 +75,8 @@ impl Vocabulary {
                 }
                 Self(Arc::new(Words {
                     lists: lists.unwrap_or_default(),
-                    facts,
-                    older_forms: older.older_forms,
+                    facts: Arc::new(facts),
+                    older_forms: Arc::new(older.older_forms),
                 }))
             })
             .clone()
@@ -96,7 +96,7 @@ impl Vocabulary {
             });
             known.codes.extend(list.codes.clone());
         }
-        let (facts, older_forms) = (self.0.facts.clone(), self.0.older_forms.clone());
+        let (facts, older_forms) = (Arc::clone(&self.0.facts), Arc::clone(&self.0.older_forms));
         Self(Arc::new(Words { lists, facts, older_forms }))
     }
 

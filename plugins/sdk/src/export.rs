@@ -1,9 +1,9 @@
 //! Adapts a [`CouncilPlugin`] to the functions of the C interface.
 
+use std::borrow::Cow;
 use std::marker::PhantomData;
 use std::sync::Once;
 
-use permanence_core::Code;
 use permanence_core::calendar::proclaimed;
 use permanence_core::coded::{
     CodedBatch, CodedQuestion, CodedReplies, CodedReply, Refusal, Startup,
@@ -11,6 +11,7 @@ use permanence_core::coded::{
 use permanence_core::facts::Facts;
 use permanence_core::mechanism::Context;
 use permanence_core::rulebook::{CouncilPolicy, Policy, PolicyDocument, Rule};
+use permanence_core::{ClauseAnswer, Code};
 use permanence_plugin_abi::guest::{Guest, HostLog, Reply};
 use permanence_plugin_abi::{BATCH_LIMIT, operation, status};
 
@@ -91,8 +92,8 @@ impl<E: Exported> Guest for Instance<E> {
 
     fn call(&self, operation: u32, request: &[u8], reply: &mut Reply<'_>) -> i32 {
         let answered = guard(|| match operation {
-            operation::RULEBOOK => Ok(E::RULEBOOK.as_bytes().to_vec()),
-            operation::CODED => self.answer(request),
+            operation::RULEBOOK => Ok(Cow::Borrowed(E::RULEBOOK.as_bytes())),
+            operation::CODED => self.answer(request).map(Cow::Owned),
             _ => Err((
                 status::UNSUPPORTED,
                 "unsupported",
@@ -119,65 +120,83 @@ impl<E: Exported> Guest for Instance<E> {
 
 type Failure = (i32, &'static str, String);
 
+/// The coded rules of a council. The functions that take them do not know its type, so they are compiled once for all councils.
+type CodedRules<'a> = &'a dyn Fn(&Code, &Context<'_>, &Rule) -> Result<ClauseAnswer, CodedError>;
+
 impl<E: Exported> Instance<E> {
     fn start() -> Result<Self, String> {
-        let document: PolicyDocument = serde_json::from_str(E::RULEBOOK)
-            .map_err(|error| format!("its rulebook cannot be read: {error}"))?;
-        let policy = CouncilPolicy::new(document).map_err(|problems| {
-            let problems: Vec<String> = problems.iter().map(ToString::to_string).collect();
-            format!("its rulebook contradicts itself: {}", problems.join("; "))
-        })?;
+        let policy = read_policy(E::RULEBOOK)?;
         let council = E::Council::new(&policy).map_err(|error| error.to_string())?;
         Ok(Self { council, policy, exported: PhantomData })
     }
 
     fn answer(&self, request: &[u8]) -> Result<Vec<u8>, Failure> {
-        let batch: CodedBatch =
-            serde_json::from_slice(request).map_err(|error| bad_request(error.to_string()))?;
-        if batch.questions.len() > BATCH_LIMIT {
-            return Err(bad_request(format!("a batch has at most {BATCH_LIMIT} questions")));
-        }
-        let policy = self
-            .policy
-            .edition(&batch.edition)
-            .ok_or_else(|| bad_request("the rulebook has no edition with this id"))?;
-        let rule = policy
-            .rules(batch.capability)
-            .find(|rule| rule.rule.coded().is_some_and(|coded| coded.name == batch.rule))
-            .ok_or_else(|| {
-                bad_request("the rulebook has no coded rule with this name for this capability")
-            })?;
-        let replies = batch
-            .questions
-            .iter()
-            .map(|question| self.answer_one(policy, rule, &batch.rule, question))
-            .collect::<Result<_, _>>()?;
-        serde_json::to_vec(&CodedReplies { replies })
-            .map_err(|error| (status::INTERNAL, "not_written", error.to_string()))
+        answer(
+            &self.policy,
+            &|name, context, rule| self.council.coded(name, context, rule),
+            request,
+        )
     }
+}
 
-    fn answer_one(
-        &self,
-        policy: &Policy,
-        rule: &Rule,
-        name: &Code,
-        question: &CodedQuestion,
-    ) -> Result<CodedReply, Failure> {
-        let facts = Facts::read(&question.facts, policy.dictionary())
-            .map_err(|errors| bad_request(format!("{} facts cannot be read", errors.len())))?;
-        let context = Context::new(policy, question.as_of, &facts);
-        match self.council.coded(name, &context, rule) {
-            Ok(answer) => Ok(CodedReply::Answer(answer)),
-            Err(CodedError::Refused { code, message, clause }) => {
-                Ok(CodedReply::Refusal(Refusal { code, message, clause }))
-            }
-            Err(CodedError::NotAnswered) => Err((
-                status::UNSUPPORTED,
-                "not_answered",
-                format!("this plugin has no code for the rule {name}"),
-            )),
-            Err(CodedError::Failed(message)) => Err((status::INTERNAL, "rule_failed", message)),
+fn read_policy(rulebook: &str) -> Result<CouncilPolicy, String> {
+    let document = PolicyDocument::from_json(rulebook)
+        .map_err(|error| format!("its rulebook cannot be read: {error}"))?;
+    CouncilPolicy::new(document).map_err(|problems| {
+        let problems: Vec<String> = problems.iter().map(ToString::to_string).collect();
+        format!("its rulebook contradicts itself: {}", problems.join("; "))
+    })
+}
+
+fn answer(
+    editions: &CouncilPolicy,
+    coded: CodedRules<'_>,
+    request: &[u8],
+) -> Result<Vec<u8>, Failure> {
+    let batch: CodedBatch =
+        serde_json::from_slice(request).map_err(|error| bad_request(error.to_string()))?;
+    if batch.questions.len() > BATCH_LIMIT {
+        return Err(bad_request(format!("a batch has at most {BATCH_LIMIT} questions")));
+    }
+    let policy = editions
+        .edition(&batch.edition)
+        .ok_or_else(|| bad_request("the rulebook has no edition with this id"))?;
+    let rule = policy
+        .rules(batch.capability)
+        .find(|rule| rule.rule.coded().is_some_and(|coded| coded.name == batch.rule))
+        .ok_or_else(|| {
+            bad_request("the rulebook has no coded rule with this name for this capability")
+        })?;
+    let replies = batch
+        .questions
+        .iter()
+        .map(|question| answer_one(coded, policy, rule, &batch.rule, question))
+        .collect::<Result<_, _>>()?;
+    serde_json::to_vec(&CodedReplies { replies })
+        .map_err(|error| (status::INTERNAL, "not_written", error.to_string()))
+}
+
+fn answer_one(
+    coded: CodedRules<'_>,
+    policy: &Policy,
+    rule: &Rule,
+    name: &Code,
+    question: &CodedQuestion,
+) -> Result<CodedReply, Failure> {
+    let facts = Facts::read(&question.facts, policy.dictionary())
+        .map_err(|errors| bad_request(format!("{} facts cannot be read", errors.len())))?;
+    let context = Context::new(policy, question.as_of, &facts);
+    match coded(name, &context, rule) {
+        Ok(answer) => Ok(CodedReply::Answer(answer)),
+        Err(CodedError::Refused { code, message, clause }) => {
+            Ok(CodedReply::Refusal(Refusal { code, message, clause }))
         }
+        Err(CodedError::NotAnswered) => Err((
+            status::UNSUPPORTED,
+            "not_answered",
+            format!("this plugin has no code for the rule {name}"),
+        )),
+        Err(CodedError::Failed(message)) => Err((status::INTERNAL, "rule_failed", message)),
     }
 }
 

@@ -131,7 +131,8 @@ fn pointless(
             }
             !first
         });
-        let problems = match serde_json::from_value(faulty).map(CouncilPolicy::new) {
+        let problems = match PolicyDocument::from_json(&faulty.to_string()).map(CouncilPolicy::new)
+        {
             Ok(Ok(_)) => Vec::new(),
             Ok(Err(problems)) => problems,
             Err(error) => return Err(error.to_string()),

@@ -36,7 +36,7 @@ impl<P: CouncilPlugin> Proof<P> {
     /// # Errors
     /// The reason why the rulebook is invalid.
     pub fn new(rulebook: &str, folder: &str) -> Result<Self, String> {
-        let document = serde_json::from_str(rulebook).map_err(|error| error.to_string())?;
+        let document = PolicyDocument::from_json(rulebook).map_err(|error| error.to_string())?;
         Self::of(document, PathBuf::from(folder))
     }
 

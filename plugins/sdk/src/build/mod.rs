@@ -68,7 +68,7 @@ pub fn compile(folder: &Path) -> Result<String, Vec<RulebookProblem>> {
         let json = serde_json::to_string(&document)
             .map_err(|error| vec![RulebookProblem::new(folder, None, error.to_string())])?;
         // The plugin will read this JSON and not the YAML files, so validate the JSON.
-        let read_back: PolicyDocument = serde_json::from_str(&json).map_err(|error| {
+        let read_back = PolicyDocument::from_json(&json).map_err(|error| {
             vec![RulebookProblem::new(
                 folder,
                 None,
