@@ -1,5 +1,6 @@
 //! Sends one delivery.
 
+use std::cell::OnceCell;
 use std::error::Error;
 use std::time::Duration;
 
@@ -31,22 +32,35 @@ pub(super) struct Outcome {
 
 /// Sends deliveries. Redirects are not followed, and no proxy is used: both would bypass the check of the address.
 pub(super) struct Sender {
-    client: Client,
+    client: OnceCell<Client>,
+    timeout: Duration,
     allow_private: bool,
 }
 
 impl Sender {
-    pub(super) fn new(settings: &Webhooks) -> reqwest::Result<Self> {
+    pub(super) fn new(settings: &Webhooks) -> Self {
+        Self {
+            client: OnceCell::new(),
+            timeout: Duration::from_secs(settings.timeout_seconds),
+            allow_private: settings.allow_private_addresses,
+        }
+    }
+
+    /// The client is created for the first delivery. If the machine has no CA certificates then, each attempt looks for them again.
+    fn client(&self) -> reqwest::Result<&Client> {
+        if let Some(client) = self.client.get() {
+            return Ok(client);
+        }
         let client = Client::builder()
-            .timeout(Duration::from_secs(settings.timeout_seconds))
+            .timeout(self.timeout)
             .redirect(Policy::none())
             .no_proxy()
             .user_agent(concat!("permanence/", env!("CARGO_PKG_VERSION")));
-        let client = match settings.allow_private_addresses {
-            true => client,
-            false => client.dns_resolver(PublicOnly),
+        let client = match self.allow_private {
+            true => client.build()?,
+            false => client.dns_resolver(PublicOnly).build()?,
         };
-        Ok(Self { client: client.build()?, allow_private: settings.allow_private_addresses })
+        Ok(self.client.get_or_init(|| client))
     }
 
     /// Sends an event.
@@ -61,13 +75,22 @@ impl Sender {
         let Ok(url) = check(&webhook.url, self.allow_private) else {
             return failed("address_not_allowed");
         };
+        let client = match self.client() {
+            Ok(client) => client,
+            Err(cause) => {
+                tracing::error!(
+                    error = &cause as &dyn Error,
+                    "webhooks cannot be delivered; check that the package `ca-certificates` is installed"
+                );
+                return failed("not_reached");
+            }
+        };
         let timestamp = now.timestamp();
         let former = webhook.former.iter().filter(|(_, until)| *until > now);
         let secrets = std::iter::once(&webhook.secret).chain(former.map(|(secret, _)| secret));
         let signatures: Vec<String> =
             secrets.map(|secret| secret.sign(event_id, timestamp, &body)).collect();
-        let request = self
-            .client
+        let request = client
             .post(url)
             .header(CONTENT_TYPE, EVENT)
             .header("webhook-id", event_id)

@@ -41,13 +41,7 @@ const STRIDE: i64 = 100;
 
 /// Delivers changes for as long as the server runs.
 pub(crate) async fn deliver_forever(services: Services) {
-    let sender = match Sender::new(&services.webhooks) {
-        Ok(sender) => sender,
-        Err(cause) => {
-            tracing::error!(error = &cause as &dyn std::error::Error, "webhooks are not delivered");
-            return;
-        }
-    };
+    let sender = Sender::new(&services.webhooks);
     let worker = Rc::new(Worker {
         services,
         sender,

@@ -3,7 +3,7 @@
 use std::io::{BufRead as _, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Condvar, Mutex};
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use permanence_api::auth::{DevelopmentKey, Minted, Role};
@@ -25,6 +25,7 @@ pub struct Process {
     key: DevelopmentKey,
     client: reqwest::Client,
     log: Arc<Mutex<String>>,
+    logged: Arc<Condvar>,
 }
 
 impl Process {
@@ -64,14 +65,16 @@ impl Process {
             }
         }
         let address = address.unwrap_or_else(|| panic!("no start: {}", log.lock().unwrap()));
-        let rest = Arc::clone(&log);
+        let logged = Arc::new(Condvar::new());
+        let (rest, grown) = (Arc::clone(&log), Arc::clone(&logged));
         std::thread::spawn(move || {
             for line in lines.map_while(Result::ok) {
                 rest.lock().expect("the log").push_str(&(line + "\n"));
+                grown.notify_all();
             }
         });
         let key = DevelopmentKey::open(&home.join(".local/development-key.pem")).expect("a key");
-        Self { child, address, key, client: reqwest::Client::new(), log }
+        Self { child, address, key, client: reqwest::Client::new(), log, logged }
     }
 
     /// Its process id.
@@ -82,6 +85,15 @@ impl Process {
     /// Everything that it has logged.
     pub fn log(&self) -> String {
         self.log.lock().expect("the log").clone()
+    }
+
+    /// Waits until its log contains this text.
+    pub fn logs(&self, text: &str) {
+        let log = self.log.lock().expect("the log");
+        let patience = Duration::from_secs(30);
+        let waited = self.logged.wait_timeout_while(log, patience, |log| !log.contains(text));
+        let (log, _) = waited.expect("the log");
+        assert!(log.contains(text), "{log}");
     }
 
     /// A request to this path of the council, with a token for the role.

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use permanence_api::auth::Role;
+use reqwest::Method;
 use serde_json::{Value, json};
 use standardwebhooks::Webhook;
 
@@ -10,7 +11,7 @@ use super::receiver::{Delivered, Receiver};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
 use crate::panel_journey::Day;
-use crate::support::{NOW, TestApp, councils};
+use crate::support::{NOW, Process, TestApp, councils};
 
 const PRIVATE: (&str, &str) = ("PERMANENCE__WEBHOOKS__ALLOW_PRIVATE_ADDRESSES", "true");
 const SOON: (&str, &str) = ("PERMANENCE__WEBHOOKS__RETRY_AFTER_SECONDS", "[1, 1, 1, 1, 1]");
@@ -170,4 +171,21 @@ on_both_databases! {
         let body = json!({ "url": "https://systems.example.org/hook" });
         day.post(Role::PanelAdministrator, "/webhooks", &body).await.problem(403, "forbidden");
     }
+}
+
+#[tokio::test]
+async fn deliveries_begin_without_a_restart_once_the_machine_has_ca_certificates() {
+    let home = tempfile::tempdir().expect("a folder");
+    let file = home.path().join("certificates.pem");
+    std::fs::write(&file, "").expect("a file");
+    let certificates = ("SSL_CERT_FILE", file.to_str().expect("text"));
+    let server = Process::start(home.path(), &[PRIVATE, SOON, certificates, ("SSL_CERT_DIR", "")]);
+    let receiver = Receiver::start(&[]);
+    let request = server.ask(Role::IntegrationClient, Method::POST, "/webhooks");
+    request.json(&json!({ "url": receiver.address() })).send().await.expect(201);
+    server.logs("`ca-certificates`");
+
+    let installed = rcgen::generate_simple_self_signed(["localhost".to_owned()]);
+    std::fs::write(&file, installed.expect("a certificate").cert.pem()).expect("a file");
+    assert_eq!(receiver.next().json()["type"], "permanence.webhook.created");
 }
