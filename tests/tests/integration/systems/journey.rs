@@ -1,18 +1,20 @@
 //! A case system follows a child from the return to the panel's decision, while servers, the database and the receiver fail.
+//!
+//! A seed chooses what fails during each request, and when. `PERMANENCE_JOURNEY_SEEDS=20` tries more seeds than the usual two.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::{BufRead as _, BufReader};
-use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::path::PathBuf;
+use std::time::Duration;
 
 use reqwest::Method;
 use serde_json::{Value, json};
 use standardwebhooks::Webhook;
 
+use super::provider::Provider;
 use super::receiver::{Delivered, Receiver};
 use crate::faults::postgres_cluster::Cluster;
 use crate::panel_journey::the_return;
-use crate::support::{Answered, Asked, Process};
+use crate::support::{Asked, Process, Random};
 
 /// The papers that Derby requires for a match.
 const PAPERS: [&str; 4] = [
@@ -22,78 +24,31 @@ const PAPERS: [&str; 4] = [
     "agency_ssw_report",
 ];
 
-/// An OpenID provider made with the package `oidc-provider`. It ends with the test.
-struct Provider {
-    process: Child,
-    issuer: String,
-}
-
-impl Provider {
-    fn start() -> Self {
-        let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-        let packages = root.join("../.local/ci/node");
-        assert!(
-            packages.join("node_modules/oidc-provider").exists(),
-            "oidc-provider is missing: run .ci/tools"
-        );
-        let mut process = Command::new("node")
-            .arg(root.join("openid/provider.mjs"))
-            .current_dir(packages)
-            .stdin(Stdio::piped())
-            .stdout(Stdio::piped())
-            .stderr(Stdio::null())
-            .spawn()
-            .expect("node is installed");
-        let lines = BufReader::new(process.stdout.take().expect("a pipe")).lines();
-        let issuer = lines.map_while(Result::ok).find(|line| line.starts_with("http://"));
-        Self { process, issuer: issuer.expect("the provider starts") }
-    }
-
-    /// The configuration key `auth.issuers` that trusts it.
-    fn trusted(&self) -> String {
-        format!(
-            "[{{issuer = \"{}\", algorithms = [\"RS256\"], councils = [\"derby\"], \
-             roles = {{\"Permanence.CaseSystem\" = \"integration_client\", \"Permanence.Panel\" = \"panel_administrator\", \
-             \"Permanence.Chair\" = \"panel_chair\"}}}}]",
-            self.issuer
-        )
-    }
-
-    async fn token(&self) -> String {
-        let request = reqwest::Client::new()
-            .post(format!("{}/token", self.issuer))
-            .basic_auth("case-system", Some("only-for-tests"))
-            .header("content-type", "application/x-www-form-urlencoded")
-            .body("grant_type=client_credentials&resource=urn:permanence");
-        let answer: Value = request.send().await.expect("an answer").json().await.expect("JSON");
-        answer["access_token"].as_str().unwrap_or_else(|| panic!("no token: {answer}")).to_owned()
-    }
-}
-
-impl Drop for Provider {
-    fn drop(&mut self) {
-        let _ = self.process.kill();
-        let _ = self.process.wait();
-    }
-}
-
 /// The case system with the server that it uses at the moment.
 struct Story {
     home: PathBuf,
-    database: String,
+    cluster: Cluster,
     issuers: String,
     token: String,
     server: Option<Process>,
+    now: &'static str,
+    random: Random,
+    /// How often the server or the database was ended.
+    crashes: usize,
 }
 
 impl Story {
     /// Starts a server at this time, after the former one was ended like by a crash.
-    fn serve(&mut self, now: &str) {
+    async fn serve(&mut self, now: &'static str) {
         if let Some(former) = self.server.take() {
             former.kill();
+            self.crashes += 1;
+            self.expire_claims().await;
         }
+        self.now = now;
+        let database = self.cluster.url();
         let settings = [
-            ("PERMANENCE__DATABASE__URL", self.database.as_str()),
+            ("PERMANENCE__DATABASE__URL", database.as_str()),
             ("PERMANENCE__AUTH__ISSUERS", self.issuers.as_str()),
             ("PERMANENCE__CLOCK__FIXED", now),
             ("PERMANENCE__WEBHOOKS__ALLOW_PRIVATE_ADDRESSES", "true"),
@@ -107,26 +62,57 @@ impl Story {
         self.server.as_ref().expect("a server").ask_with(&self.token, method, path)
     }
 
-    async fn get(&self, path: &str) -> Value {
-        self.ask(Method::GET, path).send().await.expect(200).json()
+    /// Skips the minute after which another server continues the import of one that has ended.
+    async fn expire_claims(&self) {
+        let connected = tokio_postgres::connect(&self.cluster.url(), tokio_postgres::NoTls).await;
+        let (client, driver) = connected.expect("a connection");
+        tokio::spawn(driver);
+        let expire = "UPDATE imports SET updated_at = 'epoch' WHERE status = 'running'";
+        client.batch_execute(expire).await.expect("it runs");
     }
 
-    async fn send(&self, method: Method, path: &str, body: &Value) -> Answered {
-        self.ask(method, path).if_match("*").json(body).send().await
+    async fn get(&self, path: &str) -> Value {
+        self.insist(|story| story.ask(Method::GET, path)).await
+    }
+
+    async fn post(&mut self, path: &str, key: &str, body: &Value) -> Value {
+        self.disturbed(|story| story.ask(Method::POST, path).if_match("*").key(key).json(body))
+            .await
+    }
+
+    /// Ends the server or the database during a request or just after it. The request is repeated unless it was acknowledged.
+    async fn disturbed(&mut self, request: impl Fn(&Self) -> Asked) -> Value {
+        let sent = tokio::spawn(request(self).try_send());
+        let within = *self.random.one_of(&[10, 50, 250]);
+        tokio::time::sleep(Duration::from_millis(self.random.below(within) as u64)).await;
+        if self.random.below(2) == 0 {
+            self.serve(self.now).await;
+        } else {
+            self.cluster.crash();
+            self.cluster.start_again();
+            self.crashes += 1;
+        }
+        match sent.await.expect("the request ends") {
+            Some(answer) if answer.status < 300 => answer.json(),
+            Some(answer) if answer.status != 503 => panic!("{}\n{}", answer.text, self.log()),
+            _ => self.insist(request).await,
+        }
     }
 
     /// Sends a request until it succeeds, as a client does whose server or database is away.
-    async fn insist(&self, path: &str, key: &str, body: &Value) -> Value {
+    async fn insist(&self, request: impl Fn(&Self) -> Asked) -> Value {
         for _ in 0..200 {
-            let sent =
-                self.ask(Method::POST, path).if_match("*").key(key).json(body).try_send().await;
-            match sent {
+            match request(self).try_send().await {
                 Some(answer) if answer.status < 300 => return answer.json(),
-                Some(answer) if answer.status != 503 => panic!("{path}: {}", answer.text),
-                _ => tokio::time::sleep(std::time::Duration::from_millis(100)).await,
+                Some(answer) if answer.status != 503 => panic!("{}\n{}", answer.text, self.log()),
+                _ => tokio::time::sleep(Duration::from_millis(100)).await,
             }
         }
-        panic!("{path} does not succeed");
+        panic!("a request does not succeed\n{}", self.log());
+    }
+
+    fn log(&self) -> String {
+        self.server.as_ref().map(Process::log).unwrap_or_default()
     }
 
     async fn list(&self, path: &str) -> Vec<Value> {
@@ -146,66 +132,74 @@ fn id(value: &Value) -> String {
     value["id"].as_str().unwrap_or_else(|| panic!("no id: {value}")).to_owned()
 }
 
-#[tokio::test]
+#[tokio::test(flavor = "multi_thread", worker_threads = 1)]
 async fn no_change_is_lost_whatever_fails() {
-    let (provider, cluster) = (Provider::start(), Cluster::start("", Cluster::TRUSTING, &[]));
+    let seeds = std::env::var("PERMANENCE_JOURNEY_SEEDS");
+    let provider = Provider::start();
+    for seed in 1..=seeds.map_or(2, |count| count.parse().expect("a number")) {
+        eprintln!("seed {seed}");
+        journey(&provider, Random::of(seed)).await;
+    }
+}
+
+async fn journey(provider: &Provider, mut random: Random) {
+    // The receiver hangs or fails at three of the first twenty deliveries.
+    let mut answers = [Some((204, "")); 20];
+    for fault in [None, Some((500, "")), None] {
+        answers[random.below(answers.len())] = fault;
+    }
+    let receiver = Receiver::start(&answers);
     let home = tempfile::tempdir().expect("a folder");
     let mut story = Story {
         home: home.path().to_owned(),
-        database: cluster.url(),
+        cluster: Cluster::start("", Cluster::TRUSTING, &[]),
         issuers: provider.trusted(),
         token: provider.token().await,
         server: None,
+        now: "2026-03-02T09:30:00Z",
+        random,
+        crashes: 0,
     };
-    story.serve("2026-03-02T09:30:00Z");
-
-    // The receiver does not answer at first, then fails.
-    let receiver = Receiver::start(&[None, Some((500, "")), None]);
+    story.serve(story.now).await;
     let body = json!({ "url": receiver.address(), "since": 0 });
-    let webhook = story.insist("/webhooks", "webhook", &body).await;
+    let webhook = story.post("/webhooks", "webhook", &body).await;
 
-    // The server ends in the middle of the import, and the next one completes it.
-    let import = id(&story.insist("/imports", "return", &the_return()).await);
-    story.serve("2026-03-02T09:31:00Z");
+    let import = id(&story.post("/imports", "return", &the_return()).await);
     let mut status = json!("queued");
     for _ in 0..300 {
         status = story.get(&format!("/imports/{import}")).await["status"].clone();
         if status == "succeeded" {
             break;
         }
-        tokio::time::sleep(std::time::Duration::from_millis(100)).await;
+        tokio::time::sleep(Duration::from_millis(100)).await;
     }
-    assert_eq!(status, "succeeded");
+    assert_eq!(status, "succeeded", "{}", story.log());
     let overdue = story.get("/exceptions?code=sgo_exploration_due").await["items"][0].clone();
     let case = overdue["caseId"].as_str().expect("an overdue child").to_owned();
 
-    // The database ends while the case is booked.
-    let sitting = story.insist("/sittings", "sitting", &json!({ "heldOn": "2026-03-25" })).await;
+    let sitting = story.post("/sittings", "sitting", &json!({ "heldOn": "2026-03-25" })).await;
     let sitting = id(&sitting["made"][0]);
-    cluster.crash();
     let body = json!({
         "caseId": case, "sittingId": sitting, "requestType": "permanent_fostering_match", "requestedBy": "social_worker"
     });
-    let (booking, ()) = tokio::join!(story.insist("/bookings", "booking", &body), async {
-        tokio::time::sleep(std::time::Duration::from_millis(300)).await;
-        cluster.start_again();
-    });
+    let booking = story.post("/bookings", "booking", &body).await;
     let booking = format!("/bookings/{}", id(&booking["booking"]));
     for document in PAPERS {
         let paper = json!({ "document": document, "submittedBy": "social_worker" });
-        story.insist(&format!("{booking}/papers"), document, &paper).await;
+        story.post(&format!("{booking}/papers"), document, &paper).await;
     }
 
-    story.serve("2026-03-25T16:00:00Z");
+    story.serve("2026-03-25T16:00:00Z").await;
     let present = json!({
         "chair": "head_of_service_specialist_services",
         "present": [{ "role": "head_of_service_specialist_services", "capacity": "member" }]
     });
-    story.send(Method::PUT, &format!("/sittings/{sitting}/attendance"), &present).await.expect(200);
+    let attendance = format!("/sittings/{sitting}/attendance");
+    story.disturbed(|story| story.ask(Method::PUT, &attendance).if_match("*").json(&present)).await;
     let decision =
         json!({ "outcome": "approved", "rationale": "The carers meet the child's needs." });
-    story.insist(&format!("{booking}/decision"), "decision", &decision).await;
-    story.serve("2026-03-25T16:05:00Z");
+    story.post(&format!("{booking}/decision"), "decision", &decision).await;
+    story.serve("2026-03-25T16:05:00Z").await;
 
     let feed = story.list("/events").await;
     let sequences: Vec<i64> = feed
@@ -213,22 +207,23 @@ async fn no_change_is_lost_whatever_fails() {
         .map(|event| event["sequence"].as_str().expect("a text").parse().expect("a number"))
         .collect();
     assert!(sequences.is_sorted() && feed.len() > 20, "{} events", feed.len());
-    for wanted in [
-        "import.created",
-        "case.created",
-        "booking.created",
-        "paperwork.created",
-        "decision.created",
+    let cases = story.list("/cases").await.len();
+    for (kind, wanted) in [
+        ("import", 1),
+        ("case", cases),
+        ("booking", 1),
+        ("paperwork", PAPERS.len()),
+        ("decision", 1),
     ] {
-        let name = format!("permanence.{wanted}");
-        assert!(feed.iter().any(|event| event["type"] == *name), "{name} is missing");
+        let name = format!("permanence.{kind}.created");
+        assert_eq!(feed.iter().filter(|event| event["type"] == *name).count(), wanted, "{name}");
     }
-    received(&receiver, &feed, webhook["signingKey"].as_str().expect("a key"));
+    received(&receiver, &feed, webhook["signingKey"].as_str().expect("a key"), story.crashes);
     copied(&story, &feed).await;
 }
 
 /// The receiver has every event of the feed, with a valid signature, and little of it twice.
-fn received(receiver: &Receiver, feed: &[Value], key: &str) {
+fn received(receiver: &Receiver, feed: &[Value], key: &str, crashes: usize) {
     let key = Webhook::new(key).expect("a valid key");
     let wanted: BTreeSet<&str> =
         feed.iter().map(|event| event["id"].as_str().expect("an id")).collect();
@@ -241,8 +236,8 @@ fn received(receiver: &Receiver, feed: &[Value], key: &str) {
     }
     assert_eq!(seen.keys().map(String::as_str).collect::<BTreeSet<_>>(), wanted);
     assert!(feed.iter().all(|event| seen[event["id"].as_str().expect("an id")] == *event));
-    // Three attempts failed, and each of the failures can repeat one delivery.
-    assert!(count <= wanted.len() + 8, "{count} deliveries of {} events", wanted.len());
+    // Three attempts failed, and each crash can repeat one delivery.
+    assert!(count <= wanted.len() + 3 + crashes, "{count} deliveries of {} events", wanted.len());
 }
 
 /// Whoever reads each record that the feed names has the same records as the server.

@@ -5,5 +5,6 @@ mod clients;
 mod exports;
 mod external_refs;
 mod journey;
+mod provider;
 mod receiver;
 mod webhooks;
