@@ -15,6 +15,9 @@ use crate::support::{Answered, Random};
 
 const CLIENTS: u64 = 32;
 
+/// Rounds of each client on a machine that is too busy to manage them in time.
+const FEWEST_ROUNDS: u32 = 8;
+
 /// The time on the day of the first sitting.
 const NOW: &str = "2026-03-24T15:00:00Z";
 
@@ -63,7 +66,7 @@ impl Known {
 /// One client: each call follows the response to the one before it.
 async fn client(day: &Day, seed: u64, known: &Known, until: Instant) {
     let mut random = Random::of(seed);
-    while Instant::now() < until {
+    for _ in (0..).take_while(|round| *round < FEWEST_ROUNDS || Instant::now() < until) {
         let choice = random.below(10);
         if choice < 4 {
             let mut body = json!({ "caseId": random.one_of(&known.cases), "sittingId": random.one_of(&known.sittings),
