@@ -1,12 +1,11 @@
 //! Registers every route. The API description is generated from the same list.
 
-use utoipa_actix_web::service_config::ServiceConfig;
-
+use crate::http::Routes;
 use crate::{audit, auth, cases, drift, events, http, imports, panel, policy};
 
 /// Registers every route, in the order of the API description.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
+pub fn configure(routes: &mut Routes) {
+    routes
         .configure(http::health::configure)
         .configure(cases::routes_search::configure)
         .configure(cases::routes::configure)

@@ -76,7 +76,7 @@ fn value(input: ParseStream<'_>) -> syn::Result<LitStr> {
 
 pub(crate) fn expand(attribute: TokenStream, item: TokenStream) -> syn::Result<TokenStream> {
     let attribute: Attribute = syn::parse2(attribute)?;
-    let mut function: ItemFn = syn::parse2(item)?;
+    let function: ItemFn = syn::parse2(item)?;
     let name = function.sig.ident.clone();
     let (summary, description) = text(&function)?;
     let id = attribute.id.as_ref().map_or_else(|| camel(&name.to_string()), LitStr::value);
@@ -89,61 +89,51 @@ pub(crate) fn expand(attribute: TokenStream, item: TokenStream) -> syn::Result<T
     let taken = arguments(&function)?;
     authorised(&attribute, &name, &taken)?;
     let queries = taken.iter().any(|ty| ends_with(ty, "Query"));
-    let entry: FnArg = syn::parse_quote!(_: crate::http::Entry<#returned, #queries>);
+    let values: Vec<Ident> = (0..taken.len()).map(|at| format_ident!("argument_{at}")).collect();
+    let read = values.iter().zip(&taken).map(|(value, ty)| {
+        quote!(let #value = <#ty as ::actix_web::FromRequest>::from_request(&request, &mut payload).await?;)
+    });
+    let mut steps: Vec<TokenStream> = read.collect();
     // After the authorisation: an unauthenticated caller learns only that authentication failed.
-    let place = usize::from(!attribute.public);
-    function.sig.inputs.insert(place, entry);
+    steps.insert(
+        usize::from(!attribute.public),
+        quote!(crate::http::check_entry(&request, <#returned as crate::openapi::Answers>::PRODUCES, #queries)?;),
+    );
 
     let Attribute { method, path, tag, status, deprecated, also, example, .. } = &attribute;
     let example =
         example.iter().map(|example| quote!(sketch.body_example(::serde_json::json!(#example));));
-    let variant = format_ident!("{}", capital(&method.to_string()));
+    let method = format_ident!("{}", method.to_string().to_uppercase());
     let usual = if deprecated.is_some() { "deprecated" } else { "beta" };
     let status = status.as_ref().map_or_else(|| usual.to_owned(), LitStr::value);
-    let since = deprecated.iter();
-    let marked = since
-        .clone()
-        .map(|since| quote!(request.req_data_mut().insert(crate::http::Deprecated(#since));));
-    let said = since.map(|since| quote!(sketch.deprecated(crate::http::Deprecated(#since));));
-    let guard = LitStr::new(&format!("{name}::is_called"), name.span());
+    let deprecated = match deprecated {
+        Some(since) => quote!(Some(crate::http::Deprecated(#since))),
+        None => quote!(None),
+    };
+    let visibility = &function.vis;
     Ok(quote! {
-        #[::actix_web::#method(#path, guard = #guard)]
-        #function
+        #[doc = #summary]
+        #visibility fn #name() -> crate::http::Endpoint {
+            #function
 
-        impl ::utoipa_actix_web::OpenApiFactory for #name {
-            fn paths(&self) -> ::utoipa::openapi::path::Paths {
-                match crate::openapi::is_being_built() {
-                    true => self.sketch().into_paths(#path, ::utoipa::openapi::path::HttpMethod::#variant),
-                    false => ::utoipa::openapi::path::Paths::new(),
-                }
-            }
-
-            fn schemas(
-                &self,
-                schemas: &mut Vec<(String, ::utoipa::openapi::RefOr<::utoipa::openapi::schema::Schema>)>,
-            ) {
-                if crate::openapi::is_being_built() {
-                    schemas.extend(self.sketch().into_schemas());
-                }
-            }
-        }
-
-        impl #name {
-            /// Accepts every request, and stores the operation id with it for the audit trail.
-            fn is_called(request: &::actix_web::guard::GuardContext<'_>) -> bool {
-                request.req_data_mut().insert(crate::http::OperationId(#id));
-                #(#marked)*
-                true
-            }
-
-            fn sketch(&self) -> crate::openapi::Sketch {
-                let mut sketch = crate::openapi::Sketch::new(#id, #tag, #summary, #description, #status);
-                #(<#taken as crate::openapi::Takes>::describe(&mut sketch);)*
-                <#returned as crate::openapi::Answers>::describe(&mut sketch);
-                sketch.problems(&[#(#also),*]);
-                #(#example)*
-                #(#said)*
-                sketch
+            crate::http::Endpoint {
+                id: #id,
+                method: ::actix_web::http::Method::#method,
+                path: #path,
+                deprecated: #deprecated,
+                call: |request, mut payload| Box::pin(async move {
+                    #(#steps)*
+                    let answer = #name(#(#values),*).await?;
+                    Ok(::actix_web::Responder::respond_to(answer, &request))
+                }),
+                sketch: || {
+                    let mut sketch = crate::openapi::Sketch::new(#tag, #summary, #description, #status);
+                    #(<#taken as crate::openapi::Takes>::describe(&mut sketch);)*
+                    <#returned as crate::openapi::Answers>::describe(&mut sketch);
+                    sketch.problems(&[#(#also),*]);
+                    #(#example)*
+                    sketch
+                },
             }
         }
     })

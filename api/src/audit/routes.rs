@@ -2,7 +2,6 @@
 
 use chrono::{DateTime, Utc};
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::record::AuditEvent;
@@ -11,11 +10,11 @@ use super::service::ChainCheck;
 use super::store::AuditFilter;
 use crate::app::State;
 use crate::auth::{Authz, scope};
-use crate::http::{Json, Listing, Page, Query, Reply};
+use crate::http::{Json, Listing, Page, Query, Reply, Routes};
 
 /// Registers the routes of this module.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(list_audit_events).service(verify_audit_chain);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_audit_events).add(verify_audit_chain);
 }
 
 /// Filters for audit events.

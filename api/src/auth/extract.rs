@@ -21,7 +21,7 @@ use crate::app::State;
 use crate::audit::record::Actor;
 use crate::cases::access::service::hidden_cases;
 use crate::cases::record::CaseScope;
-use crate::http::{OperationId, RequestId};
+use crate::http::{Matched, RequestId};
 use crate::openapi::{Sketch, Takes};
 use crate::plugins::Councils;
 use crate::problem::{Problem, ProblemCode};
@@ -42,7 +42,7 @@ pub struct Authz<S> {
     reach: Reach,
     principal: Arc<Principal>,
     request_id: Option<String>,
-    operation: OperationId,
+    operation: &'static str,
     /// Restricted cases to which the caller has no access.
     hidden: Vec<CaseId>,
     scope: PhantomData<S>,
@@ -76,7 +76,7 @@ impl<S: Scope> Authz<S> {
             },
             rights: Rights::of(principal),
             request_id: self.request_id.clone(),
-            operation: self.operation.0,
+            operation: self.operation,
         }
     }
 }
@@ -150,10 +150,11 @@ impl<S: Scope> FromRequest for Authz<S> {
     type Future = LocalBoxFuture<'static, Result<Self, Problem>>;
 
     fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
-        let council =
-            request.match_info().get("council").and_then(|text| CouncilCode::new(text).ok());
-        let request_id = request.extensions().get::<RequestId>().map(|id| id.as_str().to_owned());
-        let operation = request.extensions().get::<OperationId>().copied();
+        let extensions = request.extensions();
+        let route = extensions.get::<Matched>();
+        let council = route.and_then(|route| CouncilCode::new(route.variable("council")?).ok());
+        let operation = route.and_then(|route| route.operation);
+        let request_id = extensions.get::<RequestId>().map(|id| id.as_str().to_owned());
         let state = request.app_data::<State>().cloned();
         let caller = authenticate(request);
         Box::pin(async move {

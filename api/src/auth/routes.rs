@@ -1,14 +1,13 @@
 //! The caller, as this service sees the token. Permission: `policy.read`, which every role has.
 
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::{Permitted, Principal, Reach, Right, scope};
-use crate::http::{Json, Reply};
+use crate::http::{Json, Reply, Routes};
 
 /// Registers the routes of this module.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(get_me);
+pub fn configure(routes: &mut Routes) {
+    routes.add(get_me);
 }
 
 /// Cases that a permission covers.

@@ -3,7 +3,6 @@
 use actix_web::http::header::{HeaderValue, LOCATION};
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::record::{Case, CaseStatus};
@@ -17,14 +16,14 @@ use crate::external::record::ExternalRef;
 use crate::http::outcome::{admits, created, once};
 use crate::http::{
     Created, Idempotency, IfMatch, Json, Listing, MergePatch, Page, Patch, Path, Query, Reply,
-    Tagged,
+    Routes, Tagged,
 };
 use crate::problem::Problem;
 use crate::service::{Caller, ServiceError};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(list_cases).service(create_case).service(get_case).service(update_case);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_cases).add(create_case).add(get_case).add(update_case);
 }
 
 /// Path of a case.

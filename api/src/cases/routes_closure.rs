@@ -2,7 +2,6 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::closure;
 use super::routes::CasePath;
@@ -10,11 +9,11 @@ use super::views::CaseView;
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::outcome::admits;
-use crate::http::{IfMatch, Json, Path, Reply, Tagged};
+use crate::http::{IfMatch, Json, Path, Reply, Routes, Tagged};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(close_case).service(reopen_case);
+pub fn configure(routes: &mut Routes) {
+    routes.add(close_case).add(reopen_case);
 }
 
 /// Closure of a case.

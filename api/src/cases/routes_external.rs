@@ -1,7 +1,6 @@
 //! Cases by their ids in other systems. Permissions: `cases.read` and `cases.write`, within the caller's scope.
 
 use permanence_api_macros::op;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::external;
 use super::routes::{CaseCreate, with_the_first};
@@ -11,11 +10,11 @@ use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::external::views::ExternalPath;
 use crate::http::outcome::admits;
-use crate::http::{Json, MaybeMatch, Path, Reply, Tagged};
+use crate::http::{Json, MaybeMatch, Path, Reply, Routes, Tagged};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(get_external_case).service(put_external_case);
+pub fn configure(routes: &mut Routes) {
+    routes.add(get_external_case).add(put_external_case);
 }
 
 /// Get a case by its id in another system

@@ -3,7 +3,6 @@
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use sha2::{Digest as _, Sha256};
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::record::CaseStatus;
 use super::service;
@@ -12,12 +11,12 @@ use super::store::{CaseCursor, CaseFilter, CaseSort};
 use super::views::CaseView;
 use crate::app::State;
 use crate::auth::{Authz, scope};
-use crate::http::{Json, Listing, Page, Query, Reply};
+use crate::http::{Json, Listing, Page, Query, Reply, Routes};
 use crate::problem::{Problem, ProblemCode};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(search_cases);
+pub fn configure(routes: &mut Routes) {
+    routes.add(search_cases);
 }
 
 /// Page of a search.

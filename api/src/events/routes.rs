@@ -1,7 +1,6 @@
 //! The feed of changes for other systems, as CloudEvents. Permission: `events.read`.
 
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::views::EventView;
@@ -9,11 +8,11 @@ use crate::app::State;
 use crate::audit::service;
 use crate::audit::store::AuditFilter;
 use crate::auth::{Authz, scope};
-use crate::http::{Listing, Page, Query, Reply};
+use crate::http::{Listing, Page, Query, Reply, Routes};
 
 /// Registers the routes of this module.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(list_events);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_events);
 }
 
 /// Filters of the feed.

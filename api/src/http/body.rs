@@ -138,7 +138,20 @@ pub(crate) fn parse<T: DeserializeOwned + Validate + ToSchema>(body: &[u8]) -> R
 
 /// Parses a JSON object; if this fails, all errors are reported together.
 pub(crate) fn read_object<T: DeserializeOwned + ToSchema>(body: &[u8]) -> Result<T, Problem> {
-    // Without this check serde would accept an array for a struct, and U+0000 in text, which PostgreSQL rejects.
+    check_shape(body)?;
+    let mut json = serde_json::Deserializer::from_slice(body);
+    let value = serde_path_to_error::deserialize(&mut json).map_err(|error| {
+        match error.inner().classify() {
+            Category::Data => Problem::invalid(every_fault::<T>(body, error.path())),
+            Category::Syntax | Category::Eof | Category::Io => malformed(),
+        }
+    })?;
+    json.end().map_err(|_| malformed())?;
+    Ok(value)
+}
+
+/// Without this check serde would accept an array for a struct, and U+0000 in text, which PostgreSQL rejects.
+fn check_shape(body: &[u8]) -> Result<(), Problem> {
     let first = body.iter().find(|byte| !byte.is_ascii_whitespace());
     if first != Some(&b'{') || holds_nul(body) {
         let value: Value = serde_json::from_slice(body).map_err(|_| malformed())?;
@@ -151,15 +164,7 @@ pub(crate) fn read_object<T: DeserializeOwned + ToSchema>(body: &[u8]) -> Result
             return Err(Problem::invalid(faults));
         }
     }
-    let mut json = serde_json::Deserializer::from_slice(body);
-    let value = serde_path_to_error::deserialize(&mut json).map_err(|error| {
-        match error.inner().classify() {
-            Category::Data => Problem::invalid(every_fault::<T>(body, error.path())),
-            Category::Syntax | Category::Eof | Category::Io => malformed(),
-        }
-    })?;
-    json.end().map_err(|_| malformed())?;
-    Ok(value)
+    Ok(())
 }
 
 fn malformed() -> Problem {

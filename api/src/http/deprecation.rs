@@ -12,7 +12,7 @@ const UNTIL: HeaderName = HeaderName::from_static("sunset");
 /// How long a deprecated operation works.
 const KEPT: Months = Months::new(12);
 
-/// The day since which an operation is deprecated. `#[op]` stores it with the request.
+/// The day since which an operation is deprecated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Deprecated(pub &'static str);
 

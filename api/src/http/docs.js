@@ -27,6 +27,8 @@ window.onload = () => {
     presets: [SwaggerUIBundle.presets.apis, SwaggerUIStandalonePreset],
     plugins: [SwaggerUIBundle.plugins.DownloadUrl, () => ({ fn: { opsFilter: search } })],
     layout: "StandaloneLayout",
+    // The page would send the address of this server to a validator on the internet.
+    validatorUrl: null,
     filter: true,
     displayOperationId: true,
     docExpansion: "none",

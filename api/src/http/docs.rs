@@ -1,8 +1,16 @@
 //! The page with the API description, for browsers.
 
-use actix_web::HttpResponse;
+use std::io::Read as _;
+use std::sync::Arc;
+
+use actix_web::http::header::{AcceptEncoding, CONTENT_ENCODING, Encoding, VARY};
 use actix_web::web::{self, ServiceConfig};
-use utoipa_swagger_ui::{Config, SwaggerUi};
+use actix_web::{HttpMessage as _, HttpRequest, HttpResponse};
+use flate2::read::GzDecoder;
+use utoipa_swagger_ui::{Config, serve};
+
+use super::router::no_such_path;
+use crate::problem::Problem;
 
 /// Starts the page. The server completes the address of the description.
 const SCRIPT: &str = include_str!("docs.js");
@@ -19,9 +27,31 @@ pub(super) fn configure(config: &mut ServiceConfig, published_path: &str) {
     config
         .route("/docs", web::get().to(to_page))
         .route("/docs/swagger-initializer.js", web::get().to(start))
-        .service(SwaggerUi::new("/docs/{_:.*}").config(Config::from(description)));
+        .route("/docs/{_:.*}", web::get().to(file));
 }
 
 async fn to_page() -> HttpResponse {
     HttpResponse::PermanentRedirect().insert_header(("location", "/docs/")).finish()
+}
+
+/// A file of the page. The program contains them compressed, and unpacks one only for a client that cannot.
+async fn file(request: HttpRequest) -> Result<HttpResponse, Problem> {
+    let file = serve(request.match_info().query("_"), Arc::new(Config::default()));
+    let file = file.map_err(|cause| Problem::internal(cause.to_string()))?;
+    let file = file.ok_or_else(no_such_path)?;
+    let mut response = HttpResponse::Ok();
+    response.content_type(file.content_type).insert_header((VARY, "Accept-Encoding"));
+    if !file.gzpipped {
+        return Ok(response.body(file.bytes.into_owned()));
+    }
+    let accepted = request.get_header::<AcceptEncoding>();
+    let chosen = accepted.and_then(|it| it.negotiate([Encoding::gzip()].iter()));
+    if chosen == Some(Encoding::gzip()) {
+        return Ok(response
+            .insert_header((CONTENT_ENCODING, "gzip"))
+            .body(file.bytes.into_owned()));
+    }
+    let mut unpacked = Vec::new();
+    GzDecoder::new(&*file.bytes).read_to_end(&mut unpacked).map_err(Problem::internal)?;
+    Ok(response.body(unpacked))
 }

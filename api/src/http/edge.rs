@@ -8,15 +8,15 @@ use actix_web::dev::{ServiceRequest, ServiceResponse};
 use actix_web::error::InternalError;
 use actix_web::http::Method;
 use actix_web::http::header::{
-    ACCESS_CONTROL_REQUEST_METHOD, CACHE_CONTROL, CONTENT_TYPE, HeaderMap, HeaderName, HeaderValue,
-    IF_NONE_MATCH, VARY, X_CONTENT_TYPE_OPTIONS,
+    CACHE_CONTROL, CONTENT_TYPE, HeaderMap, HeaderName, HeaderValue, IF_NONE_MATCH, VARY,
+    X_CONTENT_TYPE_OPTIONS,
 };
 use actix_web::middleware::Next;
-use actix_web::{Error, HttpMessage, HttpResponse, web};
+use actix_web::{Error, HttpMessage, HttpRequest, web};
 use futures_util::FutureExt;
 use tracing::Instrument;
 
-use super::{Deprecated, RequestId, published};
+use super::{Matched, RequestId, published};
 use crate::app::State;
 use crate::auth::Allowance;
 use crate::metrics::Metrics;
@@ -42,8 +42,7 @@ pub async fn edge(
     let path = state.as_ref().map_or("", |state| state.config.server.published_path());
     let span = tracing::info_span!("request", request_id = id.as_str());
     async {
-        let refused = oversized(request.headers()).or_else(|| misrouted(&request));
-        let answered = match refused {
+        let answered = match oversized(request.headers()) {
             Some(problem) => Ok(Err(problem.into())),
             None => AssertUnwindSafe(next.call(request)).catch_unwind().await,
         };
@@ -56,7 +55,7 @@ pub async fn edge(
             Err(_) => Err(Problem::internal("a handler panicked")),
         };
         let (pattern, status) = match &answered {
-            Ok(response) => (response.request().match_pattern(), response.status().as_u16()),
+            Ok(response) => (pattern(response.request()), response.status().as_u16()),
             Err(problem) => (None, problem.code.status()),
         };
         let pattern = pattern.unwrap_or_else(|| "unmatched".to_owned());
@@ -71,7 +70,8 @@ pub async fn edge(
                 if let Some(allowance) = allowance {
                     allowance.stamp(response.headers_mut());
                 }
-                let deprecated = response.request().extensions().get::<Deprecated>().copied();
+                let deprecated =
+                    response.request().extensions().get::<Matched>().and_then(|it| it.deprecated);
                 if let Some(deprecated) = deprecated {
                     deprecated.stamp(response.headers_mut());
                 }
@@ -90,6 +90,12 @@ pub async fn edge(
     .await
 }
 
+/// The pattern of the request's path: that of an operation, or of the documentation page.
+fn pattern(request: &HttpRequest) -> Option<String> {
+    let matched = request.extensions().get::<Matched>().map(|it| it.pattern.to_owned());
+    matched.or_else(|| request.match_pattern())
+}
+
 /// Headers accepted by every operation, with their maximum length in the API description.
 const LONGEST: [(HeaderName, usize); 2] = [(RequestId::HEADER, 200), (IF_NONE_MATCH, 1000)];
 
@@ -106,17 +112,6 @@ fn oversized(headers: &HeaderMap) -> Option<Problem> {
             format!("The value is longer than {longest} characters."),
         )])
     })
-}
-
-/// Rejects a method that the path does not support, even if a more general path that also matches does.
-fn misrouted(request: &ServiceRequest) -> Option<Problem> {
-    if request.headers().contains_key(ACCESS_CONTROL_REQUEST_METHOD) {
-        return None;
-    }
-    request
-        .app_data::<web::Data<crate::openapi::Addresses>>()
-        .and_then(|addresses| addresses.refused(request.path(), request.method().as_str()))
-        .map(Problem::method_not_allowed)
 }
 
 /// Sets the headers that every response has, and completes the addresses in the others.
@@ -154,17 +149,4 @@ fn as_problem(response: ServiceResponse<BoxBody>, id: &RequestId) -> ServiceResp
         }
     }
     response.into_response(rendered)
-}
-
-/// Responds to requests that match no route: 405 with the supported methods, or 404.
-pub async fn unmatched(request: actix_web::HttpRequest) -> Result<HttpResponse, Problem> {
-    let methods = request
-        .app_data::<web::Data<crate::openapi::Addresses>>()
-        .map(|addresses| addresses.methods(request.path()).to_vec())
-        .unwrap_or_default();
-    if methods.is_empty() {
-        Err(Problem::new(ProblemCode::NotFound, "This path does not exist."))
-    } else {
-        Err(Problem::method_not_allowed(&methods))
-    }
 }

@@ -1,29 +1,12 @@
 //! Checks made on every request before the handler runs; `#[op]` adds them to every handler.
 
-use std::future::{Ready, ready};
-use std::marker::PhantomData;
-
-use actix_web::dev::Payload;
+use actix_web::HttpRequest;
 use actix_web::http::header::ACCEPT;
-use actix_web::{FromRequest, HttpRequest};
 
-use crate::openapi::Answers;
 use crate::problem::{FieldError, Place, Problem, ProblemCode};
 
 /// Checks that the client accepts the media type of the response, and that an operation without query parameters receives none.
-#[derive(Debug)]
-pub struct Entry<R, const QUERIES: bool>(PhantomData<R>);
-
-impl<R: Answers, const QUERIES: bool> FromRequest for Entry<R, QUERIES> {
-    type Error = Problem;
-    type Future = Ready<Result<Self, Problem>>;
-
-    fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
-        ready(check(request, R::PRODUCES, QUERIES).map(|()| Self(PhantomData)))
-    }
-}
-
-fn check(request: &HttpRequest, produces: &[&str], queries: bool) -> Result<(), Problem> {
+pub fn check_entry(request: &HttpRequest, produces: &[&str], queries: bool) -> Result<(), Problem> {
     if !queries && !request.query_string().is_empty() {
         let unknown = form_urlencoded::parse(request.query_string().as_bytes()).map(|(name, _)| {
             FieldError::at(
@@ -143,7 +126,7 @@ mod tests {
     #[test]
     fn unknown_query_parameters_are_rejected() {
         let request = TestRequest::get().uri("/x?colour=red").to_http_request();
-        assert!(check(&request, &[], false).is_err());
-        assert!(check(&request, &[], true).is_ok());
+        assert!(check_entry(&request, &[], false).is_err());
+        assert!(check_entry(&request, &[], true).is_ok());
     }
 }

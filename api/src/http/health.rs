@@ -9,12 +9,11 @@ use permanence_api_macros::{dto, op};
 use serde_json::Value;
 use utoipa::openapi::schema::{ObjectBuilder, Schema, SchemaType, Type};
 use utoipa::openapi::{Ref, RefOr};
-use utoipa_actix_web::service_config::ServiceConfig;
 
-use super::server::Document;
-use super::{Json, Reply};
+use super::description::Description;
+use super::{Json, Reply, Routes};
 use crate::app::State;
-use crate::openapi::{Answers, Sketch, content, older};
+use crate::openapi::{Answers, Sketch, content};
 use crate::plugins::name_of;
 use crate::problem::{Problem, ProblemCode};
 use crate::store::StoreError;
@@ -23,13 +22,13 @@ use crate::store::StoreError;
 const PATIENCE: Duration = Duration::from_secs(3);
 
 /// Registers the routes of this module.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(get_liveness)
-        .service(get_readiness)
-        .service(get_open_api)
-        .service(get_open_api_3_0)
-        .service(get_swagger);
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(get_liveness)
+        .add(get_readiness)
+        .add(get_open_api)
+        .add(get_open_api_3_0)
+        .add(get_swagger);
 }
 
 /// Health of the service.
@@ -96,28 +95,28 @@ async fn get_readiness(state: State) -> Reply<Json<Health>> {
 ///
 /// Returns the OpenAPI document of this server, for example to generate a client. A readable version is at `/docs`.
 #[op(get "/openapi.json", tag = "Service", public)]
-async fn get_open_api(document: web::Data<Document>) -> Reply<OpenApiJson> {
-    Ok(OpenApiJson(document.text()?))
+async fn get_open_api(description: web::Data<Description>) -> Reply<OpenApiJson> {
+    Ok(OpenApiJson(description.current().await?))
 }
 
 /// Get the API description as OpenAPI 3.0
 ///
 /// Returns the same description as `getOpenApi` in OpenAPI 3.0.3, for tools that do not read 3.1.
 #[op(get "/openapi-3.0.json", tag = "Service", public, id = "getOpenApi30")]
-async fn get_open_api_3_0(document: web::Data<Document>) -> Reply<OpenApiJson> {
-    Ok(OpenApiJson(document.older(older::v3_0)?))
+async fn get_open_api_3_0(description: web::Data<Description>) -> Reply<OpenApiJson> {
+    Ok(OpenApiJson(description.v3_0().await?))
 }
 
 /// Get the API description as Swagger 2.0
 ///
 /// Returns a shorter description in Swagger 2.0, such as for a custom connector of Microsoft Power Platform.
 #[op(get "/openapi-2.0.json", tag = "Service", public)]
-async fn get_swagger(document: web::Data<Document>) -> Reply<OpenApiJson> {
-    Ok(OpenApiJson(document.older(older::v2_0)?))
+async fn get_swagger(description: web::Data<Description>) -> Reply<OpenApiJson> {
+    Ok(OpenApiJson(description.v2_0().await?))
 }
 
 /// An API description.
-struct OpenApiJson(String);
+struct OpenApiJson(web::Bytes);
 
 impl Responder for OpenApiJson {
     type Body = BoxBody;

@@ -47,10 +47,8 @@ impl<T: DeserializeOwned + Validate + ToSchema> FromRequest for MergePatch<T> {
         let (request, payload) = (request.clone(), payload.take());
         Box::pin(async move {
             let body = bytes(&request, payload, &[JSON, MERGE_PATCH_JSON]).await?;
-            match without_unset::<T>(&body, sends_every_member(&request)) {
-                Some(body) => parse(&body).map(Self),
-                None => parse(&body).map(Self),
-            }
+            let set = without_unset::<T>(&body, sends_every_member(&request));
+            parse(set.as_deref().unwrap_or(&body)).map(Self)
         })
     }
 }

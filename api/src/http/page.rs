@@ -15,10 +15,10 @@ use utoipa::ToSchema;
 use validator::ValidationError;
 
 use super::body::JSON;
-use super::cursor;
 use super::entry::preferred;
 use super::printed::CSV;
 use super::table::table;
+use super::{Matched, cursor};
 use crate::app::State;
 use crate::auth::Principal;
 use crate::openapi::{Answers, Sketch, Takes};
@@ -76,6 +76,8 @@ pub trait PageRequest {
 #[derive(Debug, Clone)]
 pub struct Listing {
     fingerprint: String,
+    /// The fingerprint without the caller, which the cursors of earlier versions have.
+    unbound: String,
     secret: Option<Arc<CursorKey>>,
 }
 
@@ -85,7 +87,11 @@ impl Listing {
         &self,
         request: &impl PageRequest,
     ) -> Result<Option<K>, Problem> {
-        let decode = |text| cursor::decode(self.secret.as_deref(), &self.fingerprint, text);
+        let secret = self.secret.as_deref();
+        let decode = |text| {
+            cursor::decode(secret, &self.fingerprint, text)
+                .or_else(|_| cursor::decode(secret, &self.unbound, text))
+        };
         request.cursor().map(decode).transpose()
     }
 
@@ -126,8 +132,9 @@ impl FromRequest for Listing {
             .map(|principal| principal.subject.as_str())
             .unwrap_or_default();
         let fingerprint = cursor::fingerprint(request.path(), request.query_string(), caller);
+        let unbound = cursor::fingerprint(request.path(), request.query_string(), "");
         let state = request.app_data::<State>().cloned();
-        let council = request.match_info().get("council");
+        let council = extensions.get::<Matched>().and_then(|route| route.variable("council"));
         let council = state.as_ref().zip(council).and_then(|(state, code)| {
             state.councils.get(code).map(|council| council.code().clone())
         });
@@ -136,7 +143,7 @@ impl FromRequest for Listing {
                 (Some(state), Some(council)) => Some(cursor_key(&state.services, &council).await?),
                 _ => None,
             };
-            Ok(Self { fingerprint, secret })
+            Ok(Self { fingerprint, unbound, secret })
         })
     }
 }

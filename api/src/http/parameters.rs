@@ -7,12 +7,13 @@ use std::future::{Ready, ready};
 use std::ops::Deref;
 
 use actix_web::dev::Payload;
-use actix_web::{FromRequest, HttpRequest};
+use actix_web::{FromRequest, HttpMessage as _, HttpRequest};
 use serde::de::{self, DeserializeOwned, DeserializeSeed, IntoDeserializer, MapAccess, Visitor};
 use utoipa::openapi::path::ParameterIn;
 use utoipa::{IntoParams, ToSchema};
 use validator::Validate;
 
+use super::Matched;
 use super::faults::{escape, field_errors};
 use super::page::reading_for;
 use crate::openapi::{Sketch, Takes};
@@ -73,8 +74,8 @@ impl<T: DeserializeOwned> FromRequest for Path<T> {
     type Future = Ready<Result<Self, Problem>>;
 
     fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
-        let pairs =
-            request.match_info().iter().map(|(name, value)| (name.to_owned(), decoded(value)));
+        let pairs = request.extensions().get::<Matched>().map(|route| route.variables.clone());
+        let pairs = pairs.unwrap_or_default().into_iter();
         ready(read::<T>(Place::Path, pairs).map(Self).map_err(|errors| {
             Problem::new(ProblemCode::BadRequest, "The path is invalid.").with(errors)
         }))
@@ -89,27 +90,11 @@ impl<T: IntoParams + ToSchema> Takes for Path<T> {
     }
 }
 
-/// The router leaves these characters encoded, because they could change what the path means.
-fn decoded(value: &str) -> String {
-    let value = value.replace("%2F", "/").replace("%2f", "/");
-    value.replace("%2B", "+").replace("%2b", "+").replace("%25", "%")
-}
-
 fn read<T: DeserializeOwned>(
     place: Place,
     pairs: impl Iterator<Item = (String, String)>,
 ) -> Result<T, Vec<FieldError>> {
-    let mut named: Vec<(String, Vec<String>)> = Vec::new();
-    for (name, value) in pairs {
-        match named.iter_mut().find(|(known, _)| *known == name) {
-            Some((_, values)) => values.push(value),
-            None => named.push((name, vec![value])),
-        }
-    }
-    T::deserialize(Parameters { rest: named.into_iter(), current: None }).map_err(|fault| {
-        let pointer = fault.name.map(|name| format!("/{}", escape(&name))).unwrap_or_default();
-        vec![FieldError::at(place, pointer, fault.code, fault.message)]
-    })
+    T::deserialize(Parameters::of(pairs)).map_err(|fault| fault.at(place))
 }
 
 /// Reason why a parameter is invalid. It never contains the parameter's value.
@@ -123,6 +108,11 @@ struct Fault {
 impl Fault {
     fn new(code: &'static str, message: impl Into<String>) -> Self {
         Self { name: None, code, message: message.into() }
+    }
+
+    fn at(self, place: Place) -> Vec<FieldError> {
+        let pointer = self.name.map(|name| format!("/{}", escape(&name))).unwrap_or_default();
+        vec![FieldError::at(place, pointer, self.code, self.message)]
     }
 }
 
@@ -167,6 +157,19 @@ impl de::Error for Fault {
 struct Parameters {
     rest: std::vec::IntoIter<(String, Vec<String>)>,
     current: Option<(String, Vec<String>)>,
+}
+
+impl Parameters {
+    fn of(pairs: impl Iterator<Item = (String, String)>) -> Self {
+        let mut named: Vec<(String, Vec<String>)> = Vec::new();
+        for (name, value) in pairs {
+            match named.iter_mut().find(|(known, _)| *known == name) {
+                Some((_, values)) => values.push(value),
+                None => named.push((name, vec![value])),
+            }
+        }
+        Self { rest: named.into_iter(), current: None }
+    }
 }
 
 impl<'de> de::Deserializer<'de> for Parameters {

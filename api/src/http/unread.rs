@@ -9,6 +9,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use serde_json::{Value, json};
 use serde_path_to_error::{Path, Segment};
 use utoipa::ToSchema;
+use utoipa::openapi::{self, RefOr};
 
 use super::duplicates::duplicate_members;
 use super::faults::escape;
@@ -18,14 +19,26 @@ use crate::problem::FieldError;
 /// Maximum number of errors in a problem, as documented in the API description.
 const MOST: usize = 1000;
 
+/// The schema of a type and those that it refers to, with their names.
+type Described = Vec<(String, RefOr<openapi::Schema>)>;
+
 /// All errors in a body that cannot be deserialised as `T`. `stopped_at` is the location at which deserialisation failed.
 ///
 /// The message of the deserialiser is not used: it repeats the submitted value and its wording can change.
 pub(super) fn every_fault<T: ToSchema>(body: &[u8], stopped_at: &Path) -> Vec<FieldError> {
+    let describe = || {
+        let mut schemas = vec![(T::name().into_owned(), T::schema())];
+        T::schemas(&mut schemas);
+        schemas
+    };
+    faults(schema_of(&T::name(), describe).as_deref(), body, stopped_at)
+}
+
+fn faults(schema: Option<&Schema>, body: &[u8], stopped_at: &Path) -> Vec<FieldError> {
     let mut faults: Vec<FieldError> = duplicate_members(body)
         .into_iter()
         .map(|pointer| FieldError::body(pointer, "duplicate_member", "This member is duplicated."))
-        .chain(schema_faults::<T>(body).unwrap_or_default())
+        .chain(schema.and_then(|schema| schema_faults(schema, body)).unwrap_or_default())
         .collect();
     let stopped_at = pointer(stopped_at);
     let explained = |fault: &FieldError| {
@@ -56,37 +69,34 @@ fn pointer(path: &Path) -> String {
     pointer
 }
 
-/// All violations of the type's schema; `None` if the schema cannot be used.
-fn schema_faults<T: ToSchema>(body: &[u8]) -> Option<Vec<FieldError>> {
+/// All violations of the type's schema; `None` if the body is not JSON.
+fn schema_faults(schema: &Schema, body: &[u8]) -> Option<Vec<FieldError>> {
     let value: Value = serde_json::from_slice(body).ok()?;
-    let faults = schema_of::<T>()?.faults(&value);
+    let faults = schema.faults(&value);
     let faults =
         faults.into_iter().map(|fault| FieldError::body(fault.pointer, fault.code, fault.message));
     Some(faults.collect())
 }
 
 /// The compiled schema of a type. Compiling takes milliseconds, so it happens once for each type.
-fn schema_of<T: ToSchema>() -> Option<Arc<Schema>> {
+fn schema_of(name: &str, describe: fn() -> Described) -> Option<Arc<Schema>> {
     static COMPILED: Mutex<Option<HashMap<String, Arc<Schema>>>> = Mutex::new(None);
     let compiled = || COMPILED.lock().unwrap_or_else(PoisonError::into_inner);
-    let name = T::name().into_owned();
-    if let Some(known) = compiled().as_ref().and_then(|known| known.get(&name).cloned()) {
+    if let Some(known) = compiled().as_ref().and_then(|known| known.get(name).cloned()) {
         return Some(known);
     }
-    let schema = Arc::new(compile::<T>()?);
-    compiled().get_or_insert_default().insert(name, Arc::clone(&schema));
+    let schema = Arc::new(compile(name, describe())?);
+    compiled().get_or_insert_default().insert(name.to_owned(), Arc::clone(&schema));
     Some(schema)
 }
 
-fn compile<T: ToSchema>() -> Option<Schema> {
-    let mut schemas = vec![(T::name().into_owned(), T::schema())];
-    T::schemas(&mut schemas);
+fn compile(name: &str, schemas: Described) -> Option<Schema> {
     let schemas: serde_json::Map<String, Value> = schemas
         .into_iter()
         .map(|(name, schema)| Some((name, serde_json::to_value(schema).ok()?)))
         .collect::<Option<_>>()?;
     let described = json!({
-        "$ref": format!("#/components/schemas/{}", T::name()),
+        "$ref": format!("#/components/schemas/{name}"),
         "components": { "schemas": schemas }
     });
     Schema::compile(described, true).ok()

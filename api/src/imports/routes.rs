@@ -4,7 +4,6 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use permanence_api_macros::{dto, op};
 use permanence_core::care::CollectionYear;
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::record::{Import, ImportStatus, IssueFilter};
@@ -15,7 +14,8 @@ use super::views::{ImportIssueView, ImportKind, ImportView, IssueSeverity};
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::{
-    Accepted, Idempotency, JsonOrForm, Listing, Page, Path, Query, Reply, StoredAnswer, Tagged,
+    Accepted, Idempotency, JsonOrForm, Listing, Page, Path, Query, Reply, Routes, StoredAnswer,
+    Tagged,
 };
 use crate::problem::{FieldError, Problem};
 use crate::service::{Caller, Creation, Idempotent, ServiceError};
@@ -24,12 +24,8 @@ use crate::store::idempotency::FirstAnswer;
 use crate::store::ids::ImportId;
 
 /// Registers the routes of this module.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_imports)
-        .service(create_import)
-        .service(get_import)
-        .service(list_import_issues);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_imports).add(create_import).add(get_import).add(list_import_issues);
 }
 
 /// Path of an import.

@@ -1,9 +1,7 @@
 //! The complete API description: the parts common to all operations, and post-processing.
 
-use std::cell::Cell;
 use std::collections::BTreeSet;
 
-use actix_web::App;
 use serde_json::{Value, json};
 use utoipa::openapi::info::{ContactBuilder, InfoBuilder, LicenseBuilder};
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
@@ -12,10 +10,9 @@ use utoipa::openapi::{
     Components, OpenApi, OpenApiBuilder, Paths, Ref, RefOr, ResponseBuilder, ServerBuilder,
 };
 use utoipa::{PartialSchema, ToSchema};
-use utoipa_actix_web::AppExt;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::sketch::{BEARER, content, header};
+use crate::http::{Configure, Routes};
 use crate::problem::{FieldError, PROBLEM_JSON, Place, Problem, ProblemBody, ProblemCode};
 
 const ABOUT: &str = "Permanence panels of English councils: cases, sittings, bookings, decisions and drift, under each council's own policy.\n\n\
@@ -50,23 +47,16 @@ const TAGS: &[(&str, &str)] = &[
     ("Audit", "Changes and reads, with the caller responsible for each."),
 ];
 
-thread_local! {
-    static BEING_BUILT: Cell<bool> = const { Cell::new(false) };
-}
-
-/// Whether this thread registers the routes for the API description. Each worker of a server registers them too, to serve them, and
-/// would otherwise describe every route again: megabytes of memory and a large part of the time to start.
-pub(crate) fn is_being_built() -> bool {
-    BEING_BUILT.get()
-}
-
-/// Builds the API description of these routes from the router alone; needs no server, database or plugin.
-pub fn document(routes: impl FnOnce(&mut ServiceConfig<'_>)) -> Value {
-    BEING_BUILT.set(true);
-    let (_, gathered) =
-        App::new().into_utoipa_app().openapi(frame()).configure(routes).split_for_parts();
-    BEING_BUILT.set(false);
-    finish(gathered)
+/// Builds the API description of these routes; needs no server, database or plugin.
+pub fn document(routes: Configure) -> Value {
+    let mut document = frame();
+    for endpoint in Routes::of(routes) {
+        let mut sketch = (endpoint.sketch)();
+        let components = document.components.get_or_insert_with(Components::new);
+        components.schemas.extend(std::mem::take(&mut sketch.schemas));
+        document.paths.merge(sketch.into_paths(&endpoint));
+    }
+    finish(document)
 }
 
 fn frame() -> OpenApi {
@@ -91,7 +81,7 @@ fn frame() -> OpenApi {
 }
 
 /// Adds the parts that operations refer to: problems, the security scheme, tags and examples.
-pub fn finish(mut document: OpenApi) -> Value {
+fn finish(mut document: OpenApi) -> Value {
     let used: BTreeSet<String> =
         operations(&document).filter_map(|operation| operation.tags.clone()).flatten().collect();
     document.tags = Some(

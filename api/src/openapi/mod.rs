@@ -4,7 +4,6 @@
 //! [`document()`] builds the API description.
 //! Nothing is described twice, so the description cannot differ from the code.
 
-mod addresses;
 mod codes;
 mod document;
 mod examples;
@@ -15,9 +14,7 @@ pub mod postman;
 mod sketch;
 mod values;
 
-pub use addresses::Addresses;
-pub(crate) use document::is_being_built;
-pub use document::{document, finish};
+pub use document::document;
 pub use live::{CouncilExamples, LiveExamples};
 pub use sketch::Sketch;
 pub(crate) use sketch::content;

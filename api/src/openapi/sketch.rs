@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use actix_web::http::Method;
 use serde_json::{Value, json};
 use utoipa::ToSchema;
 use utoipa::openapi::path::{
@@ -14,7 +15,7 @@ use utoipa::openapi::{
     Responses, SecurityRequirement,
 };
 
-use crate::http::Deprecated;
+use crate::http::Endpoint;
 
 /// Name of the only security scheme.
 pub(crate) const BEARER: &str = "bearer";
@@ -25,7 +26,6 @@ const ALWAYS: [u16; 5] = [400, 406, 429, 500, 503];
 /// The description of one operation.
 #[derive(Default)]
 pub struct Sketch {
-    id: String,
     tag: String,
     summary: String,
     description: String,
@@ -33,7 +33,6 @@ pub struct Sketch {
     scope: Option<String>,
     permission: Option<String>,
     conditional: bool,
-    deprecated: Option<Deprecated>,
     problems: BTreeSet<u16>,
     responses: BTreeMap<u16, Response>,
     body: Option<utoipa::openapi::request_body::RequestBody>,
@@ -44,15 +43,9 @@ pub struct Sketch {
 }
 
 impl Sketch {
-    /// Marks the operation as deprecated.
-    pub fn deprecated(&mut self, deprecated: Deprecated) {
-        self.deprecated = Some(deprecated);
-    }
-
     /// Starts the description of an operation.
-    pub fn new(id: &str, tag: &str, summary: &str, description: &str, status: &str) -> Self {
+    pub fn new(tag: &str, summary: &str, description: &str, status: &str) -> Self {
         Self {
-            id: id.to_owned(),
             tag: tag.to_owned(),
             summary: summary.to_owned(),
             description: description.to_owned(),
@@ -176,7 +169,11 @@ impl Sketch {
     /// Adds a response with a page of items.
     pub fn page<T: ToSchema>(&mut self) {
         let item = self.refer::<T>();
-        let name = format!("{}Page", T::name());
+        self.page_of(&T::name(), item);
+    }
+
+    fn page_of(&mut self, item_name: &str, item: RefOr<Schema>) {
+        let name = format!("{item_name}Page");
         let cursor = ObjectBuilder::new()
             .schema_type(SchemaType::from_iter([Type::String, Type::Null]))
             .description(Some(
@@ -187,7 +184,7 @@ impl Sketch {
             .build();
         let page = ObjectBuilder::new()
             .schema_type(SchemaType::Type(Type::Object))
-            .description(Some(format!("A page of a list of {}.", T::name())))
+            .description(Some(format!("A page of a list of {item_name}.")))
             .property(
                 "items",
                 ArrayBuilder::new()
@@ -215,13 +212,16 @@ impl Sketch {
         RefOr::Ref(Ref::from_schema_name(name))
     }
 
-    /// The schemas used by the operation.
-    pub fn into_schemas(self) -> Vec<(String, RefOr<Schema>)> {
-        self.schemas
-    }
-
-    /// Completes the description for a path and method.
-    pub fn into_paths(mut self, path: &str, method: HttpMethod) -> Paths {
+    /// Completes the description of an operation.
+    pub fn into_paths(mut self, endpoint: &Endpoint) -> Paths {
+        let Endpoint { id, path, deprecated, .. } = *endpoint;
+        let method = match endpoint.method {
+            Method::POST => HttpMethod::Post,
+            Method::PUT => HttpMethod::Put,
+            Method::PATCH => HttpMethod::Patch,
+            Method::DELETE => HttpMethod::Delete,
+            _ => HttpMethod::Get,
+        };
         if path.contains('{') {
             self.problems(&[404]);
         }
@@ -241,7 +241,7 @@ impl Sketch {
         let mut responses = Responses::new();
         for (status, mut response) in self.responses {
             response.headers.insert("X-Request-ID".to_owned(), RefOr::T(header("X-Request-ID")));
-            for name in self.deprecated.iter().flat_map(|_| ["Deprecation", "Sunset"]) {
+            for name in deprecated.iter().flat_map(|_| ["Deprecation", "Sunset"]) {
                 response.headers.insert(name.to_owned(), RefOr::T(header(name)));
             }
             responses.responses.insert(status.to_string(), RefOr::T(response));
@@ -254,20 +254,20 @@ impl Sketch {
             Some(scope) => vec![SecurityRequirement::new(BEARER, [scope.as_str()])],
             None => Vec::new(),
         };
-        let ending = self.deprecated.map(|deprecated| format!("\n\n{}", deprecated.sentence()));
+        let ending = deprecated.map(|deprecated| format!("\n\n{}", deprecated.sentence()));
         let permission = self
             .permission
             .unwrap_or_else(|| "Permission: none; this operation is public.".to_owned());
         let mut operation = OperationBuilder::new()
             .tag(self.tag)
-            .operation_id(Some(self.id))
+            .operation_id(Some(id))
             .summary(Some(self.summary))
             .description(Some(format!(
                 "{}\n\n{permission}{}",
                 self.description,
                 ending.unwrap_or_default()
             )))
-            .deprecated(self.deprecated.map(|_| utoipa::openapi::Deprecated::True))
+            .deprecated(deprecated.map(|_| utoipa::openapi::Deprecated::True))
             .securities(Some(security))
             .responses(responses)
             .request_body(self.body);

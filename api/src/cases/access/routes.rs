@@ -2,7 +2,6 @@
 
 use chrono::{DateTime, Utc};
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::record::{AccessFilter, CaseAccess};
@@ -13,19 +12,20 @@ use crate::auth::{Authz, Right, scope};
 use crate::cases::routes::CasePath;
 use crate::http::outcome::{admits, created, once};
 use crate::http::{
-    Created, Idempotency, IfMatch, Json, Listing, Operations, Page, Path, Query, Reply, Tagged,
+    Created, Idempotency, IfMatch, Json, Listing, Operations, Page, Path, Query, Reply, Routes,
+    Tagged,
 };
 use crate::panel::bookings::routes::Reason;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(get_case_restriction)
-        .service(set_case_restriction)
-        .service(grant_case_access)
-        .service(list_case_access)
-        .service(revoke_case_access)
-        .service(take_emergency_access);
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(get_case_restriction)
+        .add(set_case_restriction)
+        .add(grant_case_access)
+        .add(list_case_access)
+        .add(revoke_case_access)
+        .add(take_emergency_access);
 }
 
 /// Path of an access.

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use serde_json::{Map, Value};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::record::CareEvent;
@@ -19,16 +18,12 @@ use crate::cases::routes::CasePath;
 use crate::http::outcome::{admits, created, once};
 use crate::http::{
     Created, Idempotency, IfMatch, Json, Listing, MergePatch, Page, Patch, Path, Query, Reply,
-    Tagged,
+    Routes, Tagged,
 };
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_care_events)
-        .service(create_care_event)
-        .service(get_care_event)
-        .service(update_care_event);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_care_events).add(create_care_event).add(get_care_event).add(update_care_event);
 }
 
 /// Path of a care event.

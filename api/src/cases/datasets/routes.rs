@@ -4,18 +4,17 @@ use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_pages::{Cell, csv};
 use serde_json::{Value, json};
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::steps::{Steps, list};
 use crate::app::State;
 use crate::auth::{Authz, scope};
-use crate::http::{Json, Reply, Spreadsheet};
+use crate::http::{Json, Reply, Routes, Spreadsheet};
 use crate::openapi::set;
 use crate::panel::views::context;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(export_permanence_rows).service(export_adoptions);
+pub fn configure(routes: &mut Routes) {
+    routes.add(export_permanence_rows).add(export_adoptions);
 }
 
 /// The columns of the table `ssd_permanence`.

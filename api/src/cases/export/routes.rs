@@ -3,7 +3,6 @@
 use chrono::{DateTime, Utc};
 use permanence_api_macros::{dto, op};
 use serde_json::Value;
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::service;
@@ -11,11 +10,11 @@ use super::service::{CaseExport, ExportedRecord, Readers};
 use crate::app::State;
 use crate::auth::{Authz, Right, scope};
 use crate::cases::routes::CasePath;
-use crate::http::{Json, Path, Printed, Reply};
+use crate::http::{Json, Path, Printed, Reply, Routes};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(export_case).service(export_case_page);
+pub fn configure(routes: &mut Routes) {
+    routes.add(export_case).add(export_case_page);
 }
 
 /// Everything that is held on a child.

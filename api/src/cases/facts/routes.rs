@@ -6,7 +6,6 @@ use permanence_api_macros::{dto, op};
 use permanence_core::FactName;
 use permanence_core::facts::Dictionary;
 use serde_json::Value;
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::known::{KnownFact, OtherValue};
@@ -17,19 +16,16 @@ use crate::auth::{Authz, Right, scope};
 use crate::cases::routes::CasePath;
 use crate::http::outcome::admits;
 use crate::http::{
-    IfMatch, Json, Listing, MaybeMatch, NoContent, Operations, Page, Path, Query, Reply, Tagged,
+    IfMatch, Json, Listing, MaybeMatch, NoContent, Operations, Page, Path, Query, Reply, Routes,
+    Tagged,
 };
 use crate::panel::bookings::routes::Reason;
 use crate::problem::Problem;
 use crate::service::{Caller, ServiceError, Services};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_case_facts)
-        .service(get_case_fact)
-        .service(put_case_fact)
-        .service(withdraw_case_fact);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_case_facts).add(get_case_fact).add(put_case_fact).add(withdraw_case_fact);
 }
 
 /// Path of a fact.

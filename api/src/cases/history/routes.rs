@@ -4,7 +4,6 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use serde_json::Value;
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::record::{TimelineEntry, TimelineKind};
@@ -13,11 +12,11 @@ use super::service::{CaseChange, StandingRecord};
 use crate::app::State;
 use crate::auth::{Authz, Right, scope};
 use crate::cases::routes::CasePath;
-use crate::http::{Json, Listing, Page, Path, Query, Reply};
+use crate::http::{Json, Listing, Page, Path, Query, Reply, Routes};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(get_case_history).service(get_case_as_of).service(get_case_timeline);
+pub fn configure(routes: &mut Routes) {
+    routes.add(get_case_history).add(get_case_as_of).add(get_case_timeline);
 }
 
 /// Page of the changes of a case.

@@ -2,7 +2,6 @@
 //! own permission.
 
 use permanence_api_macros::op;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::views::CaseOverview;
 use crate::app::State;
@@ -23,7 +22,7 @@ use crate::drift::exceptions::service::{ExceptionFilter, ExceptionQuestion, Exce
 use crate::drift::trackers::lists as trackers;
 use crate::drift::trackers::record::EntryFilter;
 use crate::drift::trackers::views::TrackerEntryView;
-use crate::http::{Json, Path, Reply};
+use crate::http::{Json, Path, Reply, Routes};
 use crate::panel::bookings::lists as bookings;
 use crate::panel::bookings::record::BookingFilter;
 use crate::panel::bookings::views::BookingSummary;
@@ -46,8 +45,8 @@ use crate::store::ids::CaseId;
 const MOST: u16 = 200;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(get_case_overview);
+pub fn configure(routes: &mut Routes) {
+    routes.add(get_case_overview);
 }
 
 /// The context for another permission of the caller; `None` without it.

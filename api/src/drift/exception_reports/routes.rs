@@ -6,7 +6,6 @@ use std::sync::Arc;
 use chrono::{DateTime, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_core::ClauseId;
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::record::{ExceptionReport, ExceptionReportStatus, ReportFilter};
@@ -18,19 +17,21 @@ use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::cases::routes::CasePath;
 use crate::http::outcome::{admits, created, once};
-use crate::http::{Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Tagged};
+use crate::http::{
+    Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
+};
 use crate::panel::people::names::Names;
 use crate::panel::views::{code, context};
 use crate::policy::ask::CouncilContext;
 use crate::problem::{FieldError, Problem};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_exception_reports)
-        .service(create_exception_report)
-        .service(get_exception_report)
-        .service(sign_off_exception_report);
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(list_exception_reports)
+        .add(create_exception_report)
+        .add(get_exception_report)
+        .add(sign_off_exception_report);
 }
 
 /// Path of an exception report.

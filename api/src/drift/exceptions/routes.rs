@@ -7,7 +7,6 @@ use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_core::evaluation::Severity;
 use permanence_core::{Answer, Certainty, Finding};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::service::{
@@ -16,12 +15,12 @@ use super::service::{
 use super::{listing, service};
 use crate::app::State;
 use crate::auth::{Authz, Right, scope};
-use crate::http::{Json, Listing, Operations, Page, Path, Query, Reply};
+use crate::http::{Json, Listing, Operations, Page, Path, Query, Reply, Routes};
 use crate::policy::filters::Filters;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(list_exceptions).service(get_exception_summary).service(list_checkpoints);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_exceptions).add(get_exception_summary).add(list_checkpoints);
 }
 
 /// Path of a case.

@@ -6,7 +6,6 @@ use std::sync::Arc;
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use serde_json::{Map, Value};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::lists::SectionCount;
@@ -19,7 +18,8 @@ use crate::auth::{Authz, scope};
 use crate::cases::routes::CasePath;
 use crate::http::outcome::{admits, created, once};
 use crate::http::{
-    Created, Idempotency, IfMatch, Json, Listing, MergePatch, Page, Path, Query, Reply, Tagged,
+    Created, Idempotency, IfMatch, Json, Listing, MergePatch, Page, Path, Query, Reply, Routes,
+    Tagged,
 };
 use crate::panel::people::names::Names;
 use crate::panel::views::{context, optional_code, texts};
@@ -27,13 +27,13 @@ use crate::policy::ask::CouncilContext;
 use crate::policy::filters::Filters;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_tracker_sections)
-        .service(list_tracker_entries)
-        .service(record_tracker_entry)
-        .service(get_tracker_entry)
-        .service(update_tracker_entry);
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(list_tracker_sections)
+        .add(list_tracker_entries)
+        .add(record_tracker_entry)
+        .add(get_tracker_entry)
+        .add(update_tracker_entry);
 }
 
 /// Path of a tracker entry.

@@ -3,7 +3,6 @@
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use serde_json::{Map, Value};
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::moves::{Destination, Transfer};
 use super::record::Feedback;
@@ -13,13 +12,13 @@ use super::{moves, service};
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::outcome::admits;
-use crate::http::{IfMatch, Json, Path, Reply, Tagged};
+use crate::http::{IfMatch, Json, Path, Reply, Routes, Tagged};
 use crate::panel::views::{code, context, optional_code};
 use crate::problem::{FieldError, Problem};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(transfer_tracker_entry).service(record_tracker_feedback);
+pub fn configure(routes: &mut Routes) {
+    routes.add(transfer_tracker_entry).add(record_tracker_feedback);
 }
 
 /// A move on a tracker.

@@ -2,7 +2,6 @@
 
 use chrono::{DateTime, Utc};
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::record::{Webhook, WebhookStatus};
@@ -13,18 +12,18 @@ use crate::auth::{Authz, Right, scope};
 use crate::http::outcome::{admits, created, once};
 use crate::http::{
     Created, Idempotency, IfMatch, Json, Listing, MergePatch, NoContent, Operations, Page, Patch,
-    Path, Query, Reply, Tagged, given,
+    Path, Query, Reply, Routes, Tagged, given,
 };
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_webhooks)
-        .service(create_webhook)
-        .service(get_webhook)
-        .service(update_webhook)
-        .service(remove_webhook)
-        .service(rotate_webhook_secret);
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(list_webhooks)
+        .add(create_webhook)
+        .add(get_webhook)
+        .add(update_webhook)
+        .add(remove_webhook)
+        .add(rotate_webhook_secret);
 }
 
 /// Path of a webhook.

@@ -2,7 +2,6 @@
 
 use chrono::{DateTime, Utc};
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::record::{Delivery, DeliveryStatus};
@@ -10,11 +9,11 @@ use super::routes::WebhookPath;
 use super::service;
 use crate::app::State;
 use crate::auth::{Authz, Right, scope};
-use crate::http::{Json, Listing, Operations, Page, Path, Query, Reply};
+use crate::http::{Json, Listing, Operations, Page, Path, Query, Reply, Routes};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(list_webhook_deliveries).service(redeliver_webhook);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_webhook_deliveries).add(redeliver_webhook);
 }
 
 /// Path of a delivery.

@@ -2,7 +2,6 @@
 //! it.
 
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::{
@@ -10,19 +9,20 @@ use super::{
     Path, Query, Reply, Tagged,
 };
 use crate::auth::{Authz, scope};
+use crate::http::Routes;
 use crate::problem::Problem;
 
 /// Registers the routes of this module.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_notes)
-        .service(create_note)
-        .service(get_note)
-        .service(update_note)
-        .service(remove_note)
-        .service(count_notes)
-        .service(get_number_of_notes)
-        .service(break_down);
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(list_notes)
+        .add(create_note)
+        .add(get_note)
+        .add(update_note)
+        .add(remove_note)
+        .add(count_notes)
+        .add(get_number_of_notes)
+        .add(break_down);
 }
 
 /// Path of a note.

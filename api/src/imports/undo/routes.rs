@@ -2,13 +2,12 @@
 
 use chrono::{DateTime, Utc};
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::record::ImportUndo;
 use super::work::FAILED;
 use crate::app::State;
 use crate::auth::{Authz, scope};
-use crate::http::{Accepted, Json, Path, Reply};
+use crate::http::{Accepted, Json, Path, Reply, Routes};
 use crate::imports::record::ImportStatus;
 use crate::imports::routes::{ImportPath, location};
 use crate::imports::service as imports;
@@ -17,8 +16,8 @@ use crate::imports::views::ImportView;
 use crate::problem::Problem;
 
 /// Registers the routes of this module.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(undo_import);
+pub fn configure(routes: &mut Routes) {
+    routes.add(undo_import);
 }
 
 /// A request to undo an import.

@@ -1,7 +1,6 @@
 //! Attendance at sittings. Permission: `panel.manage`.
 
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::record::Capacity;
@@ -10,14 +9,14 @@ use super::{record as stored, service};
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::outcome::admits;
-use crate::http::{IfMatch, Json, Path, Reply, Tagged};
+use crate::http::{IfMatch, Json, Path, Reply, Routes, Tagged};
 use crate::panel::sittings::routes::SittingPath;
 use crate::panel::sittings::views::SittingDetail;
 use crate::panel::views::{code, context, optional_code};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(record_attendance);
+pub fn configure(routes: &mut Routes) {
+    routes.add(record_attendance);
 }
 
 /// Attendance at a sitting: the complete list, which replaces the previous one.

@@ -4,7 +4,6 @@
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use serde_json::{Map, Value};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::lists::Listed;
@@ -16,7 +15,9 @@ use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::external::record::ExternalRef;
 use crate::http::outcome::{admits, created, once};
-use crate::http::{Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Tagged};
+use crate::http::{
+    Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
+};
 use crate::panel::people::names::Names;
 use crate::panel::sittings::places::Place;
 use crate::panel::views::{code, context, optional_code, time};
@@ -24,15 +25,15 @@ use crate::policy::filters::Filters;
 use crate::store::ids::BookingId;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_bookings)
-        .service(create_booking)
-        .service(get_booking)
-        .service(withdraw_booking)
-        .service(defer_booking)
-        .service(adjourn_booking)
-        .service(move_booking);
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(list_bookings)
+        .add(create_booking)
+        .add(get_booking)
+        .add(withdraw_booking)
+        .add(defer_booking)
+        .add(adjourn_booking)
+        .add(move_booking);
 }
 
 /// Path of a booking.

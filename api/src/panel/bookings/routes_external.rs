@@ -1,7 +1,6 @@
 //! Bookings by their ids in other systems. Permissions: `panel.read` and `panel.book`, within the caller's scope.
 
 use permanence_api_macros::op;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::external;
 use super::routes::{BookingCreate, new_booking};
@@ -10,12 +9,12 @@ use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::external::views::ExternalPath;
 use crate::http::outcome::admits;
-use crate::http::{Json, MaybeMatch, Path, Reply, Tagged};
+use crate::http::{Json, MaybeMatch, Path, Reply, Routes, Tagged};
 use crate::panel::views::context;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(get_external_booking).service(put_external_booking);
+pub fn configure(routes: &mut Routes) {
+    routes.add(get_external_booking).add(put_external_booking);
 }
 
 /// Get a booking by its id in another system

@@ -4,7 +4,6 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use serde_json::{Map, json};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::views::BulkResults;
@@ -12,7 +11,7 @@ use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::external::record::ExternalRef;
 use crate::http::outcome::{admits, created, once};
-use crate::http::{Idempotency, IfMatch, Json, Reply};
+use crate::http::{Idempotency, IfMatch, Json, Reply, Routes};
 use crate::panel::attendance::routes::AttendanceRecord;
 use crate::panel::attendance::service as attendance;
 use crate::panel::bookings::service::Judged;
@@ -26,8 +25,8 @@ use crate::policy::ask::CouncilContext;
 use crate::problem::Problem;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(submit_papers).service(record_attendance_lists).service(complete_actions);
+pub fn configure(routes: &mut Routes) {
+    routes.add(submit_papers).add(record_attendance_lists).add(complete_actions);
 }
 
 /// Several papers.

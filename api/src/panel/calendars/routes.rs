@@ -10,7 +10,6 @@ use permanence_core::CouncilCode;
 use serde_json::Value;
 use utoipa::openapi::RefOr;
 use utoipa::openapi::schema::{ObjectBuilder, Schema, SchemaType, Type};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::record::{CalendarFeed, CalendarOf};
@@ -21,7 +20,7 @@ use crate::auth::{Authz, Right, scope};
 use crate::http::outcome::{admits, created, once};
 use crate::http::{
     Created, ETag, Idempotency, IfMatch, Json, Listing, Operations, Page, Path, Query, Reply,
-    Tagged,
+    Routes, Tagged,
 };
 use crate::openapi::{Answers, Sketch, content};
 use crate::panel::people::service::Named;
@@ -31,12 +30,12 @@ use crate::problem::Problem;
 const ICALENDAR: &str = "text/calendar";
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_calendar_feeds)
-        .service(create_calendar_feed)
-        .service(revoke_calendar_feed)
-        .service(get_calendar);
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(list_calendar_feeds)
+        .add(create_calendar_feed)
+        .add(revoke_calendar_feed)
+        .add(get_calendar);
 }
 
 /// Path of a calendar feed.

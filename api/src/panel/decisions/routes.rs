@@ -3,7 +3,6 @@
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use serde_json::{Map, Value};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::record::{Decision, DecisionCursor, DecisionFilter, DecisionKind, DecisionStatus};
@@ -13,15 +12,17 @@ use super::{record as stored, service};
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::outcome::{admits, created, once};
-use crate::http::{Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Tagged};
+use crate::http::{
+    Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
+};
 use crate::panel::bookings::routes::BookingPath;
 use crate::panel::people::names::Names;
 use crate::panel::views::{code, context, optional_code};
 use crate::policy::filters::Filters;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(record_decision).service(list_decisions).service(get_decision);
+pub fn configure(routes: &mut Routes) {
+    routes.add(record_decision).add(list_decisions).add(get_decision);
 }
 
 /// Path of a decision.

@@ -3,7 +3,6 @@
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use serde_json::Map;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::recommendation;
 use super::record::MemberView;
@@ -12,13 +11,13 @@ use super::views::{DecisionView, MemberViewRecord};
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::outcome::{admits, created, once};
-use crate::http::{Created, Idempotency, IfMatch, Json, Path, Reply};
+use crate::http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes};
 use crate::panel::bookings::routes::BookingPath;
 use crate::panel::views::{code, context};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(record_recommendation);
+pub fn configure(routes: &mut Routes) {
+    routes.add(record_recommendation);
 }
 
 /// What a panel recommends to the person who decides.

@@ -3,7 +3,6 @@
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use serde_json::{Map, Value};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::routes::{DecisionPath, DecisionRecord};
@@ -14,12 +13,12 @@ use super::{ratification, urgent};
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::outcome::{admits, created, once};
-use crate::http::{Created, Idempotency, IfMatch, Json, Path, Reply};
+use crate::http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes};
 use crate::panel::views::{code, context};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(record_urgent_decision).service(ratify_urgent_decision);
+pub fn configure(routes: &mut Routes) {
+    routes.add(record_urgent_decision).add(ratify_urgent_decision);
 }
 
 /// An urgent decision made outside panel.

@@ -1,7 +1,6 @@
 //! Withdrawing and correcting decisions. Permission: `panel.decide`, within the caller's scope.
 
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::routes::{DecisionPath, DecisionRecord};
 use super::service::Decided;
@@ -10,13 +9,13 @@ use super::withdrawal;
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::outcome::{admits, created, once};
-use crate::http::{Created, Idempotency, IfMatch, Json, Path, Reply, Tagged};
+use crate::http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes, Tagged};
 use crate::panel::bookings::routes::Reason;
 use crate::panel::views::context;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(withdraw_decision).service(correct_decision);
+pub fn configure(routes: &mut Routes) {
+    routes.add(withdraw_decision).add(correct_decision);
 }
 
 /// The correction of a decision.

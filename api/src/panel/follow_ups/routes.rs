@@ -3,7 +3,6 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
@@ -11,7 +10,7 @@ use super::service;
 use super::views::FollowUpView;
 use crate::app::State;
 use crate::auth::{Authz, scope};
-use crate::http::{Listing, Page, Query, Reply};
+use crate::http::{Listing, Page, Query, Reply, Routes};
 use crate::panel::people::names::Names;
 use crate::panel::views::context;
 use crate::policy::ask::CouncilContext;
@@ -19,12 +18,8 @@ use crate::policy::filters::Filters;
 use crate::store::ids::FollowUpId;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_actions)
-        .service(list_letters)
-        .service(list_records)
-        .service(list_distribution);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_actions).add(list_letters).add(list_records).add(list_distribution);
 }
 
 /// Filters of a list of follow-ups.

@@ -4,7 +4,6 @@
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use serde_json::{Map, Value, json};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::completion::{
@@ -18,18 +17,18 @@ use super::{completion, letters};
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::outcome::admits;
-use crate::http::{IfMatch, Json, Path, Reply, Tagged};
+use crate::http::{IfMatch, Json, Path, Reply, Routes, Tagged};
 use crate::panel::views::{codes, context};
 use crate::policy::ask::CouncilContext;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(complete_action)
-        .service(draft_letter)
-        .service(issue_letter)
-        .service(complete_record)
-        .service(complete_distribution);
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(complete_action)
+        .add(draft_letter)
+        .add(issue_letter)
+        .add(complete_record)
+        .add(complete_distribution);
 }
 
 /// Path of an action.

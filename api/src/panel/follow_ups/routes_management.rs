@@ -2,7 +2,6 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::management;
@@ -13,15 +12,15 @@ use super::views::FollowUpView;
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::outcome::admits;
-use crate::http::{IfMatch, Json, MergePatch, Patch, Path, Reply, Tagged};
+use crate::http::{IfMatch, Json, MergePatch, Patch, Path, Reply, Routes, Tagged};
 use crate::panel::bookings::routes::Reason;
 use crate::panel::people::service::Named;
 use crate::panel::views::{context, optional_code};
 use crate::problem::{FieldError, Problem};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(update_follow_up).service(cancel_follow_up).service(escalate_follow_up);
+pub fn configure(routes: &mut Routes) {
+    routes.add(update_follow_up).add(cancel_follow_up).add(escalate_follow_up);
 }
 
 /// Changes to an open follow-up.

@@ -4,7 +4,6 @@
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use serde_json::Map;
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::approval::approve;
@@ -17,17 +16,13 @@ use super::views::FollowUpView;
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::outcome::admits;
-use crate::http::{IfMatch, Json, Listing, Page, Path, Query, Reply, Tagged};
+use crate::http::{IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged};
 use crate::panel::bookings::routes::Reason;
 use crate::panel::views::{codes, context};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_notices)
-        .service(complete_notice)
-        .service(approve_minutes)
-        .service(reopen_follow_up);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_notices).add(complete_notice).add(approve_minutes).add(reopen_follow_up);
 }
 
 /// Path of a notice.

@@ -3,7 +3,6 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::record::{LegalAdvice, LegalAdviceDetails};
@@ -12,15 +11,15 @@ use super::service::NewAdvice;
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::outcome::{created, once};
-use crate::http::{Created, Idempotency, Json, Listing, Page, Path, Query, Reply};
+use crate::http::{Created, Idempotency, Json, Listing, Page, Path, Query, Reply, Routes};
 use crate::panel::bookings::routes::BookingPath;
 use crate::panel::bookings::service::Judged;
 use crate::panel::bookings::views::BookingView;
 use crate::panel::views::{code, context, optional_code};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(list_legal_advice).service(record_legal_advice);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_legal_advice).add(record_legal_advice);
 }
 
 /// Page of a list of legal advice.

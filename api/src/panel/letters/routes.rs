@@ -1,7 +1,6 @@
 //! The council's letters. Permissions: `panel.read` and `panel.manage`.
 
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::record::LetterTemplate;
 use super::service;
@@ -9,20 +8,20 @@ use crate::app::State;
 use crate::auth::{Authz, Right, scope};
 use crate::http::outcome::admits;
 use crate::http::{
-    Json, Listing, MaybeMatch, Operations, Page, Path, Printed, Query, Reply, Tagged,
+    Json, Listing, MaybeMatch, Operations, Page, Path, Printed, Query, Reply, Routes, Tagged,
 };
 use crate::panel::follow_ups::routes_completion::LetterPath;
 use crate::panel::views::context;
 use crate::service::ServiceError;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_letter_templates)
-        .service(get_letter_template)
-        .service(put_letter_template)
-        .service(get_letter_template_page)
-        .service(get_letter_page);
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(list_letter_templates)
+        .add(get_letter_template)
+        .add(put_letter_template)
+        .add(get_letter_template_page)
+        .add(get_letter_page);
 }
 
 /// Path of a template.

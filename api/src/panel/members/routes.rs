@@ -2,7 +2,6 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::record::{MemberFilter, PanelMember};
@@ -13,15 +12,15 @@ use crate::auth::{Authz, Right, scope};
 use crate::http::outcome::{admits, created, once};
 use crate::http::{
     Created, Idempotency, IfMatch, Json, Listing, MergePatch, Operations, Page, Patch, Path, Query,
-    Reply, Tagged,
+    Reply, Routes, Tagged,
 };
 use crate::panel::views::{code, context, optional_code};
 use crate::policy::filters::Filters;
 use crate::problem::{FieldError, Problem};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(list_members).service(appoint_member).service(get_member).service(update_member);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_members).add(appoint_member).add(get_member).add(update_member);
 }
 
 /// Path of a panel member.

@@ -2,7 +2,6 @@
 //! requires `minutes.privileged.read`.
 
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::record::Minutes;
@@ -15,20 +14,20 @@ use crate::cases::record::CaseScope;
 use crate::http::outcome::{admits, created, once};
 use crate::http::{
     Created, Idempotency, IfMatch, Json, Listing, MergePatch, Page, Patch, Path, Printed, Query,
-    Reply, Tagged,
+    Reply, Routes, Tagged,
 };
 use crate::panel::sittings::routes::SittingPath;
 use crate::panel::sittings::service::get as sitting;
 use crate::panel::views::context;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_minutes)
-        .service(draft_minutes)
-        .service(get_minutes)
-        .service(update_minutes)
-        .service(get_minutes_page);
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(list_minutes)
+        .add(draft_minutes)
+        .add(get_minutes)
+        .add(update_minutes)
+        .add(get_minutes_page);
 }
 
 /// Path of minutes.

@@ -2,7 +2,6 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::routes::{MinutesPath, privileged, tagged};
 use super::sign_off;
@@ -10,12 +9,12 @@ use super::views::MinutesView;
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::outcome::admits;
-use crate::http::{IfMatch, Json, Path, Reply, Tagged};
+use crate::http::{IfMatch, Json, Path, Reply, Routes, Tagged};
 use crate::panel::views::{codes, context};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(approve_sitting_minutes).service(distribute_minutes);
+pub fn configure(routes: &mut Routes) {
+    routes.add(approve_sitting_minutes).add(distribute_minutes);
 }
 
 /// The chair's approval of a sitting's minutes.

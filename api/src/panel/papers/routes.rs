@@ -3,7 +3,6 @@
 
 use chrono::{DateTime, Utc};
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::service::{Keeping, NewPaper};
@@ -12,15 +11,15 @@ use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::external::record::ExternalRef;
 use crate::http::outcome::{admits, created, once};
-use crate::http::{Created, Idempotency, IfMatch, Json, Path, Reply, Tagged};
+use crate::http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes, Tagged};
 use crate::panel::bookings::routes::BookingPath;
 use crate::panel::bookings::service::Judged;
 use crate::panel::bookings::views::BookingView;
 use crate::panel::views::{code, codes, context, optional_code};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(submit_paperwork).service(withdraw_paper).service(override_paperwork_removal);
+pub fn configure(routes: &mut Routes) {
+    routes.add(submit_paperwork).add(withdraw_paper).add(override_paperwork_removal);
 }
 
 /// A submitted paper. The document itself stays in the council's own system.

@@ -1,21 +1,20 @@
 //! Papers by their ids in other systems. Permissions: `panel.read` and `panel.book`, within the caller's scope.
 
 use permanence_api_macros::op;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::external;
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::external::views::ExternalPath;
 use crate::http::outcome::admits;
-use crate::http::{Json, MaybeMatch, Path, Reply, Tagged};
+use crate::http::{Json, MaybeMatch, Path, Reply, Routes, Tagged};
 use crate::panel::bookings::views::BookingView;
 use crate::panel::bulk::routes::{BookingPaper, new_paper};
 use crate::panel::views::context;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(get_external_paper).service(put_external_paper);
+pub fn configure(routes: &mut Routes) {
+    routes.add(get_external_paper).add(put_external_paper);
 }
 
 /// Get the booking of a paper by its id in another system

@@ -2,7 +2,6 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::record::{Person, PersonFilter, PersonKind};
@@ -14,14 +13,14 @@ use crate::external::record::ExternalRef;
 use crate::http::outcome::{admits, created, once};
 use crate::http::{
     Created, Idempotency, IfMatch, Json, Listing, MergePatch, Operations, Page, Patch, Path, Query,
-    Reply, Tagged,
+    Reply, Routes, Tagged,
 };
 use crate::panel::members::routes::kept;
 use crate::panel::views::{codes, context, texts};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(list_people).service(create_person).service(get_person).service(update_person);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_people).add(create_person).add(get_person).add(update_person);
 }
 
 /// Path of a person.

@@ -1,7 +1,6 @@
 //! People by their ids in other systems. Permissions: `panel.read` and `imports.write`.
 
 use permanence_api_macros::op;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::external;
 use super::routes::{PersonCreate, PersonView, new_person};
@@ -9,12 +8,12 @@ use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::external::views::ExternalPath;
 use crate::http::outcome::admits;
-use crate::http::{Json, MaybeMatch, Path, Reply, Tagged};
+use crate::http::{Json, MaybeMatch, Path, Reply, Routes, Tagged};
 use crate::panel::views::context;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(get_external_person).service(put_external_person);
+pub fn configure(routes: &mut Routes) {
+    routes.add(get_external_person).add(put_external_person);
 }
 
 /// Get a person by their id in another system

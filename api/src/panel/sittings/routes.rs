@@ -4,7 +4,6 @@ use actix_web::http::header::{HeaderValue, LOCATION};
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_core::calendar::Period;
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::creation::{Days, NewSittings, SittingsMade};
@@ -15,7 +14,9 @@ use super::{creation, page, service};
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::outcome::{created, once};
-use crate::http::{Created, Idempotency, Json, Listing, Page, Path, Printed, Query, Reply, Tagged};
+use crate::http::{
+    Created, Idempotency, Json, Listing, Page, Path, Printed, Query, Reply, Routes, Tagged,
+};
 use crate::panel::attendance::service as attendance;
 use crate::panel::bookings::lists;
 use crate::panel::views::{context, optional_code, time};
@@ -25,13 +26,13 @@ use crate::service::{Caller, ServiceError};
 use crate::store::ids::SittingId;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_sittings)
-        .service(create_sitting)
-        .service(get_sitting)
-        .service(get_agenda)
-        .service(get_agenda_page);
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(list_sittings)
+        .add(create_sitting)
+        .add(get_sitting)
+        .add(get_agenda)
+        .add(get_agenda_page);
 }
 
 /// Path of a sitting.

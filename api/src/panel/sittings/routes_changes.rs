@@ -2,7 +2,6 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::changes::SittingChanges;
 use super::routes::SittingPath;
@@ -14,13 +13,15 @@ use crate::auth::{Authz, scope};
 use crate::cases::history::routes::CaseChangeView;
 use crate::cases::history::service::changes_of_record;
 use crate::http::outcome::admits;
-use crate::http::{IfMatch, Json, Listing, MergePatch, Page, Patch, Path, Query, Reply, Tagged};
+use crate::http::{
+    IfMatch, Json, Listing, MergePatch, Page, Patch, Path, Query, Reply, Routes, Tagged,
+};
 use crate::panel::bookings::routes::Reason;
 use crate::panel::views::{code, context, time};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(update_sitting).service(reinstate_sitting).service(list_sitting_changes);
+pub fn configure(routes: &mut Routes) {
+    routes.add(update_sitting).add(reinstate_sitting).add(list_sitting_changes);
 }
 
 /// Changes to a sitting.

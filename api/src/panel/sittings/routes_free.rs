@@ -2,20 +2,19 @@
 
 use chrono::{NaiveDate, NaiveTime};
 use permanence_api_macros::{dto, op};
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::free::{FreeSitting, Wanted, next_free};
 use super::views::SittingView;
 use crate::app::State;
 use crate::auth::{Authz, scope};
-use crate::http::{Json, Query, Reply};
+use crate::http::{Json, Query, Reply, Routes};
 use crate::panel::views::context;
 use crate::policy::filters::Filters;
 use crate::problem::{FieldError, Place, Problem, ProblemCode};
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(get_next_free_sitting);
+pub fn configure(routes: &mut Routes) {
+    routes.add(get_next_free_sitting);
 }
 
 /// What is to be booked.

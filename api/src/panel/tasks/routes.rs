@@ -3,13 +3,12 @@
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_core::Code;
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::service::{self, Task};
 use crate::app::State;
 use crate::auth::{Authz, scope};
-use crate::http::{Listing, Page, Query, Reply};
+use crate::http::{Listing, Page, Query, Reply, Routes};
 use crate::panel::follow_ups::record::{FollowUp, FollowUpFilter, Whose};
 use crate::panel::follow_ups::routes::names;
 use crate::panel::follow_ups::views::{FollowUpView, completed_by};
@@ -18,8 +17,8 @@ use crate::panel::views::context;
 use crate::policy::filters::Filters;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(list_tasks);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_tasks);
 }
 
 /// Filters of the to-do list.

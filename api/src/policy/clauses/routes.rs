@@ -6,18 +6,17 @@ use permanence_core::coverage::{self, By, Link};
 use permanence_core::rulebook::{self, Clause, Policy};
 use permanence_core::{Capability, ClauseId, Request};
 use serde_json::{Map, Value};
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use crate::app::State;
 use crate::auth::{Authz, scope};
-use crate::http::{ETag, Listing, Page, Path, Query, Reply, Tagged};
+use crate::http::{ETag, Listing, Page, Path, Query, Reply, Routes, Tagged};
 use crate::policy::evaluations::service as evaluations;
 use crate::policy::filters::edition;
 use crate::problem::Problem;
 
 /// Registers the routes of this module.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(list_clauses).service(get_clause);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_clauses).add(get_clause);
 }
 
 /// Path of a clause.

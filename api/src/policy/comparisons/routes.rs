@@ -9,22 +9,21 @@ use permanence_api_macros::{dto, op};
 use permanence_core::Capability;
 use serde_json::{Map, Value};
 use sha2::{Digest as _, Sha256};
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::service;
 use super::service::{Side, Two};
 use super::views::PolicyComparison;
 use crate::app::State;
 use crate::auth::{Authz, scope};
-use crate::http::{Json, Listing, Query, Reply};
+use crate::http::{Json, Listing, Query, Reply, Routes};
 use crate::policy::evaluations::service as evaluations;
 use crate::problem::{Problem, ProblemCode};
 use crate::service::ServiceError;
 use crate::store::ids::CaseId;
 
 /// Registers the routes of this module.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(compare_councils);
+pub fn configure(routes: &mut Routes) {
+    routes.add(compare_councils);
 }
 
 /// Paging of a caseload comparison; a page covers `limit` cases.

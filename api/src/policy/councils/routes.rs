@@ -7,19 +7,18 @@ use permanence_api_macros::{dto, op};
 use permanence_core::Code;
 use permanence_core::rulebook::{self, Policy};
 use permanence_core::vocabulary::CodeList;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::views_page::CouncilPage;
 use crate::app::State;
 use crate::auth::{Authz, Permitted, scope};
-use crate::http::{ETag, Listing, Page, Query, Reply, Tagged};
+use crate::http::{ETag, Listing, Page, Query, Reply, Routes, Tagged};
 use crate::plugins::Council;
 use crate::policy::evaluations::service as evaluations;
 use crate::policy::filters::edition;
 
 /// Registers the routes of this module.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(list_councils).service(get_council).service(list_codes);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_councils).add(get_council).add(list_codes);
 }
 
 /// Paging of the list of councils.

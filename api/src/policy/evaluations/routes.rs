@@ -4,32 +4,31 @@ use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_core::{Answer, Capability, ClauseId, Request};
 use serde_json::{Map, Value};
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::service;
 use crate::app::State;
 use crate::auth::{Authz, scope};
-use crate::http::{Json, Path, Reply};
+use crate::http::{Json, Path, Reply, Routes};
 use crate::policy::clauses::routes::ClausePath;
 use crate::problem::Problem;
 
 /// Registers the routes of this module.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(evaluate_clause)
-        .service(evaluate_sittings)
-        .service(evaluate_quorum)
-        .service(evaluate_booking)
-        .service(evaluate_paperwork)
-        .service(evaluate_decision)
-        .service(evaluate_follow_up)
-        .service(evaluate_urgent_decision)
-        .service(evaluate_checkpoints)
-        .service(evaluate_exceptions)
-        .service(evaluate_routing)
-        .service(evaluate_tracking)
-        .service(evaluate_plan)
-        .service(evaluate_reports);
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(evaluate_clause)
+        .add(evaluate_sittings)
+        .add(evaluate_quorum)
+        .add(evaluate_booking)
+        .add(evaluate_paperwork)
+        .add(evaluate_decision)
+        .add(evaluate_follow_up)
+        .add(evaluate_urgent_decision)
+        .add(evaluate_checkpoints)
+        .add(evaluate_exceptions)
+        .add(evaluate_routing)
+        .add(evaluate_tracking)
+        .add(evaluate_plan)
+        .add(evaluate_reports);
 }
 
 /// Facts to evaluate, and the date of the evaluation.

@@ -3,11 +3,10 @@
 use permanence_api_macros::{dto, op};
 use permanence_core::rulebook::{self, Form, Policy};
 use serde_json::Value;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use crate::app::State;
 use crate::auth::{Authz, scope};
-use crate::http::{ETag, Listing, Page, Path, Query, Reply, Tagged};
+use crate::http::{ETag, Listing, Page, Path, Query, Reply, Routes, Tagged};
 use crate::panel::views::texts;
 use crate::policy::clauses::routes::InEdition;
 use crate::policy::evaluations::service as evaluations;
@@ -15,8 +14,8 @@ use crate::policy::filters::edition;
 use crate::problem::Problem;
 
 /// Registers the routes of this module.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(list_forms).service(get_form);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_forms).add(get_form);
 }
 
 /// Path of a form.

@@ -2,7 +2,6 @@
 
 use permanence_api_macros::{dto, op};
 use serde_json::{Map, Value};
-use utoipa_actix_web::service_config::ServiceConfig;
 use uuid::Uuid;
 
 use super::record::FormFilter;
@@ -15,20 +14,20 @@ use crate::cases::routes::CasePath;
 use crate::http::outcome::{admits, created, once};
 use crate::http::{
     Created, Idempotency, IfMatch, Json, Listing, MergePatch, Page, Patch, Path, Query, Reply,
-    Tagged,
+    Routes, Tagged,
 };
 use crate::panel::views::{code, context};
 use crate::policy::filters::Filters;
 
 /// Registers the routes of this module.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_form_submissions)
-        .service(submit_form)
-        .service(list_council_form_submissions)
-        .service(submit_council_form)
-        .service(get_form_submission)
-        .service(update_form_submission);
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(list_form_submissions)
+        .add(submit_form)
+        .add(list_council_form_submissions)
+        .add(submit_council_form)
+        .add(get_form_submission)
+        .add(update_form_submission);
 }
 
 /// Path of a submitted form.

@@ -5,19 +5,18 @@
 use permanence_api_macros::{dto, op};
 use permanence_core::rulebook::{Clause, ClauseKind};
 use serde_json::{Map, Value};
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::service;
 use super::service::Shape;
 use crate::app::State;
 use crate::auth::{Authz, scope};
-use crate::http::{Listing, Page, Query, Reply};
+use crate::http::{Listing, Page, Query, Reply, Routes};
 use crate::policy::evaluations::service as evaluations;
 use crate::policy::filters::edition;
 
 /// Registers the routes of this module.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(list_guidance);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_guidance);
 }
 
 /// Filters for guidance.

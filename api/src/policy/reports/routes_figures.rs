@@ -6,7 +6,6 @@ use std::collections::{BTreeSet, HashMap};
 use chrono::{Months, NaiveDate};
 use permanence_api_macros::{dto, op};
 use permanence_core::calendar::Period;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::calculation::calculate;
 use super::figures::Calculated;
@@ -15,14 +14,14 @@ use super::views::{Reader, ReportFigures};
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::cases::service::visible;
-use crate::http::{Path, Printed, Query, Reply, Spreadsheet, Tagged};
+use crate::http::{Path, Printed, Query, Reply, Routes, Spreadsheet, Tagged};
 use crate::panel::views::context;
 use crate::problem::{FieldError, Place, Problem, ProblemCode};
 use crate::store::ids::CaseId;
 
 /// Registers these routes.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(get_report).service(get_report_page).service(get_report_table);
+pub fn configure(routes: &mut Routes) {
+    routes.add(get_report).add(get_report_page).add(get_report_table);
 }
 
 /// Path of a report.

@@ -4,17 +4,16 @@ use permanence_api_macros::{dto, op};
 use permanence_core::Capability;
 use permanence_core::rulebook::{Clause, Policy, Rule};
 use serde_json::{Map, Value};
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use crate::app::State;
 use crate::auth::{Permitted, scope};
-use crate::http::{Listing, Page, Query, Reply};
+use crate::http::{Listing, Page, Query, Reply, Routes};
 use crate::policy::evaluations::service::law;
 use crate::problem::Problem;
 
 /// Registers the routes of this module.
-pub fn configure(config: &mut ServiceConfig<'_>) {
-    config.service(list_statutory_rules);
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_statutory_rules);
 }
 
 /// Paging of the statutory rules.

@@ -165,3 +165,13 @@ async fn a_provider_whose_clock_is_ahead() {
     let token = issued(33);
     assert_served_within(SOON, async || ask(&app, &token).await).await;
 }
+
+#[tokio::test]
+async fn a_request_is_not_read_while_its_token_waits_for_the_provider() {
+    let key = key("one");
+    let provider = Provider::start(&[&key]);
+    provider.answer(Answers::Never);
+    let app = provider.trusted(&[]).await;
+    let invalid = app.get("/v1/councils?colour=red").token(&key.sign(&provider.claims()));
+    assert_passes(&invalid.send().await);
+}

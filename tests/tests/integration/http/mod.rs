@@ -5,6 +5,8 @@ mod bodies;
 mod cases;
 mod connections;
 mod conventions;
+mod cursors;
+mod docs_page;
 mod exception_reports;
 mod filters;
 mod forms;

@@ -174,14 +174,7 @@ fn every_handler_is_in_the_specification() {
                 continue;
             }
             let text = std::fs::read_to_string(&path).expect("text");
-            let words = [
-                ".route(",
-                "web::resource(",
-                "web::scope(",
-                "web::get()",
-                "web::post()",
-                ".map(|config",
-            ];
+            let words = [".route(", "web::resource(", "web::scope(", "web::get()", "web::post()"];
             if words.iter().any(|word| text.contains(word)) {
                 found.insert(path.strip_prefix(source).expect("below").display().to_string());
             }

@@ -19,7 +19,8 @@ use crate::app::AppState;
 use crate::auth::{Authenticator, DevelopmentKey, Minted, Role};
 use crate::clock::Clock;
 use crate::config::Config;
-use crate::http::server::{Routes, build_server_with};
+use crate::http::Configure;
+use crate::http::server::build_server_with;
 use crate::plugins::Councils;
 use crate::store::{Store, migrations};
 
@@ -44,7 +45,7 @@ async fn serve() -> Served {
     serve_routes(super::configure).await
 }
 
-async fn serve_routes(routes: Routes) -> Served {
+async fn serve_routes(routes: Configure) -> Served {
     let folder = tempfile::tempdir().expect("a folder");
     let url = folder.path().join("test.db").display().to_string();
     migrations::run(&url).expect("the migrations apply");

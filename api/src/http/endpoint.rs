@@ -1,0 +1,57 @@
+//! An operation as data: `#[op]` declares one, the router calls it, and the API description describes it.
+
+use actix_web::dev::Payload;
+use actix_web::http::Method;
+use actix_web::{Error, HttpRequest, HttpResponse};
+use futures_util::future::LocalBoxFuture;
+
+use super::Deprecated;
+use crate::openapi::Sketch;
+
+/// Reads the arguments of a handler from the request, in their order, and calls it.
+pub type Call = fn(HttpRequest, Payload) -> LocalBoxFuture<'static, Result<HttpResponse, Error>>;
+
+/// An operation of the API.
+#[derive(Debug)]
+pub struct Endpoint {
+    /// The operation id, such as `createCase`.
+    pub id: &'static str,
+    /// The method.
+    pub method: Method,
+    /// The path, with its variables in braces.
+    pub path: &'static str,
+    /// The day since which it is deprecated, if it is.
+    pub deprecated: Option<Deprecated>,
+    /// Answers a request.
+    pub call: Call,
+    /// Describes the operation.
+    pub sketch: fn() -> Sketch,
+}
+
+/// A list of operations, in the order of the API description.
+#[derive(Debug, Default)]
+pub struct Routes(Vec<Endpoint>);
+
+/// A function that registers routes.
+pub type Configure = fn(&mut Routes);
+
+impl Routes {
+    /// The operations that a function registers.
+    pub fn of(configure: Configure) -> Vec<Endpoint> {
+        let mut routes = Self::default();
+        configure(&mut routes);
+        routes.0
+    }
+
+    /// Registers a handler that has `#[op]`.
+    pub fn add(&mut self, handler: fn() -> Endpoint) -> &mut Self {
+        self.0.push(handler());
+        self
+    }
+
+    /// Registers the routes of a module.
+    pub fn configure(&mut self, configure: Configure) -> &mut Self {
+        configure(self);
+        self
+    }
+}

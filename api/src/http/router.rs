@@ -1,0 +1,156 @@
+//! Finds the operation for a request.
+//!
+//! All threads share one tree of paths. The router of the framework would compile a regular expression for every operation on every
+//! thread, and try them one after the other.
+
+use std::collections::BTreeMap;
+
+use actix_web::web::{Data, Payload};
+use actix_web::{Error, HttpMessage as _, HttpRequest, HttpResponse};
+use matchit::InsertError;
+
+use super::{Deprecated, Endpoint};
+use crate::problem::{Problem, ProblemCode};
+
+/// The operations of each path. A fixed segment takes precedence over a variable: `PATCH /cases/searches` does not update a case
+/// with the id `searches`.
+pub(super) struct Router(matchit::Router<Resource>);
+
+struct Resource {
+    pattern: &'static str,
+    endpoints: Vec<Endpoint>,
+}
+
+/// The route of a request, stored with it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Matched {
+    /// The path with its variables in braces. Unlike the path itself it identifies no case.
+    pub pattern: &'static str,
+    /// Names and values of the variables.
+    pub variables: Vec<(String, String)>,
+    /// The operation id; `None` if the path does not support the method.
+    pub operation: Option<&'static str>,
+    /// The day since which the operation is deprecated, if it is.
+    pub deprecated: Option<Deprecated>,
+}
+
+impl Matched {
+    /// The value of a variable in the path.
+    pub fn variable(&self, name: &str) -> Option<&str> {
+        self.variables.iter().find(|(known, _)| known == name).map(|(_, value)| value.as_str())
+    }
+}
+
+impl Router {
+    /// Builds the tree; fails if two paths differ only in the names of their variables.
+    pub(super) fn new(endpoints: Vec<Endpoint>) -> Result<Self, InsertError> {
+        let mut by_path: BTreeMap<&str, Vec<Endpoint>> = BTreeMap::new();
+        for endpoint in endpoints {
+            by_path.entry(endpoint.path).or_default().push(endpoint);
+        }
+        let mut tree = matchit::Router::new();
+        for (pattern, endpoints) in by_path {
+            tree.insert(pattern, Resource { pattern, endpoints })?;
+        }
+        Ok(Self(tree))
+    }
+
+    /// Returns the operation, and stores the route with the request.
+    fn find(&self, request: &HttpRequest) -> Result<&Endpoint, Problem> {
+        let found = self.0.at(request.match_info().as_str()).ok();
+        let found = found
+            .filter(|found| found.params.iter().all(|(_, value)| !value.is_empty()))
+            .ok_or_else(no_such_path)?;
+        let resource = found.value;
+        let endpoint = resource.endpoints.iter().find(|it| it.method == request.method());
+        let variables = found.params.iter().map(|(name, value)| (name.to_owned(), decoded(value)));
+        request.extensions_mut().insert(Matched {
+            pattern: resource.pattern,
+            variables: variables.collect(),
+            operation: endpoint.map(|endpoint| endpoint.id),
+            deprecated: endpoint.and_then(|endpoint| endpoint.deprecated),
+        });
+        endpoint.ok_or_else(|| Problem::method_not_allowed(&resource.methods()))
+    }
+}
+
+impl Resource {
+    fn methods(&self) -> Vec<String> {
+        let mut methods: Vec<_> = self.endpoints.iter().map(|it| it.method.to_string()).collect();
+        if methods.iter().any(|method| method == "GET") {
+            methods.push("HEAD".to_owned());
+        }
+        methods.sort();
+        methods
+    }
+}
+
+/// Passes a request to its operation; without one it returns 404, or 405 with the supported methods.
+pub(super) async fn dispatch(
+    router: Data<Router>,
+    request: HttpRequest,
+    payload: Payload,
+) -> Result<HttpResponse, Error> {
+    (router.find(&request)?.call)(request, payload.into_inner()).await
+}
+
+/// The response to a path that the server does not have.
+pub(super) fn no_such_path() -> Problem {
+    Problem::new(ProblemCode::NotFound, "This path does not exist.")
+}
+
+/// The framework leaves these characters encoded, because they could change what the path means.
+fn decoded(value: &str) -> String {
+    if !value.contains('%') {
+        return value.to_owned();
+    }
+    let value = value.replace("%2F", "/").replace("%2f", "/");
+    value.replace("%2B", "+").replace("%2b", "+").replace("%25", "%")
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use actix_web::http::Method;
+    use actix_web::test::TestRequest;
+
+    use super::*;
+    use crate::http::Routes;
+    use crate::routes::configure;
+
+    fn route(method: Method, path: &str) -> Result<Matched, u16> {
+        let request = TestRequest::with_uri(path).method(method).to_http_request();
+        let router = Router::new(Routes::of(configure)).unwrap();
+        router.find(&request).map_err(|problem| problem.code.status())?;
+        Ok(request.extensions().get::<Matched>().cloned().unwrap())
+    }
+
+    #[test]
+    fn every_operation_is_found_under_its_own_path() {
+        for endpoint in Routes::of(configure) {
+            let found = route(endpoint.method, &endpoint.path.replace(['{', '}'], "")).unwrap();
+            assert_eq!((found.operation, found.pattern), (Some(endpoint.id), endpoint.path));
+            assert!(found.variables.iter().all(|(name, value)| name == value), "{found:?}");
+        }
+    }
+
+    #[test]
+    fn a_fixed_segment_is_not_the_value_of_a_variable() {
+        assert_eq!(route(Method::PATCH, "/v1/councils/anytown/cases/searches"), Err(405));
+        let longer = route(Method::PATCH, "/v1/councils/anytown/cases/searches2").unwrap();
+        assert_eq!(longer.variable("caseId"), Some("searches2"));
+    }
+
+    #[test]
+    fn a_path_with_an_empty_segment_does_not_exist() {
+        for path in ["/", "/v1/councils/", "/v1/councils//cases", "/v1/councils/anytown/cases/"] {
+            assert_eq!(route(Method::GET, path), Err(404), "{path}");
+        }
+    }
+
+    #[test]
+    fn a_variable_is_decoded_once() {
+        let found = route(Method::GET, "/v1/councils/a%2Fb%20%2B%252F%C3%A9/cases").unwrap();
+        assert_eq!(found.variable("council"), Some("a/b +%2Fé"));
+    }
+}

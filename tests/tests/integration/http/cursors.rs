@@ -1,0 +1,44 @@
+//! A cursor belongs to the caller who received it.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use permanence_api::auth::Role;
+use serde_json::json;
+
+use crate::databases::TestDatabase;
+use crate::on_both_databases;
+use crate::support::{NOW, TestApp, councils};
+
+const EVENTS: &str = "/v1/councils/derby/events?limit=1";
+
+/// A server with two changes in its feed.
+async fn start(database: &TestDatabase) -> TestApp {
+    let app = TestApp::with(database.clone(), councils(), NOW, &[]).await;
+    for reference in ["CH-1", "CH-2"] {
+        let request = app.post("/v1/councils/derby/cases").json(&json!({ "reference": reference }));
+        request.token(&app.token("derby", Role::HeadOfService)).send().await.expect(201);
+    }
+    app
+}
+
+fn token(app: &TestApp, subject: &str) -> String {
+    app.mint(subject, &["derby"], &[Role::IntegrationClient], &[], 3600)
+}
+
+on_both_databases! {
+    async fn another_caller_cannot_use_it(database: &TestDatabase) {
+        let app = start(database).await;
+        let first = app.get(EVENTS).token(&token(&app, "one")).send().await.expect(200).json();
+        let next = format!("{EVENTS}&cursor={}", first["nextCursor"].as_str().expect("a cursor"));
+        app.get(&next).token(&token(&app, "one")).send().await.expect(200);
+        app.get(&next).token(&token(&app, "other")).send().await.problem(400, "bad_cursor");
+    }
+
+    async fn one_that_an_earlier_version_issued_without_a_caller_stays_valid(database: &TestDatabase) {
+        let app = start(database).await;
+        let kept = URL_SAFE_NO_PAD.encode(r#"{"q":"QB5ympk2fdJR","k":1}"#);
+        let page = app.get(&format!("{EVENTS}&cursor={kept}")).token(&token(&app, "one")).send().await;
+        let sequence = &page.expect(200).json()["items"][0]["sequence"];
+        assert_eq!(sequence.as_str().expect("a text").parse(), Ok(2));
+    }
+}
