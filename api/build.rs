@@ -25,6 +25,9 @@ const VARIABLE: &str = "PERMANENCE_EMBED_COUNCILS";
 fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed=build.rs");
     println!("cargo::rerun-if-env-changed={VARIABLE}");
+    if reads_packed_relocations() {
+        println!("cargo::rustc-link-arg-bins=-Wl,-z,pack-relative-relocs");
+    }
     let out = PathBuf::from(env::var("OUT_DIR")?);
     let libraries = match env::var(VARIABLE).unwrap_or_default().as_str() {
         "no" => Vec::new(),
@@ -46,6 +49,16 @@ fn main() -> Result<(), Box<dyn Error>> {
     }
     code.push_str("];\n");
     Ok(fs::write(out.join("embedded_libraries.rs"), code)?)
+}
+
+/// Whether the program is built for this machine, and its C library reads the short form of the addresses that it corrects at each
+/// start. The long form has more than a megabyte.
+fn reads_packed_relocations() -> bool {
+    let minor = || {
+        let said = Command::new("getconf").arg("GNU_LIBC_VERSION").output().ok()?.stdout;
+        str::from_utf8(&said).ok()?.trim().strip_prefix("glibc 2.")?.parse::<u32>().ok()
+    };
+    env::var("HOST") == env::var("TARGET") && minor().is_some_and(|minor| minor >= 36)
 }
 
 /// Builds the libraries and returns their folder.

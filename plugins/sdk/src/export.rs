@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 use std::marker::PhantomData;
-use std::sync::Once;
+use std::sync::{Once, OnceLock};
 
 use permanence_core::calendar::proclaimed;
 use permanence_core::coded::{
@@ -32,7 +32,8 @@ pub trait Exported: Send + Sync + 'static {
 /// One instance of an exported plugin.
 pub struct Instance<E: Exported> {
     council: E::Council,
-    policy: CouncilPolicy,
+    /// Read again for the first question. The server has a copy of its own, and never asks the councils that nobody uses.
+    policy: OnceLock<Result<CouncilPolicy, String>>,
     exported: PhantomData<E>,
 }
 
@@ -127,20 +128,19 @@ impl<E: Exported> Instance<E> {
     fn start() -> Result<Self, String> {
         let policy = read_policy(E::RULEBOOK)?;
         let council = E::Council::new(&policy).map_err(|error| error.to_string())?;
-        Ok(Self { council, policy, exported: PhantomData })
+        Ok(Self { council, policy: OnceLock::new(), exported: PhantomData })
     }
 
     fn answer(&self, request: &[u8]) -> Result<Vec<u8>, Failure> {
-        answer(
-            &self.policy,
-            &|name, context, rule| self.council.coded(name, context, rule),
-            request,
-        )
+        let policy = self.policy.get_or_init(|| read_policy(E::RULEBOOK)).as_ref();
+        let policy = policy.map_err(|why| (status::INTERNAL, "rule_failed", why.clone()))?;
+        answer(policy, &|name, context, rule| self.council.coded(name, context, rule), request)
     }
 }
 
 fn read_policy(rulebook: &str) -> Result<CouncilPolicy, String> {
-    let document = PolicyDocument::from_json(rulebook)
+    // The reader of `PolicyDocument::from_json` is optimised for speed, and half a megabyte larger.
+    let document: PolicyDocument = serde_json::from_str(rulebook)
         .map_err(|error| format!("its rulebook cannot be read: {error}"))?;
     CouncilPolicy::new(document).map_err(|problems| {
         let problems: Vec<String> = problems.iter().map(ToString::to_string).collect();
