@@ -8,7 +8,7 @@ use std::io::Read as _;
 use std::os::fd::{AsFd, OwnedFd};
 use std::path::Path;
 
-use rustix::fs::{CWD, FileType, Mode, OFlags, ResolveFlags, Stat, fstat, openat2};
+use rustix::fs::{CWD, FileType, Mode, OFlags, Stat, fstat, openat};
 
 use super::digest::Digest;
 use super::problem::{LoadCode, LoadProblem};
@@ -97,15 +97,30 @@ fn open_without_links(path: &Path) -> Result<(OwnedFd, OwnedFd), LoadProblem> {
         Some(parent) if !parent.as_os_str().is_empty() => parent,
         _ => Path::new("."),
     };
-    let links = ResolveFlags::NO_SYMLINKS | ResolveFlags::NO_MAGICLINKS;
-    let folder_flags = OFlags::RDONLY | OFlags::DIRECTORY | OFlags::CLOEXEC;
-    let folder = openat2(CWD, parent, folder_flags, Mode::empty(), links)
-        .map_err(|errno| cannot_open("its folder", errno))?;
+    let folder = open_folder(parent).map_err(|errno| cannot_open("its folder", errno))?;
     // Without NONBLOCK, opening a named pipe would block until there is a writer.
-    let file_flags = OFlags::RDONLY | OFlags::NONBLOCK | OFlags::CLOEXEC;
-    let file = openat2(&folder, name, file_flags, Mode::empty(), links | ResolveFlags::BENEATH)
+    let flags = OFlags::RDONLY | OFlags::NONBLOCK | OFlags::NOFOLLOW | OFlags::CLOEXEC;
+    let file = openat(&folder, name, flags, Mode::empty())
         .map_err(|errno| cannot_open("the file", errno))?;
     Ok((folder, file))
+}
+
+/// Opens one part of the path after the other, and fails with `LOOP` at a symbolic link.
+///
+/// `openat2` does this in one call, but systemd's `RestrictSUIDSGID`, some containers and older kernels do not allow it.
+fn open_folder(path: &Path) -> rustix::io::Result<OwnedFd> {
+    // With these flags a link is opened itself.
+    let flags = OFlags::PATH | OFlags::NOFOLLOW | OFlags::CLOEXEC;
+    let mut folder: Option<OwnedFd> = None;
+    for part in path {
+        let next = openat(folder.as_ref().map_or(CWD, AsFd::as_fd), part, flags, Mode::empty())?;
+        match FileType::from_raw_mode(fstat(&next)?.st_mode) {
+            FileType::Directory => folder = Some(next),
+            FileType::Symlink => return Err(rustix::io::Errno::LOOP),
+            _ => return Err(rustix::io::Errno::NOTDIR),
+        }
+    }
+    folder.ok_or(rustix::io::Errno::NOENT)
 }
 
 /// Checks the folder and every folder above it, starting from the open file descriptor.
@@ -124,7 +139,7 @@ fn check_folders(
         };
         check_owner_and_mode(&shape, &what, trust, unprotected);
         let flags = OFlags::PATH | OFlags::DIRECTORY | OFlags::CLOEXEC;
-        let above = openat2(&current, "..", flags, Mode::empty(), ResolveFlags::empty())
+        let above = openat(&current, "..", flags, Mode::empty())
             .map_err(|errno| cannot_open("a folder above it", errno))?;
         let above_shape = stat(&above)?;
         if (above_shape.st_dev, above_shape.st_ino) == (shape.st_dev, shape.st_ino) {
@@ -178,4 +193,28 @@ fn cannot_open(what: &str, errno: rustix::io::Errno) -> LoadProblem {
 
 fn refused(message: impl Into<String>) -> LoadProblem {
     LoadProblem::new(LoadCode::FileRefused, message)
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use super::*;
+
+    #[test]
+    fn a_link_is_refused_at_any_place_of_the_path() {
+        let folder = tempfile::tempdir().unwrap();
+        let home = folder.path().canonicalize().unwrap();
+        std::fs::create_dir_all(home.join("a/b")).unwrap();
+        std::fs::write(home.join("a/b/c"), "").unwrap();
+        for (target, link) in [("a", "link"), ("b", "a/link"), ("c", "a/b/link")] {
+            std::os::unix::fs::symlink(target, home.join(link)).unwrap();
+        }
+        for path in ["link/b/c", "a/link/c", "a/b/link", "link/../a/b/c"] {
+            let problem = open_without_links(&home.join(path)).unwrap_err();
+            assert!(problem.message.contains("symbolic link"), "{path}: {problem}");
+        }
+        for path in [home.join("a/../a/./b/c"), "Cargo.toml".into(), "src/lib.rs".into()] {
+            assert!(open_without_links(&path).is_ok(), "{}", path.display());
+        }
+    }
 }
