@@ -1,4 +1,1 @@
 //! Integration tests.
-
-// Dependencies for their features alone; `Cargo.toml` says why.
-use {either as _, time as _, zerocopy as _};
