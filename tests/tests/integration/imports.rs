@@ -69,7 +69,8 @@ pub(crate) async fn import(app: &TestApp, files: Vec<Value>) -> Value {
 
 pub(crate) async fn finished(app: &TestApp, location: &str) -> Value {
     let token = app.token("derby", Role::HeadOfService);
-    for _ in 0..1200 {
+    // Longer than the minute after which the import of a stopped worker continues.
+    for _ in 0..3600 {
         let import = app.get(location).token(&token).send().await.expect(200).json();
         if import["status"] == "succeeded" || import["status"] == "failed" {
             return import;
