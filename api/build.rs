@@ -1,4 +1,4 @@
-//! Puts the councils' libraries into the program, compressed.
+//! Puts the councils' libraries into the program, compressed, and packs its relocations where the C library supports that.
 //!
 //! `cargo install` copies a program and nothing else, and without councils the program could answer nothing. So this script builds
 //! the libraries in a folder of its own. It finds their crates by their common prefix and names no council.

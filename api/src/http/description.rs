@@ -1,6 +1,6 @@
 //! The API description of a running server.
 //!
-//! Building it takes longer than the rest of the start, and most servers are never asked for it. So each format is built when it is
+//! Building it would delay the start, and most servers are never asked for it. So each format is built when it is
 //! first requested, and then kept as text.
 
 use actix_web::web::{self, Bytes};

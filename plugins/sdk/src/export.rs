@@ -32,7 +32,7 @@ pub trait Exported: Send + Sync + 'static {
 /// One instance of an exported plugin.
 pub struct Instance<E: Exported> {
     council: E::Council,
-    /// Read again for the first question. The server has a copy of its own, and never asks the councils that nobody uses.
+    /// Parsed again for the first coded question, so that an unused council keeps no second copy beside that of the server.
     policy: OnceLock<Result<CouncilPolicy, String>>,
     exported: PhantomData<E>,
 }
@@ -139,7 +139,7 @@ impl<E: Exported> Instance<E> {
 }
 
 fn read_policy(rulebook: &str) -> Result<CouncilPolicy, String> {
-    // The reader of `PolicyDocument::from_json` is optimised for speed, and half a megabyte larger.
+    // The reader of `PolicyDocument::from_json` is optimised for speed, and makes a plugin larger.
     let document: PolicyDocument = serde_json::from_str(rulebook)
         .map_err(|error| format!("its rulebook cannot be read: {error}"))?;
     CouncilPolicy::new(document).map_err(|problems| {

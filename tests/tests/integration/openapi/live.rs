@@ -1,4 +1,4 @@
-//! Every example in the documentation of a demo works, whatever was tried before it.
+//! Every example in the documentation of a demo works, in any order.
 
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::io::{BufRead as _, BufReader};
