@@ -30,6 +30,12 @@ pub(super) fn last_day(
     named.map_or(shown, |day| day.min(end))
 }
 
+/// Whether the last day of a running year is long after the last record, and so only an assumption.
+pub(super) fn is_assumed(year: CollectionYear, days: &Tally, last_day: NaiveDate) -> bool {
+    let last_record = days.last.unwrap_or(year.first_day());
+    last_day < year.last_day() && (last_day - last_record).num_days() > QUIET_DAYS
+}
+
 /// The last day for which the return of a year is complete; `None` if that is 31 March.
 fn known_to(year: CollectionYear, days: &Tally, today: NaiveDate) -> Option<NaiveDate> {
     let last = days.last?.min(year.last_day());

@@ -12,7 +12,7 @@ use permanence_core::care::PartialDate;
 use zone::Time;
 
 /// The order in which a file writes day and month.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Order {
     /// `03/02/2025` is 3 February.
     DayFirst,

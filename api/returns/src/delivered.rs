@@ -122,6 +122,11 @@ impl Behind {
         self.0.get(table).copied().unwrap_or(latest)
     }
 
+    /// The child's last day in a table.
+    pub(super) fn last_day(&self, piece: Piece, council: &Coverage) -> Option<NaiveDate> {
+        self.0.get(&piece.name()).copied().or_else(|| piece.last_day(council))
+    }
+
     /// The periods that the returns cover for this child.
     #[must_use]
     pub fn coverage(&self, council: &Coverage) -> Coverage {

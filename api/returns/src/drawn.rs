@@ -1,4 +1,4 @@
-//! Determines the day on which a list was produced. A list describes the situation on that day.
+//! Determines the day on which a table was produced. A list describes the situation on that day.
 //!
 //! The day may be in the name of the file or folder. Otherwise it is the latest past date in the list: the list was
 //! produced on that day or later, so no fact gets a date that is too late.
@@ -6,14 +6,21 @@
 use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
-use permanence_core::care::Teller;
+use permanence_core::care::{CollectionYear, Teller};
 
 use super::dates::Order;
+use super::format::Table;
 use super::intake::Draft;
 use super::names::{self, Hint};
+use super::survey::Evidence;
 
 /// The day of each table; `None` for tables of the return, which belong to a collection year instead.
-pub(super) fn days(drafts: &[Draft], orders: &[Order], today: NaiveDate) -> Vec<Option<NaiveDate>> {
+pub(super) fn days(
+    drafts: &[Draft],
+    orders: &[Order],
+    stated: &[Option<NaiveDate>],
+    today: NaiveDate,
+) -> Vec<Option<NaiveDate>> {
     let mut latest: BTreeMap<_, NaiveDate> = BTreeMap::new();
     for (draft, order) in drafts.iter().zip(orders) {
         if let Some(day) = draft.survey.latest_past(*order, today) {
@@ -21,18 +28,51 @@ pub(super) fn days(drafts: &[Draft], orders: &[Order], today: NaiveDate) -> Vec<
             *known = day.max(*known);
         }
     }
-    let day = |draft: &Draft| {
+    let day = |(draft, stated): (&Draft, &Option<NaiveDate>)| {
         draft.table.filter(|table| table.source() != Teller::Ssda903)?;
-        let latest = latest.get(&together(&draft.file)).copied();
-        let named = named(&draft.file).filter(|day| *day <= today);
-        let named = named.filter(|day| latest.is_none_or(|latest| latest <= *day));
-        named.or(latest).or(Some(today))
+        stated.or_else(|| latest.get(&together(&draft.file)).copied()).or(Some(today))
     };
-    drafts.iter().map(day).collect()
+    drafts.iter().zip(stated).map(day).collect()
+}
+
+/// The day in the name of each table, unless it is in the future or the tables of its extract show that they are newer.
+pub(super) fn stated(
+    drafts: &[Draft],
+    orders: &[Order],
+    years: &[Option<CollectionYear>],
+    today: NaiveDate,
+) -> Vec<Option<NaiveDate>> {
+    let extracts: Vec<_> =
+        drafts.iter().zip(years).map(|(draft, year)| (*year, together(&draft.file))).collect();
+    let mut evidence: BTreeMap<_, Evidence> = BTreeMap::new();
+    for ((draft, order), extract) in drafts.iter().zip(orders).zip(&extracts) {
+        let (year, (_, Some(named))) = *extract else { continue };
+        let last = year.map_or(today, |year| year.last_day().min(today));
+        draft.survey.weigh(*order, named, last, evidence.entry(*extract).or_default());
+    }
+    let day = |extract: &(Option<CollectionYear>, (&str, Option<NaiveDate>))| {
+        let (year, (_, named)) = *extract;
+        let is_supported = evidence.get(extract).is_some_and(|it| it.supports_name());
+        named.filter(|day| {
+            is_supported && *day <= today && year.is_none_or(|year| year.first_day() <= *day)
+        })
+    };
+    extracts.iter().map(day).collect()
+}
+
+/// Whether episodes begin or end after today. Then such a date does not show that a review is booked.
+pub(super) fn is_ahead(drafts: &[Draft], orders: &[Order], today: NaiveDate) -> bool {
+    let mut evidence = Evidence::default();
+    for (draft, order) in
+        drafts.iter().zip(orders).filter(|(it, _)| it.table == Some(Table::Episodes))
+    {
+        draft.survey.weigh(*order, today, NaiveDate::MAX, &mut evidence);
+    }
+    evidence.has_later_event()
 }
 
 /// The day in the name of a file, or of the nearest folder that has one.
-pub(super) fn named(file: &str) -> Option<NaiveDate> {
+fn named(file: &str) -> Option<NaiveDate> {
     // A name can have a collection year beside the day.
     let parts = file.rsplit(['/', '\\']);
     let mut texts = parts.flat_map(|part| std::iter::once(part).chain(part.split([' ', '_'])));

@@ -28,10 +28,22 @@ impl Identity {
         }
         let is_mistyped =
             self.births.iter().any(|one| other.births.iter().any(|two| is_near(*one, *two)));
-        let may_be_same_care = self.days.is_empty()
-            || other.days.is_empty()
-            || self.days.iter().any(|(_, one)| other.days.iter().any(|(_, two)| one == two));
+        let may_be_same_care =
+            self.days.is_empty() || other.days.is_empty() || self.shares_day_with(other);
         !(is_mistyped && may_be_same_care)
+    }
+
+    /// Whether the records show that they are about the same child: by the date of birth, or without one by a day of care.
+    #[must_use]
+    pub fn agrees_with(&self, other: &Self) -> bool {
+        if self.births.is_empty() || other.births.is_empty() {
+            return self.shares_day_with(other);
+        }
+        !self.births.is_disjoint(&other.births)
+    }
+
+    fn shares_day_with(&self, other: &Self) -> bool {
+        self.days.iter().any(|(_, one)| other.days.iter().any(|(_, two)| one == two))
     }
 }
 

@@ -64,13 +64,17 @@ pub(super) struct Column {
 
 /// Columns that are read although their values are not stored: they identify the child, or show whether two placements
 /// are the same.
-const COMPARED: [&str; 3] = ["CHILD", "DOB", "PL_POST"];
+const COMPARED: [&str; 4] = ["CHILD", "DOB", "PERS_LEGACY_ID", "PL_POST"];
 /// Dates that do not depend on the collection year.
 const OTHER_DATES: [&str; 4] = ["DOB", "MC_DOB", "DUC", "DATE_PERM"];
 
 impl Column {
     pub(super) fn is_read(self) -> bool {
         self.is_wanted || self.is_date
+    }
+
+    pub(super) fn is_date(self) -> bool {
+        self.is_date
     }
 
     fn new(table: Table, name: &'static str) -> Self {
@@ -216,8 +220,11 @@ impl<'a> Intake<'a> {
             Some((*place, text, column))
         });
         for (_, text, column) in kept.clone().filter(|(.., column)| column.is_date) {
-            draft.survey.note(dates::written(text), column.role);
+            draft.survey.note(dates::written(text), column.role, column.name.contains("REVIEW"));
             draft.survey.locate(number, column.name);
+        }
+        if table == Table::AnnexAList8 {
+            draft.survey.filled.extend(kept.clone().map(|(.., column)| column.name));
         }
         if reference.bytes().any(|byte| byte.is_ascii_digit()) {
             draft.survey.numbered += 1;

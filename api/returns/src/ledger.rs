@@ -29,8 +29,12 @@ pub(super) struct Ledger {
     pub(super) orders: Vec<Order>,
     /// The day on which each section was produced, if it is a list as of one day.
     pub(super) drawn: Vec<Option<NaiveDate>>,
+    /// The day that the name of each section states, if its dates agree.
+    pub(super) stated: Vec<Option<NaiveDate>>,
     pub(super) issues: Vec<Issue>,
     pub(super) today: NaiveDate,
+    /// Whether the episodes reach beyond today.
+    pub(super) is_ahead: bool,
     /// The rows with the current reference that were refused because of an error.
     pub(super) refused: Vec<RowAt>,
     /// The sections and rows of the current child that were counted as used and then excluded.
@@ -103,6 +107,17 @@ impl Ledger {
     /// The day on which the list that contains the row was produced.
     pub(super) fn drawn_on(&self, at: &RowAt) -> Option<NaiveDate> {
         self.drawn.get(at.section).copied().flatten()
+    }
+
+    /// The last day on which anything in a section can have happened.
+    pub(super) fn last_possible_day(&self, section: usize) -> NaiveDate {
+        self.stated.get(section).copied().flatten().unwrap_or(self.today)
+    }
+
+    /// Whether a review of this day is only booked.
+    pub(super) fn is_booked(&self, at: &RowAt, day: NaiveDate) -> bool {
+        let stated = self.stated.get(at.section).copied().flatten();
+        stated.map_or(day > self.today && !self.is_ahead, |stated| day > stated)
     }
 
     /// The order of day and month in the file that contains the row.

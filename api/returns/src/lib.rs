@@ -44,6 +44,7 @@ mod ssd;
 mod survey;
 mod table;
 mod told;
+mod unread;
 mod years;
 
 use std::collections::BTreeMap;

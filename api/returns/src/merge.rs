@@ -29,6 +29,8 @@ use super::told::{self, SourceFacts};
 pub struct Child {
     /// The longest spelling of the reference.
     pub reference: String,
+    /// The child's other id in an SSD extract. It may be the reference that the returns use.
+    pub other_reference: Option<String>,
     /// Whether a return names the child. No case is created for a child who is only in other tables.
     pub opens_case: bool,
     /// What tells the child from another one with the same reference.
@@ -216,7 +218,7 @@ pub(super) fn child(mut rows: Rows, ledger: &mut Ledger) -> Child {
             Record::AsylumEnd(day) => asylum.push((at, day)),
             Record::Told(facts) => lists.push((at, facts)),
             Record::Part(part, facts) => {
-                if !facts.0.is_empty() {
+                if !facts.known.is_empty() {
                     lists.push((at.clone(), facts));
                 }
                 if let Some(table) = ledger.table(&at) {

@@ -11,13 +11,14 @@ use std::path::Path;
 use chrono::NaiveDate;
 use permanence_core::care::{Coverage, Teller};
 
+use super::annex_a::USUALLY_FILLED;
 use super::cells::reference_key;
-use super::dates::Order;
+use super::dates::{self, Order, Written};
 use super::delivered::{Deliveries, Piece};
 use super::drawn;
 use super::files::{self, SourceFile};
 use super::format::{Format, Table};
-use super::intake::{Draft, Intake, Refusal};
+use super::intake::{Column, Draft, Intake, Refusal};
 use super::ledger::{Ledger, RowAt};
 use super::merge::Child;
 use super::onto::Years;
@@ -27,6 +28,9 @@ use super::refresh::Holds;
 use super::report::{Action, Issue, Rule, Section};
 use super::spool::{self, Spool, StoredRow};
 use super::years::{self, Doubt, Part, Verdict};
+
+/// From this number of rows on, a column without any value does not mean that no child has one.
+const MIN_ROWS: u32 = 10;
 
 /// What the reader needs besides the files.
 #[derive(Debug, Clone)]
@@ -95,7 +99,11 @@ pub fn open_after(
     let verdicts = judge(&intake.drafts, context);
     let order = |verdict: &Option<Verdict>| verdict.map_or(Order::DayFirst, |it| it.order);
     let orders: Vec<Order> = verdicts.iter().map(order).collect();
-    let drawn = drawn::days(&intake.drafts, &orders, context.today);
+    let year = |verdict: &Option<Verdict>| Some(verdict.as_ref()?.year?.0);
+    let years: Vec<_> = verdicts.iter().map(year).collect();
+    let stated = drawn::stated(&intake.drafts, &orders, &years, context.today);
+    let drawn = drawn::days(&intake.drafts, &orders, &stated, context.today);
+    let is_ahead = drawn::is_ahead(&intake.drafts, &orders, context.today);
     let mut reader = Reader {
         spool: intake.spool,
         drafts: intake.drafts,
@@ -103,6 +111,8 @@ pub fn open_after(
             issues: intake.issues,
             orders,
             drawn,
+            stated,
+            is_ahead,
             today: context.today,
             ..Ledger::default()
         },
@@ -115,6 +125,7 @@ pub fn open_after(
     };
     for (place, verdict) in verdicts.into_iter().enumerate() {
         reader.settle(place, verdict);
+        reader.drop_empty_columns(place);
     }
     reader.complete(context);
     Ok(reader)
@@ -210,6 +221,22 @@ impl Reader {
         });
     }
 
+    /// Takes a column of list 8 for missing if it is empty for all of many children: the export did not fill it.
+    fn drop_empty_columns(&mut self, place: usize) {
+        let Some(draft) = self.drafts.get_mut(place).filter(|it| {
+            it.table == Some(Table::AnnexAList8) && it.refusal.is_none() && it.read >= MIN_ROWS
+        }) else {
+            return;
+        };
+        let filled = &draft.survey.filled;
+        let is_empty =
+            |it: &mut Column| USUALLY_FILLED.contains(&it.name) && !filled.contains(it.name);
+        for column in draft.columns.iter_mut().filter_map(|column| column.take_if(is_empty)) {
+            let issue = Issue::of_file(&draft.file, Rule::ColumnEmpty, Action::ColumnNotUsed);
+            self.ledger.issues.push(Issue { table: draft.table, ..issue.in_column(column.name) });
+        }
+    }
+
     /// The number of children in the tables of children and episodes.
     #[must_use]
     pub fn children(&self) -> u32 {
@@ -252,7 +279,8 @@ impl Reader {
         let mut children = Vec::with_capacity(by_key.len());
         for rows in by_key.into_values() {
             self.ledger.refused.clear();
-            let named = rows.into_iter().filter_map(|row| self.named(row)).collect();
+            let is_word = self.is_word(&rows);
+            let named = rows.into_iter().filter_map(|row| self.named(row, is_word)).collect();
             for whose in references::apart(named, &mut self.ledger) {
                 let child = self.child(whose);
                 if !child.places.is_empty() || !child.doubts.is_empty() {
@@ -264,8 +292,22 @@ impl Reader {
         Ok(Some(Batch { children, issues: std::mem::take(&mut self.ledger.issues) }))
     }
 
+    /// Whether the reference of these rows may be a word, such as "Total": it has no digit, and no row has a date.
+    fn is_word(&self, rows: &[StoredRow<'_>]) -> bool {
+        let has_date = |row: &StoredRow<'_>| {
+            row.cells.iter().any(|(place, text)| {
+                let column = self.drafts.get(row.section).and_then(|it| *it.columns.get(*place)?);
+                column.is_some_and(Column::is_date)
+                    && !matches!(dates::written(text), Written::Blank | Written::Unusable)
+            })
+        };
+        let key = rows.first().map_or("", |row| row.key);
+        !key.bytes().any(|byte| byte.is_ascii_digit())
+            && (key.contains("TOTAL") || !rows.iter().any(has_date))
+    }
+
     /// The row with its position. Returns `None` if its table was rejected or its reference is not a reference.
-    fn named<'a>(&mut self, row: StoredRow<'a>) -> Option<Named<'a>> {
+    fn named<'a>(&mut self, row: StoredRow<'a>, is_word: bool) -> Option<Named<'a>> {
         let draft = self.drafts.get(row.section)?;
         let table = draft.table.filter(|_| draft.refusal.is_none())?;
         let name = |place: usize| Some(draft.columns.get(place).copied()??.name);
@@ -278,8 +320,7 @@ impl Reader {
             table,
             row: Row(cells.chain(blanks).collect()),
         };
-        let has_digit = named.row.text("CHILD").bytes().any(|byte| byte.is_ascii_digit());
-        if !has_digit && draft.survey.numbered >= draft.survey.unnumbered {
+        if is_word && draft.survey.numbered >= draft.survey.unnumbered {
             self.ledger.refuse(&named.at, Rule::ChildNoReference, Some("CHILD"));
             return None;
         }

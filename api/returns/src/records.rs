@@ -4,7 +4,7 @@
 use chrono::NaiveDate;
 use permanence_core::care::{
     Adoption, AdoptionDecision, CodedValue, CollectionYear, Episode, PartialDate,
-    PreviousPermanence, Review, Source, Stretch,
+    PreviousPermanence, Review, Source, Stretch, Teller,
 };
 
 use super::annex_a;
@@ -18,6 +18,7 @@ use super::parts::Part;
 use super::report::{Action, Rule};
 use super::ssd;
 use super::told::Facts;
+use super::unread::Unread;
 
 mod faults;
 mod ssda903;
@@ -83,9 +84,9 @@ impl<T> Cell<T> {
 
 /// Reads a row of a stored table. Returns `None` if the row cannot be used; the report then has an issue for it.
 pub(super) fn read(table: Table, row: &Row<'_>, at: &RowAt, ledger: &mut Ledger) -> Option<Record> {
-    let mut cells = Cells { row, at, ledger };
+    let mut cells = Cells { row, at, ledger, unread: Vec::new() };
     cells.check(table)?;
-    let record = match table {
+    let mut record = match table {
         Table::Header => Some(Record::Header(cells.header())),
         Table::Episodes => cells.episode().map(Record::Episode),
         Table::Reviews => cells.review().map(Record::Review),
@@ -115,6 +116,9 @@ pub(super) fn read(table: Table, row: &Row<'_>, at: &RowAt, ledger: &mut Ledger)
         // These tables are not stored.
         _ => None,
     };
+    if let Some(Record::Told(facts) | Record::Part(_, facts)) = &mut record {
+        facts.unread = Unread::of(table, |column| cells.is_unread(table, column));
+    }
     if record.is_some() {
         ledger.accept(at);
     }
@@ -134,6 +138,8 @@ pub(super) struct Cells<'a> {
     row: &'a Row<'a>,
     at: &'a RowAt,
     ledger: &'a mut Ledger,
+    /// The columns whose values were not used.
+    unread: Vec<String>,
 }
 
 impl Cells<'_> {
@@ -147,7 +153,17 @@ impl Cells<'_> {
 
     /// Whether an Annex A list has this column, and the cell is empty.
     pub(super) fn is_left_empty(&self, column: &str) -> bool {
-        self.text(column).is_empty() && self.row.0.iter().any(|(name, _)| *name == column)
+        self.text(column).is_empty() && self.has_column(column)
+    }
+
+    /// Whether the value was not used, or an Annex A list lacks the column.
+    fn is_unread(&self, table: Table, column: &str) -> bool {
+        self.unread.iter().any(|name| name == column)
+            || (table.source() == Teller::AnnexA && !self.has_column(column))
+    }
+
+    fn has_column(&self, column: &str) -> bool {
+        self.row.0.iter().any(|(name, _)| *name == column)
     }
 
     /// The day on which the list was produced.
@@ -161,6 +177,9 @@ impl Cells<'_> {
     }
 
     pub(super) fn note(&mut self, rule: Rule, action: Action, column: &str) {
+        if action == Action::ValueNotUsed {
+            self.unread.push(column.to_owned());
+        }
         self.ledger.line(self.at, rule, action, Some(column));
     }
 

@@ -217,6 +217,7 @@ rules! {
     ColumnUnknown = "column_unknown", Notice, "The table has no such column.";
     ColumnRequired = "column_required", Error, "The column is missing, and the rows would be misread without it.";
     ColumnMissing = "column_missing", Warning, "The column is missing; its values count as unknown.";
+    ColumnEmpty = "column_empty", Warning, "The column is empty for every child, so it counts as missing. Values of an earlier list stay.";
     ColumnTwice = "column_twice", Warning, "The column appears twice; the first one was used.";
     YearUnknown = "year_not_known", Notice, "The files do not show which collection year this one belongs to.";
     CellsTooMany = "row_too_long", Warning, "The row has more cells than the heading.";
@@ -224,13 +225,13 @@ rules! {
     CellMerged = "cell_merged", Warning, "The cell is merged with another column. Give each column its own cell.";
     FormulaWithoutValue = "formula_without_value", Warning, "The formula was saved without its result. Open the workbook and save it again.";
     LegacyIdUsed = "legacy_id_used", Notice, "The children are known by pers_legacy_id, so it was used as their reference.";
-    ReferenceAssumed = "reference_assumed", Warning, "No child is known by either id, so pers_person_id was used as the reference. If the returns have pers_legacy_id, undo this import and import a return first.";
+    ReferenceAssumed = "reference_assumed", Warning, "No child is known by either id, so pers_person_id was used as the reference. A later return with pers_legacy_id changes the references.";
     ChildNotLinked = "child_not_linked", Error, "The table ssd_person does not show which child has this id: it is missing there, or fits two people.";
     ChildMissing = "child_missing", Error, "The row names no child.";
     ChildUnusable = "child_not_usable", Error, "The child's reference must be at most 50 letters and digits, with only - _ / or . between them, and not a date or a decimal number.";
     ChildShortened = "child_shortened", Error, "A spreadsheet shortened the child's reference (as in 1.2E+11). Format the column as text.";
     ChildNoReference = "child_not_a_reference", Warning, "The row has a word in place of the child's reference; it is probably a total, or a note below the table.";
-    ChildUnknown = "child_not_in_return", Error, "No return names this child, and there is no such case. Check the reference.";
+    ChildUnknown = "child_not_in_return", Error, "No return names this child, and there is no such case. Check the reference. If the child is new, send this file again with the episodes.";
     ChildOther = "child_other_birth", Error, "The child with this reference has a different date of birth. Check the reference.";
     ChildAmbiguous = "child_ambiguous", Error, "Two children have references that differ only in leading zeros or in case, and this row may be about either.";
     RowRepeated = "row_repeated", Notice, "An identical row appears earlier in the file.";
@@ -249,6 +250,11 @@ rules! {
     RowsOlder = "rows_older", Warning, "The child's rows are older than the stored data. Put the day of the extract in the file name, or confirm the import.";
     CopyOlder = "copy_older", Notice, "The import also has a newer extract with this child; that one was used.";
     RemovesMany = "removes_many_records", Warning, "The table lacks an unusual share of the stored records. Export it again, or confirm the import to withdraw them.";
+    ManyLeave = "many_children_leave", Warning, "An unusual share of the children leaves care in one week. Check the export, or confirm the import to close their cases.";
+    BirthDoubtful = "date_of_birth_doubtful", Warning, "By the new date of birth the child is an adult, or was born after coming into care. The earlier date stays. Correct the files or the case, or confirm the import.";
+    ReviewBooked = "review_booked", Warning, "The review is dated after the day of the extract, so it counts as booked and not as held.";
+    LastDayAssumed = "last_day_assumed", Notice, "The return has too few records to show when it was produced, and counts as complete up to today. Put the day of the extract into the name of its folder.";
+    ReferenceChanged = "reference_changed", Notice, "The case had the child's pers_person_id as its reference, and now has the reference of these files.";
     TableEmpty = "table_empty", Warning, "The table has a heading but no rows, so it replaces nothing. Export it again.";
     TableLags = "table_not_refreshed", Warning, "The last day of the data cannot move until a newer extract of this table is imported.";
     ChildAbsent = "child_not_in_extract", Warning, "An earlier extract had this child, and this one does not. Check the filter of the export, and whether the child has a new reference.";
@@ -313,7 +319,7 @@ rules! {
     WorkerEndFirst = "social_worker_ended_first", Error, "The social worker ended before beginning.";
     ListStartInvalid = "list_start_invalid", Error, "The day on which the child became looked after is missing or not a date.";
     ListEndInvalid = "list_end_invalid", Error, "The day on which the child ceased to be looked after is not a date, or is before the first day.";
-    ListEndWithoutReason = "list_end_without_reason", Error, "The child ceased to be looked after, but no reason is given. Only a stated reason ends a time in care.";
+    ListEndWithoutReason = "list_end_without_reason", Error, "The child ceased to be looked after, but the reason or its column is missing. Only a stated reason ends a time in care.";
     ListLegalStatusUnknown = "list_legal_status_unknown", Warning, "The legal status contains no code of the return, and its words were not recognised.";
     ListLegalStatusSinceInvalid = "list_legal_status_since_invalid", Warning, "The first day of the legal status is not a date.";
     ListReviewInvalid = "list_review_invalid", Warning, "The day of the latest review is not a date.";

@@ -21,11 +21,31 @@ pub(super) struct Survey {
     first_month_first: Option<(u32, &'static str)>,
     day_first: Years,
     month_first: Years,
-    /// Dates that were past when the list was produced, in both readings.
-    past: BTreeSet<(bool, NaiveDate)>,
+    /// The dates of single days, in both readings.
+    days: BTreeMap<(Order, NaiveDate), Day>,
+    /// The columns of list 8 that have a value in any row.
+    pub(super) filled: BTreeSet<&'static str>,
     /// The number of child references with and without a digit.
     pub(super) numbered: u32,
     pub(super) unnumbered: u32,
+}
+
+/// The number of dates on one day, by their role.
+#[derive(Debug, Clone, Copy, Default)]
+struct Day {
+    within: u32,
+    starts: u32,
+    drawn: u32,
+    /// Whether one of them is not a review. Only reviews are recorded before they happen.
+    has_event: bool,
+}
+
+/// What the dates of a table say about the day in its name.
+#[derive(Debug, Clone, Copy, Default)]
+pub(super) struct Evidence {
+    earlier: u32,
+    later: u32,
+    has_later_event: bool,
 }
 
 /// Dates by collection year.
@@ -56,24 +76,25 @@ pub(super) enum Shown {
 
 impl Survey {
     /// Adds a cell that should contain a date.
-    pub(super) fn note(&mut self, written: Written, role: Option<Role>) {
+    pub(super) fn note(&mut self, written: Written, role: Option<Role>, is_review: bool) {
         if let Written::Numbers { day_first, month_first } = written {
             self.only_day_first += u32::from(month_first.is_none());
             self.only_month_first += u32::from(day_first.is_none());
         }
         let Some(role) = role else { return };
-        if role == Role::Drawn {
-            for order in [Order::DayFirst, Order::MonthFirst] {
-                let day = written.day(order);
-                self.past.extend(day.map(|day| (order == Order::DayFirst, day)));
-            }
-            return;
-        }
         for (years, order) in
             [(&mut self.day_first, Order::DayFirst), (&mut self.month_first, Order::MonthFirst)]
         {
-            if let Some(day) = written.day(order) {
-                years.entry(CollectionYear::holding(day)).or_default().note(day, role);
+            let Some(day) = written.day(order) else { continue };
+            let one = |wanted: Role| u32::from(role == wanted);
+            let dates = self.days.entry((order, day)).or_default();
+            dates.within += one(Role::Within);
+            dates.starts += one(Role::Start);
+            dates.drawn += one(Role::Drawn);
+            dates.has_event |= !is_review;
+            if role != Role::Drawn {
+                let tally = Tally::of(day, one(Role::Within), one(Role::Start));
+                years.entry(CollectionYear::holding(day)).or_default().add(&tally);
             }
         }
     }
@@ -110,9 +131,42 @@ impl Survey {
 
     /// The latest day, up to `today`, on which something in a list had happened.
     pub(super) fn latest_past(&self, order: Order, today: NaiveDate) -> Option<NaiveDate> {
-        let first = order == Order::DayFirst;
-        let days = self.past.range((first, NaiveDate::MIN)..=(first, today));
-        days.last().map(|(_, day)| *day)
+        let mut days = self.up_to(order, today);
+        days.rfind(|(_, dates)| dates.drawn > 0).map(|(day, _)| day)
+    }
+
+    /// The dates of a collection year up to a day.
+    pub(super) fn tally(&self, order: Order, year: CollectionYear, last: NaiveDate) -> Tally {
+        let mut tally = Tally::default();
+        let days = self.up_to(order, last.min(year.last_day()));
+        for (day, dates) in days.filter(|(day, _)| *day >= year.first_day()) {
+            tally.add(&Tally::of(day, dates.within, dates.starts));
+        }
+        tally
+    }
+
+    /// Adds what the dates up to the day `last` say about the day in the table's name.
+    pub(super) fn weigh(
+        &self,
+        order: Order,
+        named: NaiveDate,
+        last: NaiveDate,
+        sum: &mut Evidence,
+    ) {
+        for (day, dates) in self.up_to(order, last) {
+            let count = if day <= named { &mut sum.earlier } else { &mut sum.later };
+            *count += dates.within + dates.starts + dates.drawn;
+            sum.has_later_event |= day > named && dates.has_event;
+        }
+    }
+
+    fn up_to(
+        &self,
+        order: Order,
+        last: NaiveDate,
+    ) -> impl DoubleEndedIterator<Item = (NaiveDate, Day)> {
+        let days = self.days.range((order, NaiveDate::MIN)..=(order, last));
+        days.map(|((_, day), dates)| (*day, *dates))
     }
 
     /// The dates, read in this order.
@@ -124,15 +178,21 @@ impl Survey {
     }
 }
 
+impl Evidence {
+    /// Whether anything but a review is dated after the day.
+    pub(super) const fn has_later_event(self) -> bool {
+        self.has_later_event
+    }
+
+    /// Whether the files can have been produced on the named day: all that follows it is a minority of booked reviews.
+    pub(super) const fn supports_name(self) -> bool {
+        !self.has_later_event && self.later <= self.earlier
+    }
+}
+
 impl Tally {
-    fn note(&mut self, day: NaiveDate, role: Role) {
-        match role {
-            Role::Within => self.within += 1,
-            Role::Start => self.starts += 1,
-            Role::Drawn => {}
-        }
-        self.first = Some(self.first.map_or(day, |first| first.min(day)));
-        self.last = Some(self.last.map_or(day, |last| last.max(day)));
+    const fn of(day: NaiveDate, within: u32, starts: u32) -> Self {
+        Self { within, starts, first: Some(day), last: Some(day) }
     }
 
     /// Adds the other tally to this one.
@@ -152,7 +212,7 @@ mod tests {
     fn order(cells: &[&str]) -> Shown {
         let mut survey = Survey::default();
         for cell in cells {
-            survey.note(written(cell), Some(Role::Within));
+            survey.note(written(cell), Some(Role::Within), false);
         }
         survey.order()
     }

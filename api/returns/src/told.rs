@@ -10,7 +10,9 @@ use serde_json::Value;
 
 use super::format::Table;
 use super::ledger::{Ledger, RowAt};
+use super::records::Cells;
 use super::report::{Action, Rule};
+use super::unread::{Dependents, Unread};
 
 /// The facts about one child from one list. When a later version of the list is imported, it replaces all of them.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -27,6 +29,7 @@ pub struct SourceFacts {
     pub row: u32,
     /// The facts.
     pub facts: Vec<SourceFact>,
+    pub(super) unread: Unread,
 }
 
 /// A fact from a list, with its name in the shared vocabulary.
@@ -43,13 +46,16 @@ pub struct SourceFact {
     /// The first day on which the fact applies; `None` if it always applies.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub holds_from: Option<NaiveDate>,
+    /// The day of the earlier list that the fact is from, if the cell of this list could not be read.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub known_on: Option<NaiveDate>,
 }
 
 impl SourceFact {
     /// Whether its value is the day of the list, and so moves with each new list.
     #[must_use]
     pub fn is_day_of_list(&self) -> bool {
-        self.name.ends_with("_known_to")
+        self.known_on.is_none() && self.name.ends_with("_known_to")
     }
 }
 
@@ -61,7 +67,8 @@ pub(super) fn looked_after(facts: &[SourceFact], answer: bool) -> Option<NaiveDa
 /// Whether a row says the same as the stored one, apart from the day of its list.
 pub(super) fn is_same((day, stored): (NaiveDate, &[SourceFact]), new: &SourceFacts) -> bool {
     let is_same = |(old, fact): (&SourceFact, &SourceFact)| {
-        (&old.name, old.may_be_earlier) == (&fact.name, fact.may_be_earlier)
+        (&old.name, old.may_be_earlier, old.known_on)
+            == (&fact.name, fact.may_be_earlier, fact.known_on)
             && (old.value == fact.value || fact.is_day_of_list())
             && (old.holds_from == fact.holds_from
                 || (old.holds_from, fact.holds_from) == (Some(day), Some(new.known_on)))
@@ -81,7 +88,10 @@ pub fn reconcile(mut lists: Vec<(&str, &mut Vec<SourceFact>)>) {
 
 /// The facts of one row while they are collected.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(super) struct Facts(pub(super) Vec<SourceFact>);
+pub(super) struct Facts {
+    pub(super) known: Vec<SourceFact>,
+    pub(super) unread: Unread,
+}
 
 impl Facts {
     /// Adds a fact that applies from a day.
@@ -91,11 +101,12 @@ impl Facts {
         name: &'static str,
         value: impl Into<Value>,
     ) {
-        self.0.push(SourceFact {
+        self.known.push(SourceFact {
             name: name.into(),
             value: value.into(),
             may_be_earlier: false,
             holds_from: day,
+            known_on: None,
         });
     }
 
@@ -111,10 +122,19 @@ impl Facts {
         self.since(Some(day), name, day.to_string());
     }
 
+    /// Adds the date in each of these columns.
+    pub(super) fn days(&mut self, columns: Dependents, cells: &mut Cells<'_>) {
+        for (column, names) in columns {
+            if let Some(day) = cells.day_or_none(column, Rule::ListDateInvalid) {
+                names.iter().for_each(|name| self.day(name, day));
+            }
+        }
+    }
+
     /// Adds a start date if the true start may be earlier.
     pub(super) fn day_or_earlier(&mut self, name: &'static str, day: NaiveDate) {
         self.day(name, day);
-        if let Some(fact) = self.0.last_mut() {
+        if let Some(fact) = self.known.last_mut() {
             fact.may_be_earlier = true;
         }
     }
@@ -141,7 +161,7 @@ pub(super) fn together(rows: Rows, ledger: &mut Ledger) -> Vec<SourceFacts> {
             continue;
         };
         let before = lists.iter_mut().filter(|list| list.by == table.source());
-        if !beside(&mut facts.0, before.map(|list| &mut list.facts)) {
+        if !beside(&mut facts.known, before.map(|list| &mut list.facts)) {
             ledger.line(&at, Rule::ListsDiffer, Action::ValueNotUsed, None);
         }
         lists.push(SourceFacts {
@@ -150,7 +170,8 @@ pub(super) fn together(rows: Rows, ledger: &mut Ledger) -> Vec<SourceFacts> {
             known_on,
             file: ledger.source(&at).file.unwrap_or_default(),
             row: at.row,
-            facts: facts.0,
+            facts: facts.known,
+            unread: facts.unread,
         });
     }
     lists
@@ -188,9 +209,9 @@ fn beside<'a>(
 
 /// The row about the latest period of care. The others are reported.
 fn latest(rows: Rows, ledger: &mut Ledger) -> Option<(RowAt, Facts)> {
-    let since = |facts: &Facts| facts.0.iter().filter_map(|told| told.holds_from).max();
+    let since = |facts: &Facts| facts.known.iter().filter_map(|told| told.holds_from).max();
     let mut counts: Option<(RowAt, Facts)> = None;
-    for (at, facts) in rows {
+    for (at, mut facts) in rows {
         let Some((best, known)) = &mut counts else {
             counts = Some((at, facts));
             continue;
@@ -202,6 +223,10 @@ fn latest(rows: Rows, ledger: &mut Ledger) -> Option<(RowAt, Facts)> {
         let is_later =
             (ledger.drawn_on(&at), since(&facts)) > (ledger.drawn_on(best), since(known));
         let older = if is_later {
+            if let Some(day) = ledger.drawn_on(best).filter(|day| Some(*day) < ledger.drawn_on(&at))
+            {
+                facts.unread.fill(&mut facts.known, &known.known, day);
+            }
             *known = facts;
             std::mem::replace(best, at)
         } else {

@@ -12,7 +12,7 @@ use permanence_core::{CouncilCode, FactName, FactValue, Facts};
 use serde_json::{Map, Value};
 
 use super::care_events::record::CareEvent;
-use super::care_events::store::care_event_list_for_cases;
+use super::care_events::store::care_event_list_with_withdrawn;
 use super::facts::record::{CaseFact, ListedFacts};
 use super::facts::stated::Stated;
 use super::facts::store::case_fact_list_for_cases;
@@ -31,8 +31,10 @@ use crate::store::{Conn, StoreError};
 pub struct Child {
     /// The case.
     pub case: Case,
-    /// Care events.
+    /// Care events that are not withdrawn.
     pub events: Vec<CareEvent>,
+    /// Imported care events that a user withdrew.
+    pub withdrawn: Vec<CareEvent>,
     /// Facts set on the case by name.
     pub said: Vec<CaseFact>,
     /// Facts from imported lists of other sources.
@@ -123,7 +125,7 @@ pub(crate) async fn children_as_stored(
     let ids: Vec<CaseId> = cases.iter().map(|case| case.id).collect();
     let coverage = Arc::new(import_coverage(conn, council).await?);
     let mut events: HashMap<CaseId, Vec<CareEvent>> = HashMap::new();
-    for event in care_event_list_for_cases(conn, council, &ids).await? {
+    for event in care_event_list_with_withdrawn(conn, council, &ids).await? {
         events.entry(event.case_id).or_default().push(event);
     }
     let mut said: HashMap<CaseId, Vec<CaseFact>> = HashMap::new();
@@ -138,15 +140,26 @@ pub(crate) async fn children_as_stored(
     for (case_id, record) in stated_list_for_cases(conn, council, &ids).await? {
         stated.entry(case_id).or_default().push(record);
     }
-    let child = |case: Case| Child {
-        events: events.remove(&case.id).unwrap_or_default(),
-        said: said.remove(&case.id).unwrap_or_default(),
-        listed: listed.remove(&case.id).unwrap_or_default(),
-        stated: stated.remove(&case.id).unwrap_or_default(),
-        coverage: Arc::clone(&coverage),
-        case,
+    let child = |case: Case| {
+        let (events, withdrawn) = split_withdrawn(events.remove(&case.id).unwrap_or_default());
+        Child {
+            events,
+            withdrawn,
+            said: said.remove(&case.id).unwrap_or_default(),
+            listed: listed.remove(&case.id).unwrap_or_default(),
+            stated: stated.remove(&case.id).unwrap_or_default(),
+            coverage: Arc::clone(&coverage),
+            case,
+        }
     };
     Ok(cases.into_iter().map(child).collect())
+}
+
+/// Divides all events of a case into [`Child::events`] and [`Child::withdrawn`].
+pub(crate) fn split_withdrawn(mut events: Vec<CareEvent>) -> (Vec<CareEvent>, Vec<CareEvent>) {
+    let withdrawn = events.extract_if(.., |event| event.withdrawn_on.is_some());
+    let by_user = withdrawn.filter(|event| event.uncorrected().is_some()).collect();
+    (events, by_user)
 }
 
 impl Child {
@@ -292,6 +305,7 @@ mod tests {
         let child = Child {
             case: case.clone(),
             events: events.to_vec(),
+            withdrawn: Vec::new(),
             said: said.to_vec(),
             listed: Vec::new(),
             stated: Vec::new(),

@@ -31,6 +31,9 @@ pub(crate) struct Imported {
     /// References that users replaced, oldest first. The sources may still use them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) former_references: Vec<String>,
+    /// The other id of a child whose case an SSD extract created. The returns may have this one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) other_reference: Option<String>,
 }
 
 /// The team or worker according to the sources. If the case has another one, a user set it.

@@ -90,6 +90,9 @@ pub fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure> {
         let mut lines = Lines::default();
         let query = "limit=200&severity=error&severity=warning";
         remote.each(&path, query, |issue| lines.add(issue)).await?;
+        for issue in &mut lines.shown {
+            name_child(&remote, &options.council, issue).await;
+        }
         report(&import, &lines, out)?;
         if import.pointer("/result/rowsUsed").and_then(Value::as_u64) == Some(0) {
             return Err("nothing was imported; see the report for the reasons".into());
@@ -130,6 +133,17 @@ impl Lines {
         } else {
             self.more += 1;
         }
+    }
+}
+
+/// Adds the child's reference to an issue without a row. If the token cannot read the case, the issue keeps only its id.
+async fn name_child(remote: &Remote, council: &str, issue: &mut Value) {
+    let id = issue.get("caseId").and_then(Value::as_str);
+    let Some(id) = id.filter(|_| issue.get("file").is_none_or(Value::is_null)) else { return };
+    if let Ok(case) = remote.get(&format!("/v1/councils/{council}/cases/{id}")).await
+        && let (Some(reference), Value::Object(members)) = (case.get("reference"), issue)
+    {
+        members.insert("reference".to_owned(), reference.clone());
     }
 }
 
@@ -228,7 +242,7 @@ fn issue_line(issue: &Value) -> String {
     let [rule, message, action] =
         ["rule", "message", "action"].map(|name| text(name).unwrap_or("-"));
     let case = text("caseId").filter(|_| text("file").is_none()).map(|id| format!("case {id}: "));
-    let case = case.unwrap_or_default();
+    let case = text("reference").map(|it| format!("child {it}: ")).or(case).unwrap_or_default();
     format!("{case}{place}[{rule}] {message} ({action})")
 }
 

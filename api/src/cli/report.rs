@@ -118,6 +118,12 @@ pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<()
     let children = counted(report.lists.checked(), "child", "children");
     writeln!(out, "{}. {}", report.council, report.dates())?;
     writeln!(out, "{children}: {overdue} overdue, {soon} due soon, {missing} with missing data.")?;
+    if report.lists.missing.iter().any(|fact| fact.is_of_untracked_step) {
+        writeln!(
+            out,
+            "No return shows the council's own steps, such as panel hearings. With --steps-tracked-from DATE, earlier ones are not asked for."
+        )?;
+    }
     Ok(writeln!(out, "Written to {}.", path.display())?)
 }
 
@@ -157,9 +163,11 @@ impl Report {
 }
 
 fn first_problems(problems: &[Problem]) -> Vec<String> {
-    let line = |Problem { issue, .. }: &Problem| {
+    let line = |Problem { issue, reference }: &Problem| {
+        let child = reference.as_ref().filter(|_| issue.file.is_none());
         format!(
-            "  {}{}",
+            "  {}{}{}",
+            child.map(|it| format!("child {it}: ")).unwrap_or_default(),
             place(issue.file.as_deref(), issue.line, issue.field.as_deref()),
             issue.message
         )

@@ -19,11 +19,12 @@ use super::service;
 use super::service::{Arriving, ImportResult};
 use super::summary::{Summary, place};
 use crate::audit::record::Actor;
-use crate::cases::record::CaseScope;
+use crate::cases::record::{Case, CaseScope};
+use crate::cases::store_list::case_list_by_ids;
 use crate::config::ImportFolder;
 use crate::service::{Caller, Creation, Idempotent, ServiceError, Services};
-use crate::store::StoreError;
 use crate::store::ids::ImportId;
+use crate::store::{Conn, StoreError};
 
 /// The caller recorded in the audit trail for these imports.
 pub const ACTOR: &str = "system:import_folder";
@@ -190,7 +191,11 @@ impl Folder {
                 let filter = IssueFilter::default();
                 let (issues, next) =
                     service::list_issues(services, caller, id, filter, after, PAGE).await?;
-                lines.extend(issues.into_iter().map(line));
+                let ids: Vec<_> = issues.iter().filter_map(|issue| issue.case_id).collect();
+                let read =
+                    async |conn: &mut Conn| case_list_by_ids(conn, &caller.council, &ids).await;
+                let cases = services.store.read(read).await?;
+                lines.extend(issues.into_iter().map(|issue| line(&issue, &cases)));
                 for line in lines.drain(..) {
                     writeln!(text, "{line}").map_err(StoreError::from)?;
                 }
@@ -206,9 +211,14 @@ impl Folder {
     }
 }
 
-fn line(issue: ImportIssue) -> String {
+fn line(issue: &ImportIssue, cases: &[Case]) -> String {
     let place = place(issue.file.as_deref(), issue.line, issue.field.as_deref());
-    let case = issue.case_id.filter(|_| issue.file.is_none()).map(|id| format!("case {id}: "));
+    let case = cases.iter().find(|case| issue.file.is_none() && Some(case.id) == issue.case_id);
+    // Readers of the folder have no access to a restricted case.
+    let case = case.map(|case| match case.restricted {
+        true => format!("case {}: ", case.id),
+        false => format!("child {}: ", case.reference),
+    });
     let case = case.unwrap_or_default();
     format!("{}: {case}{place}{}", issue.severity, issue.message)
 }

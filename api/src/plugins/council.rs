@@ -91,6 +91,11 @@ impl Council {
         self.steps_tracked_from.get_or_init(|| day);
     }
 
+    /// Whether that day is set.
+    pub(crate) fn has_tracking_day(&self) -> bool {
+        self.steps_tracked_from.get().is_some()
+    }
+
     /// Code of the council.
     pub fn code(&self) -> &CouncilCode {
         &self.policy.council.code

@@ -5,17 +5,19 @@ use super::{born, left};
 use crate::records::{Cell, Cells};
 use crate::report::Rule;
 use crate::told::Facts;
+use crate::unread::Dependents;
 
 const DECIDED: &str = "DATE_OF_DECISION_THAT_CHILD_SHOULD_BE_PLACED_FOR_ADOPTION";
 const MATCHED: &str = "DATE_OF_MATCHING_CHILD_AND_PROSPECTIVE_ADOPTERS";
 const PLACED: &str = "DATE_PLACED_FOR_ADOPTION";
 const REVERSED: &str = "DATE_OF_DECISION_THAT_CHILD_SHOULD_NO_LONGER_BE_PLACED_FOR_ADOPTION";
 
-/// Date columns that each set one fact.
-const DAYS: [(&str, &str); 3] = [
-    ("DATE_OF_PLACEMENT_ORDER", "placement_order_on"),
-    (MATCHED, "matched_on"),
-    (PLACED, "placed_for_adoption_on"),
+/// Date columns, with the fact that each sets.
+pub(crate) const DEPENDENTS: Dependents = &[
+    ("DATE_THE_CHILD_ENTERED_CARE", &["became_looked_after_on"]),
+    ("DATE_OF_PLACEMENT_ORDER", &["placement_order_on"]),
+    (MATCHED, &["matched_on"]),
+    (PLACED, &["placed_for_adoption_on"]),
 ];
 
 /// The facts of a row. Returns `None` if the row cannot be used; the report then has an issue for it.
@@ -48,14 +50,7 @@ pub(crate) fn adoption(cells: &mut Cells<'_>) -> Option<Facts> {
         left(&mut facts, day, Some(adoption_order));
         return Some(facts);
     }
-    if let Some(day) = cells.day_or_none("DATE_THE_CHILD_ENTERED_CARE", Rule::ListDateInvalid) {
-        facts.day("became_looked_after_on", day);
-    }
-    for (column, name) in DAYS {
-        if let Some(day) = cells.day_or_none(column, Rule::ListDateInvalid) {
-            facts.day(name, day);
-        }
-    }
+    facts.days(DEPENDENTS, cells);
     // A child who is placed was matched, even if the list lacks the day.
     if cells.is_left_empty(MATCHED) && cells.text(PLACED).is_empty() {
         facts.none(Some(decided), &["matched_on"]);

@@ -10,6 +10,7 @@ use crate::cells::is_broken;
 use crate::records::{Cell, Cells};
 use crate::report::{Action, Rule};
 use crate::told::Facts;
+use crate::unread::Dependents;
 
 const STARTED: &str = "DATE_STARTED_TO_BE_LOOKED_AFTER";
 const CEASED: &str = "DATE_CEASED_TO_BE_LOOKED_AFTER";
@@ -21,6 +22,28 @@ const PLAN: &str = "WHAT_IS_THE_PERMANENCE_PLAN_FOR_THIS_CHILD";
 const PLACED: &str = "START_DATE_OF_MOST_RECENT_PLACEMENT";
 const PLACEMENT: &str = "PLACEMENT_TYPE";
 const PROVIDER: &str = "PLACEMENT_PROVIDER";
+
+/// The columns that have a value for most children.
+pub(crate) const USUALLY_FILLED: [&str; 4] = [STATUS, REVIEW, PLAN, PLACEMENT];
+
+/// The facts that depend on each column.
+pub(crate) const DEPENDENTS: Dependents = &[
+    (
+        STATUS,
+        &[
+            "legal_status",
+            "placement_order_on",
+            "interim_care_order_on",
+            "looked_after_before_remand",
+        ],
+    ),
+    (STATUS_SINCE, &["placement_order_on", "interim_care_order_on", "looked_after_before_remand"]),
+    (PLACEMENT, &["placement_type", "placed_for_adoption_on", "provider_type", "matched"]),
+    (PLACED, &["placement_started_on", "placed_for_adoption_on"]),
+    (PROVIDER, &["provider_type"]),
+    (REVIEW, &["reviews", "reviews_known_from", "reviews_known_to", "short_breaks_reviewed_on"]),
+    (PLAN, &["has_permanence_plan", "option"]),
+];
 
 /// The facts of a row. Returns `None` if the row cannot be used; the report then has an issue for it.
 pub(crate) fn looked_after(cells: &mut Cells<'_>) -> Option<Facts> {
@@ -37,7 +60,7 @@ pub(crate) fn looked_after(cells: &mut Cells<'_>) -> Option<Facts> {
     let ending = words::ending(cells.text(REASON));
     match ceased.value() {
         Some(day) if day < started => return cells.refuse(Rule::ListEndInvalid, CEASED),
-        Some(_) if cells.is_left_empty(REASON) || is_broken(cells.text(REASON)) => {
+        Some(_) if cells.text(REASON).is_empty() || is_broken(cells.text(REASON)) => {
             return cells.refuse(Rule::ListEndWithoutReason, REASON);
         }
         Some(day) if ending != Ending::NextEpisode => {
@@ -88,7 +111,7 @@ fn short_breaks(facts: &mut Facts, started: NaiveDate, cells: &mut Cells<'_>) {
         ["became_looked_after_on", "placement_type", "placement_started_on", "placement_order_on"];
     facts.none(since, &nothing);
     facts.day_or_earlier("short_breaks_started_on", started);
-    if let Some(reviewed) = cells.day_or_none(REVIEW, Rule::ListReviewInvalid) {
+    if let Some(reviewed) = reviewed_on(cells) {
         facts.day("short_breaks_reviewed_on", reviewed);
     }
 }
@@ -151,12 +174,22 @@ fn placement(facts: &mut Facts, started: NaiveDate, cells: &mut Cells<'_>) {
     }
 }
 
+/// The day of the latest review, unless the review is only booked.
+fn reviewed_on(cells: &mut Cells<'_>) -> Option<NaiveDate> {
+    let on = cells.day_or_none(REVIEW, Rule::ListReviewInvalid)?;
+    if on > cells.drawn_on()? {
+        cells.note(Rule::ReviewBooked, Action::ValueNotUsed, REVIEW);
+        return None;
+    }
+    Some(on)
+}
+
 fn review(facts: &mut Facts, started: NaiveDate, cells: &mut Cells<'_>) {
-    let Some(on) = cells.day_or_none(REVIEW, Rule::ListReviewInvalid) else {
+    let Some(on) = reviewed_on(cells) else {
         return;
     };
     // A review before this period of care does not count for it.
-    let Some(drawn_on) = cells.drawn_on().filter(|drawn| started <= on && on <= *drawn) else {
+    let Some(drawn_on) = cells.drawn_on().filter(|_| started <= on) else {
         return;
     };
     facts.since(Some(on), "reviews", json!([{ "reviewOn": on }]));

@@ -17,8 +17,8 @@ mod words;
 
 use chrono::NaiveDate;
 
-pub(super) use adoption::adoption;
-pub(super) use looked_after::looked_after;
+pub(super) use adoption::{DEPENDENTS as LIST_10, adoption};
+pub(super) use looked_after::{DEPENDENTS as LIST_8, USUALLY_FILLED, looked_after};
 pub(super) use words::{code_by_phrases, legal_status};
 
 use crate::records::Cells;

@@ -12,6 +12,7 @@ use crate::parts::Part;
 use crate::records::{Cell, Cells};
 use crate::report::Rule;
 use crate::told::Facts;
+use crate::unread::Dependents;
 
 const CHILD: &str = "la_child_id";
 
@@ -115,18 +116,16 @@ pub(super) fn placement(cells: &mut Cells<'_>) -> Option<Part> {
     Some(Part::Episode(episode, None))
 }
 
+/// Date columns of an adoption, with the fact that each sets.
+pub(super) const ADOPTION: Dependents =
+    &[("MATCHED_DATE", &["matched_on"]), ("PLACED_DATE", &["placed_for_adoption_on"])];
+
 pub(super) fn adoption(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
     if !is_kept(cells) {
         return None;
     }
     let mut facts = Facts::default();
-    for (column, name) in
-        [("MATCHED_DATE", "matched_on"), ("PLACED_DATE", "placed_for_adoption_on")]
-    {
-        if let Some(day) = cells.day_or_none(column, Rule::ListDateInvalid) {
-            facts.day(name, day);
-        }
-    }
+    facts.days(ADOPTION, cells);
     let decided = cells.day_or_none("INITIAL_DECISION_DATE", Rule::AdoptionDecidedInvalid);
     let decision = decided.map(|decided_on| AdoptionDecision {
         decided_on,

@@ -12,7 +12,7 @@ use crate::format::Table;
 use crate::merge::{self, Child};
 use crate::references::{Named, Whose};
 use crate::report::{Action, Issue, Rule};
-use crate::{checks, dated, records};
+use crate::{cells, checks, dated, records};
 
 /// From this age on, the return has young people who have left care in its header.
 const CARE_LEAVER_AGE: u32 = 16;
@@ -23,6 +23,11 @@ impl Reader {
         let mut rows = Vec::with_capacity(whose.rows.len());
         let mut pieces = BTreeMap::new();
         let mut allocations = Allocations::default();
+        let legacy = whose.rows.iter().map(|it| cells::reference(it.row.text("PERS_LEGACY_ID")));
+        let other_reference = legacy
+            .filter(|id| cells::is_reference(id))
+            .find(|id| cells::reference_key(id) != cells::reference_key(&whose.reference))
+            .map(str::to_owned);
         for Named { at, table, row } in whose.rows {
             let drawn_on = self.ages.get(at.section).and_then(|(_, named)| *named);
             pieces.insert(Piece { table, year: self.ledger.year(&at) }, drawn_on);
@@ -48,6 +53,7 @@ impl Reader {
             refused.filter(|at| at.child.as_ref().is_none_or(|it| *it == whose.reference));
         child.doubts = refused.filter_map(|at| self.ledger.piece(at.section)).collect();
         child.reference = whose.reference;
+        child.other_reference = other_reference;
         child.identity = whose.identity;
         child.unchecked = whose.unchecked;
         child.places = places;

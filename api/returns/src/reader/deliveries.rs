@@ -33,12 +33,11 @@ impl Reader {
     pub(super) fn complete(&mut self, context: &Context<'_>) {
         let mut years: BTreeMap<CollectionYear, Tally> = BTreeMap::new();
         let mut folders = BTreeMap::new();
-        let read = self.drafts.iter().zip(&self.ledger.sections);
-        for ((draft, section), order) in read.zip(&self.ledger.orders) {
-            if let Some(year) = section.year
-                && let Some(tally) = draft.survey.years(*order).get(&year)
-            {
-                years.entry(year).or_default().add(tally);
+        let read = self.drafts.iter().zip(&self.ledger.sections).zip(&self.ledger.orders);
+        for (place, ((draft, section), order)) in read.enumerate() {
+            if let Some(year) = section.year {
+                let tally = draft.survey.tally(*order, year, self.ledger.last_possible_day(place));
+                years.entry(year).or_default().add(&tally);
                 let last = folders.entry((year, drawn::together(&draft.file))).or_insert(None);
                 *last = tally.last.max(*last);
             }
@@ -48,20 +47,26 @@ impl Reader {
                 .ledger
                 .piece(place)
                 .filter(|piece| draft.refusal.is_none() && Format::get().is_kept(piece.table));
-            let named = drawn::named(&draft.file).filter(|day| *day <= context.today);
+            let drawn_on = self.ledger.stated.get(place).copied().flatten();
             let (last, delivery) = match piece.map(|piece| piece.year) {
                 Some(Some(year)) => {
                     let last =
                         folders.get(&(year, drawn::together(&draft.file))).copied().flatten();
-                    let drawn_on = named.filter(|day| *day >= last.unwrap_or(year.first_day()));
                     let tally = years.get(&year).copied().unwrap_or_default();
                     let to = complete::last_day(year, &tally, drawn_on, context.today);
+                    if drawn_on.is_none()
+                        && draft.table == Some(Table::Episodes)
+                        && complete::is_assumed(year, &tally, to)
+                    {
+                        let (rule, action) = (Rule::LastDayAssumed, Action::KeptAsItStands);
+                        let issue = Issue::of_file(&draft.file, rule, action);
+                        self.ledger.issues.push(Issue { table: draft.table, ..issue });
+                    }
                     let dates = (tally.within + tally.starts).max(1);
                     (drawn_on.or(last), Some(Delivery { to, drawn_on, dates }))
                 }
                 Some(None) => {
                     let to = self.ledger.drawn.get(place).copied().flatten();
-                    let drawn_on = named.filter(|day| Some(*day) == to);
                     (to, to.map(|to| Delivery { to, drawn_on, dates: 0 }))
                 }
                 None => (None, None),

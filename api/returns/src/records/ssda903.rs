@@ -89,6 +89,9 @@ impl Cells<'_> {
         let Cell::Value(held_on) = self.day("REVIEW") else {
             return self.refuse(Rule::ReviewInvalid, "REVIEW");
         };
+        if self.ledger.is_booked(self.at, held_on) {
+            return self.refuse(Rule::ReviewBooked, "REVIEW");
+        }
         if self.is_after_year(held_on) {
             self.note(Rule::DateAfterYear, Action::KeptAsItStands, "REVIEW");
         }

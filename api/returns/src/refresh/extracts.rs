@@ -95,7 +95,11 @@ impl Merging<'_> {
             self.keep(piece, Some(before), is_missed);
             return None;
         };
-        let is_same = told::is_same((written, facts), new);
+        let mut new = new.clone();
+        if !self.refresh.confirmed {
+            new.unread.fill(&mut new.facts, facts, before);
+        }
+        let is_same = told::is_same((written, facts), &new);
         // A child who returned to care has two rows, and the later one may be the one that is lacking.
         let left = told::looked_after(&new.facts, false).zip(in_care_since);
         let breaks_off = left.is_some_and(|(left, since)| {
@@ -110,7 +114,7 @@ impl Merging<'_> {
             return None;
         }
         self.known_to(piece, new.known_on);
-        (!is_same || new.known_on < written).then(|| new.clone())
+        (!is_same || new.known_on < written).then_some(new)
     }
 
     fn known_before(&self, table: Table, written: NaiveDate) -> NaiveDate {

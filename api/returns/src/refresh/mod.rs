@@ -4,6 +4,7 @@
 //! stay, and so does the last day for which they are known.
 
 mod extracts;
+mod losses;
 mod returns;
 mod trial;
 
@@ -61,6 +62,12 @@ impl Refresh {
         }
     }
 
+    /// Whether the sender accepts changes that would otherwise be held back.
+    #[must_use]
+    pub const fn is_confirmed(&self) -> bool {
+        self.confirmed
+    }
+
     /// Whether the import has the return's episodes of any year.
     #[must_use]
     pub fn has_episodes(&self) -> bool {
@@ -103,12 +110,6 @@ impl Merging<'_> {
             }
         }
         (behind, self.issues)
-    }
-
-    /// The child's last day in a table before the import.
-    fn day_before(&self, piece: Piece) -> Option<NaiveDate> {
-        let own = self.before.0.get(&piece.name()).copied();
-        own.or_else(|| piece.last_day(&self.refresh.earlier))
     }
 
     fn known_to(&mut self, piece: Piece, day: NaiveDate) {

@@ -87,7 +87,10 @@ impl Merging<'_> {
         // An import can have two copies of a return, and only the older one has this child.
         let drawn_on = self.child.pieces.get(&Piece { table: Table::Episodes, ..piece });
         let day = match is_behind {
-            true => self.day_before(piece).or_else(|| piece.year?.first_day().pred_opt()),
+            true => self
+                .before
+                .last_day(piece, &self.refresh.earlier)
+                .or_else(|| piece.year?.first_day().pred_opt()),
             false => drawn_on.copied().flatten(),
         };
         if day.is_some() || !self.before.is_empty() {

@@ -1,5 +1,5 @@
 //! Compares whole tables with the stored records before anything is written, to find those that must wait for a
-//! confirmation: older ones, and those that lack an unusual share of the records.
+//! confirmation: older ones, and those that take away an unusual share of the records, values or children.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,12 +7,14 @@ use chrono::NaiveDate;
 use permanence_core::care::{CareHistory, CollectionYear, Teller};
 
 use super::Refresh;
+use super::losses::Losses;
 use crate::dated::{self, Dated};
-use crate::delivered::Piece;
+use crate::delivered::{Behind, Piece};
 use crate::format::Table;
 use crate::merge::Child;
 use crate::reader::Reader;
 use crate::report::Rule;
+use crate::told::SourceFact;
 
 /// Whether a loss is more than corrections explain: at least two, and more than one in twenty.
 #[must_use]
@@ -37,6 +39,7 @@ pub struct Trial {
     refresh: Refresh,
     today: NaiveDate,
     tables: BTreeMap<Piece, Balance>,
+    losses: BTreeMap<Piece, Losses>,
 }
 
 /// What one table adds and takes away.
@@ -59,7 +62,7 @@ impl Trial {
     /// Starts the comparison.
     #[must_use]
     pub fn new(refresh: Refresh, today: NaiveDate) -> Self {
-        Self { refresh, today, tables: BTreeMap::new() }
+        Self { refresh, today, tables: BTreeMap::new(), losses: BTreeMap::new() }
     }
 
     /// Adds a child of the files, with its stored history from one source.
@@ -85,6 +88,36 @@ impl Trial {
                 balance.lost += had.len().saturating_sub(has.len());
                 balance.losses.extend(before.iter().max().filter(|_| now.len() < before.len()));
             }
+        }
+    }
+
+    /// Adds the episodes of a child whose case is open.
+    pub fn add_open(
+        &mut self,
+        child: &Child,
+        source: Teller,
+        stored: &CareHistory,
+        behind: &Behind,
+    ) {
+        let Some(new) = child.history_of(source) else { return };
+        let episodes = Table::Episodes.in_source(source);
+        for piece in child.pieces.keys().filter(|it| Some(it.table) == episodes) {
+            let known_to = behind.last_day(*piece, &self.refresh.earlier);
+            self.losses.entry(*piece).or_default().episodes(*piece, [stored, new], known_to);
+        }
+    }
+
+    /// Adds a child's rows in lists. `stored` returns the stored row of a list, with the last day for which it is known.
+    pub fn add_lists<'a>(
+        &mut self,
+        child: &Child,
+        is_open: bool,
+        stored: impl Fn(&str) -> Option<(NaiveDate, &'a [SourceFact])>,
+    ) {
+        for row in &child.facts {
+            let Some(table) = Table::named(row.list) else { continue };
+            let losses = self.losses.entry(Piece { table, year: None }).or_default();
+            losses.row(row, stored(row.list), is_open);
         }
     }
 
@@ -114,6 +147,10 @@ impl Trial {
         let beside: Vec<&Balance> = beside.map(|(_, balance)| balance).collect();
         if ends_earlier(&beside, least) {
             return Some(Rule::ExtractOlder);
+        }
+        let mut losses = self.losses.iter().filter(|(other, _)| is_beside(other));
+        if let Some(rule) = losses.find_map(|(_, losses)| losses.reason()) {
+            return Some(rule);
         }
         let own = self.tables.get(&piece)?;
         if own.new > 0 && ends_earlier(&[own], 2) {

@@ -7,16 +7,17 @@ use crate::parts::Part;
 use crate::records::{Cell, Cells};
 use crate::report::{Action, Rule};
 use crate::told::Facts;
+use crate::unread::Dependents;
 
 const DECIDED: &str = "PERM_ADM_DECISION_DATE";
 const REVERSED: &str = "PERM_DECISION_REVERSED_DATE";
 const ORDER: &str = "PERM_PERMANENCE_ORDER_TYPE";
 
-/// Date columns that each set one fact.
-const DAYS: [(&str, &str); 3] = [
-    ("PERM_PLACEMENT_ORDER_DATE", "placement_order_on"),
-    ("PERM_MATCHED_DATE", "matched_on"),
-    ("PERM_PLACED_FOR_ADOPTION_DATE", "placed_for_adoption_on"),
+/// Date columns, with the fact that each sets.
+pub(crate) const DAYS: Dependents = &[
+    ("PERM_PLACEMENT_ORDER_DATE", &["placement_order_on"]),
+    ("PERM_MATCHED_DATE", &["matched_on"]),
+    ("PERM_PLACED_FOR_ADOPTION_DATE", &["placed_for_adoption_on"]),
 ];
 
 /// The words for each order, with the fact that it sets.
@@ -53,11 +54,7 @@ pub(crate) fn permanence(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
     let reversed_on = reversed.value();
     let mut facts = Facts::default();
     if reversed_on.is_none() {
-        for (column, name) in DAYS {
-            if let Some(day) = cells.day_or_none(column, Rule::ListDateInvalid) {
-                facts.day(name, day);
-            }
-        }
+        facts.days(DAYS, cells);
     }
     let ordered = cells.day_or_none("PERM_PERMANENCE_ORDER_DATE", Rule::ListDateInvalid);
     let order = cells.text(ORDER).to_ascii_lowercase();

@@ -6,5 +6,6 @@ pub mod record;
 pub(crate) mod routes;
 pub mod service;
 pub mod store;
+mod uncorrected;
 pub(crate) mod views;
 pub(crate) mod views_details;

@@ -176,6 +176,7 @@ pub async fn update_event(
             if !faults.is_empty() {
                 return Err(ServiceError::Invalid(faults));
             }
+            event.note_uncorrected(before.uncorrected().as_ref().unwrap_or(&before));
             event.updated_at = now;
             let event = care_event_update_in_txn(tx, &caller.council, event)
                 .await?

@@ -185,6 +185,17 @@ pub async fn care_event_list_for_cases(
     council: &CouncilCode,
     cases: &[CaseId],
 ) -> Result<Vec<CareEvent>, StoreError> {
+    let mut events = care_event_list_with_withdrawn(conn, council, cases).await?;
+    events.retain(|event| event.withdrawn_on.is_none());
+    Ok(events)
+}
+
+/// The same, including withdrawn events.
+pub(crate) async fn care_event_list_with_withdrawn(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[CaseId],
+) -> Result<Vec<CareEvent>, StoreError> {
     let mut events = Vec::new();
     for chunk in cases.chunks(1_000) {
         let rows: Vec<CareEventRow> = on!(
@@ -193,7 +204,6 @@ pub async fn care_event_list_for_cases(
                 care_events::table
                     .filter(care_events::council.eq(council.as_str()))
                     .filter(care_events::case_id.eq_any(chunk))
-                    .filter(care_events::withdrawn_on.is_null())
                     .order((care_events::case_id.asc(), care_events::id.asc()))
                     .select(CareEventRow::as_select())
             )

@@ -13,7 +13,7 @@ use permanence_core::facts::Dictionary;
 use serde_json::{Map, Value, json};
 
 use super::stated::{self, Stated};
-use super::stated_events;
+use super::{corrected, stated_events};
 use crate::cases::care_events::history::{EPISODE, REVIEW, history};
 use crate::cases::care_events::record::CareEvent;
 use crate::cases::child::Child;
@@ -86,6 +86,32 @@ impl Child {
         dictionary: &Dictionary,
         as_of: NaiveDate,
     ) -> Result<Vec<Account>, ServiceError> {
+        let mut accounts = self.histories(as_of)?;
+        let events = self.events.iter().chain(&self.withdrawn);
+        if events.clone().any(|event| event.uncorrected().is_some()) {
+            let given = |event: &CareEvent| event.uncorrected().unwrap_or_else(|| event.clone());
+            let before = Self { events: events.map(given).collect(), ..self.clone() };
+            let wrong = before.histories(as_of)?.into_iter().filter(|it| !accounts.contains(it));
+            for wrong in wrong.collect::<Vec<_>>() {
+                corrected::overrule(&mut accounts, &wrong);
+            }
+        }
+        let last = |name: &str| {
+            let days = accounts.iter().filter_map(|account| account.facts.get(name));
+            days.filter_map(|fact| fact.value.as_str()?.parse().ok()).max()
+        };
+        let (since, adoption_on) = (last("became_looked_after_on"), last("shobpa_decision_on"));
+        let recorded = stated_events::of_events(&self.events, since, adoption_on, as_of);
+        let recorded = recorded.into_iter();
+        for mut account in recorded.chain(stated::of_records(&self.stated, dictionary, as_of)) {
+            stated::accept(&mut account, dictionary);
+            accounts.push(account);
+        }
+        Ok(accounts)
+    }
+
+    /// The facts that the care history and the lists of each source report.
+    fn histories(&self, as_of: NaiveDate) -> Result<Vec<Account>, ServiceError> {
         let returned = self.returned(as_of)?;
         let known_on = known_to(&returned).unwrap_or(as_of);
         let mut accounts = Account::of_history(self.kept_by(), &returned, known_on);
@@ -111,17 +137,6 @@ impl Child {
             }
             accounts.extend(self.listed_by(by, as_of));
         }
-        let last = |name: &str| {
-            let days = accounts.iter().filter_map(|account| account.facts.get(name));
-            days.filter_map(|fact| fact.value.as_str()?.parse().ok()).max()
-        };
-        let (since, adoption_on) = (last("became_looked_after_on"), last("shobpa_decision_on"));
-        let recorded = stated_events::of_events(&self.events, since, adoption_on, as_of);
-        let recorded = recorded.into_iter();
-        for mut account in recorded.chain(stated::of_records(&self.stated, dictionary, as_of)) {
-            stated::accept(&mut account, dictionary);
-            accounts.push(account);
-        }
         Ok(accounts)
     }
 
@@ -135,11 +150,15 @@ impl Child {
             for fact in holds.filter(|fact| fact.holds_from.is_none_or(|day| day <= as_of)) {
                 let told = Told {
                     value: fact.value.clone(),
-                    known_on: list.known_on,
+                    known_on: fact.known_on.unwrap_or(list.known_on),
                     may_be_earlier: fact.may_be_earlier,
                 };
                 facts.insert(fact.name.to_string(), told);
             }
+        }
+        // Imports and users decide on the date of birth of the case.
+        if let Some(born) = self.case.date_of_birth {
+            facts.retain(|name, told| name != "date_of_birth" || told.value == json!(born));
         }
         (!facts.is_empty()).then_some(Account { by, facts })
     }

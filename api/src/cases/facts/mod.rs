@@ -1,6 +1,7 @@
 //! Facts about a case, named as in the council's dictionary.
 
 pub(crate) mod accounts;
+mod corrected;
 pub mod known;
 pub mod record;
 pub(crate) mod routes;

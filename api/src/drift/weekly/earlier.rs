@@ -15,7 +15,7 @@ use serde::de::DeserializeOwned;
 use super::outlook::outlooks;
 use super::store::{Past, past_at};
 use crate::audit::store_imports::audit_changes_of_cases;
-use crate::cases::child::{Child, children_as_stored};
+use crate::cases::child::{Child, children_as_stored, split_withdrawn};
 use crate::cases::record::{Case, CaseStatus};
 use crate::drift::exceptions::judged::AT_A_TIME;
 use crate::imports::work::changes::IMPORT_UNDONE;
@@ -107,8 +107,7 @@ async fn rewind(
             let documents = documents.remove(&child.case.id).unwrap_or_default();
             let Some(case) = of_kind(&documents, "case")?.pop() else { continue };
             child.case = case;
-            child.events = of_kind(&documents, "care_event")?;
-            child.events.retain(|event| event.withdrawn_on.is_none());
+            (child.events, child.withdrawn) = split_withdrawn(of_kind(&documents, "care_event")?);
             child.said = of_kind(&documents, "case_fact")?;
             child.said.retain(|fact| fact.withdrawn_on.is_none());
             child.listed = of_kind(&documents, SOURCE_FACTS)?;

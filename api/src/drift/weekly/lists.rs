@@ -71,6 +71,8 @@ pub(crate) struct MissingFact {
     pub(crate) children: usize,
     /// The clauses that cannot be checked.
     pub(crate) clauses: BTreeSet<ClauseId>,
+    /// Whether fewer children would lack it if the council set the day from which its own steps are tracked.
+    pub(crate) is_of_untracked_step: bool,
 }
 
 impl Weekly {
@@ -79,6 +81,7 @@ impl Weekly {
         since: Option<NaiveDate>,
         entries: Vec<Entry>,
         dictionary: &Dictionary,
+        is_untracked_step: impl Fn(&ClauseId) -> bool,
     ) -> Self {
         let mut facts: BTreeMap<&str, MissingFact> = BTreeMap::new();
         for entry in &entries {
@@ -93,6 +96,13 @@ impl Weekly {
             }
         }
         let mut missing: Vec<MissingFact> = facts.into_values().collect();
+        for fact in missing.iter_mut().filter(|fact| fact.name != Finding::NEWER_DATA) {
+            if !fact.clauses.is_empty() && fact.clauses.iter().all(&is_untracked_step) {
+                fact.is_of_untracked_step = true;
+                fact.remedy
+                    .push_str(" Or set the day from which the council's own steps are tracked.");
+            }
+        }
         missing.sort_by_key(|fact| Reverse(fact.children));
         Self { window, since, missing, entries }
     }
@@ -198,6 +208,7 @@ impl MissingFact {
             remedy: remedy.to_owned(),
             children: 0,
             clauses: BTreeSet::new(),
+            is_of_untracked_step: false,
         }
     }
 }

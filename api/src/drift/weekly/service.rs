@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 
 use chrono::NaiveDate;
-use permanence_core::Code;
 use permanence_core::weekly::{Assessment, Outlook, Window};
+use permanence_core::{ClauseId, Code};
 
 use super::earlier;
 use super::lists::{Entry, Weekly};
@@ -83,8 +83,12 @@ pub(crate) async fn weekly(
         let situation = outlook.situation.clone();
         entries.push(Entry { case, is_open, situation, now, new, resolved });
     }
-    let dictionary = context.policy(window.as_of)?.dictionary();
-    Ok(Weekly::new(window, since, entries, dictionary))
+    let policy = context.policy(window.as_of)?;
+    let is_untracked_step = |clause: &ClauseId| {
+        !context.council.has_tracking_day()
+            && policy.rules_of(clause).any(|rule| rule.step.is_some())
+    };
+    Ok(Weekly::new(window, since, entries, policy.dictionary(), is_untracked_step))
 }
 
 fn assess(outlook: &Outlook, window: Window, reports: &[ReportOn]) -> Assessment {

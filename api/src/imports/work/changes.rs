@@ -13,6 +13,7 @@ use permanence_returns::{Child, Refresh};
 use serde::{Deserialize, Serialize};
 
 use super::matching::Matched;
+use super::standing::is_in_care;
 use super::stored::{SOURCES, Stored};
 use crate::audit::record::{CaseChanges, ChangedRecord};
 use crate::cases::care_events::history::EventDraft;
@@ -87,6 +88,7 @@ pub(super) struct Update<'a> {
     pub(super) child: &'a Child,
     pub(super) stored: &'a Stored,
     pub(super) case: Case,
+    pub(super) is_new: bool,
     /// The changed records, for the history of the case.
     pub(super) records: Vec<ChangedRecord>,
     pub(super) changes: &'a mut Changes,
@@ -104,7 +106,7 @@ impl Changes {
         context: &Context,
         matched: &Matched,
     ) -> Result<(), ServiceError> {
-        let Matched { child, case, stored } = matched;
+        let Matched { child, case, stored, may_rename } = matched;
         let is_new = case.is_none();
         let before = case.clone().unwrap_or_else(|| new_case(context, child));
         let mut update = Update {
@@ -112,9 +114,11 @@ impl Changes {
             child,
             stored,
             case: before.clone(),
+            is_new,
             records: Vec::new(),
             changes: self,
         };
+        update.identify(*may_rename);
         update.compare()?;
         let is_first_import = context.refresh.earlier == Coverage::default();
         if is_new && !is_first_import && update.case.status == CaseStatus::Open {
@@ -181,7 +185,7 @@ impl Update<'_> {
         let standings: Vec<_> = by_episodes.chain(by_lists).collect();
         imported.known_to = behind;
         let latest = lasts.iter().filter_map(|(_, last)| last.source.years.last().copied()).max();
-        self.person(latest);
+        self.person(latest, is_in_care(&standings));
         self.allocate(&allocations, latest, &mut imported);
         imported.write(&mut self.case);
         if Teller::ALL.into_iter().any(|source| self.child.is_in(source))
@@ -214,8 +218,8 @@ impl Update<'_> {
 
 /// Whether something changed that users see, other than the status.
 fn is_updated(old: &Case, new: &Case) -> bool {
-    (old.date_of_birth, &old.sex, &old.team, &old.social_worker)
-        != (new.date_of_birth, &new.sex, &new.team, &new.social_worker)
+    (&old.reference, old.date_of_birth, &old.sex, &old.team, &old.social_worker)
+        != (&new.reference, new.date_of_birth, &new.sex, &new.team, &new.social_worker)
         || (old.closed_reason == new.closed_reason && old.closed_on != new.closed_on)
 }
 

@@ -27,6 +27,8 @@ pub(super) struct Matcher<'a> {
     council: CouncilCode,
     /// The current references, by the keys of those that users replaced.
     renamed: HashMap<String, String>,
+    /// The references of cases, by the key of the child's other id in an SSD extract.
+    other_ids: HashMap<String, String>,
     /// The reference and date of birth of each case before the import.
     pub(super) known: Arc<[(String, Option<NaiveDate>)]>,
     /// Cases that a child of this import belongs to.
@@ -38,6 +40,8 @@ pub(super) struct Matched {
     pub(super) child: Child,
     pub(super) case: Option<Case>,
     pub(super) stored: Stored,
+    /// Whether the case was found by the child's other id, and no case has the reference of the files.
+    pub(super) may_rename: bool,
 }
 
 /// The cases with a reference.
@@ -53,10 +57,15 @@ impl<'a> Matcher<'a> {
         council: CouncilCode,
     ) -> Result<Self, StoreError> {
         let (mut renamed, mut known, mut after) = (HashMap::new(), Vec::new(), None);
+        let mut other_ids = HashMap::new();
         loop {
             for case in next_cases(services, &council, &mut after).await? {
                 known.push((case.reference.clone(), case.date_of_birth));
-                for former in Imported::of(&case).former_references {
+                let imported = Imported::of(&case);
+                if let Some(id) = &imported.other_reference {
+                    other_ids.insert(reference_key(id), case.reference.clone());
+                }
+                for former in imported.former_references {
                     renamed.insert(reference_key(&former), case.reference.clone());
                 }
             }
@@ -65,6 +74,7 @@ impl<'a> Matcher<'a> {
                     services,
                     council,
                     renamed,
+                    other_ids,
                     known: known.into(),
                     seen: HashSet::new(),
                 });
@@ -81,7 +91,16 @@ impl<'a> Matcher<'a> {
     ) -> Result<Vec<Matched>, StoreError> {
         let (found, mut records) = self.load(&children).await?;
         let mut matched = Vec::with_capacity(children.len());
-        for (mut child, found) in children.into_iter().zip(found) {
+        for (mut child, [found, by_other_id]) in children.into_iter().zip(found) {
+            let mut agrees = |found: &Found| match found {
+                Found::Case(case) => {
+                    records.entry(case.id).or_default().identity(case).agrees_with(&child.identity)
+                }
+                Found::None | Found::Several => false,
+            };
+            let has_other_id = agrees(&by_other_id) && !agrees(&found);
+            let may_rename = has_other_id && matches!(found, Found::None);
+            let found = if has_other_id { by_other_id } else { found };
             if matches!(found, Found::Several) {
                 lines.push(several_cases(&child.reference));
                 continue;
@@ -89,7 +108,8 @@ impl<'a> Matcher<'a> {
             if let Found::Case(case) = found {
                 let identity = records.entry(case.id).or_default().identity(&case);
                 let is_other = identity.conflicts_with(&child.identity);
-                let is_former = reference_key(&case.reference) != reference_key(&child.reference);
+                let is_former = !has_other_id
+                    && reference_key(&case.reference) != reference_key(&child.reference);
                 let refusal = match () {
                     () if is_other => Some(Rule::ChildOther),
                     () if is_former && reader.names(&case.reference) => Some(Rule::FormerReference),
@@ -102,7 +122,7 @@ impl<'a> Matcher<'a> {
                     );
                     self.seen.insert(case.id);
                     let stored = records.remove(&case.id).unwrap_or_default();
-                    matched.push(Matched { child, case: Some(*case), stored });
+                    matched.push(Matched { child, case: Some(*case), stored, may_rename });
                     continue;
                 };
                 // A header can have another child whose reference is spelled differently.
@@ -115,7 +135,12 @@ impl<'a> Matcher<'a> {
                 }
             }
             if child.opens_case {
-                matched.push(Matched { child, case: None, stored: Stored::default() });
+                matched.push(Matched {
+                    child,
+                    case: None,
+                    stored: Stored::default(),
+                    may_rename: false,
+                });
             } else {
                 lines.extend(reader.refuse(&child).into_iter().map(Line::from));
             }
@@ -123,16 +148,21 @@ impl<'a> Matcher<'a> {
         Ok(matched)
     }
 
+    /// The case of each child by its reference, and the case that has this reference as its other id.
     async fn load(
         &self,
         children: &[Child],
-    ) -> Result<(Vec<Found>, HashMap<CaseId, Stored>), StoreError> {
+    ) -> Result<(Vec<[Found; 2]>, HashMap<CaseId, Stored>), StoreError> {
         let council = self.council.clone();
-        let with_current = |child: &Child| {
-            (child.reference.clone(), self.renamed.get(&reference_key(&child.reference)).cloned())
+        let with_others = |child: &Child| {
+            let key = reference_key(&child.reference);
+            (
+                child.reference.clone(),
+                [&self.renamed, &self.other_ids].map(|it| it.get(&key).cloned()),
+            )
         };
-        let references: Vec<(String, Option<String>)> = children.iter().map(with_current).collect();
-        let all = references.iter().flat_map(|(own, current)| current.iter().chain([own]));
+        let references: Vec<_> = children.iter().map(with_others).collect();
+        let all = references.iter().flat_map(|(own, others)| others.iter().flatten().chain([own]));
         let mut keys: Vec<String> = all.map(|reference| index_key(reference)).collect();
         keys.sort_unstable();
         keys.dedup();
@@ -146,11 +176,15 @@ impl<'a> Matcher<'a> {
                     alike.entry(index_key(&case.reference)).or_default().push(case);
                 }
                 let mut found = Vec::with_capacity(references.len());
-                for (own, current) in &references {
-                    found.push(match (choose(own, &alike), current) {
+                for (own, [current, other]) in &references {
+                    let by_reference = match (choose(own, &alike), current) {
                         (Found::None, Some(current)) => choose(current, &alike),
                         (found, _) => found,
-                    });
+                    };
+                    found.push([
+                        by_reference,
+                        other.as_ref().map_or(Found::None, |it| choose(it, &alike)),
+                    ]);
                 }
                 Ok((found, stored_of(conn, &council, &ids).await?))
             })

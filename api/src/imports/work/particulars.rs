@@ -1,7 +1,8 @@
-//! Updates the date of birth, the sex, the team and the worker of a case. What a user entered stays, and the report shows
+//! Updates the reference, the date of birth, the sex, the team and the worker of a case. What a user entered stays, and the report shows
 //! the difference.
 
-use permanence_core::care::{CollectionYear, Teller};
+use chrono::NaiveDate;
+use permanence_core::care::{ADULT_AGE, CollectionYear, Teller};
 use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule};
 use permanence_returns::{Allocation, Behind};
@@ -10,8 +11,25 @@ use super::changes::{IMPORT_UNDONE, Update};
 use crate::cases::imported::{Allocated, Imported, is_imported};
 
 impl Update<'_> {
+    /// Remembers the child's other id in an SSD extract, and makes it the reference once another source uses it.
+    pub(super) fn identify(&mut self, may_rename: bool) {
+        if Teller::of(&self.case.source) != Teller::Ssd {
+            return;
+        }
+        let (child, mut imported) = (self.child, Imported::of(&self.case));
+        let is_elsewhere = [Teller::Ssda903, Teller::AnnexA].into_iter().any(|it| child.is_in(it));
+        if may_rename && is_elsewhere && imported.former_references.is_empty() {
+            let former = std::mem::replace(&mut self.case.reference, child.reference.clone());
+            imported.other_reference = Some(former);
+            self.line(Rule::ReferenceChanged, Action::KeptAsItStands, Some("reference"));
+        } else if imported.other_reference.is_none() {
+            imported.other_reference.clone_from(&child.other_reference);
+        }
+        imported.write(&mut self.case);
+    }
+
     /// Updates the date of birth and the sex. `latest` is the latest year whose return has the child.
-    pub(super) fn person(&mut self, latest: Option<CollectionYear>) {
+    pub(super) fn person(&mut self, latest: Option<CollectionYear>, is_in_care: bool) {
         let (child, id) = (self.child, self.case.id.untyped());
         let corrections = &self.stored.corrections;
         let is_latest = child.header_year().is_none_or(|year| Some(year) >= latest);
@@ -21,7 +39,19 @@ impl Update<'_> {
             || self.case.closed_reason.as_deref() == Some(IMPORT_UNDONE);
         let follows = is_imported(&self.case) && is_latest;
         let born = child.date_of_birth();
-        if born.is_some() && born != self.case.date_of_birth {
+        // Files that arrive together are compared with each other as with a stored case.
+        let earlier = match self.is_new {
+            true => child.identity.births.iter().copied().rfind(|it| self.is_credible(*it)),
+            false => self.case.date_of_birth.filter(|it| self.is_credible(*it)),
+        };
+        let is_doubtful = is_in_care
+            && earlier.is_some()
+            && born.is_some_and(|born| !self.is_credible(born))
+            && !self.context.refresh.is_confirmed();
+        if is_doubtful && follows && is_own && corrections.before(id, "dateOfBirth").is_none() {
+            self.case.date_of_birth = earlier;
+            self.line(Rule::BirthDoubtful, Action::HeldBack, Some("DOB"));
+        } else if born.is_some() && born != self.case.date_of_birth {
             if corrections.before(id, "dateOfBirth").is_some() && is_imported(&self.case) {
                 self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some("dateOfBirth"));
             } else if self.case.date_of_birth.is_none() {
@@ -40,6 +70,12 @@ impl Update<'_> {
                 self.case.sex.clone_from(&child.sex);
             }
         }
+    }
+
+    /// Whether a child in care can have this date of birth.
+    fn is_credible(&self, born: NaiveDate) -> bool {
+        self.context.today.years_since(born).is_some_and(|age| age < ADULT_AGE)
+            && self.child.identity.days.iter().all(|(_, day)| born <= *day)
     }
 
     /// Takes the team and the worker from the source with the latest day.

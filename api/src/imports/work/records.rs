@@ -79,8 +79,12 @@ impl Update<'_> {
             withdrawn_on: None,
             ..event.clone()
         };
-        for name in self.stored.corrections.carry(event, &mut new) {
-            self.differs(source, event, name);
+        if self.stored.corrections.of_record(event.id.untyped()).is_some() {
+            let given = new.clone();
+            for name in self.stored.corrections.carry(event, &mut new) {
+                self.differs(source, event, name);
+            }
+            new.note_uncorrected(&given);
         }
         let is_changed = content(event) != content(&new);
         self.changes.counts.events_changed += u32::from(is_changed);
@@ -88,7 +92,8 @@ impl Update<'_> {
         let [years, new_years] = [event, &new].map(|it| it.details.pointer("/source/years"));
         let [day, new_day] =
             [event, &new].map(|it| it.details.pointer("/source/knownOn")?.as_str());
-        if is_changed || years != new_years || new_day < day || event.source_key != new.source_key {
+        let is_moved = years != new_years || new_day < day || event.source_key != new.source_key;
+        if is_changed || is_moved || !event.has_same_uncorrected(&new) {
             self.write(new.clone())?;
         }
         Ok(new)

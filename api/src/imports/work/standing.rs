@@ -149,6 +149,11 @@ fn is_between_breaks(last: &Episode, today: NaiveDate) -> bool {
         && last.ended_on.and_then(|end| end.checked_add_months(Months::new(6))) >= Some(today)
 }
 
+/// Whether no source ends the child's time in care.
+pub(super) fn is_in_care(standings: &[Standing]) -> bool {
+    !standings.is_empty() && leaving(standings).is_none()
+}
+
 /// The day on which the child left care, and whether a refused row puts it in doubt.
 fn leaving(standings: &[Standing]) -> Option<(NaiveDate, bool)> {
     let latest = standings.iter().filter_map(|it| it.left_on).max()?;

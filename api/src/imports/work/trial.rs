@@ -8,6 +8,8 @@ use super::ended::Ended;
 use super::matching::{Matched, Matcher};
 use super::stored::SOURCES;
 use super::writer::Writer;
+use crate::cases::imported::Imported;
+use crate::cases::record::CaseStatus;
 
 /// Number of children compared at a time.
 const CHILDREN_AT_ONCE: usize = 500;
@@ -30,16 +32,29 @@ pub(super) async fn holds(
         while !children.is_empty() {
             let some = children.split_off(children.len().saturating_sub(CHILDREN_AT_ONCE));
             let matched = matcher.matches(some, &mut reader, &mut Vec::new()).await?;
+            let earlier = earlier.clone();
             let added = tokio::task::spawn_blocking(move || {
-                for Matched { child, stored, .. } in &matched {
-                    for source in SOURCES.into_iter().filter(|source| child.is_in(*source)) {
-                        trial.add(child, source, &stored.history(source));
-                    }
-                }
+                matched.iter().for_each(|matched| add(&mut trial, matched, &earlier));
                 trial
             });
             trial = added.await.map_err(|_| READING)?;
             writer.touch().await?;
         }
     }
+}
+
+fn add(trial: &mut Trial, Matched { child, case, stored, .. }: &Matched, earlier: &Coverage) {
+    let behind = case.as_ref().map(Imported::of).unwrap_or_default().known_to;
+    let is_open = case.as_ref().is_some_and(|case| case.status == CaseStatus::Open);
+    for source in SOURCES.into_iter().filter(|source| child.is_in(*source)) {
+        let history = stored.history(source);
+        trial.add(child, source, &history);
+        if is_open {
+            trial.add_open(child, source, &history, &behind);
+        }
+    }
+    trial.add_lists(child, is_open, |name| {
+        let list = stored.lists.iter().find(|list| list.list == name && !list.is_undone())?;
+        Some((behind.known_on(name, list.known_on, earlier), list.facts.as_slice()))
+    });
 }

@@ -3,7 +3,7 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{Council, good};
+use super::{Council, Files, good};
 use crate::on_both_databases;
 
 async fn correct(council: &Council, reference: &str, started_on: &str, change: Value) {
@@ -37,6 +37,31 @@ on_both_databases! {
         let files = good().replace("2020-06-14", "2019-01-02").replace(",P1,", ",U3,").without("2025-07-03").replace("2025-09-25", "2025-09-26");
         assert_eq!(council.import(&files).await.members("correction_kept"), ["status"]);
         assert_eq!(council.records().await, records);
+    }
+
+    async fn a_corrected_mistake_does_not_return_through_list_8(database: &TestDatabase) {
+        let council = Council::on(database).await;
+        let heading = "Child Unique ID,Date Started to be Looked After,Date of Latest Statutory Review,\
+            Start Date of Most Recent Placement,Placement Type,Date Ceased to be Looked After\n";
+        let rows = "K1,2025-01-13,2026-01-22,2025-01-13,U6,\nK4,2024-11-18,2025-08-28,2024-11-18,P1,\n";
+        let list = |day: &str| Files::default().with("list 8.csv", heading, rows).under(day);
+        let fact = async |reference: &str, name: &str| {
+            let path = format!("{}/facts/{name}", council.path(reference).await);
+            council.0.get(Role::HeadOfService, &path).await.expect(200).json()["value"].clone()
+        };
+        council.import(&good().and(list("2026-06-01"))).await;
+        correct(&council, "K1", "2026-01-22", json!({ "withdrawnOn": "2026-07-01" })).await;
+        correct(&council, "K4", "2024-11-18", json!({ "details": { "placement": "U3" } })).await;
+        for day in ["2026-06-08", "2026-06-15"] {
+            assert!(!fact("K1", "reviews").await.to_string().contains("2026-01-22"));
+            assert_eq!(fact("K4", "placementType").await, "connected_person");
+            assert_eq!(council.import(&good().and(list(day))).await.changes(), 0);
+        }
+
+        // What happens later is not a repeat of the mistake.
+        council.import(&list("2026-06-22").replace("2026-01-22", "2026-06-17").replace("2024-11-18,P1", "2026-06-18,P1")).await;
+        assert!(fact("K1", "reviews").await.to_string().contains("2026-06-17"));
+        assert_eq!(fact("K4", "placementStartedOn").await, "2026-06-18");
     }
 
     async fn the_other_members_of_a_corrected_episode_follow_the_files(database: &TestDatabase) {

@@ -52,6 +52,22 @@ on_both_databases! {
         assert_eq!(council.case("K2").await["dateOfBirth"], "2021-11-03", "the same episodes show a correction");
     }
 
+    async fn a_return_finds_the_cases_that_an_ssd_extract_created_under_its_other_id(database: &TestDatabase) {
+        let council = Council::on(database).await;
+        let people = "pers_person_id,pers_legacy_id,pers_sex,pers_dob\n";
+        let episodes = "clae_person_id,clae_cla_id,clae_cla_episode_start_date,clae_cla_episode_start_reason,\
+            clae_cla_episode_ceased_date,clae_cla_episode_ceased_reason\n";
+        let extract = Files::default()
+            .with("ssd_person.csv", people, "901,K1,F,2020-06-14\n902,K2,M,2022-10-21\n903,K7,F,2012-01-09\n904,K8,F,2013-02-11\n905,K9,M,2014-03-12\n")
+            .with("ssd_cla_episodes.csv", episodes, "901,a,2025-01-13,S,,\n902,b,2025-06-16,S,,\n903,c,2026-04-07,S,,\n904,d,2026-04-07,S,,\n905,e,2026-04-07,S,,\n");
+        council.import(&extract.clone().under("2026-06-01")).await.line("reference_assumed");
+        assert_eq!(council.import(&good()).await.members("reference_changed").len(), 2);
+        assert_eq!(council.import(&extract.under("2026-06-08")).await.changes(), 0);
+        let cases = council.list("/cases?sort=reference&").await;
+        let references: Vec<_> = cases.iter().map(|case| case["reference"].as_str().unwrap()).collect();
+        assert_eq!(references, ["903", "904", "905", "K1", "K2", "K3", "K4"]);
+    }
+
     async fn a_care_leaver_in_the_header_has_no_open_case(database: &TestDatabase) {
         let council = Council::on(database).await;
         council.import(&Files::default().with("header.csv", HEADER, "L1,F,2005-05-23\n")).await;

@@ -5,6 +5,7 @@ mod faults;
 mod following;
 mod lists;
 mod series;
+mod values;
 
 use std::collections::BTreeMap;
 

@@ -7,7 +7,8 @@ use permanence_core::care::CollectionYear;
 use super::{Council, DECISIONS, EPISODES, Files, HEADER, REVIEWS};
 use crate::databases::TestDatabase;
 
-const LIST: &str = "Child Unique ID,Date Started to be Looked After,Date Ceased to be Looked After,Allocated Worker\n";
+const LIST: &str = "Child Unique ID,Date Started to be Looked After,Date Ceased to be Looked After,\
+    Reason Ceased to be Looked After,Date of Latest Statutory Review,What is the permanence plan for this child?,Allocated Worker\n";
 
 struct Chance(u64);
 
@@ -36,8 +37,13 @@ fn export(seed: u64, children: u64, on: NaiveDate) -> Files {
         if day(came) > on {
             continue;
         }
-        let ceased = if left <= on { left.to_string() } else { String::new() };
-        list += &format!("K{child},{},{ceased},w{}\n", day(came), u8::from(day(moved) <= on));
+        let held = (0..14).map(|number| day(came + 20 + number * every));
+        let ceased = if left <= on { format!("{left},E4A") } else { ",".to_owned() };
+        let latest = held.clone().rfind(|held| *held <= on.min(left));
+        let latest = latest.map(|day| day.to_string()).unwrap_or_default();
+        let plan = if child % 2 == 0 { "Adoption" } else { "" };
+        let worker = u8::from(day(moved) <= on);
+        list += &format!("K{child},{},{ceased},{latest},{plan},w{worker}\n", day(came));
         if left < year.first_day() {
             continue;
         }
@@ -53,7 +59,6 @@ fn export(seed: u64, children: u64, on: NaiveDate) -> Files {
         if day(moved) <= on {
             decisions += &format!("K{child},{},,\n", day(moved));
         }
-        let held = (0..14).map(|number| day(came + 20 + number * every));
         for held in held.filter(|held| (year.first_day()..=on.min(left)).contains(held)) {
             reviews += &format!("K{child},{held},PN1\n");
         }
@@ -73,7 +78,7 @@ fn spoil(files: Files, chance: &mut Chance) -> Files {
     let text = files.0[&name].clone();
     let mut rows: Vec<String> = text.split_inclusive('\n').map(str::to_owned).collect();
     let place = pick(rows.len());
-    match pick(8) {
+    match pick(12) {
         0 => return files.without(&format!("K{},", pick(6))),
         1 => return files.rows(|rows| rows.retain(|row| row.starts_with("K1"))),
         2 => rows.truncate(1),
@@ -81,6 +86,10 @@ fn spoil(files: Files, chance: &mut Chance) -> Files {
         4 => rows[place] = rows[place].replacen(",20", ",?", 1),
         5 => rows[place] = rows[place].replacen("-2", "-1", 1),
         6 => rows = vec![text.replace(",20", ",?")],
+        7 => return files.replace(",2018-03", ",2001-03"),
+        8 => return files.replace("Adoption", ["", "#REF!"][pick(2)]),
+        9 => return files.replace("PR1,,", "PR1,2026-03-01,E8"),
+        10 => return files.replace("REVIEW_CODE\n", "REVIEW_CODE\nK1,2026-06-24,PN1\n"),
         _ => rows[place] = "\n".to_owned(),
     }
     files.with(&name, &rows.concat(), "")

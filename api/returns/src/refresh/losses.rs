@@ -1,0 +1,123 @@
+//! Counts what a table takes away although it has all its rows: children who leave care, and values of a list.
+
+use std::collections::BTreeMap;
+
+use chrono::NaiveDate;
+use permanence_core::care::{CareHistory, LegalStatus};
+use serde_json::Value;
+
+use super::is_unusual;
+use crate::delivered::Piece;
+use crate::episodes::left_care_on;
+use crate::report::Rule;
+use crate::told::{self, SourceFact, SourceFacts};
+use crate::unread::{continues, find};
+
+/// Facts that a child keeps as long as the time in care lasts.
+const LASTING: [&str; 3] = ["has_permanence_plan", "reviews", "legal_status"];
+/// Facts that can end, also for several siblings at once.
+const PASSING: [&str; 4] =
+    ["placement_type", "placement_order_on", "matched_on", "placed_for_adoption_on"];
+/// Stands for the end of care among the facts.
+const LEFT: &str = "left";
+
+/// More children than in a group of siblings.
+const MANY: usize = 10;
+
+/// The losses in one table.
+#[derive(Debug, Default)]
+pub(super) struct Losses {
+    /// The number of children who were in care so far.
+    in_care: usize,
+    /// The days on which some of them leave. A day on which the child was known to be in care counts as the last such day.
+    leaving: Vec<NaiveDate>,
+    /// For each fact, the number of children who had a value, and of those who lose it.
+    values: BTreeMap<&'static str, (usize, usize)>,
+}
+
+impl Losses {
+    /// Adds the episodes of an open case. `known_to` is the child's last day in this table so far.
+    pub(super) fn episodes(
+        &mut self,
+        piece: Piece,
+        [stored, new]: [&CareHistory; 2],
+        known_to: Option<NaiveDate>,
+    ) {
+        let Some(last) = new.episodes.last() else { return };
+        let is_news = stored.episodes.last().is_none_or(|old| {
+            left_care_on(old).is_none() && old.source.years.last() <= last.source.years.last()
+        });
+        if is_news
+            && last.source.years.last().copied() == piece.year
+            && last.legal_status != Some(LegalStatus::ShortBreaksEach)
+        {
+            self.child(left_care_on(last), known_to);
+        }
+    }
+
+    /// Adds a row of a list. `stored` is the child's row in the last list, which is known to this day.
+    pub(super) fn row(
+        &mut self,
+        new: &SourceFacts,
+        stored: Option<(NaiveDate, &[SourceFact])>,
+        is_open: bool,
+    ) {
+        let (day, stored) = stored.unzip();
+        let stored = stored.unwrap_or_default();
+        let left = |facts: &[SourceFact]| {
+            told::looked_after(facts, false)
+                .filter(|_| find(facts, "short_breaks_started_on").is_none())
+        };
+        match left(stored) {
+            Some(left) => {
+                let since = told::looked_after(&new.facts, true);
+                self.value(LEFT, since.is_some_and(|since| since < left));
+            }
+            None if is_open => self.child(left(&new.facts), day),
+            None => {}
+        }
+        let Some(day) = day.filter(|day| continues(&new.facts, stored, *day)) else { return };
+        let mut facts = new.facts.clone();
+        new.unread.fill(&mut facts, stored, day);
+        let has = |facts: &[SourceFact], name| {
+            find(facts, name)
+                .is_some_and(|it| !matches!(it.value, Value::Null | Value::Bool(false)))
+        };
+        for name in LASTING.into_iter().chain(PASSING).filter(|name| has(stored, name)) {
+            self.value(name, !has(&facts, name));
+        }
+    }
+
+    /// The reason for which the table waits for a confirmation.
+    pub(super) fn reason(&self) -> Option<Rule> {
+        let mut days = self.leaving.clone();
+        days.sort_unstable();
+        let in_week = |(place, first): (usize, &NaiveDate)| {
+            days.partition_point(|day| (*day - *first).num_days() < 7).saturating_sub(place)
+        };
+        let most = days.iter().enumerate().map(in_week).max().unwrap_or(0);
+        if is_majority(most, self.in_care) || (most >= MANY && is_unusual(most, self.in_care)) {
+            return Some(Rule::ManyLeave);
+        }
+        let is_loss = |(name, (had, lost)): (&&str, &(usize, usize))| match PASSING.contains(name) {
+            true => is_majority(*lost, *had),
+            false => is_unusual(*lost, *had),
+        };
+        self.values.iter().any(is_loss).then_some(Rule::RemovesMany)
+    }
+
+    fn child(&mut self, left_on: Option<NaiveDate>, known_to: Option<NaiveDate>) {
+        self.in_care += 1;
+        self.leaving.extend(left_on.and(left_on.max(known_to)));
+    }
+
+    fn value(&mut self, name: &'static str, is_lost: bool) {
+        let (had, lost) = self.values.entry(name).or_default();
+        *had += 1;
+        *lost += usize::from(is_lost);
+    }
+}
+
+const fn is_majority(part: usize, of: usize) -> bool {
+    part >= 3 && part * 2 > of
+}

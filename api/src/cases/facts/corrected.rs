@@ -1,0 +1,47 @@
+//! Keeps a mistake that a user corrected in one source from returning through another. The sources are extracts of the
+//! same case system, so they usually share its mistakes.
+
+use chrono::NaiveDate;
+use permanence_core::care::{Account, GROUPS, Teller};
+use serde_json::Value;
+
+const REVIEWS: &str = "reviews";
+
+/// Removes from the other imports what they share with `wrong`, which is the account of one source before its corrections.
+pub(super) fn overrule(accounts: &mut [Account], wrong: &Account) {
+    let Some(right) = accounts.iter().find(|it| it.by == wrong.by).cloned() else { return };
+    let is_other = |it: &&mut Account| it.by != wrong.by && it.by != Teller::Api;
+    for other in accounts.iter_mut().filter(is_other) {
+        let is_mistaken = |name: &&str| {
+            let given = value(wrong, name);
+            given.is_some() && given != value(&right, name) && given == value(other, name)
+        };
+        // If the end of care was the mistake, the other source has no legal status or placement either.
+        let has_left = is_mistaken(&"looked_after");
+        let groups = GROUPS.into_iter().filter(|group| {
+            (has_left || group.iter().any(is_mistaken)) && !has_news(other, wrong, group)
+        });
+        for name in groups.flatten().collect::<Vec<_>>() {
+            other.facts.remove(*name);
+        }
+        if let Some(Value::Array(held)) = other.facts.get_mut(REVIEWS).map(|it| &mut it.value) {
+            held.retain(|review| !has_review(wrong, review) || has_review(&right, review));
+        }
+    }
+}
+
+fn value<'a>(account: &'a Account, name: &str) -> Option<&'a Value> {
+    account.facts.get(name).map(|told| &told.value)
+}
+
+/// Whether one of these facts has a date that the corrected source could not know yet.
+fn has_news(other: &Account, corrected: &Account, names: &[&str]) -> bool {
+    let known_to = corrected.facts.values().map(|told| told.known_on).max();
+    let day = |name: &&str| value(other, name)?.as_str()?.parse::<NaiveDate>().ok();
+    names.iter().any(|name| day(name) > known_to)
+}
+
+fn has_review(account: &Account, review: &Value) -> bool {
+    let held = value(account, REVIEWS).and_then(Value::as_array);
+    held.into_iter().flatten().any(|it| it.get("reviewOn") == review.get("reviewOn"))
+}
