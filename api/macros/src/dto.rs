@@ -91,6 +91,7 @@ fn code(mut item: ItemEnum) -> syn::Result<TokenStream> {
     }
     item.attrs.push(syn::parse_quote!(#[doc = #values]));
     Ok(quote! {
+        crate::http::names_no_case!(#name);
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, ::serde::Serialize, ::serde::Deserialize, ::utoipa::ToSchema)]
         #[serde(rename_all = "snake_case")]
         #item
@@ -120,6 +121,9 @@ fn structure(kind: Kind, paged: bool, mut item: ItemStruct) -> syn::Result<Token
     }
     for field in &mut fields.named {
         statics.extend(bounds(kind, &name, field)?);
+    }
+    if matches!(kind, Kind::Output | Kind::Both) {
+        statics.extend(crate::discloses::implement(&name, &mut fields.named));
     }
     let derives = match kind {
         Kind::Output => quote!(Debug, Clone, ::serde::Serialize, ::utoipa::ToSchema),

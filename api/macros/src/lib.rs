@@ -5,6 +5,7 @@
 //! `#[dto]` is for types of the API: it declares constraints once, for both the validation and the schema.
 //! Neither contains domain logic, and both generate only code that could also be written by hand.
 
+mod discloses;
 mod dto;
 mod op;
 mod rule;
@@ -41,6 +42,8 @@ pub fn op(attribute: TokenStream, item: TokenStream) -> TokenStream {
 ///
 /// Constraints on a field are declared once, for the validation and the schema:
 /// `#[rule(len(1, 200))]`, `#[rule(items(0, 50))]`, `#[rule(range(1, 5))]`, `#[rule(pattern = "^[A-Z]+$")]`, `#[rule(nested)]`.
+///
+/// A response is recorded as a read of each case that it names in a member `case_id`, or in one that is marked `#[case]`.
 #[proc_macro_attribute]
 pub fn dto(attribute: TokenStream, item: TokenStream) -> TokenStream {
     dto::expand(attribute.into(), item.into()).unwrap_or_else(syn::Error::into_compile_error).into()

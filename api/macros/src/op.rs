@@ -124,6 +124,7 @@ pub(crate) fn expand(attribute: TokenStream, item: TokenStream) -> syn::Result<T
                 call: |request, mut payload| Box::pin(async move {
                     #(#steps)*
                     let answer = #name(#(#values),*).await?;
+                    crate::http::Disclosure::note(&answer, &request);
                     Ok(::actix_web::Responder::respond_to(answer, &request))
                 }),
                 sketch: || {

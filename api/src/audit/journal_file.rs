@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use permanence_core::CouncilCode;
 
-use super::read_journal::CaseRead;
+use super::read_journal::Line;
 use crate::store::StoreError;
 use crate::store::ids::JournalId;
 
@@ -88,7 +88,7 @@ pub(super) fn name_of(path: &Path) -> Option<(CouncilCode, JournalId)> {
 }
 
 /// Reads complete lines from a position, and returns them with their length in bytes. An incomplete last line is left for later.
-pub(super) fn read_lines(file: &File, position: i64) -> Result<(Vec<CaseRead>, i64), StoreError> {
+pub(super) fn read_lines(file: &File, position: i64) -> Result<(Vec<Line>, i64), StoreError> {
     let invalid = |_| StoreError::Corrupt("the position of a read journal is invalid");
     let start = u64::try_from(position).map_err(invalid)?;
     let mut bytes = Vec::new();

@@ -1,6 +1,8 @@
 //! The audit trail: every change and every read, in a separate hash chain for each council.
 
+pub(crate) mod access;
 mod journal_file;
+pub mod kinds;
 pub mod read_journal;
 pub mod record;
 pub(crate) mod routes;
@@ -10,4 +12,5 @@ pub(crate) mod store_chain;
 pub mod store_imports;
 pub(crate) mod store_journals;
 pub(crate) mod store_read;
+mod store_requests;
 pub(crate) mod store_rows;

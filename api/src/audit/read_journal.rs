@@ -34,7 +34,7 @@ use super::journal_file::{OpenJournal, name_of, read_lines};
 use super::record::{Actor, Event};
 use super::store::audit_record_in_txn;
 use super::store_journals::{position_forget_in_txn, position_get, position_move_in_txn};
-use crate::store::ids::{AnyId, CaseId, JournalId};
+use crate::store::ids::{CaseId, JournalId};
 use crate::store::{Conn, Store, StoreError, Tx};
 
 /// One read of case data.
@@ -55,6 +55,28 @@ pub struct CaseRead {
     /// Id of the request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub request_id: Option<String>,
+}
+
+/// What a request without a change did.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum ReadKind {
+    /// It read the cases.
+    #[default]
+    Case,
+    /// It was refused the cases, or an operation.
+    RefusedAttempt,
+    /// It read the audit log, or the part about a case.
+    AuditLog,
+}
+
+/// A line of a journal.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Line<R = CaseRead> {
+    #[serde(flatten)]
+    read: R,
+    #[serde(default)]
+    kind: ReadKind,
 }
 
 /// The journals of this process, one for each council.
@@ -119,7 +141,16 @@ impl ReadJournal {
     ///
     /// If the line cannot be written completely.
     pub fn record(&self, council: &CouncilCode, read: &CaseRead) -> Result<(), StoreError> {
-        let mut line = serde_json::to_vec(read)?;
+        self.record_as(council, ReadKind::Case, read)
+    }
+
+    pub(super) fn record_as(
+        &self,
+        council: &CouncilCode,
+        kind: ReadKind,
+        read: &CaseRead,
+    ) -> Result<(), StoreError> {
+        let mut line = serde_json::to_vec(&Line { read, kind })?;
         line.push(b'\n');
         let mut journals = self.journals.lock().unwrap_or_else(PoisonError::into_inner);
         let Journals { open, removed } = &mut *journals;
@@ -251,29 +282,51 @@ async fn move_journal(store: &Store, journal: &Waiting) -> Result<usize, StoreEr
             })
             .await?;
         if !mine {
-            // Another process is already moving this journal.
-            return Ok(moved);
+            // Another task has moved some of these lines, but perhaps not the latest.
+            let council = &journal.council;
+            let reached =
+                store.read(async |conn: &mut Conn| position_get(conn, council, id).await).await?;
+            if reached <= position {
+                return Ok(moved);
+            }
+            position = reached;
+            continue;
         }
         moved += count;
         position = after;
     }
 }
 
-impl CaseRead {
+impl ReadKind {
+    /// The `subject_kind` of its events.
+    pub(crate) fn as_str(self) -> &'static str {
+        match self {
+            Self::Case => "case",
+            Self::RefusedAttempt => "refused_attempt",
+            Self::AuditLog => "audit_log",
+        }
+    }
+}
+
+impl Line {
     fn into_events(self, council: &CouncilCode) -> Vec<Event> {
-        let event = |case_id: CaseId| Event {
+        let Self { read, kind } = self;
+        let event = |case_id: Option<CaseId>| Event {
             council: council.clone(),
-            occurred_at: self.at,
-            actor: Actor { id: self.actor.clone(), role: self.role.clone() },
-            operation: self.operation.clone(),
-            subject_kind: "case",
-            subject_id: Some(AnyId::from(*case_id.as_uuid())),
+            occurred_at: read.at,
+            actor: Actor { id: read.actor.clone(), role: read.role.clone() },
+            operation: read.operation.clone(),
+            subject_kind: kind.as_str(),
+            subject_id: case_id.map(CaseId::untyped),
             subject_version: None,
-            case_id: Some(case_id),
+            case_id: case_id.filter(|_| kind != ReadKind::AuditLog),
             after_document: None,
             why: None,
-            request_id: self.request_id.clone(),
+            request_id: read.request_id.clone(),
         };
-        self.cases.iter().copied().map(event).collect()
+        if read.cases.is_empty() && kind != ReadKind::Case {
+            return vec![event(None)];
+        }
+        read.cases.iter().copied().map(Some).map(event).collect()
     }
 }

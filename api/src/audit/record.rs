@@ -131,6 +131,8 @@ pub struct CaseEvent {
 pub struct AuditFilter {
     /// Only events of this record.
     pub subject: Option<(String, AnyId)>,
+    /// Only refused attempts.
+    pub refused_only: bool,
     /// Only events of this case and its records.
     pub case_id: Option<CaseId>,
     /// Only events of this caller.

@@ -10,7 +10,7 @@ use super::service::ChainCheck;
 use super::store::AuditFilter;
 use crate::app::State;
 use crate::auth::{Authz, scope};
-use crate::http::{Json, Listing, Page, Query, Reply, Routes};
+use crate::http::{About, Json, Listing, Page, Query, Reply, Routes};
 
 /// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
@@ -34,6 +34,10 @@ pub struct ListAuditEvents {
     pub from_at: Option<DateTime<Utc>>,
     /// Only events before this time.
     pub until_at: Option<DateTime<Utc>>,
+    /// Only refused attempts. Their `subjectKind` is `refused_attempt`.
+    #[serde(default)]
+    #[schema(default = false, example = false)]
+    pub refused_only: bool,
     /// Sort order: `seq` (default) for oldest first, `-seq` for newest first.
     #[rule(len(1, 4), pattern = "^-?seq$")]
     #[schema(example = "-seq")]
@@ -140,7 +144,7 @@ async fn list_audit_events(
     query: Query<ListAuditEvents>,
     listing: Listing,
     state: State,
-) -> Reply<Page<AuditEventView>> {
+) -> Reply<About<Page<AuditEventView>>> {
     let after = listing.after(&query.0)?;
     let filter = AuditFilter {
         case_id: query.case_id.map(Into::into),
@@ -148,13 +152,14 @@ async fn list_audit_events(
         operations: query.operation.clone(),
         from: query.from_at,
         until: query.until_at,
+        refused_only: query.refused_only,
         ..AuditFilter::default()
     };
     let newest_first = query.sort.as_deref() == Some("-seq");
     let (events, next) =
         service::list(&state.services, &who.caller(), filter, after, newest_first, query.limit)
             .await?;
-    listing.page(events.into_iter().map(AuditEventView::from), next)
+    listing.page(events.into_iter().map(AuditEventView::from), next).map(About::no_case)
 }
 
 /// Verify the audit chain

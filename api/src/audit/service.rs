@@ -2,6 +2,8 @@
 
 use permanence_core::CouncilCode;
 
+use super::access::record;
+use super::read_journal::ReadKind;
 use super::record::{AuditEvent, AuditHead};
 use super::store::{AuditFilter, audit_check, audit_head, audit_list};
 use crate::service::pages::{one_more, page};
@@ -42,7 +44,7 @@ pub async fn list(
     limit: u16,
 ) -> Result<(Vec<AuditEvent>, Option<i64>), ServiceError> {
     services.reads.drain(&services.store).await?;
-    let council = caller.council.clone();
+    let (council, case_id) = (caller.council.clone(), filter.case_id);
     let events = services
         .store
         .list(async move |conn: &mut Conn| {
@@ -50,7 +52,13 @@ pub async fn list(
             audit_list(conn, &council, &filter, after, newest_first, rows).await
         })
         .await?;
-    Ok(page(events, limit, |event| event.seq))
+    let (events, next) = page(events, limit, |event| event.seq);
+    // If each page added an event to the list, a client with small pages would never reach its end.
+    let kind = ReadKind::AuditLog;
+    if after.is_none() || events.iter().any(|event| event.subject_kind != kind.as_str()) {
+        record(services, caller, kind, case_id)?;
+    }
+    Ok((events, next))
 }
 
 /// Lists changes after a position in the chain, oldest first, without those of cases that are hidden from the caller. The second

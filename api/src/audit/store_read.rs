@@ -7,6 +7,7 @@ use diesel::{
 };
 use permanence_core::CouncilCode;
 
+use super::read_journal::ReadKind;
 use super::record::{AuditEvent, AuditFilter, AuditHead, CheckedStretch};
 use super::store_chain::GENESIS;
 use super::store_rows::AuditRow;
@@ -138,6 +139,10 @@ async fn rows(
             }
             if !filter.operations.is_empty() {
                 query = query.filter(audit_events::operation.eq_any(&filter.operations));
+            }
+            if filter.refused_only {
+                query =
+                    query.filter(audit_events::subject_kind.eq(ReadKind::RefusedAttempt.as_str()));
             }
             if filter.changes_only {
                 query = query.filter(audit_events::document.is_not_null());

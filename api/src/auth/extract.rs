@@ -53,7 +53,6 @@ impl<S: Scope> Authz<S> {
     pub fn caller(&self) -> Caller {
         let principal = &self.principal;
         let by_this_right = |role: &&Role| !matrix::reach(**role, S::RIGHT).is_none();
-        let named = |wanted: bool| wanted.then(|| principal.subject.clone());
         Caller {
             council: self.council.clone(),
             actor: Actor {
@@ -64,19 +63,26 @@ impl<S: Scope> Authz<S> {
                     .find(by_this_right)
                     .map(|role| role.as_str().to_owned()),
             },
-            scope: CaseScope {
-                all: self.reach.council,
-                worker: named(self.reach.own),
-                teams: match self.reach.teams {
-                    true => principal.teams.iter().cloned().collect(),
-                    false => Vec::new(),
-                },
-                person: named(self.reach.sittings),
-                hidden: self.hidden.clone(),
-            },
+            scope: self.scope_of(S::RIGHT),
             rights: Rights::of(principal),
             request_id: self.request_id.clone(),
             operation: self.operation,
+        }
+    }
+
+    /// The cases that a permission of the caller covers, without those that are hidden from this operation.
+    pub fn scope_of(&self, right: Right) -> CaseScope {
+        let (principal, reach) = (&self.principal, self.principal.reach(right));
+        let named = |wanted: bool| wanted.then(|| principal.subject.clone());
+        CaseScope {
+            all: reach.council,
+            worker: named(reach.own),
+            teams: match reach.teams {
+                true => principal.teams.iter().cloned().collect(),
+                false => Vec::new(),
+            },
+            person: named(reach.sittings),
+            hidden: self.hidden.clone(),
         }
     }
 }
@@ -157,6 +163,7 @@ impl<S: Scope> FromRequest for Authz<S> {
         let request_id = extensions.get::<RequestId>().map(|id| id.as_str().to_owned());
         let state = request.app_data::<State>().cloned();
         let caller = authenticate(request);
+        let request = request.clone();
         Box::pin(async move {
             let principal = caller.await?;
             let operation = operation
@@ -170,7 +177,7 @@ impl<S: Scope> FromRequest for Authz<S> {
                 is_served(&state.councils, &council)?;
             }
             let hidden = hidden::<S>(state.as_ref(), &council, &principal).await?;
-            Ok(Self {
+            let who = Self {
                 council,
                 reach,
                 principal,
@@ -178,7 +185,9 @@ impl<S: Scope> FromRequest for Authz<S> {
                 operation,
                 hidden,
                 scope: PhantomData,
-            })
+            };
+            request.extensions_mut().insert(who.caller());
+            Ok(who)
         })
     }
 }

@@ -161,9 +161,7 @@ pub async fn get(services: &Services, caller: &Caller, id: CaseId) -> Result<Cas
         .store
         .read(async |conn: &mut Conn| case_get(conn, &caller.council, &caller.scope, id).await)
         .await?;
-    let case = found.ok_or(ServiceError::NotFound)?;
-    services.record_read(caller, [case.id])?;
-    Ok(case)
+    found.ok_or(ServiceError::NotFound)
 }
 
 /// Returns those of the given cases that are within the caller's scope, in no particular order.
@@ -213,9 +211,7 @@ pub async fn list(
             case_list(conn, &council, &scope, &question.filter, page).await
         })
         .await?;
-    let (cases, next) = page(cases, limit, |last| CaseCursor::at(last, sort));
-    services.record_read(caller, cases.iter().map(|case| case.id))?;
-    Ok((cases, next))
+    Ok(page(cases, limit, |last| CaseCursor::at(last, sort)))
 }
 
 /// Updates a case.

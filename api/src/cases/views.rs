@@ -40,6 +40,7 @@ impl From<&Case> for ChildName {
 #[dto]
 pub struct CaseView {
     /// Unique id.
+    #[case]
     pub id: Uuid,
     /// The council's reference for the case.
     #[rule(len(1, 100))]

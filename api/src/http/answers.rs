@@ -11,11 +11,12 @@ use serde::Serialize;
 use serde_json::Value;
 use utoipa::ToSchema;
 
-use super::ETag;
 use super::operations::written_for;
+use super::{Discloses, Disclosure, ETag};
 use crate::auth::{Principal, Rights};
 use crate::openapi::{Answers, Sketch};
 use crate::problem::Problem;
+use crate::service::replay::cases_in;
 
 /// Return type of every handler.
 pub type Reply<T> = Result<T, Problem>;
@@ -203,6 +204,27 @@ impl Responder for NoContent {
 
     fn respond_to(self, _: &HttpRequest) -> HttpResponse {
         HttpResponse::NoContent().finish()
+    }
+}
+
+impl<T: Discloses> CreatedBody<T> {
+    fn disclose(&self, location: &str, found: &mut Disclosure) {
+        match self {
+            Self::Fresh(body) => body.disclose(found),
+            Self::Kept(body) => found.cases.extend(cases_in(location, body)),
+        }
+    }
+}
+
+impl<T: Discloses> Discloses for Created<T> {
+    fn disclose(&self, found: &mut Disclosure) {
+        self.body.disclose(&self.location, found);
+    }
+}
+
+impl<T: Discloses> Discloses for Accepted<T> {
+    fn disclose(&self, found: &mut Disclosure) {
+        self.body.disclose(&self.location, found);
     }
 }
 

@@ -16,6 +16,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use super::Json;
+use super::audited::SentBody;
 use super::faults::{escape, field_errors};
 use super::idempotency::BodyDigest;
 use super::unread::every_fault;
@@ -126,6 +127,7 @@ pub(crate) async fn bytes_within(
     let late = || Problem::new(ProblemCode::RequestTimeout, "The body did not arrive in time.");
     let body = tokio::time::timeout(patience, whole).await.map_err(|_| late())??;
     request.extensions_mut().insert(BodyDigest(Sha256::digest(&body).into()));
+    request.extensions_mut().insert(SentBody(body.clone()));
     Ok(body)
 }
 

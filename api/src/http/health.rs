@@ -129,6 +129,8 @@ impl Responder for OpenApiJson {
     }
 }
 
+crate::http::names_no_case!(OpenApiJson);
+
 impl Answers for OpenApiJson {
     const PRODUCES: &'static [&'static str] = &["application/json"];
 

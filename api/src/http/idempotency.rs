@@ -83,7 +83,7 @@ impl Takes for Idempotency {
     fn describe(sketch: &mut Sketch) {
         sketch.header_parameter(
             "Idempotency-Key",
-            "A unique text chosen by the client, such as a UUID. Repeating the same request with the same key returns the first response and has no further effect.",
+            "A unique text chosen by the client, such as a UUID. Repeating the same request with the same key returns the first response and has no further effect; it returns 404 if you no longer have access to a case in that response.",
             false,
             1,
             255,

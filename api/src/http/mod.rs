@@ -1,11 +1,13 @@
 //! HTTP building blocks shared by all operations: bodies, parameters, versions, pages, retries and middleware.
 
 mod answers;
+mod audited;
 mod body;
 mod conditional;
 mod cursor;
 mod deprecation;
 mod description;
+mod disclosure;
 mod docs;
 mod duplicates;
 pub mod edge;
@@ -38,6 +40,8 @@ pub use answers::{Accepted, Created, Json, NoContent, Reply, StoredAnswer, Tagge
 pub use body::{BodyLimit, given};
 pub use conditional::{ETag, IfMatch, MaybeMatch};
 pub use deprecation::Deprecated;
+pub(crate) use disclosure::names_no_case;
+pub use disclosure::{About, Discloses, Disclosure};
 pub use endpoint::{Configure, Endpoint, Routes};
 pub use entry::{accepts, check_entry};
 pub use faults::field_errors;

@@ -9,6 +9,7 @@ use actix_web::web::{Data, Payload};
 use actix_web::{Error, HttpMessage as _, HttpRequest, HttpResponse};
 use matchit::InsertError;
 
+use super::audited::audited;
 use super::{Deprecated, Endpoint};
 use crate::problem::{Problem, ProblemCode};
 
@@ -91,7 +92,8 @@ pub(super) async fn dispatch(
     request: HttpRequest,
     payload: Payload,
 ) -> Result<HttpResponse, Error> {
-    (router.find(&request)?.call)(request, payload.into_inner()).await
+    let operation = (router.find(&request)?.call)(request.clone(), payload.into_inner());
+    audited(&request, operation).await
 }
 
 /// The response to a path that the server does not have.

@@ -224,7 +224,7 @@ fn once(key: &Idempotency, caller: &Caller) -> Idempotent<Import> {
         return Idempotent::unkeyed();
     };
     let caller = caller.clone();
-    Idempotent::keyed(claim, move |import| {
+    Idempotent::keyed(claim, caller.scope.clone(), move |import| {
         let unwritable = |_| {
             ServiceError::Internal(StoreError::Corrupt("a response cannot be serialised as JSON"))
         };

@@ -8,6 +8,7 @@ pub mod cursor_keys;
 pub mod error;
 pub mod merge_patch;
 pub(crate) mod pages;
+pub(crate) mod replay;
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -17,7 +18,7 @@ use permanence_core::CouncilCode;
 use permanence_core::weekly::Outlook;
 use serde::Serialize;
 
-use crate::audit::read_journal::{CaseRead, ReadJournal};
+use crate::audit::read_journal::ReadJournal;
 use crate::audit::record::{Actor, Event};
 use crate::audit::store::audit_record_in_txn;
 use crate::auth::Rights;
@@ -99,7 +100,7 @@ type Answering<T> = Arc<dyn Fn(&T) -> Result<FirstAnswer, ServiceError> + Send +
 ///
 /// A transaction may run again after a conflict with another one, so clones share the function that builds the response.
 pub struct Idempotent<T> {
-    keyed: Option<(Claim, Answering<T>)>,
+    keyed: Option<(Claim, CaseScope, Answering<T>)>,
 }
 
 impl<T> Clone for Idempotent<T> {
@@ -115,34 +116,42 @@ impl<T> Idempotent<T> {
         Self { keyed: None }
     }
 
-    /// With a key; `answer` builds the response for the first request and all repetitions.
+    /// With a key; `answer` builds the response for the first request and all repetitions within `scope`.
     pub fn keyed(
         claim: Claim,
+        scope: CaseScope,
         answer: impl Fn(&T) -> Result<FirstAnswer, ServiceError> + Send + Sync + 'static,
     ) -> Self {
-        Self { keyed: Some((claim, Arc::new(answer))) }
+        Self { keyed: Some((claim, scope, Arc::new(answer))) }
     }
 
     /// Runs `work` and stores its response, unless it was already done with this key.
     ///
     /// # Errors
     ///
-    /// Those of `work`, [`ServiceError::KeyReused`], and [`ServiceError::StillRunning`].
+    /// Those of `work`, [`ServiceError::KeyReused`], and [`ServiceError::StillRunning`]. [`ServiceError::NotFound`] if the
+    /// caller has lost access to a case in the stored response.
     pub async fn run_in_txn(
         self,
         tx: &mut Tx,
         now: DateTime<Utc>,
         work: impl AsyncFnOnce(&mut Tx) -> Result<T, ServiceError>,
     ) -> Result<Creation<T>, ServiceError> {
-        if let Some((claim, _)) = &self.keyed {
+        if let Some((claim, scope, _)) = &self.keyed {
             match idempotency_claim_in_txn(tx, claim, now).await? {
-                Claimed::Again(first) => return Ok(Creation::Again(first)),
+                Claimed::Again(first) => {
+                    let body = serde_json::from_str(&first.body).map_err(StoreError::from)?;
+                    let cases =
+                        replay::cases_in(first.location.as_deref().unwrap_or_default(), &body);
+                    replay::require_all(tx, &claim.council, scope, cases).await?;
+                    return Ok(Creation::Again(first));
+                }
                 Claimed::Reused => return Err(ServiceError::KeyReused),
                 Claimed::New => {}
             }
         }
         let made = work(tx).await?;
-        if let Some((claim, answer)) = &self.keyed {
+        if let Some((claim, _, answer)) = &self.keyed {
             idempotency_answer_in_txn(tx, claim, &answer(&made)?).await?;
         }
         Ok(Creation::New(made))
@@ -169,31 +178,6 @@ impl Services {
     /// [`ServiceError::NotFound`] if the council is not on this server.
     pub fn council(&self, caller: &Caller) -> Result<&Arc<Council>, ServiceError> {
         self.councils.get(caller.council.as_str()).ok_or(ServiceError::NotFound)
-    }
-
-    /// Records that the caller reads these cases. The response must not be sent before this succeeds.
-    ///
-    /// # Errors
-    ///
-    /// If the read cannot be recorded.
-    pub fn record_read(
-        &self,
-        caller: &Caller,
-        cases: impl IntoIterator<Item = CaseId>,
-    ) -> Result<(), ServiceError> {
-        let cases: Vec<CaseId> = cases.into_iter().collect();
-        if cases.is_empty() {
-            return Ok(());
-        }
-        let read = CaseRead {
-            at: self.now(),
-            actor: caller.actor.id.clone(),
-            role: caller.actor.role.clone(),
-            operation: caller.operation.to_owned(),
-            cases,
-            request_id: caller.request_id.clone(),
-        };
-        Ok(self.reads.record(&caller.council, &read)?)
     }
 }
 

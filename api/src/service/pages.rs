@@ -23,7 +23,7 @@ pub(crate) fn page<T, K>(
     (found, next)
 }
 
-/// The distinct cases of a page, to be recorded as read.
+/// The distinct cases of a page.
 pub(crate) fn cases_of(rows: impl IntoIterator<Item = CaseId>) -> Vec<CaseId> {
     let mut cases: Vec<CaseId> = rows.into_iter().collect();
     cases.sort_unstable();
@@ -31,14 +31,14 @@ pub(crate) fn cases_of(rows: impl IntoIterator<Item = CaseId>) -> Vec<CaseId> {
     cases
 }
 
-/// Loads a page of records that belong to cases, and records the cases as read.
+/// Loads a page of records that belong to cases.
 ///
-/// `rows` queries the given number of rows within the caller's scope; `of` returns the case and the key of a record.
+/// `rows` queries the given number of rows within the caller's scope; `key` returns the key of a record.
 pub(crate) async fn page_of_cases<R, K>(
     context: &CouncilContext,
     limit: u16,
     rows: impl AsyncFnOnce(&mut Conn, &Caller, i64) -> Result<Vec<R>, StoreError> + Send + 'static,
-    of: impl Fn(&R) -> (CaseId, K),
+    key: impl Fn(&R) -> K,
 ) -> Result<(Vec<R>, Option<K>), ServiceError>
 where
     R: Send + 'static,
@@ -49,10 +49,7 @@ where
         .store
         .list(async move |conn: &mut Conn| rows(conn, &caller, one_more(limit)).await)
         .await?;
-    let (records, next) = page(found, limit, |record| of(record).1);
-    let cases = cases_of(records.iter().map(|record| of(record).0));
-    context.services.record_read(&context.caller, cases)?;
-    Ok((records, next))
+    Ok(page(found, limit, key))
 }
 
 #[cfg(test)]

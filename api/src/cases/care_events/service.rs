@@ -109,7 +109,6 @@ pub async fn get_event(
         })
         .await?
         .ok_or(ServiceError::NotFound)?;
-    services.record_read(caller, [case_id])?;
     Ok(event)
 }
 
@@ -136,7 +135,6 @@ pub async fn list_events(
             Ok::<_, ServiceError>(found)
         })
         .await?;
-    services.record_read(caller, [case_id])?;
     Ok(page(events, limit, |event| event.id))
 }
 

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::steps::{Steps, list};
 use crate::app::State;
 use crate::auth::{Authz, scope};
-use crate::http::{Json, Reply, Routes, Spreadsheet};
+use crate::http::{About, Json, Reply, Routes, Spreadsheet};
 use crate::openapi::set;
 use crate::panel::views::context;
 
@@ -109,9 +109,15 @@ fn adoption(steps: &Steps) -> Value {
 /// Returns the rows of the table `ssd_permanence` of the Standard Safeguarding Dataset for all cases within the caller's scope: the
 /// decision that a child should be placed for adoption, and the steps after it. Columns that this system does not hold are empty.
 #[op(get "/v1/councils/{council}/exports/ssd-permanence", tag = "Integration")]
-async fn export_permanence_rows(who: Authz<scope::CasesRead>, state: State) -> Reply<Spreadsheet> {
+async fn export_permanence_rows(
+    who: Authz<scope::CasesRead>,
+    state: State,
+) -> Reply<About<Spreadsheet>> {
     let steps = list(&context(&who, &state)?).await?;
-    Ok(Spreadsheet::new("ssd_permanence", csv(&COLUMNS, steps.iter().map(row))))
+    Ok(About::cases(
+        steps.iter().filter_map(|one| one.case_id),
+        Spreadsheet::new("ssd_permanence", csv(&COLUMNS, steps.iter().map(row))),
+    ))
 }
 
 /// Export adoptions
@@ -122,7 +128,7 @@ async fn export_permanence_rows(who: Authz<scope::CasesRead>, state: State) -> R
 async fn export_adoptions(
     who: Authz<scope::CasesRead>,
     state: State,
-) -> Reply<Json<AdoptionExport>> {
+) -> Reply<About<Json<AdoptionExport>>> {
     let steps = list(&context(&who, &state)?).await?;
     // A child's latest decision counts.
     let is_last = |index: usize, one: &Steps| {
@@ -134,5 +140,8 @@ async fn export_adoptions(
     };
     let last = steps.iter().enumerate().filter(|(index, one)| is_last(*index, one));
     let children = last.map(|(_, one)| one).filter(|one| is_adoption(one)).map(adoption);
-    Ok(Json(AdoptionExport { children: children.collect() }))
+    Ok(About::cases(
+        steps.iter().filter_map(|one| one.case_id),
+        Json(AdoptionExport { children: children.collect() }),
+    ))
 }

@@ -26,6 +26,8 @@ const ORDERS: [(&str, &str); 3] = [
 /// The steps that follow from one decision that a child should be placed for adoption, or without one.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Steps {
+    /// The case.
+    pub case_id: Option<CaseId>,
     /// The council's reference for the case.
     pub reference: String,
     /// Date of the decision that the child should be placed for adoption.
@@ -66,15 +68,10 @@ pub async fn list(context: &CouncilContext) -> Result<Vec<Steps>, ServiceError> 
             Ok::<_, StoreError>((children_load(conn, &council, cases).await?, next))
         };
         let (children, next) = context.services.store.list(read).await?;
-        let mut seen: Vec<CaseId> = Vec::new();
         for child in &children {
-            let of_child = of(child, dictionary, today)?;
-            if !of_child.is_empty() {
-                seen.push(child.case.id);
-            }
-            steps.extend(of_child);
+            let of_child = of(child, dictionary, today)?.into_iter();
+            steps.extend(of_child.map(|one| Steps { case_id: Some(child.case.id), ..one }));
         }
-        context.services.record_read(&context.caller, seen)?;
         after = next;
         if after.is_none() {
             return Ok(steps);
@@ -113,8 +110,8 @@ fn of(
         placement_order_on: day(&facts, "placementOrderOn"),
         matched_on: day(&facts, "matchedOn"),
         placed_on: day(&facts, "placedForAdoptionOn"),
-        reversed: None,
         order: order.max(),
+        ..Steps::default()
     };
     if present != (Steps { reference: reference(), ..Steps::default() }) {
         steps.push(present);

@@ -8,9 +8,10 @@ use uuid::Uuid;
 use super::service;
 use super::service::{CaseExport, ExportedRecord, Readers};
 use crate::app::State;
-use crate::auth::{Authz, Right, scope};
+use crate::auth::{Authz, scope};
+use crate::cases::history::readable::Readable;
 use crate::cases::routes::CasePath;
-use crate::http::{Json, Path, Printed, Reply, Routes};
+use crate::http::{About, Json, Path, Printed, Reply, Routes};
 
 /// Registers these routes.
 pub fn configure(routes: &mut Routes) {
@@ -128,10 +129,13 @@ async fn export_case_page(
     who: Authz<scope::CasesExport>,
     path: Path<CasePath>,
     state: State,
-) -> Reply<Printed> {
+) -> Reply<About<Printed>> {
     let export = exported(&who, &path, &state).await?;
     let council = state.services.council(&who.caller())?.policy().council.name.clone();
-    Ok(Printed::new("records-of-one-child", super::page::page(&council, &export)))
+    Ok(About::cases(
+        [path.case_id.into()],
+        Printed::new("records-of-one-child", super::page::page(&council, &export)),
+    ))
 }
 
 async fn exported(
@@ -139,7 +143,8 @@ async fn exported(
     path: &Path<CasePath>,
     state: &State,
 ) -> Reply<CaseExport> {
-    let privileged = !who.principal().reach(Right::PrivilegedRead).is_none();
-    let (caller, id) = (who.caller(), path.case_id.into());
-    Ok(service::export(&state.services, &caller, id, privileged).await?)
+    let (caller, case_id) = (who.caller(), path.case_id.into());
+    let readable =
+        Readable::of(&state.services, &caller, case_id, |right| who.scope_of(right)).await?;
+    Ok(service::export(&state.services, &caller, &readable).await?)
 }

@@ -6,13 +6,16 @@ use chrono::{DateTime, Utc};
 use serde_json::{Value, json};
 
 use super::marks::Marks;
+use crate::audit::read_journal::ReadKind;
 use crate::audit::store::{AuditFilter, audit_list};
+use crate::auth::Right;
+use crate::cases::history::readable::Readable;
 use crate::cases::history::service::{StandingRecord, as_of};
 use crate::openapi::set;
 use crate::panel::legal_advice::store::legal_advice_list_of_case;
 use crate::panel::minutes::store::minutes_list_of_sitting;
 use crate::service::{Caller, ServiceError, Services};
-use crate::store::ids::{CaseId, SittingId};
+use crate::store::ids::SittingId;
 use crate::store::{Conn, StoreError};
 
 /// Number of audit events read at a time.
@@ -58,11 +61,11 @@ pub struct CaseExport {
 pub async fn export(
     services: &Services,
     caller: &Caller,
-    case_id: CaseId,
-    privileged: bool,
+    readable: &Readable,
 ) -> Result<CaseExport, ServiceError> {
     let at = services.now();
-    let mut records = as_of(services, caller, case_id, at, privileged).await?;
+    let (case_id, privileged) = (readable.case_id, readable.has(Right::PrivilegedRead));
+    let mut records = as_of(services, caller, readable, at).await?;
     let sittings: BTreeSet<SittingId> =
         records.iter().flat_map(|record| sittings_in(&record.document)).collect();
     let council = caller.council.clone();
@@ -83,7 +86,8 @@ pub async fn export(
             let events = audit_list(conn, &council, &filter, after, false, STRIDE).await?;
             let Some(last) = events.last() else { break };
             after = Some(last.seq);
-            for event in events.into_iter().filter(|event| event.document.is_none()) {
+            let reads = events.into_iter().filter(|event| event.document.is_none());
+            for event in reads.filter(|event| event.subject_kind == ReadKind::Case.as_str()) {
                 let of_role = readers.entry(event.actor.role).or_default();
                 of_role.0.insert(event.actor.id);
                 of_role.1 += 1;

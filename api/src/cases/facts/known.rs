@@ -62,7 +62,6 @@ pub async fn list_facts(
     limit: u16,
 ) -> Result<(Vec<KnownFact>, Option<FactName>), ServiceError> {
     let facts = known(services, caller, &child(services, caller, case_id).await?)?;
-    services.record_read(caller, [case_id])?;
     let is_next = |fact: &KnownFact| after.as_ref().is_none_or(|after| fact.name > *after);
     let rest = facts.into_iter().filter(is_next);
     let rest = rest.take(usize::from(limit) + 1).collect();
@@ -75,21 +74,6 @@ pub async fn list_facts(
 /// [`ServiceError::NotFound`] if no record gives the fact, or if the case does not exist or is outside the caller's
 /// scope.
 pub async fn get_fact(
-    services: &Services,
-    caller: &Caller,
-    case_id: CaseId,
-    name: &FactName,
-) -> Result<KnownFact, ServiceError> {
-    let fact = changed_fact(services, caller, case_id, name).await?;
-    services.record_read(caller, [case_id])?;
-    Ok(fact)
-}
-
-/// Returns a fact that the caller has just set; this is not recorded as a read.
-///
-/// # Errors
-/// Any error of [`get_fact`].
-pub async fn changed_fact(
     services: &Services,
     caller: &Caller,
     case_id: CaseId,

@@ -196,7 +196,7 @@ async fn put_case_fact(
     let case_id = path.case_id.into();
     let fact = service::put_fact(&state.services, &caller, case_id, name, admits, new, &dictionary)
         .await?;
-    let known = known::changed_fact(&state.services, &caller, case_id, &fact.name).await?;
+    let known = known::get_fact(&state.services, &caller, case_id, &fact.name).await?;
     Ok(Tagged::new(CaseFactView::from(&known), fact.version))
 }
 

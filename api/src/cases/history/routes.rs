@@ -1,16 +1,17 @@
-//! The history of a case. Permission: `cases.read`, within the caller's scope. Privileged content also requires
-//! `minutes.privileged.read`.
+//! The history of a case. Permission: `cases.read`, within the caller's scope. Each kind of record also requires
+//! its own permission.
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use serde_json::Value;
 use uuid::Uuid;
 
+use super::readable::Readable;
 use super::record::{TimelineEntry, TimelineKind};
 use super::service;
 use super::service::{CaseChange, StandingRecord};
 use crate::app::State;
-use crate::auth::{Authz, Right, scope};
+use crate::auth::{Authz, scope};
 use crate::cases::routes::CasePath;
 use crate::http::{Json, Listing, Page, Path, Query, Reply, Routes};
 
@@ -90,7 +91,7 @@ pub struct CaseChangeView {
     #[rule(len(1, 64))]
     #[schema(example = "01980f0e-8a70-7c55-9d36-1b1f5a8f0c11")]
     pub request_id: Option<String>,
-    /// Members that changed. Empty for a privileged record if the caller may not read it.
+    /// Members that changed. Empty if the caller lacks the permission for this kind of record.
     #[rule(items(0, 10000))]
     pub differences: Vec<DifferenceView>,
 }
@@ -245,10 +246,10 @@ async fn get_case_history(
 ) -> Reply<Page<CaseChangeView>> {
     let before = listing.after(&query.0)?;
     let (caller, case_id) = (who.caller(), path.case_id.into());
-    let privileged = may_read_privileged(&who);
+    let readable =
+        Readable::of(&state.services, &caller, case_id, |right| who.scope_of(right)).await?;
     let (changes, next) =
-        service::changes(&state.services, &caller, case_id, privileged, before, query.limit)
-            .await?;
+        service::changes(&state.services, &caller, readable, before, query.limit).await?;
     listing.page(changes.into_iter().map(CaseChangeView::from), next)
 }
 
@@ -264,9 +265,9 @@ async fn get_case_as_of(
     state: State,
 ) -> Reply<Json<CaseAsOfView>> {
     let (caller, case_id) = (who.caller(), path.case_id.into());
-    let records =
-        service::as_of(&state.services, &caller, case_id, query.at, may_read_privileged(&who))
-            .await?;
+    let readable =
+        Readable::of(&state.services, &caller, case_id, |right| who.scope_of(right)).await?;
+    let records = service::as_of(&state.services, &caller, &readable, query.at).await?;
     Ok(Json(CaseAsOfView {
         at: query.at,
         records: records.into_iter().map(StandingRecordView::from).collect(),
@@ -290,8 +291,4 @@ async fn get_case_timeline(
     let (entries, next) =
         service::timeline(&state.services, &caller, case_id, kinds, after, query.limit).await?;
     listing.page(entries.into_iter().map(TimelineEntryView::from), next)
-}
-
-fn may_read_privileged(who: &Authz<scope::CasesRead>) -> bool {
-    !who.principal().reach(Right::PrivilegedRead).is_none()
 }

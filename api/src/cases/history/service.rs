@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use chrono::{DateTime, NaiveDate, Utc};
 use serde_json::Value;
 
+use super::readable::{Readable, own_document};
 use super::record::{TimelineEntry, TimelineKind};
 use super::store::case_timeline;
 use crate::audit::record::AuditEvent;
@@ -13,11 +14,8 @@ use crate::cases::store::case_get;
 use crate::panel::bookings::settle::settle_case;
 use crate::service::pages::{one_more, page};
 use crate::service::{Caller, ServiceError, Services};
+use crate::store::Conn;
 use crate::store::ids::{AnyId, CaseId};
-use crate::store::{Conn, StoreError};
-
-/// Subjects with legally privileged content.
-const PRIVILEGED: [&str; 1] = ["legal_advice"];
 
 /// Number of events per query when all events of a case are needed.
 const STRIDE: i64 = 1_000;
@@ -64,17 +62,16 @@ pub struct StandingRecord {
 pub async fn changes(
     services: &Services,
     caller: &Caller,
-    case_id: CaseId,
-    privileged: bool,
+    readable: Readable,
     before: Option<i64>,
     limit: u16,
 ) -> Result<(Vec<CaseChange>, Option<i64>), ServiceError> {
+    let case_id = readable.case_id;
     settle_case(services, caller, case_id).await?;
     let asking = caller.clone();
     let (changes, next) = services
         .store
         .list(async move |conn: &mut Conn| {
-            require(conn, &asking, case_id).await?;
             let filter = AuditFilter {
                 case_id: Some(case_id),
                 changes_only: true,
@@ -83,10 +80,10 @@ pub async fn changes(
             let (council, rows) = (&asking.council, one_more(limit));
             let events = audit_list(conn, council, &filter, before, true, rows).await?;
             let (events, next) = page(events, limit, |event| event.seq);
-            Ok::<_, ServiceError>((compared(conn, &asking, events, privileged).await?, next))
+            let events = events.into_iter().map(|event| readable.shown(event)).collect();
+            Ok::<_, ServiceError>((compared(conn, &asking, events).await?, next))
         })
         .await?;
-    services.record_read(caller, [case_id])?;
     Ok((changes, next))
 }
 
@@ -112,7 +109,7 @@ pub async fn changes_of_record(
         let rows = one_more(limit);
         let events = audit_list(conn, &asking.council, &filter, before, true, rows).await?;
         let (events, next) = page(events, limit, |event| event.seq);
-        Ok::<_, ServiceError>((compared(conn, &asking, events, false).await?, next))
+        Ok::<_, ServiceError>((compared(conn, &asking, events).await?, next))
     };
     services.store.list(work).await
 }
@@ -124,16 +121,15 @@ pub async fn changes_of_record(
 pub async fn as_of(
     services: &Services,
     caller: &Caller,
-    case_id: CaseId,
+    readable: &Readable,
     at: DateTime<Utc>,
-    privileged: bool,
 ) -> Result<Vec<StandingRecord>, ServiceError> {
+    let case_id = readable.case_id;
     settle_case(services, caller, case_id).await?;
     let asking = caller.clone();
     let standing = services
         .store
         .list(async move |conn: &mut Conn| {
-            require(conn, &asking, case_id).await?;
             let filter = AuditFilter {
                 case_id: Some(case_id),
                 changes_only: true,
@@ -158,10 +154,8 @@ pub async fn as_of(
         .await?;
     let mut records = Vec::new();
     for ((kind, id), event) in standing {
-        if PRIVILEGED.contains(&kind.as_str()) && !privileged {
-            continue;
-        }
-        let document = parsed(event.document.as_deref())?.unwrap_or_default();
+        let event = readable.shown(event);
+        let Some(document) = own_document(&event)? else { continue };
         let (version, since) = (event.subject_version.unwrap_or_default(), event.occurred_at);
         records.push(StandingRecord { kind, id, version, since, document });
     }
@@ -172,7 +166,6 @@ pub async fn as_of(
     if records.first().is_none_or(|first| first.kind != "case") {
         return Err(ServiceError::NotFound);
     }
-    services.record_read(caller, [case_id])?;
     Ok(records)
 }
 
@@ -196,7 +189,6 @@ pub async fn timeline(
             Ok::<_, ServiceError>(case_timeline(conn, &asking.council, case_id).await?)
         })
         .await?;
-    services.record_read(caller, [case_id])?;
     let key = |entry: &TimelineEntry| (entry.on, entry.kind as u8, entry.subject_id);
     let mut rest = entries
         .into_iter()
@@ -220,26 +212,20 @@ async fn compared(
     conn: &mut Conn,
     caller: &Caller,
     events: Vec<AuditEvent>,
-    privileged: bool,
 ) -> Result<Vec<CaseChange>, ServiceError> {
     let mut changes: Vec<CaseChange> = Vec::with_capacity(events.len());
     // The previous state of a record is usually on the same page.
     let mut newer: HashMap<(String, AnyId), usize> = HashMap::new();
     for event in events {
-        let hidden = PRIVILEGED.contains(&event.subject_kind.as_str()) && !privileged;
-        let Some(id) = event.subject_id.filter(|_| !hidden) else {
-            changes.push(CaseChange {
-                event: AuditEvent { why: None, ..event },
-                differences: Vec::new(),
-            });
+        let Some(id) = event.subject_id.filter(|_| event.document.is_some()) else {
+            changes.push(CaseChange { event, differences: Vec::new() });
             continue;
         };
         let subject = (event.subject_kind.clone(), id);
         if let Some(change) =
             newer.insert(subject, changes.len()).and_then(|at| changes.get_mut(at))
         {
-            change.differences =
-                differences(event.document.as_deref(), change.event.document.as_deref())?;
+            change.differences = differences(own_document(&event)?, own_document(&change.event)?);
         }
         changes.push(CaseChange { event, differences: Vec::new() });
     }
@@ -255,24 +241,20 @@ async fn compared(
         } else {
             audit_state_before(conn, &caller.council, &change.event).await?
         };
-        let before = before.and_then(|event| event.document);
-        change.differences = differences(before.as_deref(), change.event.document.as_deref())?;
+        let before = before.as_ref().map(own_document).transpose()?.flatten();
+        change.differences = differences(before, own_document(&change.event)?);
     }
     Ok(changes)
 }
 
-fn parsed(document: Option<&str>) -> Result<Option<Value>, ServiceError> {
-    Ok(document.map(serde_json::from_str).transpose().map_err(StoreError::from)?)
-}
-
 /// The members that differ between two states of a record, except version and time of change, which always differ.
-fn differences(before: Option<&str>, after: Option<&str>) -> Result<Vec<Difference>, ServiceError> {
+fn differences(before: Option<Value>, after: Option<Value>) -> Vec<Difference> {
     let mut found = Vec::new();
-    compare("", parsed(before)?.as_ref(), parsed(after)?.as_ref(), &mut found);
+    compare("", before.as_ref(), after.as_ref(), &mut found);
     found.retain(|difference| {
         difference.pointer != "/version" && difference.pointer != "/updatedAt"
     });
-    Ok(found)
+    found
 }
 
 fn compare(
@@ -304,7 +286,6 @@ fn compare(
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used)]
     use super::*;
 
     #[test]
@@ -313,8 +294,7 @@ mod tests {
             r#"{"team":"north","details":{"a":1,"b":[1]},"version":1,"updatedAt":"x","sex":null}"#;
         let after =
             r#"{"team":"south","details":{"a":1,"b":[2]},"version":2,"updatedAt":"y","sex":null}"#;
-        let told: Vec<String> = differences(Some(before), Some(after))
-            .unwrap()
+        let told: Vec<String> = differences(before.parse().ok(), after.parse().ok())
             .into_iter()
             .map(|one| one.pointer)
             .collect();
@@ -323,7 +303,7 @@ mod tests {
 
     #[test]
     fn every_member_of_the_first_state_is_new_unless_null() {
-        let first = differences(None, Some(r#"{"team":"north","sex":null}"#)).unwrap();
+        let first = differences(None, r#"{"team":"north","sex":null}"#.parse().ok());
         assert_eq!(first.len(), 1);
         assert!(first.iter().all(|one| one.before.is_none()));
     }

@@ -124,7 +124,6 @@ pub async fn get(
     id: ExceptionReportId,
 ) -> Result<ExceptionReport, ServiceError> {
     let (report, _) = find(context, id).await?;
-    context.services.record_read(&context.caller, [report.case_id])?;
     Ok(report)
 }
 
@@ -141,8 +140,8 @@ pub async fn list(
     let rows = async move |conn: &mut Conn, caller: &Caller, rows: i64| {
         exception_report_list(conn, &caller.council, &caller.scope, &filter, after, rows).await
     };
-    let of = |report: &ExceptionReport| (report.case_id, report.id);
-    page_of_cases(context, limit, rows, of).await
+    let key = |report: &ExceptionReport| report.id;
+    page_of_cases(context, limit, rows, key).await
 }
 
 /// Loads a report within the caller's scope, with the child.

@@ -37,10 +37,6 @@ pub async fn exceptions(
         ExceptionSort::Created => by_case(services, council, caller, &question).await?,
         _ => by_time_limit(services, council, caller, &question).await?,
     };
-    let mut cases: Vec<CaseId> = found.iter().map(|exception| exception.case.id).collect();
-    cases.sort_unstable();
-    cases.dedup();
-    services.record_read(caller, cases)?;
     Ok((found, next))
 }
 

@@ -205,9 +205,7 @@ pub async fn checkpoints(
         .ok_or(ServiceError::NotFound)?;
     let questions = ask(council, vec![child], as_of)?;
     let mut answers = council.evaluate_batch(Capability::Checkpoints, questions).await?;
-    let answer = answers.pop().ok_or(ServiceError::NotFound)?;
-    services.record_read(caller, [case_id])?;
-    Ok(answer)
+    answers.pop().ok_or(ServiceError::NotFound)
 }
 
 /// Returns the open cases within the caller's scope after a given one, oldest first, with the records from which their

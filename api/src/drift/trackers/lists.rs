@@ -43,8 +43,8 @@ pub async fn list(
     let rows = async move |conn: &mut Conn, caller: &Caller, rows: i64| {
         tracker_entry_list(conn, &caller.council, &caller.scope, &filter, after, rows).await
     };
-    let of = |entry: &TrackerEntry| (entry.case_id, entry.id);
-    page_of_cases(context, limit, rows, of).await
+    let key = |entry: &TrackerEntry| entry.id;
+    page_of_cases(context, limit, rows, key).await
 }
 
 /// Returns the sections of every tracker in the current policy, with their leads and the number of entries: of all
@@ -97,6 +97,5 @@ pub async fn sections(
             ..whole.clone()
         }));
     }
-    context.services.record_read(&context.caller, case_id)?;
     Ok(sections)
 }

@@ -18,8 +18,8 @@ use crate::auth::{Authz, scope};
 use crate::cases::routes::CasePath;
 use crate::http::outcome::{admits, created, once};
 use crate::http::{
-    Created, Idempotency, IfMatch, Json, Listing, MergePatch, Page, Path, Query, Reply, Routes,
-    Tagged,
+    About, Created, Idempotency, IfMatch, Json, Listing, MergePatch, Page, Path, Query, Reply,
+    Routes, Tagged,
 };
 use crate::panel::people::names::Names;
 use crate::panel::views::{context, optional_code, texts};
@@ -174,7 +174,7 @@ async fn list_tracker_sections(
     query: Query<ListTrackerSections>,
     listing: Listing,
     state: State,
-) -> Reply<Page<TrackerSectionView>> {
+) -> Reply<About<Page<TrackerSectionView>>> {
     let after: Option<(String, String)> = listing.after(&query.0)?;
     let case_id = query.case_id.map(Into::into);
     let context = context(&who, &state)?;
@@ -187,7 +187,7 @@ async fn list_tracker_sections(
     views.sort_by_key(place);
     let rest =
         views.into_iter().filter(|view| after.as_ref().is_none_or(|after| place(view) > *after));
-    listing.keyed(rest, query.limit, place)
+    Ok(About::cases(case_id, listing.keyed(rest, query.limit, place)?))
 }
 
 fn place(view: &TrackerSectionView) -> (String, String) {

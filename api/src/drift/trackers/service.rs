@@ -125,7 +125,6 @@ pub async fn get(
     id: TrackerEntryId,
 ) -> Result<TrackerEntry, ServiceError> {
     let (entry, _) = find(context, id).await?;
-    context.services.record_read(&context.caller, [entry.case_id])?;
     Ok(entry)
 }
 

@@ -93,7 +93,6 @@ async fn list_overdue_children(
     let mut rest = rows.iter().filter(|row| Some(row.key()) > after);
     let shown: Vec<&Row<'_>> = rest.by_ref().take(usize::from(query.limit)).collect();
     let next = rest.next().and(shown.last()).map(|row| row.key());
-    state.services.record_read(&context.caller, shown.iter().map(|row| row.child.case.id))?;
     let page = listing.page(shown.iter().map(|row| OverdueChild::new(row, list, &lists)), next)?;
     Ok(OverduePage::new(page, &lists))
 }

@@ -11,7 +11,7 @@ use utoipa::openapi::schema::Schema;
 
 use super::lists::{ListKind, MissingFact, Weekly};
 use super::views::OverdueChild;
-use crate::http::Page;
+use crate::http::{Discloses, Disclosure, Page};
 use crate::openapi::{Answers, Sketch};
 
 /// Number of children on each list, within the caller's scope; identifies no child.
@@ -126,6 +126,12 @@ impl Responder for OverduePage {
 
     fn respond_to(self, request: &HttpRequest) -> HttpResponse {
         self.0.respond_to(request)
+    }
+}
+
+impl Discloses for OverduePage {
+    fn disclose(&self, found: &mut Disclosure) {
+        self.0.disclose(found);
     }
 }
 

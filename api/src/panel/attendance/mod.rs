@@ -4,5 +4,6 @@ mod correction;
 pub mod quorum;
 pub mod record;
 pub(crate) mod routes;
+pub mod scope;
 pub mod service;
 pub mod store;

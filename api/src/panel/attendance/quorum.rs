@@ -56,9 +56,10 @@ pub(super) async fn quorum(
     let mut answers = Vec::new();
     for session in sessions {
         let of_session = |entry: &&Attendance| {
-            entry.booking_id.is_none_or(|id| {
-                bookings.iter().any(|booking| booking.id == id && booking.session == session)
-            })
+            !entry.is_absent()
+                && entry.booking_id.is_none_or(|id| {
+                    bookings.iter().any(|booking| booking.id == id && booking.session == session)
+                })
         };
         let there: Vec<&Attendance> = attendance.iter().filter(of_session).collect();
         let facts = quorum_facts(sitting, session.as_ref(), &there);
@@ -106,7 +107,7 @@ pub(crate) async fn names(
     context: &CouncilContext,
     attendance: &[Attendance],
 ) -> Result<HashMap<AttendanceId, String>, ServiceError> {
-    let references = attendance.iter().filter_map(|entry| entry.person_ref.clone());
+    let references = attendance.iter().filter_map(|entry| entry.person().map(str::to_owned));
     let people = Names::load(context, [], [], references).await?;
     let council = context.caller.council.clone();
     let members: Vec<(AttendanceId, PanelMemberId)> =
@@ -122,7 +123,7 @@ pub(crate) async fn names(
     };
     let mut names = context.services.store.list(work).await?;
     for entry in attendance {
-        let name = entry.person_ref.as_deref().and_then(|person| people.by_reference(person));
+        let name = entry.person().and_then(|person| people.by_reference(person));
         if let Some(name) = name {
             names.entry(entry.id).or_insert_with(|| name.to_owned());
         }

@@ -86,7 +86,41 @@ impl Attendance {
     #[must_use]
     pub fn is_for(&self, booking: BookingId) -> bool {
         let stands_down = |one: &Interest| one.booking_id == booking && one.stands_down;
-        self.booking_id.is_none_or(|id| id == booking) && !self.interests().iter().any(stands_down)
+        !self.is_absent()
+            && self.booking_id.is_none_or(|id| id == booking)
+            && !self.interests().iter().any(stands_down)
+    }
+
+    pub(crate) fn set_interests(&mut self, interests: &[Interest]) {
+        if let Some(details) = self.details.as_object_mut() {
+            details.insert("interests".to_owned(), serde_json::json!(interests));
+        }
+    }
+
+    /// The bookings that the entry names.
+    pub(crate) fn bookings(&self) -> impl Iterator<Item = BookingId> + use<> {
+        self.interests().into_iter().map(|interest| interest.booking_id).chain(self.booking_id)
+    }
+
+    /// The entry without its interests in other bookings than these; `None` if it is for another booking.
+    pub(crate) fn limited_to(&self, is_wanted: impl Fn(BookingId) -> bool) -> Option<Self> {
+        let mut entry = self.booking_id.is_none_or(&is_wanted).then(|| self.clone())?;
+        let mut interests = self.interests();
+        interests.retain(|interest| is_wanted(interest.booking_id));
+        entry.set_interests(&interests);
+        Some(entry)
+    }
+
+    /// Whether the person was taken off the list, and the entry only keeps an interest.
+    #[must_use]
+    pub fn is_absent(&self) -> bool {
+        self.details.get("absent").is_some()
+    }
+
+    /// The person's reference, also if they are absent.
+    #[must_use]
+    pub fn person(&self) -> Option<&str> {
+        self.person_ref.as_deref().or_else(|| self.details.pointer("/absent/personRef")?.as_str())
     }
 
     /// Id of the panel member, if recorded.

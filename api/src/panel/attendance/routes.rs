@@ -9,7 +9,7 @@ use super::{record as stored, service};
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::outcome::admits;
-use crate::http::{IfMatch, Json, Path, Reply, Routes, Tagged};
+use crate::http::{About, IfMatch, Json, Path, Reply, Routes, Tagged};
 use crate::panel::sittings::routes::SittingPath;
 use crate::panel::sittings::views::SittingDetail;
 use crate::panel::views::{code, context, optional_code};
@@ -171,6 +171,8 @@ pub struct AttendanceView {
     #[rule(items(0, 100))]
     #[schema(example = json!([]))]
     pub interests: Vec<InterestRecord>,
+    /// True if the person was taken off the list by someone who could not see this interest. The entry only keeps the interest.
+    pub absent: Option<bool>,
 }
 
 impl AttendanceView {
@@ -180,7 +182,8 @@ impl AttendanceView {
             role: entry.role.to_string(),
             capacity: entry.capacity,
             mode: entry.mode.as_ref().map(ToString::to_string),
-            person_ref: entry.person_ref.clone(),
+            person_ref: entry.person().map(str::to_owned),
+            absent: entry.is_absent().then_some(true),
             member_id: entry.member_id().map(Uuid::from),
             substitute_for: entry.substitute_for.as_ref().map(ToString::to_string),
             grade: text(entry, "grade"),
@@ -275,9 +278,9 @@ async fn record_attendance(
     version: IfMatch,
     body: Json<AttendanceRecord>,
     state: State,
-) -> Reply<Tagged<SittingDetail>> {
+) -> Reply<About<Tagged<SittingDetail>>> {
     let list = body.0.read()?;
     let context = context(&who, &state)?;
     let attended = service::record(&context, path.sitting_id.into(), admits(version), list).await?;
-    Ok(Tagged::computed(SittingDetail::new(&attended), attended.sitting.version))
+    Ok(SittingDetail::tagged(&attended))
 }

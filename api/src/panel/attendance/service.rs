@@ -8,6 +8,7 @@ use serde_json::{Map, Value, json};
 use super::correction::{correct_in_txn, corrected};
 use super::quorum::{ItemQuorum, names, quorum, quorum_facts, quorum_of_items};
 use super::record::{Apology, Attendance, Capacity, Interest};
+use super::scope::Visible;
 use super::store::{attendance_list_of_sitting, attendance_replace_in_txn};
 use crate::cases::service::Admits;
 use crate::panel::bookings::record::{Booking, BookingFilter, BookingStatus};
@@ -76,6 +77,8 @@ pub struct Attended {
     pub items: Vec<ItemQuorum>,
     /// Names of the people who attend.
     pub names: HashMap<AttendanceId, String>,
+    /// The bookings whose parts the caller may see.
+    pub visible: Visible,
 }
 
 impl Attended {
@@ -88,7 +91,10 @@ impl Attended {
         let quorum = quorum(context, &sitting, &attendance, bookings).await?;
         let items = quorum_of_items(context, &sitting, &attendance, bookings, &quorum).await?;
         let names = names(context, &attendance).await?;
-        Ok(Self { sitting, attendance, quorum, items, names })
+        let read =
+            async |conn: &mut Conn| Visible::of(conn, &context.caller, bookings, &attendance).await;
+        let visible = context.services.store.read(read).await?;
+        Ok(Self { sitting, attendance, quorum, items, names, visible })
     }
 }
 
@@ -115,7 +121,8 @@ pub async fn record(
     check(context, &before, &list)?;
     let (now, today) = (context.services.now(), context.services.today());
     settle(context, &on_sitting(id), today, Work::Status).await?;
-    let attendance: Vec<Attendance> = list.present.iter().map(|one| entry(one, id, now)).collect();
+    let mut attendance: Vec<Attendance> =
+        list.present.iter().map(|one| entry(one, id, now)).collect();
     let mut after = before.clone();
     after.details = details(after.details, &list);
     // Rejects substitutes whom the policy does not allow.
@@ -127,26 +134,31 @@ pub async fn record(
     if after.held_on <= today {
         after.status = SittingStatus::Held;
     }
+    // The version of the sitting, which the transaction checks, changes with its list.
+    let complete = async |conn: &mut Conn| {
+        let council = &context.caller.council;
+        let stored = attendance_list_of_sitting(conn, council, id).await?;
+        let mut bookings = booking_list_of_sitting(conn, council, id).await?;
+        let visible = Visible::of(conn, &context.caller, &bookings, &stored).await?;
+        bookings.retain(|booking| visible.has(booking.id));
+        let mut faults = strange_bookings(&attendance, &bookings);
+        faults.extend(members(conn, council, &before, &mut attendance).await?);
+        visible.keep_hidden(&stored, &mut attendance);
+        if faults.is_empty() { Ok(()) } else { Err(ServiceError::Invalid(faults)) }
+    };
+    context.services.store.read(complete).await?;
     let decisions = corrected(context, &after, &attendance).await?;
     let (caller, why) = (context.caller.clone(), list.reason);
     let work = async move |tx: &mut Tx| {
         sitting_lock_in_txn(tx, &caller.council, id).await?;
         let bookings = booking_list_of_sitting(tx, &caller.council, id).await?;
-        let mut faults = strange_bookings(&attendance, &bookings);
-        let mut attendance = attendance;
-        faults.extend(members(tx, &caller.council, &before, &mut attendance).await?);
-        if !faults.is_empty() {
-            return Err(ServiceError::Invalid(faults));
-        }
         let changed =
             sitting_update_in_txn(tx, &caller.council, after).await?.ok_or(ServiceError::Stale)?;
         attendance_replace_in_txn(tx, &caller.council, id, &attendance).await?;
         caller.record(tx, now, &changed, why.clone())?;
-        for booking in bookings.iter().filter(|booking| is_heard(booking)) {
-            // The attendance for a booking is part of the history of its case.
-            let there: Vec<&Attendance> =
-                attendance.iter().filter(|entry| entry.is_for(booking.id)).collect();
-            let document = json!({ "sittingId": id, "bookingId": booking.id, "attendance": there });
+        let named: Vec<BookingId> = attendance.iter().flat_map(Attendance::bookings).collect();
+        for booking in bookings.iter().filter(|one| is_heard(one) || named.contains(&one.id)) {
+            let document = of_booking(booking, &attendance);
             let subject = Subject {
                 kind: "attendance",
                 id: booking.id.untyped(),
@@ -158,7 +170,7 @@ pub async fn record(
         for decision in decisions {
             correct_in_txn(tx, &caller, decision, why.clone(), now).await?;
         }
-        Ok((changed, attendance, bookings))
+        Ok::<_, ServiceError>((changed, attendance, bookings))
     };
     let (sitting, attendance, bookings) = context.services.store.write(work).await?;
     Attended::new(context, sitting, attendance, &bookings).await
@@ -188,7 +200,7 @@ fn strange_bookings(attendance: &[Attendance], bookings: &[Booking]) -> Vec<Faul
 /// Fills in the person of each panel member, and returns an error for each member who does not hold that post on the
 /// day of the sitting.
 async fn members(
-    tx: &mut Tx,
+    conn: &mut Conn,
     council: &permanence_core::CouncilCode,
     sitting: &Sitting,
     attendance: &mut [Attendance],
@@ -199,7 +211,7 @@ async fn members(
             continue;
         };
         let pointer = format!("/present/{index}/memberId");
-        match panel_member_get(tx, council, id).await? {
+        match panel_member_get(conn, council, id).await? {
             Some(member) if member.panel == sitting.panel && member.role == entry.role => {
                 let gone = member.to_on.is_some_and(|last| last < sitting.held_on);
                 if gone || member.from_on > sitting.held_on {
@@ -330,4 +342,13 @@ pub async fn of_sitting(context: &CouncilContext, id: SittingId) -> Result<Atten
         })
         .await?;
     Attended::new(context, sitting, attendance, &bookings).await
+}
+
+/// The attendance for a booking, as a part of the history of its case.
+fn of_booking(booking: &Booking, attendance: &[Attendance]) -> Value {
+    let own = attendance.iter().filter_map(|entry| entry.limited_to(|id| id == booking.id));
+    let (there, away): (Vec<Attendance>, Vec<Attendance>) =
+        own.partition(|entry| entry.is_for(booking.id));
+    let away = Some(away).filter(|away| !away.is_empty());
+    json!({ "sittingId": booking.sitting_id, "bookingId": booking.id, "attendance": there, "away": away })
 }

@@ -21,7 +21,7 @@ use crate::panel::sittings::record::{Sitting, SittingSession};
 use crate::panel::sittings::store::sitting_get;
 use crate::policy::ask::CouncilContext;
 use crate::service::ServiceError;
-use crate::service::pages::{cases_of, one_more, page};
+use crate::service::pages::{one_more, page};
 use crate::store::ids::{BookingId, DecisionId, SittingId};
 use crate::store::{Conn, StoreError};
 
@@ -57,8 +57,6 @@ pub async fn list(
             Ok::<_, StoreError>((listed, next))
         })
         .await?;
-    let cases = cases_of(bookings.iter().map(|listed| listed.booking.case_id));
-    context.services.record_read(&context.caller, cases)?;
     Ok((bookings, next))
 }
 
@@ -136,8 +134,6 @@ pub async fn agenda(
         item.social_worker_name =
             worker.and_then(|worker| people.by_reference(worker)).map(str::to_owned);
     }
-    let cases = cases_of(entries.iter().map(|item| item.case.id));
-    context.services.record_read(&context.caller, cases)?;
     Ok((sitting, entries))
 }
 

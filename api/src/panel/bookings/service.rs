@@ -227,7 +227,6 @@ pub async fn get(
 ) -> Result<Judged, ServiceError> {
     notify_of_booking(context, id).await?;
     let (item, judgement) = settled(context, load_as_stored(context, id).await?).await?;
-    context.services.record_read(&context.caller, [item.booking.case_id])?;
     let today = context.services.today();
     match judgement.filter(|_| as_of.is_none_or(|day| day == today)) {
         Some(judgement) => Ok(Judged { item, judgement }),

@@ -11,7 +11,7 @@ use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::external::record::ExternalRef;
 use crate::http::outcome::{admits, created, once};
-use crate::http::{Idempotency, IfMatch, Json, Reply, Routes};
+use crate::http::{About, Idempotency, IfMatch, Json, Reply, Routes};
 use crate::panel::attendance::routes::AttendanceRecord;
 use crate::panel::attendance::service as attendance;
 use crate::panel::bookings::service::Judged;
@@ -136,14 +136,14 @@ async fn submit_papers(
     key: Idempotency,
     body: Json<PapersSubmit>,
     state: State,
-) -> Reply<Json<BulkResults>> {
+) -> Reply<About<Json<BulkResults>>> {
     let context = context(&who, &state)?;
     let mut results = Vec::with_capacity(body.papers.len());
     for (index, paper) in body.0.papers.into_iter().enumerate() {
         let id = paper.booking_id;
         results.push((id, submit(&context, &key.entry(index), paper).await));
     }
-    Ok(Json(BulkResults::of(results)))
+    Ok(BulkResults::of(results))
 }
 
 async fn submit(context: &CouncilContext, key: &Idempotency, paper: BookingPaper) -> Reply<()> {
@@ -177,7 +177,7 @@ async fn record_attendance_lists(
     who: Authz<scope::PanelManage>,
     body: Json<AttendanceLists>,
     state: State,
-) -> Reply<Json<BulkResults>> {
+) -> Reply<About<Json<BulkResults>>> {
     let context = context(&who, &state)?;
     let mut results = Vec::with_capacity(body.sittings.len());
     for entry in body.0.sittings {
@@ -189,7 +189,7 @@ async fn record_attendance_lists(
         };
         results.push((id, record.await));
     }
-    Ok(Json(BulkResults::of(results)))
+    Ok(BulkResults::of(results))
 }
 
 /// Complete several actions
@@ -201,7 +201,7 @@ async fn complete_actions(
     who: Authz<scope::ActionsWrite>,
     body: Json<ActionsComplete>,
     state: State,
-) -> Reply<Json<BulkResults>> {
+) -> Reply<About<Json<BulkResults>>> {
     let context = context(&who, &state)?;
     let mut results = Vec::with_capacity(body.actions.len());
     for entry in body.0.actions {
@@ -215,5 +215,5 @@ async fn complete_actions(
             complete_action(&context, id.into(), admits(IfMatch::of(&entry.etag)), done).await;
         results.push((id, completed.map_err(Problem::from)));
     }
-    Ok(Json(BulkResults::of(results)))
+    Ok(BulkResults::of(results))
 }

@@ -3,7 +3,7 @@
 use permanence_api_macros::dto;
 use uuid::Uuid;
 
-use crate::http::Reply;
+use crate::http::{About, Json, Reply};
 use crate::problem::{FieldError, Problem};
 
 /// Results of a request with several entries, in the order of the entries.
@@ -56,7 +56,7 @@ impl From<Problem> for BulkProblem {
 
 impl BulkResults {
     /// Collects the results.
-    pub(crate) fn of<T>(done: Vec<(Uuid, Reply<T>)>) -> Self {
+    pub(crate) fn of<T>(done: Vec<(Uuid, Reply<T>)>) -> About<Json<Self>> {
         let result = |(id, done): (Uuid, Reply<T>)| BulkResult {
             id,
             done: done.is_ok(),
@@ -64,6 +64,7 @@ impl BulkResults {
         };
         let results: Vec<BulkResult> = done.into_iter().map(result).collect();
         let refused = results.iter().filter(|result| !result.done).count();
-        Self { refused: u32::try_from(refused).unwrap_or(u32::MAX), results }
+        let all = Self { refused: u32::try_from(refused).unwrap_or(u32::MAX), results };
+        About::no_case(Json(all)).refusing_part(refused > 0)
     }
 }

@@ -229,6 +229,8 @@ impl Responder for ICalendar {
     }
 }
 
+crate::http::names_no_case!(ICalendar);
+
 impl Answers for ICalendar {
     const PRODUCES: &'static [&'static str] = &[ICALENDAR];
 

@@ -301,9 +301,7 @@ pub async fn get(context: &CouncilContext, id: DecisionId) -> Result<Decided, Se
             Ok::<_, ServiceError>(case.map(|case| Decided { decision, follow_ups, case }))
         })
         .await?;
-    let decided = found.ok_or(ServiceError::NotFound)?;
-    context.services.record_read(&context.caller, [decided.decision.case_id])?;
-    Ok(decided)
+    found.ok_or(ServiceError::NotFound)
 }
 
 /// Lists decisions in date order. Also returns the cursor of the next page, if there is one.
@@ -321,8 +319,8 @@ pub async fn list(
         let page = DecisionPage { descending, after: after.as_ref(), limit: rows };
         decision_list(conn, &caller.council, &caller.scope, &filter, page).await
     };
-    let of = |decision: &Decision| (decision.case_id, (decision.decided_on, decision.id));
-    page_of_cases(context, limit, rows, of).await
+    let key = |decision: &Decision| (decision.decided_on, decision.id);
+    page_of_cases(context, limit, rows, key).await
 }
 
 impl Audited for Decision {

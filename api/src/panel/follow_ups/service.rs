@@ -12,7 +12,7 @@ use crate::cases::store::case_get;
 use crate::panel::bookings::record::{Booking, BookingFilter};
 use crate::panel::bookings::settle::{Work, settle};
 use crate::policy::ask::CouncilContext;
-use crate::service::pages::{cases_of, one_more, page};
+use crate::service::pages::{one_more, page};
 use crate::service::{Audited, ServiceError, Subject};
 use crate::store::Conn;
 use crate::store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId};
@@ -124,10 +124,7 @@ pub async fn list(
             follow_up_list(conn, &council, &scope, kind, &filter, page).await
         })
         .await?;
-    let (follow_ups, next) = page(follow_ups, limit, |last| (last.due_key, last.id));
-    let cases = cases_of(follow_ups.iter().filter_map(|follow_up| follow_up.case_id));
-    context.services.record_read(&context.caller, cases)?;
-    Ok((follow_ups, next))
+    Ok(page(follow_ups, limit, |last| (last.due_key, last.id)))
 }
 
 /// Creates the notices to which a filter applies and that are due today.

@@ -72,20 +72,19 @@ pub async fn list(
     limit: u16,
 ) -> Result<(Vec<LegalAdvice>, Option<LegalAdviceId>), ServiceError> {
     let (council, scope) = (context.caller.council.clone(), context.caller.scope.clone());
-    let (case_id, found) = context
+    let found = context
         .services
         .store
         .list(async move |conn: &mut Conn| {
             let booking = booking_get(conn, &council, id).await?.ok_or(ServiceError::NotFound)?;
-            let case = case_get(conn, &council, &scope, booking.case_id)
+            case_get(conn, &council, &scope, booking.case_id)
                 .await?
                 .ok_or(ServiceError::NotFound)?;
             let rows = one_more(limit);
             let found = legal_advice_page_of_booking(conn, &council, id, after, rows).await?;
-            Ok::<_, ServiceError>((case.id, found))
+            Ok::<_, ServiceError>(found)
         })
         .await?;
-    context.services.record_read(&context.caller, [case_id])?;
     Ok(page(found, limit, |advice| advice.id))
 }
 

@@ -8,7 +8,7 @@ use crate::app::State;
 use crate::auth::{Authz, Right, scope};
 use crate::http::outcome::admits;
 use crate::http::{
-    Json, Listing, MaybeMatch, Operations, Page, Path, Printed, Query, Reply, Routes, Tagged,
+    About, Json, Listing, MaybeMatch, Operations, Page, Path, Printed, Query, Reply, Routes, Tagged,
 };
 use crate::panel::follow_ups::routes_completion::LetterPath;
 use crate::panel::views::context;
@@ -138,10 +138,10 @@ async fn get_letter_template_page(
     who: Authz<scope::PanelRead>,
     path: Path<LetterTemplatePath>,
     state: State,
-) -> Reply<Printed> {
+) -> Reply<About<Printed>> {
     let code = letter(&path)?;
     let name = format!("example-{code}");
-    Ok(Printed::new(name, service::example(&context(&who, &state)?, code).await?))
+    Ok(About::no_case(Printed::new(name, service::example(&context(&who, &state)?, code).await?)))
 }
 
 /// Get a letter as a page
@@ -152,7 +152,7 @@ async fn get_letter_page(
     who: Authz<scope::PanelRead>,
     path: Path<LetterPath>,
     state: State,
-) -> Reply<Printed> {
-    let page = service::page(&context(&who, &state)?, path.letter_id.into()).await?;
-    Ok(Printed::new("letter", page))
+) -> Reply<About<Printed>> {
+    let (case_id, page) = service::page(&context(&who, &state)?, path.letter_id.into()).await?;
+    Ok(About::cases(case_id, Printed::new("letter", page)))
 }

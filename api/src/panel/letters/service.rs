@@ -13,7 +13,7 @@ use crate::panel::follow_ups::record::{FollowUpKind, FollowUpState};
 use crate::panel::sittings::service::Admits;
 use crate::policy::ask::CouncilContext;
 use crate::service::{Audited, ServiceError, Subject};
-use crate::store::ids::{FollowUpId, TemplateId};
+use crate::store::ids::{CaseId, FollowUpId, TemplateId};
 use crate::store::{Conn, StoreError, Tx};
 
 /// Lists the council's own templates, sorted by code.
@@ -86,21 +86,23 @@ pub async fn example(context: &CouncilContext, code: Code) -> Result<Document, S
     text::sample(context, &get(context, code).await?.text)
 }
 
-/// A letter as it was issued, or as it would be issued today.
+/// The case of a letter, and the letter as it was issued, or as it would be issued today.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Conflict`] if the council's template does not fit it.
-pub async fn page(context: &CouncilContext, id: FollowUpId) -> Result<Document, ServiceError> {
+pub async fn page(
+    context: &CouncilContext,
+    id: FollowUpId,
+) -> Result<(Option<CaseId>, Document), ServiceError> {
     let letter = load(context, (FollowUpKind::Letter, id)).await?;
-    context.services.record_read(&context.caller, letter.case_id)?;
     if letter.status == FollowUpState::Completed {
         let council = &context.caller.council;
         let read = async |conn: &mut Conn| issued_letter_get_last(conn, council, id).await;
         if let Some(issued) = context.services.store.read(read).await? {
-            return Ok(issued.content);
+            return Ok((letter.case_id, issued.content));
         }
     }
-    text::letter(context, &letter).await
+    Ok((letter.case_id, text::letter(context, &letter).await?))
 }
 
 impl Audited for LetterTemplate {

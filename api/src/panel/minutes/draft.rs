@@ -50,10 +50,12 @@ pub(super) async fn drafted(
             .and_then(|before| before.items.iter().find(|item| item.booking_id == booking.id));
         Some(item(policy, &attended, case, &booking, decided, known))
     });
-    let present = attended.attendance.iter().map(|entry| MinutesPerson {
-        role: entry.role.clone(),
-        name: attended.names.get(&entry.id).cloned(),
-    });
+    let present =
+        attended.attendance.iter().filter(|entry| !entry.is_absent()).map(|entry| MinutesPerson {
+            booking_id: entry.booking_id,
+            role: entry.role.clone(),
+            name: attended.names.get(&entry.id).cloned(),
+        });
     let references = apologies(sitting).into_iter().filter_map(|one| one.person_ref);
     let away = Names::load(context, [], [], references).await?;
     let content = MinutesContent {
@@ -64,6 +66,7 @@ pub(super) async fn drafted(
             .map(|one| MinutesPerson {
                 name: one.person_ref.and_then(|who| away.by_reference(&who).map(str::to_owned)),
                 role: one.role,
+                booking_id: None,
             })
             .collect(),
         opening: before.and_then(|before| before.opening.clone()),

@@ -31,22 +31,24 @@ pub(crate) fn minutes(
         if let Some(chair) = &content.chair {
             document.paragraph(format!("Chair: {}", label(policy, chair.as_str())));
         }
-        people(&mut document, policy, "Present", &content.present);
+        let is_here = |id| items(shown, false).any(|item| item.booking_id == id);
+        let mut present = content.present.clone();
+        present.retain(|person| person.booking_id.is_none_or(is_here));
+        people(&mut document, policy, "Present", &present);
         people(&mut document, policy, "Apologies", &content.apologies);
         document.paragraph(content.opening.clone().unwrap_or_default());
     }
     let mut count = 0;
-    for item in &content.items {
+    for item in items(shown, restricted) {
         let is_restricted = shown.restricted.contains(&item.case_id);
-        if restricted && !is_restricted && item.privileged.is_none() {
-            continue;
-        }
-        if !restricted && is_restricted {
-            continue;
-        }
         count += 1;
         let title = format!("{count}. {} ({})", item.child_name, item.reference);
         document.heading(2, title);
+        if is_restricted {
+            let mut present = content.present.clone();
+            present.retain(|person| person.booking_id == Some(item.booking_id));
+            people(&mut document, policy, "Present for this case", &present);
+        }
         if is_restricted || !restricted {
             case(&mut document, policy, item);
         }
@@ -147,4 +149,12 @@ fn decision(document: &mut Document, policy: &Policy, made: &MinutesDecision) {
     if !rows.is_empty() {
         document.heading(3, "Actions").table(&["Action", "Responsible", "Due"], rows);
     }
+}
+
+/// The items in the main part of minutes, or in the restricted one.
+pub(super) fn items(shown: &Shown, restricted: bool) -> impl Iterator<Item = &MinutesItem> {
+    shown.minutes.content.items.iter().filter(move |item| {
+        shown.restricted.contains(&item.case_id) == restricted
+            || (restricted && item.privileged.is_some())
+    })
 }

@@ -107,6 +107,9 @@ pub struct MinutesPerson {
     pub role: Code,
     /// Name, if it is on record.
     pub name: Option<String>,
+    /// The booking for which the person attended, if it was only one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub booking_id: Option<BookingId>,
 }
 
 /// A case in minutes.

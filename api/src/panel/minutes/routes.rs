@@ -9,12 +9,12 @@ use super::service::{ItemChanges, MinutesChanges, Shown};
 use super::views::{MinutesSummary, MinutesView};
 use super::{page, service};
 use crate::app::State;
-use crate::auth::{Authz, Scope, scope};
+use crate::auth::{Authz, Right, Scope, scope};
 use crate::cases::record::CaseScope;
 use crate::http::outcome::{admits, created, once};
 use crate::http::{
-    Created, Idempotency, IfMatch, Json, Listing, MergePatch, Page, Patch, Path, Printed, Query,
-    Reply, Routes, Tagged,
+    About, Created, Idempotency, IfMatch, Json, Listing, MergePatch, Page, Patch, Path, Printed,
+    Query, Reply, Routes, Tagged,
 };
 use crate::panel::sittings::routes::SittingPath;
 use crate::panel::sittings::service::get as sitting;
@@ -103,9 +103,9 @@ pub struct MinutesItemUpdate {
 }
 
 /// The cases whose privileged text the caller may read.
-pub(super) async fn privileged<S: Scope>(who: &Authz<S>, state: &State) -> Option<CaseScope> {
-    let also = who.also::<scope::PrivilegedRead>(state).await;
-    also.ok().map(|who| who.caller().scope)
+pub(super) fn privileged<S: Scope>(who: &Authz<S>) -> Option<CaseScope> {
+    let is_held = !who.principal().reach(Right::PrivilegedRead).is_none();
+    is_held.then(|| who.scope_of(Right::PrivilegedRead))
 }
 
 /// The response for minutes, with their version.
@@ -154,7 +154,7 @@ async fn draft_minutes(
         Ok(Created::new(MinutesView::from(shown), location, shown.minutes.version))
     };
     let once = once(&key, &context.caller, answer.clone());
-    let privileged = privileged(&who, &state).await;
+    let privileged = privileged(&who);
     let (id, reason) = (path.sitting_id.into(), body.0.reason);
     created(service::draft(&context, id, reason, privileged, once).await?, answer)
 }
@@ -169,7 +169,7 @@ async fn get_minutes(
     path: Path<MinutesPath>,
     state: State,
 ) -> Reply<Tagged<MinutesView>> {
-    let privileged = privileged(&who, &state).await;
+    let privileged = privileged(&who);
     let id = path.minutes_id.into();
     Ok(tagged(&service::get(&context(&who, &state)?, id, privileged).await?))
 }
@@ -196,7 +196,7 @@ async fn update_minutes(
         closing: body.0.closing.into_change(),
         refresh: body.0.refresh.unwrap_or_default(),
     };
-    let privileged = privileged(&who, &state).await;
+    let privileged = privileged(&who);
     let (context, id) = (context(&who, &state)?, path.minutes_id.into());
     Ok(tagged(&service::update(&context, id, admits(version), changes, privileged).await?))
 }
@@ -211,13 +211,16 @@ async fn get_minutes_page(
     path: Path<MinutesPath>,
     query: Query<GetMinutesPage>,
     state: State,
-) -> Reply<Printed> {
+) -> Reply<About<Printed>> {
     let context = context(&who, &state)?;
     let restricted = matches!(query.part, Some(MinutesPart::Restricted));
-    let privileged = privileged(&who, &state).await.filter(|_| restricted);
+    let privileged = privileged(&who).filter(|_| restricted);
     let shown = service::get(&context, path.minutes_id.into(), privileged).await?;
     let sitting = sitting(&context, shown.minutes.sitting_id).await?;
     let part = if restricted { "-restricted" } else { "" };
     let name = format!("minutes-{}{part}", sitting.held_on);
-    Ok(Printed::new(name, page::minutes(&context, &sitting, &shown, restricted)?))
+    Ok(About::cases(
+        page::items(&shown, restricted).map(|item| item.case_id),
+        Printed::new(name, page::minutes(&context, &sitting, &shown, restricted)?),
+    ))
 }

@@ -53,7 +53,7 @@ async fn approve_sitting_minutes(
     body: Json<SittingMinutesApproval>,
     state: State,
 ) -> Reply<Tagged<MinutesView>> {
-    let privileged = privileged(&who, &state).await;
+    let privileged = privileged(&who);
     let (context, id) = (context(&who, &state)?, path.minutes_id.into());
     let (on, by) = (body.0.approved_on, body.0.on_behalf_of);
     Ok(tagged(&sign_off::approve(&context, id, admits(version), on, by, privileged).await?))
@@ -71,7 +71,7 @@ async fn distribute_minutes(
     body: Json<MinutesDistribution>,
     state: State,
 ) -> Reply<Tagged<MinutesView>> {
-    let privileged = privileged(&who, &state).await;
+    let privileged = privileged(&who);
     let (context, id) = (context(&who, &state)?, path.minutes_id.into());
     let (on, sent_to) = (body.distributed_on, codes("/sentTo", &body.sent_to)?);
     let shown = sign_off::distribute(&context, id, admits(version), on, sent_to, privileged);

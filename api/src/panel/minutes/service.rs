@@ -3,18 +3,23 @@
 use std::collections::BTreeSet;
 
 use permanence_core::life_cycle::MinutesMove;
+use serde_json::Value;
 
 use super::draft::drafted;
-use super::record::{Minutes, MinutesDetails, MinutesItem, MinutesStatus};
+use super::record::{Minutes, MinutesDetails, MinutesItem, MinutesPerson, MinutesStatus};
 use super::store::{
     minutes_create_in_txn, minutes_get, minutes_list_of_sitting, minutes_update_in_txn,
 };
 use crate::cases::record::CaseScope;
 use crate::cases::store::{case_get, case_is_visible};
+use crate::panel::attendance::record::Attendance;
+use crate::panel::attendance::store::attendance_list_of_sitting;
 use crate::panel::sittings::service::{Admits, get as sitting};
 use crate::panel::sittings::store::sitting_lock_in_txn;
 use crate::policy::ask::CouncilContext;
+use crate::service::replay::{case_of, require_all};
 use crate::service::{Audited, Caller, Creation, Idempotent, ServiceError, Subject};
+use crate::store::idempotency::FirstAnswer;
 use crate::store::ids::{BookingId, CaseId, MinutesId, SittingId};
 use crate::store::{Conn, StoreError, Tx};
 
@@ -68,7 +73,7 @@ pub async fn draft(
     let planned = plan(context, id, reason).await;
     let caller = context.caller.clone();
     let work = async move |tx: &mut Tx| {
-        once.run_in_txn(tx, now, async |tx| {
+        let made = once.run_in_txn(tx, now, async |tx| {
             let minutes = planned?;
             sitting_lock_in_txn(tx, &caller.council, id).await?;
             let stored = minutes_create_in_txn(tx, &caller.council, &minutes).await;
@@ -79,8 +84,13 @@ pub async fn draft(
             let reason = minutes.details.reason.clone();
             caller.record(tx, now, &minutes.clone().without_privileged(), reason)?;
             Ok(shown(tx, &caller, privileged.as_ref(), minutes).await?)
-        })
-        .await
+        });
+        let made = made.await?;
+        if let Creation::Again(first) = &made {
+            let scope = privileged.clone().unwrap_or_default();
+            require_all(tx, &caller.council, &scope, with_privileged_text(first)?).await?;
+        }
+        Ok(made)
     };
     context.services.store.write(work).await
 }
@@ -123,6 +133,14 @@ async fn plan(
     })
 }
 
+/// The cases whose privileged text is in a stored response.
+fn with_privileged_text(first: &FirstAnswer) -> Result<BTreeSet<CaseId>, StoreError> {
+    let body: Value = serde_json::from_str(&first.body)?;
+    let entries = body.get("entries").and_then(Value::as_array).into_iter().flatten();
+    let has_text = |entry: &&Value| entry.get("privileged").is_some_and(Value::is_string);
+    Ok(entries.filter(has_text).filter_map(case_of).collect())
+}
+
 fn already_drafted() -> ServiceError {
     ServiceError::Conflict("The sitting already has a draft of its minutes.".into())
 }
@@ -152,6 +170,15 @@ pub(super) async fn shown(
         }
         items.push(item);
     }
+    let present = &mut minutes.content.present;
+    if present.iter().all(|person| person.booking_id.is_none()) {
+        link_to_bookings(
+            present,
+            &attendance_list_of_sitting(conn, council, minutes.sitting_id).await?,
+        );
+    }
+    let is_shown = |id: BookingId| items.iter().any(|item: &MinutesItem| item.booking_id == id);
+    present.retain(|person| person.booking_id.is_none_or(is_shown));
     minutes.content.items = items;
     Ok(Shown { minutes, restricted })
 }
@@ -172,8 +199,6 @@ pub async fn get(
         Ok::<_, ServiceError>(shown(conn, caller, privileged.as_ref(), minutes).await?)
     };
     let shown = context.services.store.read(read).await?;
-    let cases = shown.minutes.content.items.iter().map(|item| item.case_id);
-    context.services.record_read(caller, cases)?;
     Ok(shown)
 }
 
@@ -211,12 +236,23 @@ pub async fn update(
         let reason = "These minutes are approved. Draft a corrected revision instead.";
         return Err(ServiceError::Conflict(reason.into()));
     }
+    let stored = minutes.clone();
     if changes.refresh {
         (_, minutes.content) = drafted(context, minutes.sitting_id, Some(&minutes.content)).await?;
     }
     let now = context.services.now();
     let caller = context.caller.clone();
     let work = async move |tx: &mut Tx| {
+        // A refresh drops the items that have left the sitting, but not text that the caller cannot read.
+        let seen =
+            shown(tx, &caller, privileged.as_ref(), stored.clone()).await?.minutes.content.items;
+        for item in stored.content.items.into_iter().filter(|item| !seen.contains(item)) {
+            let has_text = item.discussion.is_some() || item.privileged.is_some();
+            let items = &mut minutes.content.items;
+            if has_text && items.iter().all(|kept| kept.booking_id != item.booking_id) {
+                items.push(item);
+            }
+        }
         let may = shown(tx, &caller, privileged.as_ref(), minutes.clone()).await?;
         let content = &mut minutes.content;
         content.opening = changes.opening.unwrap_or_else(|| content.opening.take());
@@ -232,9 +268,11 @@ pub async fn update(
                 return Err(ServiceError::invalid(pointer, "not_found", message));
             };
             if let Some(text) = change.privileged {
-                if privileged.is_none() {
+                let scope = privileged.clone().unwrap_or_default();
+                if case_get(tx, &caller.council, &scope, item.case_id).await?.is_none() {
                     let pointer = format!("/entries/{index}/privileged");
-                    let message = "You may not read privileged text, so you cannot change it.";
+                    let message =
+                        "You may not read privileged text on this case, so you cannot change it.";
                     return Err(ServiceError::invalid(pointer, "not_allowed", message));
                 }
                 item.privileged = text;
@@ -248,6 +286,15 @@ pub async fn update(
         Ok(shown(tx, &caller, privileged.as_ref(), minutes).await?)
     };
     context.services.store.write(work).await
+}
+
+/// Minutes of earlier versions do not say who attended for one booking only. They have the order of the attendance list.
+fn link_to_bookings(present: &mut [MinutesPerson], attendance: &[Attendance]) {
+    let mut rest: Vec<&Attendance> = attendance.iter().filter(|entry| !entry.is_absent()).collect();
+    for person in present {
+        let place = rest.iter().position(|entry| entry.role == person.role);
+        person.booking_id = place.and_then(|place| rest.remove(place).booking_id);
+    }
 }
 
 impl Audited for Minutes {

@@ -15,7 +15,7 @@ use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::outcome::{created, once};
 use crate::http::{
-    Created, Idempotency, Json, Listing, Page, Path, Printed, Query, Reply, Routes, Tagged,
+    About, Created, Idempotency, Json, Listing, Page, Path, Printed, Query, Reply, Routes, Tagged,
 };
 use crate::panel::attendance::service as attendance;
 use crate::panel::bookings::lists;
@@ -241,9 +241,9 @@ async fn get_sitting(
     who: Authz<scope::PanelRead>,
     path: Path<SittingPath>,
     state: State,
-) -> Reply<Tagged<SittingDetail>> {
+) -> Reply<About<Tagged<SittingDetail>>> {
     let attended = attendance::of_sitting(&context(&who, &state)?, path.sitting_id.into()).await?;
-    Ok(Tagged::computed(SittingDetail::new(&attended), attended.sitting.version))
+    Ok(SittingDetail::tagged(&attended))
 }
 
 /// Get a sitting's agenda
@@ -273,9 +273,12 @@ async fn get_agenda_page(
     who: Authz<scope::PanelRead>,
     path: Path<SittingPath>,
     state: State,
-) -> Reply<Printed> {
+) -> Reply<About<Printed>> {
     let context = context(&who, &state)?;
     let (sitting, entries) = lists::agenda(&context, path.sitting_id.into()).await?;
     let name = format!("agenda-{}", sitting.held_on);
-    Ok(Printed::new(name, page::agenda(&context, &sitting, &entries)?))
+    Ok(About::cases(
+        entries.iter().map(|item| item.case.id),
+        Printed::new(name, page::agenda(&context, &sitting, &entries)?),
+    ))
 }

@@ -10,8 +10,9 @@ use super::creation::SittingsMade;
 use super::record::{Sitting, SittingStatus, apologies};
 use super::views_sessions::SessionView;
 use crate::auth::Right;
-use crate::http::Operations;
+use crate::http::{About, Operations, Tagged};
 use crate::panel::attendance::quorum::ItemQuorum;
+use crate::panel::attendance::record::Attendance;
 use crate::panel::attendance::routes::{ApologyRecord, AttendanceView};
 use crate::panel::attendance::service as attendance;
 use crate::panel::bookings::lists::AgendaItem;
@@ -296,23 +297,29 @@ impl From<&SittingsMade> for SittingsMadeView {
 }
 
 impl SittingDetail {
-    /// Builds the view of a sitting with its attendance.
-    pub fn new(attended: &attendance::Attended) -> Self {
-        Self {
+    /// The sitting, without the parts that belong to cases outside the caller's scope.
+    pub fn tagged(attended: &attendance::Attended) -> About<Tagged<Self>> {
+        let visible = &attended.visible;
+        let entries =
+            attended.attendance.iter().filter_map(|entry| entry.limited_to(|id| visible.has(id)));
+        let items = attended.items.iter().filter(|item| visible.has(item.booking_id));
+        let named = attended.attendance.iter().flat_map(Attendance::bookings);
+        let bookings = named.chain(attended.items.iter().map(|item| item.booking_id));
+        let detail = Self {
             sitting: SittingView::from(&attended.sitting),
-            attendance: attended
-                .attendance
-                .iter()
-                .map(|entry| AttendanceView::new(entry, attended.names.get(&entry.id)))
+            attendance: entries
+                .map(|entry| AttendanceView::new(&entry, attended.names.get(&entry.id)))
                 .collect(),
-            booking_quorum: attended.items.iter().map(BookingQuorumView::from).collect(),
+            booking_quorum: items.map(BookingQuorumView::from).collect(),
             apologies: apologies(&attended.sitting).into_iter().map(Into::into).collect(),
             quorum: attended
                 .quorum
                 .iter()
                 .map(|(session, answer)| QuorumView::new(session.as_ref(), answer))
                 .collect(),
-        }
+        };
+        let cases = bookings.filter_map(|id| visible.case_of(id));
+        About::cases(cases, Tagged::computed(detail, attended.sitting.version))
     }
 }
 

@@ -11,7 +11,7 @@ use crate::panel::follow_ups::service::create_due;
 use crate::panel::follow_ups::store::follow_up_list;
 use crate::policy::ask::CouncilContext;
 use crate::service::ServiceError;
-use crate::service::pages::{cases_of, one_more, page};
+use crate::service::pages::{one_more, page};
 use crate::store::ids::{CaseId, FollowUpId};
 use crate::store::{Conn, StoreError};
 
@@ -73,7 +73,5 @@ pub async fn list(
             Ok::<_, StoreError>((found.into_iter().map(task).collect::<Vec<_>>(), next))
         })
         .await?;
-    let cases = cases_of(tasks.iter().filter_map(|task| task.follow_up.case_id));
-    context.services.record_read(&context.caller, cases)?;
     Ok((tasks, next))
 }

@@ -202,7 +202,6 @@ pub async fn cases(
     if children.len() == usize::from(limit) {
         result.next = children.last().map(|child| child.case.id);
     }
-    services.record_read(caller, result.differing.iter().map(|case| case.case_id))?;
     Ok(result)
 }
 

@@ -29,6 +29,8 @@ impl Responder for CouncilPage {
     }
 }
 
+crate::http::names_no_case!(CouncilPage);
+
 impl Answers for CouncilPage {
     const PRODUCES: &'static [&'static str] = Page::<CouncilSummary>::PRODUCES;
 

@@ -131,10 +131,7 @@ pub async fn get(
 ) -> Result<CheckedForm, ServiceError> {
     let submission = find(context, id).await?;
     let (child, booking) = around(context, submission.case_id, submission.booking_id).await?;
-    let read = submission.case_id;
-    let checked = judged(context, submission, child.as_ref(), booking.as_ref()).await?;
-    context.services.record_read(&context.caller, read)?;
-    Ok(checked)
+    judged(context, submission, child.as_ref(), booking.as_ref()).await
 }
 
 /// Lists submitted forms. The second value is the position of the next page, if there is one.
@@ -166,7 +163,6 @@ pub async fn list(
             Ok::<_, ServiceError>(found)
         })
         .await?;
-    context.services.record_read(&context.caller, case_id)?;
     Ok(page(found, limit, |submission| submission.id))
 }
 

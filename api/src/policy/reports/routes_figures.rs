@@ -14,7 +14,7 @@ use super::views::{Reader, ReportFigures};
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::cases::service::visible;
-use crate::http::{Path, Printed, Query, Reply, Routes, Spreadsheet, Tagged};
+use crate::http::{About, Path, Printed, Query, Reply, Routes, Spreadsheet, Tagged};
 use crate::panel::views::context;
 use crate::problem::{FieldError, Place, Problem, ProblemCode};
 use crate::store::ids::CaseId;
@@ -97,9 +97,6 @@ async fn calculated(
     let all = caller.scope.all && caller.scope.hidden.is_empty();
     let found = visible(&state.services, &caller, behind.into_iter().collect()).await?;
     let cases: HashMap<_, _> = found.into_iter().map(|case| (case.id, case)).collect();
-    if listed {
-        state.services.record_read(&caller, cases.keys().copied())?;
-    }
     Ok((report, Reader { cases, all, listed }))
 }
 
@@ -129,11 +126,11 @@ async fn get_report_page(
     path: Path<ReportPath>,
     query: Query<GetReportPage>,
     state: State,
-) -> Reply<Printed> {
+) -> Reply<About<Printed>> {
     let period = (query.period_from, query.period_to);
     let (report, reader) = calculated(&who, &state, &path.report, period, false).await?;
     let name = format!("{}-{}", report.code, report.period.to);
-    Ok(Printed::new(name, page::page(&context(&who, &state)?, &report, &reader)))
+    Ok(About::no_case(Printed::new(name, page::page(&context(&who, &state)?, &report, &reader))))
 }
 
 /// Calculate a report as a table
@@ -145,9 +142,9 @@ async fn get_report_table(
     path: Path<ReportPath>,
     query: Query<GetReportPage>,
     state: State,
-) -> Reply<Spreadsheet> {
+) -> Reply<About<Spreadsheet>> {
     let period = (query.period_from, query.period_to);
     let (report, reader) = calculated(&who, &state, &path.report, period, false).await?;
     let name = format!("{}-{}", report.code, report.period.to);
-    Ok(Spreadsheet::new(name, page::table(&report, &reader)))
+    Ok(About::no_case(Spreadsheet::new(name, page::table(&report, &reader))))
 }

@@ -1,0 +1,142 @@
+//! Whose data a response contains.
+//!
+//! `#[op]` requires [`Discloses`] of every response, and `#[dto]` derives it. Pages and tables do not have it, so their handlers
+//! compile only if they name the cases with [`About`].
+
+use std::collections::BTreeSet;
+
+use actix_web::{HttpMessage as _, HttpRequest, HttpResponse, Responder};
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_core::coverage::By;
+use permanence_core::weekly::Basis;
+use permanence_core::{Answer, Capability, Certainty, Finding};
+use serde_json::{Map, Value};
+use uuid::Uuid;
+
+use super::{Json, NoContent, Operations, Page, Patch, Tagged};
+use crate::openapi::{Answers, Sketch};
+use crate::problem::FieldError;
+use crate::store::ids::CaseId;
+
+/// What the audit log needs to know of a response.
+#[derive(Debug, Clone, Default)]
+pub struct Disclosure {
+    /// The cases whose data it contains.
+    pub cases: BTreeSet<CaseId>,
+    /// Whether it refuses a part of the request, although its status says success.
+    pub refuses_part: bool,
+}
+
+/// A response, or a part of one.
+#[diagnostic::on_unimplemented(note = "name the cases whose data it contains: return `About<..>`")]
+pub trait Discloses {
+    /// Adds the cases whose data it contains.
+    fn disclose(&self, found: &mut Disclosure);
+}
+
+/// A response with the cases whose data it contains without their ids.
+#[derive(Debug, Clone)]
+pub struct About<T> {
+    cases: Vec<CaseId>,
+    refuses_part: bool,
+    response: T,
+}
+
+impl Disclosure {
+    /// Stores with a request what its response discloses.
+    pub fn note(response: &dyn Discloses, request: &HttpRequest) {
+        let mut found = Self::default();
+        response.disclose(&mut found);
+        request.extensions_mut().insert(found);
+    }
+
+    /// Adds a case.
+    pub fn case(&mut self, id: impl Into<Option<Uuid>>) {
+        self.cases.extend(id.into().map(CaseId::from));
+    }
+}
+
+impl<T> About<T> {
+    /// A response with data of these cases, and of no others.
+    pub fn cases(cases: impl IntoIterator<Item = CaseId>, response: T) -> Self {
+        Self { cases: cases.into_iter().collect(), refuses_part: false, response }
+    }
+
+    /// A response without data of any child.
+    pub fn no_case(response: T) -> Self {
+        Self::cases([], response)
+    }
+
+    /// States whether the response refuses a part of the request.
+    #[must_use]
+    pub fn refusing_part(self, refuses_part: bool) -> Self {
+        Self { refuses_part, ..self }
+    }
+}
+
+impl<T> Discloses for About<T> {
+    fn disclose(&self, found: &mut Disclosure) {
+        found.cases.extend(&self.cases);
+        found.refuses_part |= self.refuses_part;
+    }
+}
+
+impl<T: Responder> Responder for About<T> {
+    type Body = T::Body;
+
+    fn respond_to(self, request: &HttpRequest) -> HttpResponse<T::Body> {
+        self.response.respond_to(request)
+    }
+}
+
+impl<T: Answers> Answers for About<T> {
+    const PRODUCES: &'static [&'static str] = T::PRODUCES;
+
+    fn describe(sketch: &mut Sketch) {
+        T::describe(sketch);
+    }
+}
+
+/// Implements [`Discloses`] for types that belong to a case only through the record that contains them.
+macro_rules! names_no_case {
+    ($($plain:ty),*) => {$(
+        impl $crate::http::Discloses for $plain {
+            fn disclose(&self, _: &mut $crate::http::Disclosure) {}
+        }
+    )*};
+}
+pub(crate) use names_no_case;
+
+names_no_case!(bool, u8, u16, u32, u64, i32, i64, String, Uuid, NaiveDate, DateTime<Utc>);
+names_no_case!(Value, Map<String, Value>, Patch<String>, Operations, FieldError, NoContent);
+names_no_case!(Answer, Basis, By, Capability, Certainty, Finding);
+
+impl<T: Discloses> Discloses for Option<T> {
+    fn disclose(&self, found: &mut Disclosure) {
+        self.iter().for_each(|part| part.disclose(found));
+    }
+}
+
+impl<T: Discloses> Discloses for Vec<T> {
+    fn disclose(&self, found: &mut Disclosure) {
+        self.iter().for_each(|part| part.disclose(found));
+    }
+}
+
+impl<T: Discloses> Discloses for Json<T> {
+    fn disclose(&self, found: &mut Disclosure) {
+        self.0.disclose(found);
+    }
+}
+
+impl<T: Discloses> Discloses for Tagged<T> {
+    fn disclose(&self, found: &mut Disclosure) {
+        self.body.disclose(found);
+    }
+}
+
+impl<T: Discloses> Discloses for Page<T> {
+    fn disclose(&self, found: &mut Disclosure) {
+        self.items.disclose(found);
+    }
+}
