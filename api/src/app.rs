@@ -104,6 +104,7 @@ impl AppState {
             settled: Arc::default(),
             imports: Arc::default(),
             webhooks: Arc::new(config.webhooks.clone()),
+            access: config.access,
             scratch: config.database.scratch_folder(),
         };
         Ok(Self {

@@ -44,13 +44,14 @@ pub(crate) async fn record_disclosure(
     record(services, caller, ReadKind::Case, cases)
 }
 
-/// Records an attempt on each named case that is outside the caller's scope. A missing permission is recorded in any case.
+/// Records an attempt on each named case that is outside the caller's scope, and returns these cases. A missing permission is
+/// recorded also without a case.
 pub(crate) async fn record_refusal(
     services: &Services,
     caller: &Caller,
     mut named: Named,
     lacks_permission: bool,
-) -> Result<(), ServiceError> {
+) -> Result<BTreeSet<CaseId>, ServiceError> {
     let council = &caller.council;
     let read = async |conn: &mut Conn| {
         if let Some((kind, key)) = &named.external {
@@ -71,10 +72,10 @@ pub(crate) async fn record_refusal(
         Ok::<_, StoreError>(refused)
     };
     let refused = services.store.read(read).await?;
-    if refused.is_empty() && !lacks_permission {
-        return Ok(());
+    if lacks_permission || !refused.is_empty() {
+        record(services, caller, ReadKind::RefusedAttempt, refused.iter().copied())?;
     }
-    record(services, caller, ReadKind::RefusedAttempt, refused)
+    Ok(refused)
 }
 
 pub(super) fn record(

@@ -157,3 +157,13 @@ pub struct CheckedStretch {
     /// Whether the end of the chain was reached.
     pub reached_end: bool,
 }
+
+impl AuditEvent {
+    /// Whether the case is restricted after this event; `None` unless the event changed that.
+    #[must_use]
+    pub fn restriction(&self) -> Option<bool> {
+        let is_change = self.operation == "setCaseRestriction" && self.subject_kind == "case";
+        let document = self.document.as_ref().filter(|_| is_change)?;
+        serde_json::from_str::<serde_json::Value>(document).ok()?.get("restricted")?.as_bool()
+    }
+}

@@ -85,10 +85,12 @@ pub async fn changes(
     Ok((events, next))
 }
 
-/// Whether a caller from whom these cases are hidden may know of a change.
+/// Whether a caller from whom these cases are hidden may know of a change. The restriction of a case is shown to all, so that
+/// they can hide their copies.
 #[must_use]
 pub fn is_shown(event: &AuditEvent, hidden: &[CaseId]) -> bool {
-    event.subject_kind != ACCESS && event.case_id.is_none_or(|id| !hidden.contains(&id))
+    let is_open = event.case_id.is_none_or(|id| !hidden.contains(&id));
+    event.subject_kind != ACCESS && (is_open || event.restriction() == Some(true))
 }
 
 /// Verifies the chain of the caller's council from its first to its last event.

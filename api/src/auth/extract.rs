@@ -19,14 +19,13 @@ use utoipa::openapi::schema::{ObjectBuilder, Schema, SchemaType, Type};
 use super::{Principal, Reach, Right, Rights, Role, matrix};
 use crate::app::State;
 use crate::audit::record::Actor;
-use crate::cases::access::service::hidden_cases;
+use crate::cases::access::limits::Limits;
 use crate::cases::record::CaseScope;
 use crate::http::{Matched, RequestId};
 use crate::openapi::{Sketch, Takes};
 use crate::plugins::Councils;
 use crate::problem::{Problem, ProblemCode};
 use crate::service::Caller;
-use crate::store::ids::CaseId;
 
 pub use super::matrix::scope;
 
@@ -43,8 +42,7 @@ pub struct Authz<S> {
     principal: Arc<Principal>,
     request_id: Option<String>,
     operation: &'static str,
-    /// Restricted cases to which the caller has no access.
-    hidden: Vec<CaseId>,
+    limits: Limits,
     scope: PhantomData<S>,
 }
 
@@ -81,8 +79,9 @@ impl<S: Scope> Authz<S> {
                 true => principal.teams.iter().cloned().collect(),
                 false => Vec::new(),
             },
-            person: named(reach.sittings),
-            hidden: self.hidden.clone(),
+            person: named(reach.sittings && self.limits.heard.is_none()),
+            cases: self.limits.heard.clone().filter(|_| reach.sittings).unwrap_or_default(),
+            hidden: self.limits.hidden.clone(),
         }
     }
 }
@@ -95,7 +94,7 @@ impl<S> Authz<S> {
     /// 403 if the caller does not have the permission.
     pub async fn also<T: Scope>(&self, state: &State) -> Result<Authz<T>, Problem> {
         Ok(Authz {
-            hidden: hidden::<T>(Some(state), &self.council, &self.principal).await?,
+            limits: Limits::of(&state.services, &self.council, &self.principal, T::RIGHT).await?,
             council: self.council.clone(),
             reach: held(&self.principal, T::RIGHT)?,
             principal: Arc::clone(&self.principal),
@@ -173,17 +172,17 @@ impl<S: Scope> FromRequest for Authz<S> {
                 .filter(|code| principal.councils.contains(code))
                 .ok_or_else(Problem::not_found)?;
             let reach = held(&principal, S::RIGHT)?;
-            if let Some(state) = &state {
-                is_served(&state.councils, &council)?;
-            }
-            let hidden = hidden::<S>(state.as_ref(), &council, &principal).await?;
+            let state =
+                state.ok_or_else(|| Problem::internal("the application state is missing"))?;
+            is_served(&state.councils, &council)?;
+            let limits = Limits::of(&state.services, &council, &principal, S::RIGHT).await?;
             let who = Self {
                 council,
                 reach,
                 principal,
                 request_id,
                 operation,
-                hidden,
+                limits,
                 scope: PhantomData,
             };
             request.extensions_mut().insert(who.caller());
@@ -203,20 +202,6 @@ impl<S: Scope> FromRequest for Permitted<S> {
             held(&principal, S::RIGHT)?;
             Ok(Self { principal, scope: PhantomData })
         })
-    }
-}
-
-/// The restricted cases that a permission does not cover for this caller.
-async fn hidden<S: Scope>(
-    state: Option<&State>,
-    council: &CouncilCode,
-    principal: &Principal,
-) -> Result<Vec<CaseId>, Problem> {
-    match state {
-        Some(state) if S::RIGHT.is_about_children() => {
-            Ok(hidden_cases(&state.services, council, &principal.subject).await?)
-        }
-        _ => Ok(Vec::new()),
     }
 }
 

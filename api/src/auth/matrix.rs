@@ -69,11 +69,21 @@ impl Right {
             self,
             Self::PolicyRead
                 | Self::ReportsRead
-                | Self::ImportsRead
-                | Self::ImportsWrite
                 | Self::AuditRead
                 | Self::WebhooksManage
                 | Self::AccessManage
+        )
+    }
+
+    /// Whether access that was taken in an emergency includes it, if access is strict.
+    pub fn is_for_emergencies(self) -> bool {
+        matches!(
+            self,
+            Self::CasesRead
+                | Self::PanelRead
+                | Self::FormsRead
+                | Self::PrivilegedRead
+                | Self::ExceptionsRead
         )
     }
 }

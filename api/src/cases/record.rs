@@ -87,7 +87,9 @@ pub struct CaseScope {
     pub teams: Vec<String>,
     /// Cases booked on sittings that this person attends.
     pub person: Option<String>,
-    /// Restricted cases to which the caller has no access.
+    /// These cases.
+    pub cases: Vec<CaseId>,
+    /// Restricted cases to which the caller has no access, and cases from which they are excluded.
     pub hidden: Vec<CaseId>,
 }
 
@@ -96,6 +98,12 @@ impl CaseScope {
     #[must_use]
     pub fn all() -> Self {
         Self { all: true, ..Self::default() }
+    }
+
+    /// Whether no case of the council is outside it.
+    #[must_use]
+    pub fn is_whole_council(&self) -> bool {
+        self.all && self.hidden.is_empty()
     }
 }
 

@@ -153,7 +153,7 @@ pub async fn case_is_visible(
     }
     let own = scope.worker.is_some() && case.social_worker == scope.worker;
     let of_team = case.team.as_ref().is_some_and(|team| scope.teams.contains(team));
-    if scope.all || own || of_team {
+    if scope.all || own || of_team || scope.cases.contains(&case.id) {
         return Ok(true);
     }
     let Some(person) = &scope.person else {

@@ -1,11 +1,14 @@
 //! Which cases a caller may see, as a query filter for `cases` and for all tables that refer to a case.
 
-/// Whether a row of `cases` is the caller's own: as its social worker or through one of their teams. A comparison with null is
-/// never true, so an empty member of the scope adds no cases.
+/// Whether a row of `cases` is the caller's own: as its social worker, through one of their teams, or by its id. A comparison
+/// with null is never true, so an empty member of the scope adds no cases.
 macro_rules! is_own {
     ($scope:expr) => {{
         use $crate::store::schema::cases;
-        cases::social_worker.eq(&$scope.worker).or(cases::team.eq_any(&$scope.teams))
+        cases::social_worker
+            .eq(&$scope.worker)
+            .or(cases::team.eq_any(&$scope.teams))
+            .or(cases::id.eq_any(&$scope.cases))
     }};
 }
 

@@ -51,6 +51,8 @@ pub struct Config {
     pub log: Log,
     /// Token issuers.
     pub auth: Auth,
+    /// Who sees a child.
+    pub access: Access,
     /// Rate limits.
     pub limits: Limits,
 }
@@ -284,6 +286,14 @@ fn subject_claim() -> String {
 
 fn roles_claim() -> String {
     "roles".to_owned()
+}
+
+/// Who sees a child.
+#[derive(Debug, Clone, Copy, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Access {
+    /// Whether the narrower rules of `docs/permissions.md` apply.
+    pub strict: bool,
 }
 
 /// Rate limits for each caller.

@@ -57,12 +57,16 @@ pub struct EventData {
     pub record_version: Option<i64>,
     /// The case to which the record belongs.
     pub case_id: Option<Uuid>,
+    /// True if this change restricted the case, false if it ended the restriction, otherwise absent. Clients without access to a
+    /// restricted case get no other event about it: hide your copy unless you can still read the case.
+    pub restricted: Option<bool>,
 }
 
 impl EventView {
     /// The event for a change in the audit trail.
     pub(crate) fn new(council: &CouncilCode, event: AuditEvent) -> Self {
         let what = if event.subject_version == Some(1) { "created" } else { "changed" };
+        let restricted = event.restriction();
         let record_id = event.subject_id.map(Uuid::from);
         Self {
             specversion: "1.0".to_owned(),
@@ -73,6 +77,7 @@ impl EventView {
             time: event.occurred_at,
             sequence: event.seq.to_string(),
             data: EventData {
+                restricted,
                 operation: event.operation,
                 record_kind: event.subject_kind,
                 record_id,

@@ -43,16 +43,16 @@ pub(super) async fn audited(
         return answered;
     };
     let mut found = request.extensions_mut().remove::<Disclosure>().unwrap_or_default();
-    let found_nothing = found.cases.is_empty() && ids_in(request.query_string()).next().is_some();
-    if matches!(status, 403 | 404 | 409 | 422) || found.refuses_part || found_nothing {
-        let recorded =
-            record_refusal(&state.services, &caller, named(request), status == 403).await;
-        // Another response than the usual one would show that the case exists.
-        if let Err(fault) = recorded {
-            tracing::error!(
+    let filters_by_id = ids_in(request.query_string()).next().is_some();
+    let may_refuse = matches!(status, 404 | 409 | 422) || found.refuses_part || filters_by_id;
+    if status == 403 || (may_refuse && !caller.scope.is_whole_council()) {
+        match record_refusal(&state.services, &caller, named(request), status == 403).await {
+            Ok(refused) => found.cases.retain(|id| !refused.contains(id)),
+            // Another response than the usual one would show that the case exists.
+            Err(fault) => tracing::error!(
                 error = &fault as &dyn std::error::Error,
                 "refused attempt not recorded"
-            );
+            ),
         }
     }
     if status < 400 {

@@ -116,6 +116,7 @@ fn cors(origins: &[String]) -> Cors {
         .allowed_header(RequestId::HEADER)
         .expose_headers([
             "etag",
+            "export-complete",
             "location",
             "link",
             "retry-after",

@@ -101,6 +101,8 @@ pub struct IssueFilter {
     pub severity: Vec<String>,
     /// Only these rules.
     pub rule: Vec<String>,
+    /// Not those about these cases.
+    pub hidden: Vec<CaseId>,
 }
 
 /// A task that a worker can start or resume.

@@ -205,6 +205,7 @@ async fn list_import_issues(
     let filter = IssueFilter {
         severity: query.severity.iter().map(|severity| severity.as_str().to_owned()).collect(),
         rule: query.rule.clone(),
+        hidden: who.caller().scope.hidden,
     };
     let after = listing.after::<i64>(&query.0)?;
     let id: ImportId = path.import_id.into();

@@ -134,6 +134,13 @@ pub async fn import_issue_list(
             if !filter.rule.is_empty() {
                 query = query.filter(import_issues::rule.eq_any(&filter.rule));
             }
+            if !filter.hidden.is_empty() {
+                let others = import_issues::case_id.ne_all(&filter.hidden);
+                query = query.filter(diesel::BoolExpressionMethods::or(
+                    import_issues::case_id.is_null(),
+                    others,
+                ));
+            }
             if let Some(after) = after {
                 query = query.filter(import_issues::seq.gt(after));
             }

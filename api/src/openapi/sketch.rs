@@ -156,6 +156,14 @@ impl Sketch {
         self.responses.insert(status, response.content(media_type, content).build());
     }
 
+    /// Adds a header to a response.
+    pub fn answer_header(&mut self, status: u16, name: &str) {
+        if let Some(response) = self.responses.remove(&status) {
+            let response = ResponseBuilder::from(response).header(name, header(name));
+            self.responses.insert(status, response.build());
+        }
+    }
+
     /// Adds a response without a body.
     pub fn empty_answer(&mut self, status: u16, description: &str) {
         self.responses.insert(status, Response::new(description));
@@ -305,6 +313,10 @@ pub(crate) fn header(name: &str) -> utoipa::openapi::header::Header {
         "Sunset" => (
             "Day until which the operation works at least (RFC 8594).",
             "Wed, 22 Dec 2027 00:00:00 GMT",
+        ),
+        "Export-Complete" => (
+            "`false` if children may be missing, because the caller's scope is not the whole council or some cases are hidden.",
+            "true",
         ),
         "Retry-After" => ("Seconds to wait before the next attempt.", "1"),
         "WWW-Authenticate" => ("Authentication scheme (RFC 6750).", "Bearer"),

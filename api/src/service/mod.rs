@@ -63,6 +63,8 @@ pub struct Services {
     pub imports: Arc<Queue>,
     /// Settings for the delivery of changes to other systems.
     pub webhooks: Arc<Webhooks>,
+    /// Settings for who sees a child.
+    pub access: crate::config::Access,
     /// Folder in which the worker stores the files of an import while reading them.
     pub scratch: PathBuf,
 }

@@ -67,7 +67,7 @@ on_both_databases! {
         day.get(Role::PanelAdministrator, "/events").await.problem(403, "forbidden");
     }
 
-    async fn a_restricted_case_is_not_in_the_feed(database: &TestDatabase) {
+    async fn a_restricted_case_has_only_its_restriction_in_the_feed(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let (first, second) = (open(&day, "CH-1").await, open(&day, "CH-2").await);
         let path = format!("/cases/{}/restriction", first["id"].as_str().expect("an id"));
@@ -77,7 +77,8 @@ on_both_databases! {
         put.json(&body).send().await.expect(200);
         let all = feed(&day, "").await;
         let about = |case: &Value| all.iter().filter(|event| event["data"]["caseId"] == case["id"]).count();
-        assert_eq!((about(&first), about(&second)), (0, 1), "{all:?}");
+        assert_eq!((about(&first), about(&second)), (1, 1), "{all:?}");
+        assert_eq!(all.last().map(|event| &event["data"]["restricted"]), Some(&json!(true)));
         assert!(all.iter().all(|event| event["data"]["recordKind"] != "case_access"));
     }
 }

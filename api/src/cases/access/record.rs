@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::store::ids::{CaseAccessId, CaseId};
 
-/// Access of a person to a restricted case. The audit log stores its JSON form.
+/// Access of a person to a restricted case, or their exclusion from a case. The audit log stores its JSON form.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct CaseAccess {
@@ -19,6 +19,9 @@ pub struct CaseAccess {
     pub reason: String,
     /// Whether the person took the access in an emergency.
     pub emergency: bool,
+    /// Whether it excludes the person from the case, whatever access they have.
+    #[serde(default)]
+    pub excluded: bool,
     /// The caller who gave it.
     pub granted_by: String,
     /// End of the access; `None` if it is open-ended.
@@ -42,4 +45,8 @@ pub struct AccessFilter {
     pub person: Option<String>,
     /// Access that was taken in an emergency, or that was granted.
     pub emergency: Option<bool>,
+    /// Exclusions, or access.
+    pub excluded: Option<bool>,
+    /// Not those of these cases.
+    pub hidden: Vec<CaseId>,
 }

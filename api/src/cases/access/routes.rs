@@ -5,15 +5,15 @@ use permanence_api_macros::{dto, op};
 use uuid::Uuid;
 
 use super::record::{AccessFilter, CaseAccess};
-use super::service;
-use super::service::{NewAccess, Restriction};
+use super::service::NewAccess;
+use super::views::{CaseAccessView, CaseRestriction, shown};
+use super::{emergency, service};
 use crate::app::State;
-use crate::auth::{Authz, Right, scope};
+use crate::auth::{Authz, scope};
 use crate::cases::routes::CasePath;
 use crate::http::outcome::{admits, created, once};
 use crate::http::{
-    Created, Idempotency, IfMatch, Json, Listing, Operations, Page, Path, Query, Reply, Routes,
-    Tagged,
+    Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
 };
 use crate::panel::bookings::routes::Reason;
 
@@ -46,6 +46,10 @@ pub struct ListCaseAccess {
     pub person: Option<String>,
     /// Only access that was taken in an emergency, or only access that was granted.
     pub emergency: Option<bool>,
+    /// Whether to list exclusions instead of access.
+    #[serde(default)]
+    #[schema(default = false, example = false)]
+    pub excluded: bool,
 }
 
 /// Restriction of a case.
@@ -77,6 +81,10 @@ pub struct CaseAccessGrant {
     /// End of the access. Absent: open-ended.
     #[schema(example = json!(null))]
     pub until_at: Option<DateTime<Utc>>,
+    /// Whether to exclude the person from the case instead.
+    #[serde(default)]
+    #[schema(default = false, example = false)]
+    pub excluded: bool,
 }
 
 /// Request for access in an emergency.
@@ -90,92 +98,6 @@ pub struct EmergencyAccess {
     #[rule(len(1, 2000))]
     #[schema(example = "The child is missing tonight.")]
     pub reason: String,
-}
-
-/// Access of a person to a restricted case.
-#[dto]
-pub struct CaseAccessView {
-    /// Unique id.
-    pub id: Uuid,
-    /// Id of the case.
-    pub case_id: Uuid,
-    /// The person, by the `sub` claim of their tokens.
-    #[rule(len(1, 500))]
-    #[schema(example = "sw-104")]
-    pub person: String,
-    /// Reason.
-    #[rule(len(1, 2000))]
-    #[schema(example = "Takes over the case.")]
-    pub reason: String,
-    /// Whether the person took the access in an emergency.
-    pub emergency: bool,
-    /// The caller who gave it, by the `sub` claim of their token.
-    #[rule(len(1, 500))]
-    #[schema(example = "head-2")]
-    pub granted_by: String,
-    /// End of the access; null if it is open-ended.
-    pub until_at: Option<DateTime<Utc>>,
-    /// Time at which it was taken back.
-    pub revoked_at: Option<DateTime<Utc>>,
-    /// Version, to send as `If-Match` when taking the access back.
-    #[rule(len(1, 100))]
-    #[schema(example = "\"v1\"")]
-    pub etag: String,
-    /// Operations that the caller may call next.
-    #[rule(items(0, 50))]
-    #[schema(value_type = Vec<String>, example = json!(["revokeCaseAccess"]))]
-    pub operations: Operations,
-    /// Time of creation.
-    pub created_at: DateTime<Utc>,
-}
-
-/// Whether a case is restricted, and who has access to it.
-#[dto]
-pub struct CaseRestriction {
-    /// Id of the case.
-    pub case_id: Uuid,
-    /// The council's reference for the case.
-    #[rule(len(1, 100))]
-    #[schema(example = "CH-20417")]
-    pub reference: String,
-    /// Whether the case is hidden from everyone without access to it.
-    pub restricted: bool,
-    /// Current access.
-    #[rule(items(0, 1000))]
-    pub access: Vec<CaseAccessView>,
-}
-
-impl From<&CaseAccess> for CaseAccessView {
-    fn from(access: &CaseAccess) -> Self {
-        Self {
-            id: access.id.into(),
-            case_id: access.case_id.into(),
-            person: access.person.clone(),
-            reason: access.reason.clone(),
-            emergency: access.emergency,
-            granted_by: access.granted_by.clone(),
-            until_at: access.until_at,
-            revoked_at: access.revoked_at,
-            etag: crate::http::ETag::version(access.version).as_str().to_owned(),
-            operations: Operations::of([(
-                "revokeCaseAccess",
-                Right::AccessManage,
-                access.revoked_at.is_none(),
-            )]),
-            created_at: access.created_at,
-        }
-    }
-}
-
-fn shown(restriction: &Restriction) -> Tagged<CaseRestriction> {
-    let case = &restriction.case;
-    let view = CaseRestriction {
-        case_id: case.id.into(),
-        reference: case.reference.clone(),
-        restricted: case.restricted,
-        access: restriction.access.iter().map(CaseAccessView::from).collect(),
-    };
-    Tagged::computed(view, case.version)
 }
 
 /// Get the restriction of a case
@@ -214,6 +136,9 @@ async fn set_case_restriction(
 ///
 /// The person can then read and change the case as far as their roles allow it. Giving access to a case that is not
 /// restricted has no effect until it is.
+///
+/// With `excluded` the case is hidden from the person instead, whether it is restricted or not. No role, access or emergency
+/// overrides this, and the person cannot revoke it.
 #[op(post "/v1/councils/{council}/cases/{caseId}/access", tag = "Cases")]
 async fn grant_case_access(
     who: Authz<scope::AccessManage>,
@@ -223,8 +148,8 @@ async fn grant_case_access(
     state: State,
 ) -> Reply<Created<CaseAccessView>> {
     let caller = who.caller();
-    let CaseAccessGrant { person, reason, until_at } = body.0;
-    let new = NewAccess { person, reason, until_at };
+    let CaseAccessGrant { person, reason, until_at, excluded } = body.0;
+    let new = NewAccess { person, reason, until_at, excluded };
     let answer = answer(&caller.council);
     let once = once(&key, &caller, answer.clone());
     let made = service::grant(&state.services, &caller, path.case_id.into(), new, once).await?;
@@ -242,19 +167,21 @@ async fn list_case_access(
     state: State,
 ) -> Reply<Page<CaseAccessView>> {
     let after = listing.after(&query.0)?;
+    let caller = who.caller();
     let filter = AccessFilter {
         case_id: query.case_id.map(Into::into),
         person: query.person.clone(),
         emergency: query.emergency,
+        excluded: Some(query.excluded),
+        hidden: caller.scope.hidden.clone(),
     };
-    let caller = who.caller();
     let (found, next) = service::list(&state.services, &caller, filter, after, query.limit).await?;
     listing.page(found.iter().map(CaseAccessView::from), next)
 }
 
 /// Take back access to a restricted case
 ///
-/// The person can no longer read the case. What they read before stays in the audit trail.
+/// The person can no longer read the case. What they read before stays in the audit trail. It also ends an exclusion.
 #[op(post "/v1/councils/{council}/case-access/{accessId}/revocation", tag = "Cases", also(409))]
 async fn revoke_case_access(
     who: Authz<scope::AccessManage>,
@@ -273,6 +200,8 @@ async fn revoke_case_access(
 /// For a caller whose role covers the child, but who has no access to the restricted case. The access lasts for 24 hours. It
 /// is recorded with its reason, and `listCaseAccess` shows it to those who manage access. `caseId` in the response is the id
 /// of the case.
+///
+/// If the server has strict access, it allows only reading, and returns 409 to other systems and after a revocation.
 #[op(post "/v1/councils/{council}/emergency-access", tag = "Cases", also(404, 409))]
 async fn take_emergency_access(
     who: Authz<scope::CasesRead>,
@@ -284,7 +213,7 @@ async fn take_emergency_access(
     let EmergencyAccess { reference, reason } = body.0;
     let answer = answer(&caller.council);
     let once = once(&key, &caller, answer.clone());
-    created(service::take(&state.services, &caller, reference, reason, once).await?, answer)
+    created(emergency::take(&state.services, &caller, reference, reason, once).await?, answer)
 }
 
 fn answer(

@@ -1,6 +1,6 @@
-//! Restricting a case, and giving people access to it.
+//! Restricting a case, giving people access to it, and excluding people from it.
 
-use chrono::{DateTime, TimeDelta, Utc};
+use chrono::{DateTime, Utc};
 use permanence_core::CouncilCode;
 
 use super::record::{AccessFilter, CaseAccess};
@@ -8,23 +8,20 @@ use super::store::{
     case_access_create_in_txn, case_access_get, case_access_list, case_access_update_in_txn,
     hidden_case_ids,
 };
-use crate::cases::record::{Case, CaseScope};
+use crate::cases::record::Case;
 use crate::cases::service::Admits;
-use crate::cases::store::{case_find_by_reference, case_get, case_is_visible, case_update_in_txn};
+use crate::cases::store::{case_get, case_update_in_txn};
 use crate::service::pages::{one_more, page};
 use crate::service::{Audited, Caller, Creation, Idempotent, ServiceError, Services, Subject};
 use crate::store::ids::{CaseAccessId, CaseId};
 use crate::store::{Conn, Tx};
-
-/// How long access in an emergency lasts.
-const EMERGENCY: TimeDelta = TimeDelta::hours(24);
 
 /// A case with the people who have access to it.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Restriction {
     /// The case.
     pub case: Case,
-    /// Current access, oldest first.
+    /// Current access and exclusions, oldest first.
     pub access: Vec<CaseAccess>,
 }
 
@@ -37,19 +34,18 @@ pub struct NewAccess {
     pub reason: String,
     /// End of the access; `None` if it is open-ended.
     pub until_at: Option<DateTime<Utc>>,
+    /// Whether it excludes the person instead.
+    pub excluded: bool,
 }
 
-/// Returns the restricted cases that are hidden from a person now.
-///
-/// # Errors
-/// Any store error.
+/// Returns the cases that a person may not read now, whatever their roles.
 pub(crate) async fn hidden_cases(
     services: &Services,
     council: &CouncilCode,
     person: &str,
 ) -> Result<Vec<CaseId>, ServiceError> {
     let now = services.now();
-    let read = async |conn: &mut Conn| hidden_case_ids(conn, council, person, now).await;
+    let read = async |conn: &mut Conn| hidden_case_ids(conn, council, person, now, true).await;
     Ok(services.store.read(read).await?)
 }
 
@@ -62,9 +58,9 @@ pub async fn get(
     caller: &Caller,
     case_id: CaseId,
 ) -> Result<Restriction, ServiceError> {
-    let (council, now) = (caller.council.clone(), services.now());
+    let (council, scope, now) = (caller.council.clone(), caller.scope.clone(), services.now());
     let work = async move |conn: &mut Conn| {
-        let found = case_get(conn, &council, &CaseScope::all(), case_id).await?;
+        let found = case_get(conn, &council, &scope, case_id).await?;
         let case = found.ok_or(ServiceError::NotFound)?;
         Ok::<_, ServiceError>(Restriction {
             access: current(conn, &council, case_id, now).await?,
@@ -102,7 +98,7 @@ pub async fn set(
 ) -> Result<Restriction, ServiceError> {
     let (now, caller) = (services.now(), caller.clone());
     let work = async move |tx: &mut Tx| {
-        let found = case_get(tx, &caller.council, &CaseScope::all(), case_id).await?;
+        let found = case_get(tx, &caller.council, &caller.scope, case_id).await?;
         let mut case = found.ok_or(ServiceError::NotFound)?;
         if !admits(case.version) {
             return Err(ServiceError::Stale);
@@ -120,7 +116,12 @@ pub async fn set(
             let worker = || case.social_worker.clone().into_iter().collect();
             for person in people.unwrap_or_else(worker) {
                 if access.iter().all(|one| one.person != person) {
-                    let new = NewAccess { person, reason: reason.clone(), until_at: None };
+                    let new = NewAccess {
+                        person,
+                        reason: reason.clone(),
+                        until_at: None,
+                        excluded: false,
+                    };
                     let new = CaseAccess::new(case_id, new, &caller, now);
                     case_access_create_in_txn(tx, &caller.council, &new).await?;
                     caller.record(tx, now, &new, None)?;
@@ -133,10 +134,11 @@ pub async fn set(
     services.store.write(work).await
 }
 
-/// Gives a person access to a case.
+/// Gives a person access to a case, or excludes them from it.
 ///
 /// # Errors
-/// [`ServiceError::NotFound`]; [`ServiceError::Invalid`] if the access would already have ended.
+/// [`ServiceError::NotFound`]; [`ServiceError::Invalid`] if the access would already have ended, or the person is
+/// excluded.
 pub async fn grant(
     services: &Services,
     caller: &Caller,
@@ -147,11 +149,16 @@ pub async fn grant(
     let (now, caller) = (services.now(), caller.clone());
     let work = async move |tx: &mut Tx| {
         once.run_in_txn(tx, now, async |tx| {
-            let case = case_get(tx, &caller.council, &CaseScope::all(), case_id).await?;
+            let case = case_get(tx, &caller.council, &caller.scope, case_id).await?;
             case.ok_or(ServiceError::NotFound)?;
             if new.until_at.is_some_and(|until| until <= now) {
                 let message = "The access must end in the future.";
                 return Err(ServiceError::invalid("/untilAt", "in_the_past", message));
+            }
+            let current = current(tx, &caller.council, case_id, now).await?;
+            if !new.excluded && current.iter().any(|one| one.excluded && one.person == new.person) {
+                let message = "This person is excluded from the case. Revoke the exclusion first.";
+                return Err(ServiceError::invalid("/person", "excluded", message));
             }
             let access = CaseAccess::new(case_id, new, &caller, now);
             case_access_create_in_txn(tx, &caller.council, &access).await?;
@@ -163,44 +170,7 @@ pub async fn grant(
     services.store.write(work).await
 }
 
-/// Takes access to a restricted case in an emergency. It lasts for a day, and stays on record with its reason.
-///
-/// # Errors
-/// [`ServiceError::NotFound`] if the caller could not see a case with this reference even if it was not restricted;
-/// [`ServiceError::Conflict`] if the caller already has access.
-pub async fn take(
-    services: &Services,
-    caller: &Caller,
-    reference: String,
-    reason: String,
-    once: Idempotent<CaseAccess>,
-) -> Result<Creation<CaseAccess>, ServiceError> {
-    let (now, caller) = (services.now(), caller.clone());
-    let work = async move |tx: &mut Tx| {
-        once.run_in_txn(tx, now, async |tx| {
-            let found = case_find_by_reference(tx, &caller.council, &reference).await?;
-            let case = found.ok_or(ServiceError::NotFound)?;
-            let unrestricted = CaseScope { hidden: Vec::new(), ..caller.scope.clone() };
-            if !case_is_visible(tx, &caller.council, &unrestricted, &case).await? {
-                return Err(ServiceError::NotFound);
-            }
-            if !caller.scope.hidden.contains(&case.id) {
-                return Err(ServiceError::Conflict("You already have access to this case.".into()));
-            }
-            let until_at = Some(now + EMERGENCY);
-            let new = NewAccess { person: caller.actor.id.clone(), reason, until_at };
-            let access =
-                CaseAccess { emergency: true, ..CaseAccess::new(case.id, new, &caller, now) };
-            case_access_create_in_txn(tx, &caller.council, &access).await?;
-            caller.record(tx, now, &access, Some(access.reason.clone()))?;
-            Ok(access)
-        })
-        .await
-    };
-    services.store.write(work).await
-}
-
-/// Ends a person's access to a case.
+/// Ends a person's access to a case, or their exclusion.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if it has already ended.
@@ -214,6 +184,7 @@ pub async fn revoke(
     let (now, caller) = (services.now(), caller.clone());
     let work = async move |tx: &mut Tx| {
         let found = case_access_get(tx, &caller.council, id).await?;
+        let found = found.filter(|access| !caller.scope.hidden.contains(&access.case_id));
         let mut access = found.ok_or(ServiceError::NotFound)?;
         if !admits(access.version) {
             return Err(ServiceError::Stale);
@@ -251,13 +222,19 @@ pub async fn list(
 }
 
 impl CaseAccess {
-    fn new(case_id: CaseId, new: NewAccess, caller: &Caller, now: DateTime<Utc>) -> Self {
+    pub(super) fn new(
+        case_id: CaseId,
+        new: NewAccess,
+        caller: &Caller,
+        now: DateTime<Utc>,
+    ) -> Self {
         Self {
             id: CaseAccessId::generate(),
             case_id,
             person: new.person,
             reason: new.reason,
             emergency: false,
+            excluded: new.excluded,
             granted_by: caller.actor.id.clone(),
             until_at: new.until_at,
             revoked_at: None,

@@ -4,8 +4,8 @@
 
 use chrono::{DateTime, Utc};
 use diesel::{
-    BoolExpressionMethods as _, ExpressionMethods as _, OptionalExtension as _, QueryDsl as _,
-    SelectableHelper as _,
+    BoolExpressionMethods as _, CombineDsl as _, ExpressionMethods as _, OptionalExtension as _,
+    QueryDsl as _, SelectableHelper as _,
 };
 use permanence_core::CouncilCode;
 
@@ -26,6 +26,7 @@ struct AccessRow {
     person: String,
     reason: String,
     emergency: bool,
+    excluded: bool,
     granted_by: String,
     until_at: Option<Moment>,
     revoked_at: Option<Moment>,
@@ -34,7 +35,20 @@ struct AccessRow {
     updated_at: Moment,
 }
 
-/// Returns the restricted cases to which a person has no access at this time.
+/// The ids of the cases in a person's rows that apply at a time.
+macro_rules! current_of {
+    ($council:expr, $person:expr, $now:expr) => {
+        case_access::table
+            .filter(case_access::council.eq($council.as_str()))
+            .filter(case_access::person.eq($person))
+            .filter(case_access::revoked_at.is_null())
+            .filter(case_access::until_at.is_null().or(case_access::until_at.gt(Moment::new($now))))
+            .select(case_access::case_id)
+    };
+}
+
+/// Returns the restricted cases to which a person has no access at this time, and the cases from which they are excluded.
+/// Access that was taken in an emergency counts only `with_emergency`.
 ///
 /// # Errors
 /// Any database error.
@@ -43,29 +57,36 @@ pub async fn hidden_case_ids(
     council: &CouncilCode,
     person: &str,
     now: DateTime<Utc>,
+    with_emergency: bool,
 ) -> Result<Vec<CaseId>, StoreError> {
-    let now = Moment::new(now);
     let ids: Vec<CaseId> = on!(
         conn,
-        load(
+        load({
+            let counts =
+                case_access::emergency.eq(false).or(case_access::emergency.eq(with_emergency));
             cases::table
                 .filter(cases::council.eq(council.as_str()))
                 .filter(cases::restricted)
-                .filter(
-                    cases::id.ne_all(
-                        case_access::table
-                            .filter(case_access::council.eq(council.as_str()))
-                            .filter(case_access::person.eq(person))
-                            .filter(case_access::revoked_at.is_null())
-                            .filter(
-                                case_access::until_at.is_null().or(case_access::until_at.gt(now))
-                            )
-                            .select(case_access::case_id)
-                    )
-                )
+                .filter(cases::id.ne_all(current_of!(council, person, now).filter(counts)))
                 .select(cases::id)
-        )
+                .union_all(current_of!(council, person, now).filter(case_access::excluded))
+        })
     )?;
+    Ok(ids)
+}
+
+/// Returns the cases from which a person is excluded at this time.
+///
+/// # Errors
+/// Any database error.
+pub async fn excluded_case_ids(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    person: &str,
+    now: DateTime<Utc>,
+) -> Result<Vec<CaseId>, StoreError> {
+    let ids: Vec<CaseId> =
+        on!(conn, load(current_of!(council, person, now).filter(case_access::excluded)))?;
     Ok(ids)
 }
 
@@ -135,6 +156,12 @@ pub async fn case_access_list(
             if let Some(emergency) = filter.emergency {
                 query = query.filter(dsl::emergency.eq(emergency));
             }
+            if let Some(excluded) = filter.excluded {
+                query = query.filter(dsl::excluded.eq(excluded));
+            }
+            if !filter.hidden.is_empty() {
+                query = query.filter(dsl::case_id.ne_all(&filter.hidden));
+            }
             query
         })
     )?;
@@ -150,6 +177,7 @@ impl AccessRow {
             person: access.person.clone(),
             reason: access.reason.clone(),
             emergency: access.emergency,
+            excluded: access.excluded,
             granted_by: access.granted_by.clone(),
             until_at: access.until_at.map(Moment::new),
             revoked_at: access.revoked_at.map(Moment::new),
@@ -168,6 +196,7 @@ impl From<AccessRow> for CaseAccess {
             person: row.person,
             reason: row.reason,
             emergency: row.emergency,
+            excluded: row.excluded,
             granted_by: row.granted_by,
             until_at: row.until_at.map(Moment::utc),
             revoked_at: row.revoked_at.map(Moment::utc),

@@ -1,5 +1,8 @@
 //! Steps to permanence in the formats of national data sets. Permission: `cases.read`, within the caller's scope.
 
+use actix_web::body::BoxBody;
+use actix_web::http::header::{HeaderName, HeaderValue};
+use actix_web::{HttpRequest, HttpResponse, Responder};
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_pages::{Cell, csv};
@@ -9,7 +12,7 @@ use super::steps::{Steps, list};
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::{About, Json, Reply, Routes, Spreadsheet};
-use crate::openapi::set;
+use crate::openapi::{Answers, Sketch, set};
 use crate::panel::views::context;
 
 /// Registers these routes.
@@ -85,6 +88,34 @@ pub struct AdoptionExport {
         }])
     )]
     pub children: Vec<Value>,
+    /// False if children may be missing, because the caller's scope is not the whole council or some cases are hidden.
+    pub complete: bool,
+}
+
+/// A table that says whether it covers all cases of the council.
+struct Rows {
+    table: Spreadsheet,
+    complete: bool,
+}
+
+impl Responder for Rows {
+    type Body = BoxBody;
+
+    fn respond_to(self, request: &HttpRequest) -> HttpResponse {
+        let mut response = self.table.respond_to(request);
+        let complete = HeaderValue::from_static(if self.complete { "true" } else { "false" });
+        response.headers_mut().insert(HeaderName::from_static("export-complete"), complete);
+        response
+    }
+}
+
+impl Answers for Rows {
+    const PRODUCES: &'static [&'static str] = Spreadsheet::PRODUCES;
+
+    fn describe(sketch: &mut Sketch) {
+        Spreadsheet::describe(sketch);
+        sketch.answer_header(200, "Export-Complete");
+    }
 }
 
 /// The adoption object of a child. A reversed decision removes what was sent before.
@@ -108,15 +139,16 @@ fn adoption(steps: &Steps) -> Value {
 ///
 /// Returns the rows of the table `ssd_permanence` of the Standard Safeguarding Dataset for all cases within the caller's scope: the
 /// decision that a child should be placed for adoption, and the steps after it. Columns that this system does not hold are empty.
+/// The header `Export-Complete` is `false` if children may be missing.
 #[op(get "/v1/councils/{council}/exports/ssd-permanence", tag = "Integration")]
-async fn export_permanence_rows(
-    who: Authz<scope::CasesRead>,
-    state: State,
-) -> Reply<About<Spreadsheet>> {
+async fn export_permanence_rows(who: Authz<scope::CasesRead>, state: State) -> Reply<About<Rows>> {
     let steps = list(&context(&who, &state)?).await?;
     Ok(About::cases(
         steps.iter().filter_map(|one| one.case_id),
-        Spreadsheet::new("ssd_permanence", csv(&COLUMNS, steps.iter().map(row))),
+        Rows {
+            table: Spreadsheet::new("ssd_permanence", csv(&COLUMNS, steps.iter().map(row))),
+            complete: who.caller().scope.is_whole_council(),
+        },
     ))
 }
 
@@ -142,6 +174,9 @@ async fn export_adoptions(
     let children = last.map(|(_, one)| one).filter(|one| is_adoption(one)).map(adoption);
     Ok(About::cases(
         steps.iter().filter_map(|one| one.case_id),
-        Json(AdoptionExport { children: children.collect() }),
+        Json(AdoptionExport {
+            children: children.collect(),
+            complete: who.caller().scope.is_whole_council(),
+        }),
     ))
 }

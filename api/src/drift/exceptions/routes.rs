@@ -20,6 +20,7 @@ use crate::drift::weekly::views_summary::{OverdueSummary, number};
 use crate::http::{Json, Listing, Operations, Page, Path, Query, Reply, Routes};
 use crate::panel::views::context;
 use crate::policy::filters::Filters;
+use crate::policy::reports::figures::coarse;
 
 /// Registers these routes.
 pub fn configure(routes: &mut Routes) {
@@ -144,6 +145,9 @@ pub struct ExceptionSummary {
     pub by_clause: Vec<ClauseCount>,
     /// The counts of `listOverdueChildren`, with the last day of the data.
     pub children: OverdueSummary,
+    /// True for callers without `exceptions.read`: numbers from 1 to 4 are given as 5. If the server has strict access, all
+    /// numbers are rounded up to a multiple of 5.
+    pub rounded: bool,
 }
 
 /// Number of findings for one clause and code.
@@ -166,6 +170,20 @@ pub struct ClauseCount {
     /// Number of findings that cannot be determined from the records.
     #[schema(example = 4)]
     pub cannot_be_known: u32,
+}
+
+impl ExceptionSummary {
+    fn round(&mut self, strict: bool) {
+        let by_clause = self.by_clause.iter_mut();
+        let counts = by_clause
+            .flat_map(|one| [&mut one.certain, &mut one.at_least, &mut one.cannot_be_known])
+            .chain([&mut self.cases, &mut self.cases_with_findings])
+            .chain(self.children.counts_mut());
+        for count in counts {
+            *count = u32::try_from(coarse(u64::from(*count), strict)).unwrap_or(u32::MAX);
+        }
+        self.rounded = true;
+    }
 }
 
 /// List drift findings
@@ -217,7 +235,11 @@ async fn get_exception_summary(
     let as_of = query.as_of.unwrap_or_else(|| state.services.today());
     let counts = service::count_exceptions(&state.services, council, &caller, as_of).await?;
     let lists = weekly(&context(&who, &state)?, WeeklyQuestion::on(as_of)).await?;
-    Ok(Json(summary(counts, OverdueSummary::from(&lists), as_of)))
+    let mut summary = summary(counts, OverdueSummary::from(&lists), as_of);
+    if !caller.rights.has(Right::ExceptionsRead) {
+        summary.round(state.services.access.strict);
+    }
+    Ok(Json(summary))
 }
 
 /// List the due dates of a case
@@ -288,6 +310,7 @@ fn summary(
     ExceptionSummary {
         as_of,
         children,
+        rounded: false,
         cases: number(counts.cases),
         cases_with_findings: number(counts.cases_with_findings),
         by_clause: counts

@@ -85,6 +85,20 @@ pub struct MissingFactCount {
 /// A page of children with the counts of all lists.
 pub(crate) struct OverduePage(Page<OverdueChild>);
 
+impl OverdueSummary {
+    /// All its numbers of children.
+    pub(crate) fn counts_mut(&mut self) -> impl Iterator<Item = &mut u32> {
+        let lists =
+            [&mut self.overdue, &mut self.overdue_in_law, &mut self.due_soon, &mut self.accepted];
+        [&mut self.checked, &mut self.missing_data]
+            .into_iter()
+            .chain(lists)
+            .chain(self.new_since.as_mut())
+            .chain(self.resolved_since.as_mut())
+            .chain(self.missing_facts.iter_mut().map(|fact| &mut fact.children))
+    }
+}
+
 impl From<&Weekly> for OverdueSummary {
     fn from(lists: &Weekly) -> Self {
         let count = |list: ListKind| number(lists.count(list));

@@ -49,7 +49,7 @@ pub struct Webhook {
     /// The key before it, and until when it signs too.
     #[serde(skip)]
     pub former: Option<(Secret, DateTime<Utc>)>,
-    /// The caller who created it. It receives only the changes that this caller may know of.
+    /// The caller who set its address. It receives only the changes that this caller may know of.
     pub created_by: String,
     /// Version, starting at 1; each change increments it.
     pub version: i64,

@@ -113,7 +113,8 @@ async fn list_webhook_deliveries(
 
 /// Deliver an event again
 ///
-/// Sends the event to the webhook again within seconds, also if it was delivered. It has the same id.
+/// Sends the event to the webhook again within seconds, also if it was delivered. It has the same id. If its case has become
+/// hidden from the caller who set the address of the webhook, the delivery fails with the problem `withheld`.
 #[op(post "/v1/councils/{council}/webhook-deliveries/{deliveryId}/redelivery", tag = "Integration")]
 async fn redeliver_webhook(
     who: Authz<scope::WebhooksManage>,

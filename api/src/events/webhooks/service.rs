@@ -188,6 +188,10 @@ async fn change(
         if webhook == before {
             return Ok(before);
         }
+        // Otherwise a new address would receive events with another person's access.
+        if webhook.url != before.url {
+            webhook.created_by.clone_from(&caller.actor.id);
+        }
         webhook.updated_at = now;
         let kept = webhook_update_in_txn(tx, &caller.council, webhook).await?;
         let webhook = kept.ok_or(ServiceError::Stale)?;
@@ -267,6 +271,23 @@ pub async fn redeliver(
         Ok::<_, ServiceError>(again)
     };
     services.store.write(work).await
+}
+
+/// Ends a delivery whose case has become hidden from the owner of its webhook.
+pub(super) async fn withhold(
+    services: &Services,
+    council: &permanence_core::CouncilCode,
+    delivery: Delivery,
+) -> Result<(), ServiceError> {
+    let ended = Delivery {
+        status: DeliveryStatus::Failed,
+        problem: Some("withheld".to_owned()),
+        next_at: None,
+        ..delivery
+    };
+    let council = council.clone();
+    let work = async move |tx: &mut Tx| delivery_put_in_txn(tx, &council, &ended).await;
+    Ok(services.store.write(work).await?)
 }
 
 impl Audited for Webhook {

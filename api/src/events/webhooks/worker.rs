@@ -14,6 +14,7 @@ use permanence_core::CouncilCode;
 
 use super::record::{Delivery, DeliveryStatus, Webhook, WebhookState, WebhookStatus};
 use super::sender::{Outcome, Sender};
+use super::service::withhold;
 use super::store::{
     webhook_claim_in_txn, webhook_get, webhook_list_active, webhook_state_in_txn,
     webhook_state_update_in_txn, webhook_update_in_txn,
@@ -27,7 +28,7 @@ use crate::clock::Clock;
 use crate::events::views::EventView;
 use crate::jobs;
 use crate::service::{Caller, ServiceError, Services};
-use crate::store::ids::{CaseId, ServerId, WebhookDeliveryId, WebhookId};
+use crate::store::ids::{ServerId, WebhookDeliveryId, WebhookId};
 use crate::store::{Conn, StoreError, Tx};
 
 /// Time between two looks for changes. A failing receiver gets at most one attempt in this time.
@@ -116,9 +117,8 @@ impl Worker {
         webhook: Webhook,
         mut state: WebhookState,
     ) -> Result<(), ServiceError> {
-        let hidden = hidden_cases(&self.services, council, &webhook.created_by).await?;
         let mut is_claimed = false;
-        while let Some(next) = self.next(council, &webhook, state.position, &hidden).await? {
+        while let Some(next) = self.next(council, &webhook, state.position).await? {
             if !is_claimed {
                 match self.claim(council, webhook.id).await? {
                     // Another server may have gone on since.
@@ -164,7 +164,6 @@ impl Worker {
         council: &CouncilCode,
         webhook: &Webhook,
         position: i64,
-        hidden: &[CaseId],
     ) -> Result<Option<Next>, ServiceError> {
         let now = Clock::System.now();
         let examined = self.examined.borrow().get(&webhook.id).copied().unwrap_or_default();
@@ -179,16 +178,23 @@ impl Worker {
             .await?;
         if let Some(delivery) = due {
             let event = self.changes_after(council, delivery.event_seq - 1, 1).await?.pop();
-            return Ok(event.map(|event| Next { event, delivery: Some(delivery) }));
+            let hidden = hidden_cases(&self.services, council, &webhook.created_by).await?;
+            if event.as_ref().is_none_or(|event| is_shown(event, &hidden)) {
+                return Ok(event.map(|event| Next { event, delivery: Some(delivery) }));
+            }
+            withhold(&self.services, council, delivery).await?;
         }
         let mut after = position.max(examined);
         while after < head {
             let events = self.changes_after(council, after, STRIDE).await?;
             let is_last = i64::try_from(events.len()).is_ok_and(|count| count < STRIDE);
             let last = events.last().map(|event| event.seq);
+            // Read after the events, so that it includes a restriction among them.
+            let hidden = hidden_cases(&self.services, council, &webhook.created_by).await?;
             let wanted = |event: &AuditEvent| {
                 let kinds = &webhook.record_kinds;
-                is_shown(event, hidden) && (kinds.is_empty() || kinds.contains(&event.subject_kind))
+                is_shown(event, &hidden)
+                    && (kinds.is_empty() || kinds.contains(&event.subject_kind))
             };
             if let Some(event) = events.into_iter().find(wanted) {
                 return Ok(Some(Next { event, delivery: None }));

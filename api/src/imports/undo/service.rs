@@ -176,7 +176,8 @@ async fn may_be_undone(
         for some in cases.chunks(100) {
             let events = audit_changes_of_cases(conn, council, some).await?;
             for (case_id, events) in by_case(events) {
-                faults.extend(Undoing::of(import.id, &events).in_the_way(case_id));
+                let named = Some(case_id).filter(|id| !caller.scope.hidden.contains(id));
+                faults.extend(Undoing::of(import.id, &events).in_the_way(named));
             }
         }
         match next {
@@ -290,11 +291,16 @@ impl<'a> Undoing<'a> {
     }
 
     /// Errors for the changes in this case that depend on the import.
-    pub(crate) fn in_the_way(&self, case_id: CaseId) -> Vec<Fault> {
+    ///
+    /// Without `case_id` the faults say nothing about the case.
+    pub(crate) fn in_the_way(&self, case_id: Option<CaseId>) -> Vec<Fault> {
         if self.is_done {
             return Vec::new();
         }
         let fault = |event: &AuditEvent, code: &str| {
+            let Some(case_id) = case_id else {
+                return Fault::new("", "later_change", "A case has changed since the import.");
+            };
             let what = event.subject_kind.replace('_', " ");
             let message = format!(
                 "{} has changed a {what} of case {case_id} since the import. Undo that change first.",

@@ -144,7 +144,8 @@ impl Work<'_> {
             if undoing.is_done {
                 continue;
             }
-            let faults = undoing.in_the_way(case_id);
+            // All who may read imports see the problem. A repeated request names the case.
+            let faults = undoing.in_the_way(None);
             if !faults.is_empty() {
                 return Err(ServiceError::BuiltOn(faults));
             }

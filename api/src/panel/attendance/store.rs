@@ -2,14 +2,18 @@
 //!
 //! Table `attendance`. The list of a sitting is always replaced as a whole; previous lists are in the audit log.
 
-use diesel::{ExpressionMethods as _, QueryDsl as _, SelectableHelper as _};
+use diesel::{
+    BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _,
+    SelectableHelper as _,
+};
 use permanence_core::{Code, CouncilCode};
 
 use super::record::{Attendance, Capacity};
+use crate::cases::record::CaseStatus;
 use crate::store::columns::code;
 use crate::store::conn::on;
-use crate::store::ids::{AttendanceId, BookingId, SittingId};
-use crate::store::schema::attendance;
+use crate::store::ids::{AttendanceId, BookingId, CaseId, SittingId};
+use crate::store::schema::{attendance, bookings, cases};
 use crate::store::{Conn, Document, Moment, StoreError, Tx};
 
 #[derive(diesel::Queryable, diesel::Selectable, diesel::Insertable, diesel::AsChangeset)]
@@ -50,6 +54,40 @@ pub async fn attendance_list_of_sitting(
         )
     )?;
     rows.into_iter().map(Attendance::try_from).collect()
+}
+
+/// The open cases for whose items a person attends without standing down.
+pub(crate) async fn attendance_cases_heard(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    person: &str,
+) -> Result<Vec<CaseId>, StoreError> {
+    let rows: Vec<(AttendanceRow, BookingId, CaseId)> =
+        on!(
+            conn,
+            load(
+                attendance::table
+                    .inner_join(
+                        bookings::table.on(bookings::council
+                            .eq(attendance::council)
+                            .and(bookings::sitting_id.eq(attendance::sitting_id)))
+                    )
+                    .inner_join(cases::table.on(
+                        cases::council.eq(bookings::council).and(cases::id.eq(bookings::case_id))
+                    ))
+                    .filter(attendance::council.eq(council.as_str()))
+                    .filter(attendance::person_ref.eq(person))
+                    .filter(cases::status.ne(CaseStatus::Closed.as_str()))
+                    .select((AttendanceRow::as_select(), bookings::id, bookings::case_id))
+            )
+        )?;
+    let mut heard = Vec::new();
+    for (row, booking, case) in rows {
+        heard.extend(Attendance::try_from(row)?.is_for(booking).then_some(case));
+    }
+    heard.sort_unstable();
+    heard.dedup();
+    Ok(heard)
 }
 
 /// Replaces the attendance list of a sitting. The caller must hold the lock on the sitting.

@@ -61,7 +61,7 @@ pub(super) async fn write(
         .append_property(Property::new("PRODID", "-//permanence//calendar//EN"))
         .append_property(Property::new("CALSCALE", "GREGORIAN"))
         .append_property(Property::new("METHOD", "PUBLISH"))
-        .name(&format!("{name}, {council}"))
+        .name(&format!("{name}, {council}").replace(char::is_control, " "))
         .ttl(&REFRESH);
     calendar.extend::<_, Event>(events);
     Ok(calendar.to_string())
@@ -100,8 +100,13 @@ fn entry(id: impl std::fmt::Display, version: i64, changed: DateTime<Utc>, summa
         .last_modified(changed)
         .class(Class::Confidential)
         .status(EventStatus::Confirmed)
-        .summary(summary);
+        .summary(&escapable(summary));
     event
+}
+
+/// A text without control characters other than the line feed, which is the only one that the format can escape.
+fn escapable(text: &str) -> String {
+    text.replace("\r\n", "\n").replace(|one: char| one.is_control() && one != '\n', " ")
 }
 
 fn on_day(event: &mut Event, day: NaiveDate) {
@@ -126,7 +131,7 @@ fn of_sitting(context: &CouncilContext, sitting: &Sitting) -> Event {
     let mut event = entry(sitting.id, sitting.version, sitting.updated_at, &name);
     at(&mut event, sitting.held_on, sitting.starts_at, sitting.ends_at);
     if let Some(location) = &sitting.location {
-        event.location(location);
+        event.location(&escapable(location));
     }
     if !takes_place(sitting) {
         event.status(EventStatus::Cancelled);
@@ -172,9 +177,12 @@ async fn of_person(
     let own = council.clone();
     let read = async |conn: &mut Conn| person_get(conn, &own, id).await;
     let found = context.services.store.read::<_, StoreError, _>(read).await?;
-    let person = found.ok_or(ServiceError::NotFound)?;
+    let is_active = |person: &Person| person.left_on.is_none_or(|last| last >= today);
+    let person = found.filter(is_active).ok_or(ServiceError::NotFound)?;
     let reference = person.reference.clone().unwrap_or_default();
-    let hidden = hidden_cases(&context.services, &council, &reference).await?;
+    // The creator of the calendar knows its address, so it has only what both may see.
+    let mut hidden = hidden_cases(&context.services, &council, &reference).await?;
+    hidden.extend(hidden_cases(&context.services, &council, &context.caller.actor.id).await?);
     let scope = CaseScope { all: true, hidden, ..CaseScope::default() };
     let of = person.clone();
     let read = async move |conn: &mut Conn| gather(conn, &council, &of, &scope, today).await;

@@ -165,7 +165,8 @@ async fn list_calendar_feeds(
 ///
 /// Returns the address of a calendar in iCalendar format, to which Outlook and other programs can subscribe. The calendar of a
 /// panel has its sittings and their deadlines; that of a person has the sittings of their panels, the slots of their cases, and
-/// their tasks. None of them names a child.
+/// their tasks, without the cases that are hidden from that person or from the caller. It ends when the person leaves. None of
+/// them names a child.
 #[op(post "/v1/councils/{council}/calendar-feeds", tag = "Integration")]
 async fn create_calendar_feed(
     who: Authz<scope::PanelRead>,
@@ -229,6 +230,7 @@ impl Responder for ICalendar {
     }
 }
 
+// A calendar has dates without children, and programs read it every hour.
 crate::http::names_no_case!(ICalendar);
 
 impl Answers for ICalendar {

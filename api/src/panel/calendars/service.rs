@@ -152,7 +152,7 @@ pub async fn revoke(
 /// Writes the calendar with this key in its address.
 ///
 /// # Errors
-/// [`ServiceError::NotFound`] if there is none, or its address was revoked.
+/// [`ServiceError::NotFound`] if there is none, its address was revoked, or its person has left.
 pub async fn read(
     services: &Services,
     council: &CouncilCode,

@@ -115,7 +115,7 @@ pub struct DecisionRecord {
     #[schema(example = "2026-08-26")]
     pub review_on: Option<NaiveDate>,
     /// Whether the decision also applies to the brothers and sisters who are heard as one item with the child. Each gets a
-    /// decision of their own, or the response is an error and none is recorded.
+    /// decision of their own, or the response is an error and none is recorded. Cases outside your scope stay undecided.
     #[schema(example = false)]
     pub for_siblings: Option<bool>,
 }

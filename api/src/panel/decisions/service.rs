@@ -200,7 +200,12 @@ async fn plan(
     let own = judge_item(context, item, new).await?;
     let mut planned = Vec::new();
     for id in siblings {
-        let of_sibling = async { judge_item(context, load(context, id).await?, new).await };
+        let sibling = match load(context, id).await {
+            // A sibling outside the caller's scope looks like one that does not exist.
+            Err(ServiceError::NotFound) => continue,
+            loaded => loaded,
+        };
+        let of_sibling = async { judge_item(context, sibling?, new).await };
         planned.push(of_sibling.await.map_err(|error| about_sibling(error, id))?);
     }
     Ok((own, planned))
@@ -234,10 +239,6 @@ fn about_sibling(error: ServiceError, id: BookingId) -> ServiceError {
         ServiceError::Refused(faults) => ServiceError::Refused(named(faults)),
         ServiceError::Conflict(reason) => {
             ServiceError::conflict_at("/forSiblings", "conflict", format!("Booking {id}: {reason}"))
-        }
-        ServiceError::NotFound => {
-            let message = "A sibling's case is outside your scope.";
-            ServiceError::invalid("/forSiblings", "not_found", message)
         }
         other => other,
     }

@@ -11,7 +11,7 @@ use super::service::NewAdvice;
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::outcome::{created, once};
-use crate::http::{Created, Idempotency, Json, Listing, Page, Path, Query, Reply, Routes};
+use crate::http::{About, Created, Idempotency, Json, Listing, Page, Path, Query, Reply, Routes};
 use crate::panel::bookings::routes::BookingPath;
 use crate::panel::bookings::service::Judged;
 use crate::panel::bookings::views::BookingView;
@@ -115,11 +115,12 @@ async fn list_legal_advice(
     query: Query<ListLegalAdvice>,
     listing: Listing,
     state: State,
-) -> Reply<Page<LegalAdviceView>> {
+) -> Reply<About<Page<LegalAdviceView>>> {
     let after = listing.after(&query.0)?;
     let (context, id) = (context(&who, &state)?, path.booking_id.into());
-    let (found, next) = service::list(&context, id, after, query.limit).await?;
-    listing.page(found.iter().map(LegalAdviceView::from), next)
+    let (case_id, found, next) = service::list(&context, id, after, query.limit).await?;
+    // That there is no advice is about the child too.
+    Ok(About::cases([case_id], listing.page(found.iter().map(LegalAdviceView::from), next)?))
 }
 
 /// Record legal advice

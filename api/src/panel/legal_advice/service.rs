@@ -14,7 +14,7 @@ use crate::policy::ask::CouncilContext;
 use crate::policy::codes::known_code;
 use crate::service::pages::{one_more, page};
 use crate::service::{Audited, Creation, Idempotent, ServiceError, Subject};
-use crate::store::ids::{BookingId, LegalAdviceId};
+use crate::store::ids::{BookingId, CaseId, LegalAdviceId};
 use crate::store::{Conn, Tx};
 
 /// New legal advice on an item.
@@ -70,9 +70,9 @@ pub async fn list(
     id: BookingId,
     after: Option<LegalAdviceId>,
     limit: u16,
-) -> Result<(Vec<LegalAdvice>, Option<LegalAdviceId>), ServiceError> {
+) -> Result<(CaseId, Vec<LegalAdvice>, Option<LegalAdviceId>), ServiceError> {
     let (council, scope) = (context.caller.council.clone(), context.caller.scope.clone());
-    let found = context
+    let (case_id, found) = context
         .services
         .store
         .list(async move |conn: &mut Conn| {
@@ -82,10 +82,11 @@ pub async fn list(
                 .ok_or(ServiceError::NotFound)?;
             let rows = one_more(limit);
             let found = legal_advice_page_of_booking(conn, &council, id, after, rows).await?;
-            Ok::<_, ServiceError>(found)
+            Ok::<_, ServiceError>((booking.case_id, found))
         })
         .await?;
-    Ok(page(found, limit, |advice| advice.id))
+    let (found, next) = page(found, limit, |advice| advice.id);
+    Ok((case_id, found, next))
 }
 
 async fn plan(

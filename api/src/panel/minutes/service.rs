@@ -195,11 +195,19 @@ pub async fn get(
     let caller = &context.caller;
     let read = async |conn: &mut Conn| {
         let found = minutes_get(conn, &caller.council, id).await?;
-        let minutes = found.ok_or(ServiceError::NotFound)?;
-        Ok::<_, ServiceError>(shown(conn, caller, privileged.as_ref(), minutes).await?)
+        let mut minutes = found.ok_or(ServiceError::NotFound)?;
+        if context.services.access.strict && !caller.scope.all {
+            // These texts can be about any child of the sitting.
+            let list =
+                attendance_list_of_sitting(conn, &caller.council, minutes.sitting_id).await?;
+            let is_own = |entry: &&Attendance| entry.person_ref.as_ref() == Some(&caller.actor.id);
+            if !list.iter().filter(is_own).any(|entry| entry.booking_id.is_none()) {
+                (minutes.content.opening, minutes.content.closing) = (None, None);
+            }
+        }
+        Ok(shown(conn, caller, privileged.as_ref(), minutes).await?)
     };
-    let shown = context.services.store.read(read).await?;
-    Ok(shown)
+    context.services.store.read(read).await
 }
 
 /// Lists the revisions of a sitting's minutes, the first one first.

@@ -134,7 +134,13 @@ fn check_roles(context: &CouncilContext, roles: &[Code]) -> Result<(), ServiceEr
 pub async fn get(context: &CouncilContext, id: PersonId) -> Result<Person, ServiceError> {
     let council = &context.caller.council;
     let read = async |conn: &mut Conn| person_get(conn, council, id).await;
-    context.services.store.read(read).await?.ok_or(ServiceError::NotFound)
+    let found = context.services.store.read(read).await?;
+    found.filter(|person| may_see(context, person.kind)).ok_or(ServiceError::NotFound)
+}
+
+/// Carers belong to no case, so with strict access they are only for callers whose scope is the council.
+fn may_see(context: &CouncilContext, kind: PersonKind) -> bool {
+    kind != PersonKind::Carer || context.caller.scope.all || !context.services.access.strict
 }
 
 /// Finds the person whom a request names.
@@ -164,10 +170,17 @@ pub(crate) async fn find(
 /// Any store error.
 pub async fn list(
     context: &CouncilContext,
-    filter: PersonFilter,
+    mut filter: PersonFilter,
     after: Option<PersonCursor>,
     limit: u16,
 ) -> Result<(Vec<Person>, Option<PersonCursor>), ServiceError> {
+    if !may_see(context, PersonKind::Carer) {
+        let wanted = |kind: &PersonKind| filter.kind.is_empty() || filter.kind.contains(kind);
+        filter.kind = [PersonKind::Staff, PersonKind::Other].into_iter().filter(wanted).collect();
+        if filter.kind.is_empty() {
+            return Ok((Vec::new(), None));
+        }
+    }
     let council = context.caller.council.clone();
     let work = async move |conn: &mut Conn| {
         person_list(conn, &council, &filter, after.as_ref(), one_more(limit)).await

@@ -95,6 +95,13 @@ pub fn shown(group: &Group, sees: impl Fn(&Figure) -> bool) -> Vec<Option<u64>> 
     counts
 }
 
+/// A number of children for a caller who may not see them, where it cannot be left out: a small one is raised to five, and
+/// with `strict` each is rounded up to a multiple of five.
+#[must_use]
+pub fn coarse(count: u64, strict: bool) -> u64 {
+    if strict || count < SMALLEST { count.next_multiple_of(SMALLEST) } else { count }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -39,6 +39,9 @@ pub(crate) fn page(context: &CouncilContext, report: &Calculated, reader: &Reade
     if report.groups.is_empty() {
         document.paragraph("The records have nothing to count for this report.");
     }
+    if reader.rounded {
+        document.paragraph("Numbers of children are rounded up to a multiple of 5.");
+    }
     if is_hidden {
         document.paragraph(format!("A figure without a number is {HIDDEN}."));
     }

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use chrono::{Months, NaiveDate};
+use chrono::{Datelike as _, Months, NaiveDate};
 use permanence_api_macros::{dto, op};
 use permanence_core::calendar::Period;
 
@@ -12,7 +12,7 @@ use super::figures::Calculated;
 use super::page;
 use super::views::{Reader, ReportFigures};
 use crate::app::State;
-use crate::auth::{Authz, scope};
+use crate::auth::{Authz, Right, scope};
 use crate::cases::service::visible;
 use crate::http::{About, Path, Printed, Query, Reply, Routes, Spreadsheet, Tagged};
 use crate::panel::views::context;
@@ -76,6 +76,21 @@ fn period(from: Option<NaiveDate>, to: Option<NaiveDate>, today: NaiveDate) -> R
     Err(Problem::new(ProblemCode::BadQuery, message).with([fault]))
 }
 
+/// A period of whole quarters, so that two periods cannot single out a day. By default it ends with the last whole quarter.
+fn quarters(from: Option<NaiveDate>, to: Option<NaiveDate>, today: NaiveDate) -> Reply<Period> {
+    let begins = |day: NaiveDate| day.day() == 1 && day.month0().is_multiple_of(3);
+    let ends = |day: &NaiveDate| day.succ_opt().is_some_and(begins);
+    let period = period(from, to.or_else(|| today.iter_days().rev().find(ends)), today)?;
+    let pointer = match (begins(period.from), ends(&period.to)) {
+        (true, true) => return Ok(period),
+        (_, false) => "/periodTo",
+        (false, _) => "/periodFrom",
+    };
+    let message = "Without access to cases, the period must consist of whole quarters of a year.";
+    let fault = FieldError::at(Place::Query, pointer, "not_whole_quarters", message);
+    Err(Problem::new(ProblemCode::BadQuery, message).with([fault]))
+}
+
 /// Calculates a report, and what the caller may see of it.
 async fn calculated(
     who: &Authz<scope::ReportsRead>,
@@ -85,26 +100,28 @@ async fn calculated(
     listed: bool,
 ) -> Reply<(Calculated, Reader)> {
     let context = context(who, state)?;
-    let period = period(from, to, context.services.today())?;
+    let rounded = context.services.access.strict && !context.caller.rights.has(Right::CasesRead);
+    let today = context.services.today();
+    let period = if rounded { quarters(from, to, today)? } else { period(from, to, today)? };
     let report = calculate(&context, report, period).await?;
     let Ok(reading) = who.also::<scope::CasesRead>(state).await else {
-        return Ok((report, Reader::default()));
+        return Ok((report, Reader { rounded, ..Reader::default() }));
     };
     let figures = report.groups.iter().flat_map(|group| &group.figures);
     let behind: BTreeSet<CaseId> =
         figures.flat_map(|figure| figure.children.iter().flatten()).copied().collect();
     let caller = reading.caller();
-    let all = caller.scope.all && caller.scope.hidden.is_empty();
+    let all = caller.scope.is_whole_council();
     let found = visible(&state.services, &caller, behind.into_iter().collect()).await?;
     let cases: HashMap<_, _> = found.into_iter().map(|case| (case.id, case)).collect();
-    Ok((report, Reader { cases, all, listed }))
+    Ok((report, Reader { cases, all, listed, rounded }))
 }
 
 /// Calculate a report
 ///
 /// Calculates a periodic report from the records, for any past period: one of the council's policy, or `panel_activity`,
 /// which every council has. The children behind the figures are listed for callers who may see them. For others, numbers
-/// from 1 to 4 are null.
+/// from 1 to 4 are null. If the server has strict access, callers without `cases.read` get whole quarters and rounded numbers.
 #[op(get "/v1/councils/{council}/reports/{report}", tag = "Panel", also(503))]
 async fn get_report(
     who: Authz<scope::ReportsRead>,

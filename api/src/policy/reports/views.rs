@@ -7,7 +7,7 @@ use permanence_api_macros::dto;
 use permanence_core::Finding;
 use uuid::Uuid;
 
-use super::figures::{Calculated, Figure, Group, shown};
+use super::figures::{Calculated, Figure, Group, coarse, shown};
 use crate::cases::record::Case;
 use crate::cases::views::ChildName;
 use crate::panel::views::texts;
@@ -38,6 +38,8 @@ pub struct ReportFigures {
     #[rule(items(0, 50))]
     #[schema(example = json!(["ANY-REPORT-01"]))]
     pub clauses: Vec<String>,
+    /// Whether numbers of children are rounded up to a multiple of 5, as strict access requires for callers without `cases.read`.
+    pub rounded: bool,
     /// Figures, in groups.
     #[rule(items(0, 100))]
     pub groups: Vec<FigureGroup>,
@@ -100,6 +102,8 @@ pub(crate) struct Reader {
     pub(crate) all: bool,
     /// Whether to list the children.
     pub(crate) listed: bool,
+    /// Whether numbers of children are rounded.
+    pub(crate) rounded: bool,
 }
 
 impl Reader {
@@ -112,7 +116,14 @@ impl Reader {
 
     /// The counts of a group that the caller may see.
     pub(crate) fn counts(&self, group: &Group) -> Vec<Option<u64>> {
-        shown(group, |figure| self.sees(figure))
+        let counts = shown(group, |figure| self.sees(figure)).into_iter().zip(&group.figures);
+        let rounded = |(count, figure): (Option<u64>, &Figure)| match self.rounded
+            && figure.children.is_some()
+        {
+            true => count.map(|count| coarse(count, true)),
+            false => count,
+        };
+        counts.map(rounded).collect()
     }
 }
 
@@ -133,6 +144,7 @@ impl ReportFigures {
             to_on: report.period.to,
             edition: report.edition.clone(),
             clauses: texts(&report.clauses),
+            rounded: reader.rounded,
             groups: report.groups.iter().map(group).collect(),
             findings: if reader.all { report.findings.clone() } else { Vec::new() },
         }

@@ -180,5 +180,6 @@ diesel::table! {
         version -> BigInt,
         created_at -> Stamp,
         updated_at -> Stamp,
+        excluded -> Bool,
     }
 }

@@ -153,6 +153,28 @@ on_both_databases! {
         assert_eq!(wrong.faults(), [("/decision/forSiblings".to_owned(), "not_allowed".to_owned())]);
     }
 
+    async fn a_decision_for_siblings_passes_over_a_restricted_one(database: &TestDatabase) {
+        let before = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
+        let sitting = before.post(Role::PanelAdministrator, "/sittings", &json!({ "heldOn": "2026-03-25" })).await;
+        let sitting = id(&sitting.expect(201).json()["made"][0]);
+        let open = id(&book(&before, &booking(&case(&before, "CH-1").await, &sitting, MATCH)).await);
+        let child = case(&before, "CH-2").await;
+        let mut body = booking(&child, &sitting, MATCH);
+        body["withBookingId"] = json!(open);
+        let hidden = id(&book(&before, &body).await);
+        for item in [&open, &hidden] {
+            submit(&before, item, &MATCH_PAPERS).await;
+        }
+        let restrict = before.app.put(&before.path(&format!("/cases/{child}/restriction"))).token(&before.token(Role::HeadOfService));
+        restrict.if_match("*").json(&json!({ "restricted": true, "reason": "A colleague's niece." })).send().await.expect(200);
+        drop(before);
+
+        let day = Day::at(database, "derby", "2026-03-25T15:00:00Z").await;
+        decide(&day, Role::PanelChair, &open, json!({ "forSiblings": true })).await.expect(201);
+        let sibling = day.get(Role::SocialWorker, &format!("/bookings/{hidden}")).await.expect(200).json();
+        assert_eq!(sibling["booking"]["status"], "listed");
+    }
+
     async fn the_administrator_records_what_the_panel_decided(database: &TestDatabase) {
         let (day, sitting, items) = on_the_day(database, &["CH-1"]).await;
         let there = ["head_of_service", "through_care_service_manager", "iro_manager"].map(member);

@@ -32,7 +32,7 @@ fn line(entry: &str, name: &str) -> String {
 on_both_databases! {
     async fn a_panel_calendar_has_its_sittings_and_deadlines(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
-        let body = json!({ "heldOn": "2026-03-25", "location": "Room 2" });
+        let body = json!({ "heldOn": "2026-03-25", "location": "Room 2\rURL:none" });
         let made = day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
         let sitting = &made["made"][0];
         let id = sitting["id"].as_str().expect("an id");
@@ -41,7 +41,7 @@ on_both_databases! {
         let before = calendar(&day, &feed).await;
         let held = entry(&before, &format!("UID:{id}@permanence"));
         assert!(line(&held, "DTSTART").contains("20260325"), "{held}");
-        assert_eq!(line(&held, "LOCATION"), "LOCATION:Room 2");
+        assert_eq!(line(&held, "LOCATION"), "LOCATION:Room 2 URL:none");
         assert_eq!(line(&held, "STATUS"), "STATUS:CONFIRMED");
         assert!(before.matches("BEGIN:VEVENT").count() > 1, "the deadlines are missing: {before}");
 

@@ -95,6 +95,29 @@ on_both_databases! {
         until(&day, &made, &attempts[0].id(), "delivered").await;
     }
 
+    async fn a_restriction_is_the_last_event_of_a_case_also_on_redelivery(database: &TestDatabase) {
+        let day = start(database).await;
+        let receiver = Receiver::start(&[]);
+        let body = json!({ "url": receiver.address(), "recordKinds": ["case"] });
+        let made = day.post(Role::HeadOfService, "/webhooks", &body).await.expect(201).json();
+        let case = format!("/cases/{}", open(&day, "CH-1").await["id"].as_str().expect("an id"));
+        let created = receiver.next().id();
+        let done = until(&day, &made, &created, "delivered").await;
+        // The client sets another address, and does not get the access of the head of service with it.
+        let webhook = day.path(&format!("/webhooks/{}", made["webhook"]["id"].as_str().expect("an id")));
+        let moved = day.app.patch(&webhook).token(&day.token(Role::IntegrationClient)).if_match("*");
+        moved.merge_patch(&json!({ "url": format!("{}/new", receiver.address()) })).send().await.expect(200);
+        let restrict = day.app.put(&day.path(&format!("{case}/restriction"))).token(&day.token(Role::HeadOfService));
+        let body = json!({ "restricted": true, "people": ["test-head_of_service"], "reason": "A colleague's niece." });
+        restrict.if_match("*").json(&body).send().await.expect(200);
+        assert_eq!(receiver.next().json()["data"]["restricted"], true);
+
+        let again = day.path(&format!("/webhook-deliveries/{}/redelivery", done["id"].as_str().expect("an id")));
+        day.app.post(&again).token(&day.token(Role::IntegrationClient)).send().await.expect(200);
+        assert_eq!(until(&day, &made, &created, "failed").await["problem"], "withheld");
+        assert!(receiver.rest().is_empty());
+    }
+
     async fn a_receiver_that_hangs_delays_nobody_else(database: &TestDatabase) {
         let day = start(database).await;
         let (slow, quick) = (Receiver::start(&[None; 50]), Receiver::start(&[]));

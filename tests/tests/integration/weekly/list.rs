@@ -60,8 +60,12 @@ on_both_databases! {
             assert_eq!([&list["summary"]["checked"], &list["summary"]["overdue"]], [children.len(); 2]);
         }
         let all = page(&day, Role::HeadOfService, "").await;
-        let counts = day.get(Role::PerformanceAnalyst, "/exceptions/summary").await.expect(200).json();
+        let counts = day.get(Role::HeadOfService, "/exceptions/summary").await.expect(200).json();
         assert_eq!(counts["children"], all["summary"]);
+        let coarse = day.get(Role::PerformanceAnalyst, "/exceptions/summary").await.expect(200);
+        assert_eq!((&coarse.json()["rounded"], &coarse.json()["children"]["overdue"]), (&json!(true), &json!(5)));
+        let numbers = coarse.text.split([':', ',', '}']).filter_map(|word| word.parse::<u32>().ok());
+        assert_eq!(numbers.filter(|number| (1..5).contains(number)).count(), 0, "{}", coarse.text);
         assert_eq!(all["summary"]["knownTo"], "2026-02-27");
 
         let path = day.path(&format!("/cases/{}/restriction", all["items"][1]["caseId"].as_str().unwrap()));

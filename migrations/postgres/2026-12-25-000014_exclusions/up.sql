@@ -1,0 +1,2 @@
+-- Whether the row excludes the person from the case instead of giving access.
+ALTER TABLE case_access ADD COLUMN excluded boolean NOT NULL DEFAULT false;
