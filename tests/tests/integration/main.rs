@@ -23,6 +23,7 @@ mod known_findings;
 mod leaving_care;
 mod life_cycles;
 mod many_children;
+mod markers;
 mod openapi;
 mod operating;
 mod panel;
