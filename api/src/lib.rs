@@ -22,6 +22,7 @@ pub mod jobs;
 pub mod json_schema;
 pub mod metrics;
 pub mod openapi;
+mod outbound;
 pub mod panel;
 pub mod plugins;
 pub mod policy;

@@ -12,6 +12,8 @@ use crate::config;
 /// The claims that an issuer uses, and the meaning of its role names.
 pub(super) struct Claims {
     tenant: Option<String>,
+    required_scope: Option<String>,
+    refuses_id_tokens: bool,
     councils: Vec<CouncilCode>,
     councils_claim: Option<String>,
     subject: String,
@@ -25,6 +27,8 @@ impl Claims {
     pub(super) fn development() -> Self {
         Self {
             tenant: None,
+            required_scope: None,
+            refuses_id_tokens: false,
             councils: Vec::new(),
             councils_claim: Some("councils".to_owned()),
             subject: "sub".to_owned(),
@@ -38,6 +42,8 @@ impl Claims {
     pub(super) fn configured(settings: &config::Issuer) -> Self {
         Self {
             tenant: settings.tenant.clone(),
+            required_scope: settings.required_scope.clone(),
+            refuses_id_tokens: settings.refuse_id_tokens,
             councils: settings.councils.clone(),
             councils_claim: settings.councils_claim.clone(),
             subject: settings.subject_claim.clone(),
@@ -55,6 +61,7 @@ impl Claims {
                 return Err(Refusal::found(Check::Tenant, found));
             }
         }
+        self.check_purpose(issuer, claims)?;
         if claims.get("cnf").is_some() {
             return Err(Check::ClientKey.into());
         }
@@ -84,6 +91,34 @@ impl Claims {
                 .into_iter()
                 .collect(),
         })
+    }
+
+    /// Checks that the token was issued for calls to this API, and not for a sign-in or for something else.
+    fn check_purpose(&self, issuer: &str, claims: &Value) -> Result<(), Refusal> {
+        let says = |name, value: &str| {
+            claims
+                .get(name)
+                .and_then(Value::as_str)
+                .is_some_and(|it| it.eq_ignore_ascii_case(value))
+        };
+        if says("typ", "id") || says("token_use", "id") {
+            if self.refuses_id_tokens {
+                return Err(Refusal::found(Check::Type, "ID"));
+            }
+            tracing::warn!(issuer, "an ID token was sent as an access token");
+        }
+        let Some(required) = &self.required_scope else { return Ok(()) };
+        let listed = [texts(claims, "scp"), texts(claims, "scope")].concat();
+        let scopes: Vec<&str> = listed.iter().flat_map(|list| list.split_whitespace()).collect();
+        // Microsoft Entra ID gives applications roles but no scopes. Only in their tokens is the subject the object id.
+        let is_application = says("idtyp", "app")
+            || claims
+                .get("oid")
+                .is_some_and(|oid| oid.is_string() && claims.get("sub") == Some(oid));
+        if scopes.contains(&required.as_str()) || (scopes.is_empty() && is_application) {
+            return Ok(());
+        }
+        Err(Refusal::found(Check::Scope, &scopes.join(",")))
     }
 
     /// A claim that the caller's access depends on, if the issuer left it out because the caller is in too many groups.

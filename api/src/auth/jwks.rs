@@ -59,7 +59,7 @@ struct Running(Arc<Shared>);
 impl Jwks {
     /// The keys of an issuer; `checked` is cleared when they change.
     pub(super) fn new(source: KeySource, pause: Duration, checked: Arc<TokenCache>) -> Self {
-        if let Err(cause) = key_source::client() {
+        if let Err(cause) = key_source::client(source.issuer()) {
             tracing::error!(issuer = source.issuer(), cause, "tokens cannot be checked");
         }
         Self(Arc::new(Shared {

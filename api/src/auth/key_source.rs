@@ -9,6 +9,7 @@ use serde::Deserialize;
 use super::key_set::KeySet;
 use crate::causes::with_causes;
 use crate::config;
+use crate::outbound::client_for;
 
 /// Maximum duration of a request.
 const PATIENCE: Duration = Duration::from_secs(5);
@@ -55,18 +56,17 @@ impl KeySource {
 
     /// Fetches the current keys.
     pub(super) async fn fetch(&self) -> Result<KeySet, String> {
-        let client = client()?;
         let address = match &self.address {
             Some(address) => address.clone(),
-            None => self.discover(&client).await?,
+            None => self.discover().await?,
         };
-        get::<JwkSet>(&client, &address).await.map(KeySet::of)
+        get::<JwkSet>(&address).await.map(KeySet::of)
     }
 
-    async fn discover(&self, client: &Client) -> Result<String, String> {
+    async fn discover(&self) -> Result<String, String> {
         let issuer = self.issuer.trim_end_matches('/');
         let address = format!("{issuer}/.well-known/openid-configuration");
-        let found: Discovery = get(client, &address).await?;
+        let found: Discovery = get(&address).await?;
         if found.issuer != self.issuer {
             return Err(format!(
                 "the issuer calls itself {} in its discovery document, which must be the same text as in the configuration",
@@ -80,16 +80,17 @@ impl KeySource {
 /// Creates a client with the machine's current CA certificates.
 ///
 /// Each request for keys gets its own, so that certificates that are installed or replaced later count without a restart.
-pub(super) fn client() -> Result<Client, String> {
+pub(super) fn client(address: &str) -> Result<Client, String> {
     let client =
-        Client::builder().timeout(PATIENCE).redirect(reqwest::redirect::Policy::none()).build();
+        client_for(address).timeout(PATIENCE).redirect(reqwest::redirect::Policy::none()).build();
     client.map_err(|cause| match rustls_native_certs::load_native_certs().certs.is_empty() {
         true => NO_CERTIFICATES.to_owned(),
         false => format!("no HTTP client can be created: {}", with_causes(&cause)),
     })
 }
 
-async fn get<T: for<'de> Deserialize<'de>>(client: &Client, address: &str) -> Result<T, String> {
+async fn get<T: for<'de> Deserialize<'de>>(address: &str) -> Result<T, String> {
+    let client = client(address)?;
     let whole = async {
         let failed = |cause: reqwest::Error| with_causes(&cause.without_url());
         let mut response = client.get(address).send().await.map_err(failed)?;

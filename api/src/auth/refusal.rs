@@ -24,6 +24,7 @@ pub(super) enum Check {
     NotBefore,
     Audience,
     Tenant,
+    Scope,
     ClientKey,
     Subject,
     Overage,
@@ -53,6 +54,7 @@ impl Check {
         Self::NotBefore,
         Self::Audience,
         Self::Tenant,
+        Self::Scope,
         Self::ClientKey,
         Self::Subject,
         Self::Overage,
@@ -72,6 +74,7 @@ impl Check {
             Self::NotBefore => "not_before",
             Self::Audience => "audience",
             Self::Tenant => "tenant",
+            Self::Scope => "scope",
             Self::ClientKey => "client_key",
             Self::Subject => "subject",
             Self::Overage => "overage",
@@ -96,6 +99,7 @@ impl Check {
             }
             Self::Audience => "The token was issued for a different audience.",
             Self::Tenant => "The token belongs to a different tenant.",
+            Self::Scope => "The token does not have the scope that this service requires.",
             Self::ClientKey => "The token is bound to a key of the client, which is not supported.",
             Self::Subject => "The token does not identify the caller.",
             Self::Overage => {

@@ -52,7 +52,7 @@ impl Remote {
     ///
     /// If the client cannot be created.
     pub fn new(address: &str, token: String) -> Result<Self, Failure> {
-        let client = Client::builder().timeout(PATIENCE);
+        let client = crate::outbound::client_for(address).timeout(PATIENCE);
         // Without TLS no certificates are needed, and a minimal machine has none.
         let client =
             if address.starts_with("http://") { client.tls_certs_only([]) } else { client };

@@ -33,9 +33,7 @@ impl Config {
         if self.imports.look_every_seconds == 0 {
             return Err(bad("imports.look_every_seconds", "must be at least 1"));
         }
-        if self.webhooks.timeout_seconds == 0 {
-            return Err(bad("webhooks.timeout_seconds", "must be at least 1"));
-        }
+        self.webhooks.check()?;
         if !is_published_path(self.server.published_path()) {
             return Err(bad(
                 "server.path_prefix",
@@ -61,6 +59,10 @@ impl Config {
         };
         if issuer.algorithms.is_empty() {
             return Err(bad(&format!("{key}.algorithms"), "must name at least one algorithm"));
+        }
+        let is_one_word = |scope: &str| !scope.is_empty() && !scope.contains(char::is_whitespace);
+        if !issuer.required_scope.as_deref().is_none_or(is_one_word) {
+            return Err(bad(&format!("{key}.required_scope"), "must be one scope, without spaces"));
         }
         if issuer.councils.is_empty() && issuer.councils_claim.is_none() {
             return Err(bad(

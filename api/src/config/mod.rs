@@ -5,6 +5,7 @@ mod check;
 mod councils;
 mod layers;
 mod serving;
+mod webhooks;
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -20,6 +21,7 @@ use crate::store::Location;
 
 pub use councils::CouncilSettings;
 pub use layers::DEFAULTS;
+pub use webhooks::Webhooks;
 
 /// The configuration of the service.
 #[derive(Debug, Clone, Deserialize)]
@@ -179,18 +181,6 @@ pub struct Jobs {
     pub run_every_minutes: u64,
 }
 
-/// Delivery of changes to other systems.
-#[derive(Debug, Clone, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Webhooks {
-    /// Whether private, loopback and link-local addresses are allowed, and addresses without TLS.
-    pub allow_private_addresses: bool,
-    /// Seconds for a receiver to answer.
-    pub timeout_seconds: u64,
-    /// Seconds between the attempts to deliver a change.
-    pub retry_after_seconds: Vec<u32>,
-}
-
 /// Web origins allowed to use the API from a browser.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -250,6 +240,12 @@ pub struct Issuer {
     /// Required `tid` claim, for issuers that serve several tenants.
     #[serde(default)]
     pub tenant: Option<String>,
+    /// Scope that the tokens of users must have in `scp` or `scope`.
+    #[serde(default)]
+    pub required_scope: Option<String>,
+    /// Whether tokens that call themselves ID tokens are refused; otherwise the log has a warning.
+    #[serde(default)]
+    pub refuse_id_tokens: bool,
     /// Councils that its callers have access to, if tokens do not name them.
     #[serde(default)]
     pub councils: Vec<CouncilCode>,
@@ -304,7 +300,7 @@ pub struct Limits {
     pub requests_per_second: u32,
     /// Number of requests allowed in a burst.
     pub burst: u32,
-    /// Limits of single callers, by the `sub` claim of their tokens.
+    /// Limits of single callers, by the value of their issuer's `subject_claim`.
     pub clients: BTreeMap<String, CallerLimit>,
 }
 

@@ -5,6 +5,8 @@ use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use reqwest::Url;
 use reqwest::dns::{Addrs, Name, Resolve, Resolving};
 
+use crate::config::Webhooks;
+
 /// Whether an address belongs to the public internet.
 fn is_public(address: IpAddr) -> bool {
     match address {
@@ -50,26 +52,43 @@ fn is_public_v6(address: Ipv6Addr) -> bool {
     }
 }
 
-/// The name in the address was resolved to addresses that are not allowed.
+/// Why the name in an address cannot be used.
 #[derive(Debug, thiserror::Error)]
-#[error("the address is not public")]
-pub(super) struct NotPublic;
+pub(super) enum Unusable {
+    #[error("the address is not public")]
+    NotPublic,
+    #[error("the name cannot be resolved")]
+    Unknown(#[source] std::io::Error),
+}
 
-/// Resolves names to public addresses only. The connection uses exactly these, so a name cannot change in between.
-pub(super) struct PublicOnly;
+/// Resolves names. The connection uses exactly these addresses, so a name cannot change after the check.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Resolver {
+    pub(super) allow_private: bool,
+}
 
-impl Resolve for PublicOnly {
+impl Resolver {
+    /// The allowed addresses of a name; at least one.
+    pub(super) async fn addresses(self, name: &str) -> Result<Vec<SocketAddr>, Unusable> {
+        let found = tokio::net::lookup_host((name, 0)).await.map_err(Unusable::Unknown)?;
+        let allowed: Vec<_> = found.filter(|it| self.allow_private || is_public(it.ip())).collect();
+        if allowed.is_empty() { Err(Unusable::NotPublic) } else { Ok(allowed) }
+    }
+}
+
+impl Resolve for Resolver {
     fn resolve(&self, name: Name) -> Resolving {
+        let resolver = *self;
         Box::pin(async move {
-            let found = tokio::net::lookup_host((name.as_str(), 0)).await?;
-            let public: Vec<SocketAddr> = found.filter(|found| is_public(found.ip())).collect();
-            if public.is_empty() {
-                return Err(NotPublic.into());
-            }
-            let addresses: Addrs = Box::new(public.into_iter());
+            let addresses: Addrs = Box::new(resolver.addresses(name.as_str()).await?.into_iter());
             Ok(addresses)
         })
     }
+}
+
+/// Whether this address may be private, or without TLS.
+pub(super) fn is_trusted(url: &Url, settings: &Webhooks) -> bool {
+    settings.allow_private_addresses || settings.lists(url)
 }
 
 /// Checks the address of a webhook. A name in it is checked when it is resolved, at each delivery.
@@ -77,8 +96,14 @@ impl Resolve for PublicOnly {
 /// # Errors
 ///
 /// Code and description of the fault.
-pub(super) fn check(url: &str, allow_private: bool) -> Result<Url, (&'static str, &'static str)> {
+pub(super) fn check(url: &str, settings: &Webhooks) -> Result<Url, (&'static str, &'static str)> {
     let url = Url::parse(url).map_err(|_| ("invalid_value", "This is not a URL."))?;
+    if !settings.allows_other_hosts() && !settings.lists(&url) {
+        let message =
+            "The setting webhooks.allowed_hosts does not have this scheme, host and port.";
+        return Err(("host_not_allowed", message));
+    }
+    let allow_private = is_trusted(&url, settings);
     let is_safe = url.scheme() == "https" || (allow_private && url.scheme() == "http");
     if !is_safe || url.host_str().is_none_or(str::is_empty) {
         return Err(("not_https", "The address must be an https:// URL."));
@@ -144,9 +169,37 @@ mod tests {
         }
     }
 
+    fn checked(url: &str, allow_private: bool, hosts: &[&str]) -> Result<(), &'static str> {
+        let settings = Webhooks {
+            allow_private_addresses: allow_private,
+            allowed_hosts: hosts.iter().map(|host| (*host).to_owned()).collect(),
+            proxy: String::new(),
+            no_proxy: Vec::new(),
+            timeout_seconds: 1,
+            retry_after_seconds: Vec::new(),
+        };
+        check(url, &settings).map(drop).map_err(|(code, _)| code)
+    }
+
+    #[test]
+    fn a_listed_host_allows_only_its_scheme_and_port() {
+        let hosts = ["Systems.example", "http://127.0.0.1:81", "*"];
+        for (url, listed_only, with_public) in [
+            ("https://systems.example:443/hook", Ok(()), Ok(())),
+            ("http://127.0.0.1:81/hook", Ok(()), Ok(())),
+            ("https://other.example/hook", Err("host_not_allowed"), Ok(())),
+            ("http://systems.example/hook", Err("host_not_allowed"), Err("not_https")),
+            ("https://127.0.0.1:81/hook", Err("host_not_allowed"), Err("private_address")),
+            ("http://127.0.0.1:82/hook", Err("host_not_allowed"), Err("not_https")),
+        ] {
+            assert_eq!(checked(url, false, hosts.split_at(2).0), listed_only, "{url}");
+            assert_eq!(checked(url, false, &hosts), with_public, "{url}");
+        }
+    }
+
     #[test]
     fn an_address_is_public_and_encrypted() {
-        let code = |url: &str, allowed| check(url, allowed).map(drop).map_err(|(code, _)| code);
+        let code = |url: &str, allowed| checked(url, allowed, &[]);
         assert_eq!(code("https://systems.example/hook", false), Ok(()));
         assert_eq!(code("http://127.0.0.1:9/hook", true), Ok(()));
         for (url, wanted) in [

@@ -1,6 +1,7 @@
 //! Webhooks: addresses of other systems that receive each change, signed as in Standard Webhooks.
 
 mod addresses;
+mod failure;
 pub mod record;
 pub(crate) mod routes;
 pub(crate) mod routes_deliveries;

@@ -102,7 +102,7 @@ pub struct Delivery {
     pub attempts: i64,
     /// HTTP status of the last response.
     pub response_status: Option<i64>,
-    /// Code of the last problem.
+    /// Code of the last problem, and after a colon that of its cause if it has one: `not_reached:dns`.
     pub problem: Option<String>,
     /// Time of the next attempt.
     pub next_at: Option<DateTime<Utc>>,

@@ -60,6 +60,10 @@ pub struct WebhookDeliveryView {
     #[rule(len(1, 80))]
     #[schema(example = json!(null))]
     pub problem: Option<String>,
+    /// Why the receiver was `not_reached`: `dns`, `connection`, `certificate`, `tls`, `proxy` or `no_response`.
+    #[rule(len(1, 80))]
+    #[schema(example = json!(null))]
+    pub cause: Option<String>,
     /// Time of the next attempt.
     pub next_at: Option<DateTime<Utc>>,
     /// Time of the first attempt.
@@ -74,6 +78,7 @@ pub struct WebhookDeliveryView {
 
 impl From<&Delivery> for WebhookDeliveryView {
     fn from(delivery: &Delivery) -> Self {
+        let mut codes = delivery.problem.iter().flat_map(|problem| problem.split(':'));
         Self {
             id: delivery.id.into(),
             webhook_id: delivery.webhook_id.into(),
@@ -83,7 +88,8 @@ impl From<&Delivery> for WebhookDeliveryView {
             status: delivery.status,
             attempts: delivery.attempts,
             response_status: delivery.response_status,
-            problem: delivery.problem.clone(),
+            problem: codes.next().map(str::to_owned),
+            cause: codes.next().map(str::to_owned),
             next_at: delivery.next_at,
             created_at: delivery.created_at,
             updated_at: delivery.updated_at,

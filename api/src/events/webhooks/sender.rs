@@ -5,12 +5,14 @@ use std::error::Error;
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
-use reqwest::Client;
 use reqwest::header::{CONTENT_TYPE, RETRY_AFTER};
 use reqwest::redirect::Policy;
+use reqwest::{Client, Proxy, Url};
 
-use super::addresses::{NotPublic, PublicOnly, check};
+use super::addresses::{Resolver, Unusable, check, is_trusted};
+use super::failure;
 use super::record::Webhook;
+use crate::causes::with_causes;
 use crate::config::Webhooks;
 
 /// Media type of an event.
@@ -18,6 +20,9 @@ const EVENT: &str = "application/cloudevents+json";
 
 /// Maximum value of `Retry-After` that is respected, in seconds.
 const LONGEST_PAUSE: u32 = 86_400;
+
+/// Maximum time to resolve a name that the proxy resolves too.
+const LOOKUP_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// What became of an attempt.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -30,37 +35,70 @@ pub(super) struct Outcome {
     pub retry_after: Option<u32>,
 }
 
-/// Sends deliveries. Redirects are not followed, and no proxy is used: both would bypass the check of the address.
+/// The way to a receiver.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Route {
+    /// Directly, to public addresses only.
+    Public,
+    /// Directly, to any address.
+    Trusted,
+    /// Through the configured proxy.
+    Proxy,
+}
+
+/// Sends deliveries. Redirects are not followed, and the proxy of the environment is not used: both would bypass the check of
+/// the address.
 pub(super) struct Sender {
-    client: OnceCell<Client>,
-    timeout: Duration,
-    allow_private: bool,
+    settings: Webhooks,
+    public: OnceCell<Client>,
+    trusted: OnceCell<Client>,
+    proxy: OnceCell<Client>,
 }
 
 impl Sender {
     pub(super) fn new(settings: &Webhooks) -> Self {
-        Self {
-            client: OnceCell::new(),
-            timeout: Duration::from_secs(settings.timeout_seconds),
-            allow_private: settings.allow_private_addresses,
-        }
+        let (public, trusted, proxy) = Default::default();
+        Self { settings: settings.clone(), public, trusted, proxy }
     }
 
-    /// The client is created for the first delivery. If the machine has no CA certificates then, each attempt looks for them again.
-    fn client(&self) -> reqwest::Result<&Client> {
-        if let Some(client) = self.client.get() {
+    /// A client is created for its first delivery. If the machine has no CA certificates then, each attempt looks for them again.
+    fn client(&self, route: Route) -> reqwest::Result<&Client> {
+        let kept = match route {
+            Route::Public => &self.public,
+            Route::Trusted => &self.trusted,
+            Route::Proxy => &self.proxy,
+        };
+        if let Some(client) = kept.get() {
             return Ok(client);
         }
         let client = Client::builder()
-            .timeout(self.timeout)
+            .timeout(Duration::from_secs(self.settings.timeout_seconds))
             .redirect(Policy::none())
             .no_proxy()
             .user_agent(concat!("permanence/", env!("CARGO_PKG_VERSION")));
-        let client = match self.allow_private {
-            true => client.build()?,
-            false => client.dns_resolver(PublicOnly).build()?,
+        let client = match route {
+            Route::Proxy => client.proxy(Proxy::all(&self.settings.proxy)?),
+            _ => client.dns_resolver(Resolver { allow_private: route == Route::Trusted }),
         };
-        Ok(self.client.get_or_init(|| client))
+        let client = client.build()?;
+        Ok(kept.get_or_init(|| client))
+    }
+
+    /// The way to this address; `None` if it is not allowed.
+    async fn route_to(&self, url: &Url) -> Option<Route> {
+        let is_trusted = is_trusted(url, &self.settings);
+        if !self.settings.uses_proxy(url) {
+            return Some(if is_trusted { Route::Trusted } else { Route::Public });
+        }
+        // Behind a proxy this machine may not know public names, so only a name that is known to be private is refused.
+        if let Some(name) = url.domain().filter(|_| !is_trusted) {
+            let lookup = Resolver { allow_private: false }.addresses(name);
+            if let Ok(Err(Unusable::NotPublic)) = tokio::time::timeout(LOOKUP_TIMEOUT, lookup).await
+            {
+                return None;
+            }
+        }
+        Some(Route::Proxy)
     }
 
     /// Sends an event.
@@ -71,18 +109,25 @@ impl Sender {
         body: String,
         now: DateTime<Utc>,
     ) -> Outcome {
-        let failed = |problem| Outcome { problem: Some(problem), ..Outcome::default() };
-        let Ok(url) = check(&webhook.url, self.allow_private) else {
-            return failed("address_not_allowed");
+        let failed = |problem: &'static str, cause: &str| {
+            tracing::warn!(webhook = %webhook.id, problem, cause, "webhook not delivered");
+            Outcome { problem: Some(problem), ..Outcome::default() }
         };
-        let client = match self.client() {
+        let url = match check(&webhook.url, &self.settings) {
+            Ok(url) => url,
+            Err((_, cause)) => return failed("address_not_allowed", cause),
+        };
+        let Some(route) = self.route_to(&url).await else {
+            return failed("address_not_allowed", &Unusable::NotPublic.to_string());
+        };
+        let client = match self.client(route) {
             Ok(client) => client,
             Err(cause) => {
                 tracing::error!(
                     error = &cause as &dyn Error,
                     "webhooks cannot be delivered; check that the package `ca-certificates` is installed"
                 );
-                return failed("not_reached");
+                return failed("not_reached:certificate", "no HTTP client can be created");
             }
         };
         let timestamp = now.timestamp();
@@ -99,9 +144,11 @@ impl Sender {
             .body(body);
         let response = match request.send().await {
             Ok(response) => response,
-            Err(cause) if is_not_public(&cause) => return failed("address_not_allowed"),
-            Err(cause) if cause.is_timeout() => return failed("timeout"),
-            Err(_) => return failed("not_reached"),
+            Err(cause) => {
+                let problem = failure::problem(&cause, route == Route::Proxy);
+                // The path and the query of the address can contain a key.
+                return failed(problem, &with_causes(&cause.without_url()));
+            }
         };
         let wait = response.headers().get(RETRY_AFTER).and_then(|value| value.to_str().ok());
         Outcome {
@@ -119,17 +166,6 @@ fn seconds(text: &str, now: DateTime<Utc>) -> Option<u32> {
         u32::try_from((until.to_utc() - now).num_seconds().max(0)).ok()
     };
     text.parse().ok().or_else(from_date).map(|seconds: u32| seconds.min(LONGEST_PAUSE))
-}
-
-fn is_not_public(cause: &reqwest::Error) -> bool {
-    let mut next: Option<&(dyn Error + 'static)> = Some(cause);
-    while let Some(cause) = next {
-        if cause.is::<NotPublic>() {
-            return true;
-        }
-        next = cause.source();
-    }
-    false
 }
 
 #[cfg(test)]

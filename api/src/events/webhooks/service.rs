@@ -46,8 +46,7 @@ pub struct WebhookChanges {
 }
 
 fn checked(services: &Services, url: &str) -> Result<(), ServiceError> {
-    let allowed = services.webhooks.allow_private_addresses;
-    check(url, allowed)
+    check(url, &services.webhooks)
         .map(drop)
         .map_err(|(code, message)| ServiceError::invalid("/url", code, message))
 }

@@ -28,6 +28,11 @@ fn load(example: &str, mode: &str) -> Config {
 
 /// Checks a token of the provider with the example for this issuer; the provider runs on loopback instead.
 async fn caller(issuer: &str, edit: (&str, &str), claims: &Value) -> Arc<Principal> {
+    checked(issuer, edit, claims).await.expect("the token is accepted")
+}
+
+/// The same for a token that may be refused; then the status is returned.
+async fn checked(issuer: &str, edit: (&str, &str), claims: &Value) -> Result<Arc<Principal>, u16> {
     let key = SigningKey::new("key-1", Algorithm::RS256);
     let provider = Provider::start(&[&key]);
     let example = examples().into_iter().find(|example| example.contains(issuer));
@@ -41,7 +46,8 @@ async fn caller(issuer: &str, edit: (&str, &str), claims: &Value) -> Arc<Princip
     for (name, moment) in [("iat", now()), ("nbf", now()), ("exp", now() + 300)] {
         claims[name] = json!(moment);
     }
-    auth.authenticate(&key.sign_with(&claims, |_| ())).await.expect("the token is accepted").0
+    let checked = auth.authenticate(&key.sign_with(&claims, |_| ())).await;
+    checked.map(|(caller, _)| caller).map_err(|problem| problem.code.status())
 }
 
 /// The claims of an access token of Microsoft Entra ID, version 2.0.
@@ -90,6 +96,7 @@ async fn the_token_of_a_case_system_has_no_person() {
         claims.as_object_mut().expect("claims").remove(name);
     }
     claims["roles"] = json!(["Permanence.CaseSystem"]);
+    claims["sub"] = claims["oid"].clone();
     let caller = caller(ENTRA, ("", ""), &claims).await;
     assert!(caller.roles.iter().eq([&Role::IntegrationClient]));
 }
@@ -107,4 +114,28 @@ async fn a_token_of_keycloak_gives_the_caller_roles_and_teams() {
     assert_eq!(caller.subject, "f3a0f7c2-5b0e-4d8e-9d55-0c7a3d1e2b4f");
     assert!(caller.roles.iter().eq([&Role::TeamManager]));
     assert!(caller.teams.iter().eq(["north"]));
+}
+
+#[tokio::test]
+async fn the_token_of_a_user_needs_the_scope_if_one_is_configured() {
+    for (scopes, refusal) in [
+        (json!("read access"), None),
+        (json!(["access"]), None),
+        (json!("access.other"), Some(401)),
+        (json!(null), Some(401)),
+    ] {
+        let mut claims = entra();
+        claims["scp"] = scopes;
+        assert_eq!(checked(ENTRA, ("", ""), &claims).await.err(), refusal, "{}", claims["scp"]);
+    }
+    let mut claims = entra();
+    claims["scp"] = json!("other");
+    caller(ENTRA, ("required_scope", "# required_scope"), &claims).await;
+}
+
+#[tokio::test]
+async fn an_id_token_is_refused_if_that_is_configured() {
+    let claims = json!({ "aud": "permanence", "typ": "ID", "sub": "f3a0f7c2" });
+    assert_eq!(checked(KEYCLOAK, ("", ""), &claims).await.err(), Some(401));
+    caller(KEYCLOAK, ("refuse_id_tokens", "# refuse_id_tokens"), &claims).await;
 }

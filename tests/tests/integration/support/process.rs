@@ -82,6 +82,11 @@ impl Process {
         self.child.id()
     }
 
+    /// Where it answers.
+    pub fn url(&self) -> &str {
+        &self.address
+    }
+
     /// Everything that it has logged.
     pub fn log(&self) -> String {
         self.log.lock().expect("the log").clone()
@@ -107,7 +112,8 @@ impl Process {
         Asked::new(self.client.request(method, address)).token(token)
     }
 
-    fn token(&self, role: Role) -> String {
+    /// A token for this role.
+    pub fn token(&self, role: Role) -> String {
         let now = SystemTime::now().duration_since(UNIX_EPOCH).expect("after 1970").as_secs();
         let now = i64::try_from(now).expect("a moment");
         let token = self.key.mint(&Minted {

@@ -6,5 +6,6 @@ mod exports;
 mod external_refs;
 mod journey;
 mod provider;
+mod proxies;
 mod receiver;
 mod webhooks;
