@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::record::Case;
 use super::service::{Admits, CaseChanges, NewCase, create, update};
 use super::store::{case_find_by_reference, case_is_visible};
-use crate::external::record::{ExternalRef, ReferredKind, with_ref};
+use crate::external::record::{ABSENT, ExternalRef, ReferredKind, with_ref};
 use crate::external::service::{find, put_repeatedly};
 use crate::service::{Caller, Creation, Idempotent, ServiceError, Services};
 use crate::store::ids::CaseId;
@@ -58,7 +58,7 @@ async fn put_once(
         let admits = admits.unwrap_or_else(|| Arc::new(|_| true));
         return update(services, caller, id, admits, changes(new, key), None).await;
     }
-    if admits.is_some() {
+    if admits.is_some_and(|admits| !admits(ABSENT)) {
         return Err(ServiceError::Stale);
     }
     new.external_refs = with_ref(new.external_refs, key.clone());

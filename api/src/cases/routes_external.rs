@@ -9,8 +9,7 @@ use super::views::CaseView;
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::external::views::ExternalPath;
-use crate::http::outcome::admits;
-use crate::http::{Json, MaybeMatch, Path, Reply, Routes, Tagged};
+use crate::http::{Json, Path, PutCondition, Reply, Routes, Tagged};
 
 /// Registers these routes.
 pub fn configure(routes: &mut Routes) {
@@ -39,12 +38,12 @@ async fn get_external_case(
 async fn put_external_case(
     who: Authz<scope::CasesWrite>,
     path: Path<ExternalPath>,
-    version: MaybeMatch,
+    version: PutCondition,
     body: Json<CaseCreate>,
     state: State,
 ) -> Reply<Tagged<CaseView>> {
     let (caller, key) = (who.caller(), path.key()?);
     let new = NewCase::from(body.0);
-    let case = external::put(&state.services, &caller, &key, version.0.map(admits), new).await;
+    let case = external::put(&state.services, &caller, &key, version.admits(), new).await;
     Ok(CaseView::tagged(&case.map_err(|error| with_the_first(error, &caller))?))
 }

@@ -3,6 +3,9 @@
 use permanence_api_macros::dto;
 use serde_json::{Value, json};
 
+/// The version of a record that does not exist, for the condition of a request that creates or updates it.
+pub const ABSENT: i64 = -1;
+
 /// Member of a record's further details.
 const MEMBER: &str = "externalRefs";
 

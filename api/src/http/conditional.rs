@@ -1,12 +1,15 @@
 //! Versions of resources: `ETag`, `If-Match` and `If-None-Match`.
 
 use std::future::{Ready, ready};
+use std::sync::Arc;
 
 use actix_web::dev::Payload;
 use actix_web::http::header::{HeaderMap, IF_MATCH, IF_NONE_MATCH};
 use actix_web::{FromRequest, HttpRequest};
 use sha2::{Digest, Sha256};
 
+use crate::cases::service::Admits;
+use crate::external::record::ABSENT;
 use crate::openapi::{Sketch, Takes};
 use crate::problem::{FieldError, Place, Problem, ProblemCode};
 
@@ -158,6 +161,54 @@ impl Takes for MaybeMatch {
         sketch.header_parameter(
             "If-Match",
             "The `ETag` of the version that you have read and want to change. Without it, the request can only create the resource.",
+            false,
+            1,
+            LONGEST,
+            "\"v1\"",
+        );
+        sketch.problems(&[412, 428]);
+    }
+}
+
+/// The condition of a request that creates or updates a record: `If-Match` only updates it, `If-None-Match: *` only creates it.
+#[derive(Debug, Clone)]
+pub struct PutCondition {
+    version: Option<IfMatch>,
+    is_only_new: bool,
+}
+
+impl PutCondition {
+    /// The versions that the request accepts, with [`ABSENT`] for a record that does not exist; `None` without a condition.
+    pub fn admits(self) -> Option<Admits> {
+        let Self { version: expected, is_only_new } = self;
+        (is_only_new || expected.is_some()).then(|| -> Admits {
+            Arc::new(move |version| match &expected {
+                None => version == ABSENT,
+                Some(expected) => {
+                    !is_only_new && version != ABSENT && expected.admits(version).is_ok()
+                }
+            })
+        })
+    }
+}
+
+impl FromRequest for PutCondition {
+    type Error = Problem;
+    type Future = Ready<Result<Self, Problem>>;
+
+    fn from_request(request: &HttpRequest, payload: &mut Payload) -> Self::Future {
+        let is_only_new = request.headers().get_all(IF_NONE_MATCH).any(|value| value == "*");
+        let version = MaybeMatch::from_request(request, payload).into_inner();
+        ready(version.map(|version| Self { version: version.0, is_only_new }))
+    }
+}
+
+impl Takes for PutCondition {
+    fn describe(sketch: &mut Sketch) {
+        // As a parameter of its own, `If-None-Match` would change the signatures of generated clients.
+        sketch.header_parameter(
+            "If-Match",
+            "The `ETag` of the version that you have read and want to change. To only create the resource, send `If-None-Match: *` instead.",
             false,
             1,
             LONGEST,

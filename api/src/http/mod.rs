@@ -21,6 +21,7 @@ mod merge_patch;
 mod object;
 mod operations;
 pub(crate) mod outcome;
+mod outline;
 mod page;
 mod parameters;
 mod patch;
@@ -38,7 +39,7 @@ pub mod written;
 
 pub use answers::{Accepted, Created, Json, NoContent, Reply, StoredAnswer, Tagged};
 pub use body::{BodyLimit, given};
-pub use conditional::{ETag, IfMatch, MaybeMatch};
+pub use conditional::{ETag, IfMatch, MaybeMatch, PutCondition};
 pub use deprecation::Deprecated;
 pub(crate) use disclosure::names_no_case;
 pub use disclosure::{About, Discloses, Disclosure};

@@ -71,7 +71,12 @@ impl Router {
             operation: endpoint.map(|endpoint| endpoint.id),
             deprecated: endpoint.and_then(|endpoint| endpoint.deprecated),
         });
-        endpoint.ok_or_else(|| Problem::method_not_allowed(&resource.methods()))
+        let endpoint = endpoint.ok_or_else(|| Problem::method_not_allowed(&resource.methods()))?;
+        if request.path().contains('%') && !is_utf8(request.uri().path()) {
+            let detail = "The path is not valid UTF-8 after percent-decoding.";
+            return Err(Problem::new(ProblemCode::BadRequest, detail));
+        }
+        Ok(endpoint)
     }
 }
 
@@ -99,6 +104,20 @@ pub(super) async fn dispatch(
 /// The response to a path that the server does not have.
 pub(super) fn no_such_path() -> Problem {
     Problem::new(ProblemCode::NotFound, "This path does not exist.")
+}
+
+/// The framework replaces invalid bytes with U+FFFD, so different ids would name the same record.
+fn is_utf8(path: &str) -> bool {
+    let mut parts = path.split('%');
+    let mut bytes = parts.next().unwrap_or_default().as_bytes().to_vec();
+    for part in parts {
+        let escape = part.split_at_checked(2);
+        match escape.and_then(|(hex, rest)| Some((u8::from_str_radix(hex, 16).ok()?, rest))) {
+            Some((byte, rest)) => bytes.extend(std::iter::once(byte).chain(rest.bytes())),
+            None => bytes.extend("%".bytes().chain(part.bytes())),
+        }
+    }
+    std::str::from_utf8(&bytes).is_ok()
 }
 
 /// The framework leaves these characters encoded, because they could change what the path means.
@@ -147,6 +166,17 @@ mod tests {
     fn a_path_with_an_empty_segment_does_not_exist() {
         for path in ["/", "/v1/councils/", "/v1/councils//cases", "/v1/councils/anytown/cases/"] {
             assert_eq!(route(Method::GET, path), Err(404), "{path}");
+        }
+    }
+
+    #[test]
+    fn a_variable_that_is_not_utf8_is_refused() {
+        let status = |id| route(Method::GET, &format!("/v1/councils/{id}/cases")).err();
+        for id in ["x%E9", "%C3", "%C3x%A9", "%ff%fe"] {
+            assert_eq!(status(id), Some(400), "{id}");
+        }
+        for id in ["x%EF%BF%BD", "100%", "%zz", "%25E9"] {
+            assert_eq!(status(id), None, "{id}");
         }
     }
 

@@ -7,7 +7,7 @@ use super::record::Booking;
 use super::service::{Judged, NewBooking, create, get, load_as_stored};
 use crate::auth::Right;
 use crate::cases::service::Admits;
-use crate::external::record::{ExternalRef, ReferredKind, with_ref};
+use crate::external::record::{ABSENT, ExternalRef, ReferredKind, with_ref};
 use crate::external::service::{find, put_repeatedly};
 use crate::panel::sittings::places::Place;
 use crate::policy::ask::CouncilContext;
@@ -43,7 +43,7 @@ async fn put_once(
     mut new: NewBooking,
 ) -> Result<Judged, ServiceError> {
     let Some(id) = known(context, key).await? else {
-        if admits.is_some() {
+        if admits.is_some_and(|admits| !admits(ABSENT)) {
             return Err(ServiceError::Stale);
         }
         new.external_refs = with_ref(new.external_refs, key.clone());

@@ -8,8 +8,7 @@ use super::views::BookingView;
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::external::views::ExternalPath;
-use crate::http::outcome::admits;
-use crate::http::{Json, MaybeMatch, Path, Reply, Routes, Tagged};
+use crate::http::{Json, Path, PutCondition, Reply, Routes, Tagged};
 use crate::panel::views::context;
 
 /// Registers these routes.
@@ -38,11 +37,11 @@ async fn get_external_booking(
 async fn put_external_booking(
     who: Authz<scope::PanelBook>,
     path: Path<ExternalPath>,
-    version: MaybeMatch,
+    version: PutCondition,
     body: Json<BookingCreate>,
     state: State,
 ) -> Reply<Tagged<BookingView>> {
     let (context, key, new) = (context(&who, &state)?, path.key()?, new_booking(body.0)?);
-    let judged = external::put(&context, &key, version.0.map(admits), new).await?;
+    let judged = external::put(&context, &key, version.admits(), new).await?;
     Ok(BookingView::tagged(&judged))
 }

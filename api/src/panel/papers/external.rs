@@ -4,7 +4,7 @@ use super::record::Paper;
 use super::service::{NewPaper, check, open, submit};
 use super::store::{paper_get, paper_update_in_txn};
 use crate::cases::service::Admits;
-use crate::external::record::{ExternalRef, ReferredKind, refs_in, set_refs, with_ref};
+use crate::external::record::{ABSENT, ExternalRef, ReferredKind, refs_in, set_refs, with_ref};
 use crate::external::service::{claim_in_txn, find};
 use crate::panel::bookings::additions::{added_in_txn, current_in_txn};
 use crate::panel::bookings::due::{assess, complete_in_txn};
@@ -36,13 +36,13 @@ pub async fn put(
     admits: Option<Admits>,
     mut new: NewPaper,
 ) -> Result<Judged, ServiceError> {
+    let known = known(context, key).await?.filter(|paper| paper.booking_id == booking);
     if let Some(admits) = admits {
         let current = load_as_stored(context, booking).await?.booking;
-        if !admits(current.version) {
+        if !(admits(current.version) || (known.is_none() && admits(ABSENT))) {
             return Err(ServiceError::Stale);
         }
     }
-    let known = known(context, key).await?.filter(|paper| paper.booking_id == booking);
     if let Some(paper) = known {
         return update(context, paper, key, new).await;
     }

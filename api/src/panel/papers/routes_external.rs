@@ -6,8 +6,7 @@ use super::external;
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::external::views::ExternalPath;
-use crate::http::outcome::admits;
-use crate::http::{Json, MaybeMatch, Path, Reply, Routes, Tagged};
+use crate::http::{Json, Path, PutCondition, Reply, Routes, Tagged};
 use crate::panel::bookings::views::BookingView;
 use crate::panel::bulk::routes::{BookingPaper, new_paper};
 use crate::panel::views::context;
@@ -38,12 +37,12 @@ async fn get_external_paper(
 async fn put_external_paper(
     who: Authz<scope::PanelBook>,
     path: Path<ExternalPath>,
-    version: MaybeMatch,
+    version: PutCondition,
     body: Json<BookingPaper>,
     state: State,
 ) -> Reply<Tagged<BookingView>> {
     let (context, key, booking) = (context(&who, &state)?, path.key()?, body.booking_id);
     let new = new_paper(body.0)?;
-    let judged = external::put(&context, booking.into(), &key, version.0.map(admits), new).await?;
+    let judged = external::put(&context, booking.into(), &key, version.admits(), new).await?;
     Ok(BookingView::tagged(&judged))
 }

@@ -6,7 +6,7 @@ use super::record::Person;
 use super::service::{NewPerson, PersonChanges, create, update};
 use super::store::person_list_known;
 use crate::cases::service::Admits;
-use crate::external::record::{ExternalRef, ReferredKind, with_ref};
+use crate::external::record::{ABSENT, ExternalRef, ReferredKind, with_ref};
 use crate::external::service::{find, put_repeatedly};
 use crate::policy::ask::CouncilContext;
 use crate::service::{Creation, Idempotent, ServiceError};
@@ -53,7 +53,7 @@ async fn put_once(
         let admits = admits.unwrap_or_else(|| Arc::new(|_| true));
         return update(context, id, admits, changes(new, key)).await;
     }
-    if admits.is_some() {
+    if admits.is_some_and(|admits| !admits(ABSENT)) {
         return Err(ServiceError::Stale);
     }
     new.external_refs = with_ref(new.external_refs, key.clone());

@@ -7,8 +7,7 @@ use super::routes::{PersonCreate, PersonView, new_person};
 use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::external::views::ExternalPath;
-use crate::http::outcome::admits;
-use crate::http::{Json, MaybeMatch, Path, Reply, Routes, Tagged};
+use crate::http::{Json, Path, PutCondition, Reply, Routes, Tagged};
 use crate::panel::views::context;
 
 /// Registers these routes.
@@ -37,11 +36,11 @@ async fn get_external_person(
 async fn put_external_person(
     who: Authz<scope::ImportsWrite>,
     path: Path<ExternalPath>,
-    version: MaybeMatch,
+    version: PutCondition,
     body: Json<PersonCreate>,
     state: State,
 ) -> Reply<Tagged<PersonView>> {
     let (context, key, new) = (context(&who, &state)?, path.key()?, new_person(body.0)?);
-    let person = external::put(&context, &key, version.0.map(admits), new).await?;
+    let person = external::put(&context, &key, version.admits(), new).await?;
     Ok(Tagged::new(PersonView::from(&person), person.version))
 }

@@ -47,6 +47,32 @@ on_both_databases! {
         stale.if_match("\"v1\"").json(&json!({ "reference": "CH-9" })).send().await.problem(412, "version_conflict");
     }
 
+    async fn an_id_that_is_not_utf8_names_no_case(database: &TestDatabase) {
+        let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
+        let body = json!({ "reference": "CH-1" });
+        put(&day, Role::IntegrationClient, "/external/mosaic/cases/x%E9", &body).await.problem(400, "bad_request");
+        put(&day, Role::IntegrationClient, "/external/mosaic/cases/x%C3%A9", &body).await.expect(200);
+    }
+
+    async fn a_request_for_a_new_record_never_changes_an_existing_one(database: &TestDatabase) {
+        let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
+        let create_once = async |role, path: &str, body: Value| {
+            let send = || day.app.put(&day.path(path)).token(&day.token(role)).header("if-none-match", "*").json(&body).send();
+            let created = send().await.expect(200).json();
+            send().await.problem(412, "version_conflict");
+            created
+        };
+        let admin = Role::PanelAdministrator;
+        create_once(Role::IntegrationClient, "/external/hr/people/7", json!({ "name": "Rowan Ash", "kind": "staff" })).await;
+        let case = create_once(admin, "/external/mosaic/cases/1", json!({ "reference": "CH-1", "dateOfBirth": "2017-05-04" })).await;
+        let sitting = day.post(admin, "/sittings", &json!({ "heldOn": "2026-03-25" })).await.expect(201).json();
+        let booking = json!({ "caseId": case["id"], "sittingId": sitting["made"][0]["id"],
+            "requestType": "permanent_fostering_match", "requestedBy": "social_worker" });
+        let booking = create_once(admin, "/external/mosaic/bookings/b1", booking).await;
+        let paper = json!({ "bookingId": booking["booking"]["id"], "document": "child_chronology" });
+        create_once(admin, "/external/edrms/papers/d1", paper).await;
+    }
+
     async fn people_bookings_and_documents_have_ids_too(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let admin = Role::PanelAdministrator;
