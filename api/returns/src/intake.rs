@@ -10,6 +10,7 @@ use permanence_core::care::{CollectionYear, Teller};
 
 use super::cells;
 use super::dates;
+use super::files::Budget;
 use super::format::{Format, Role, Table};
 use super::linked::Linked;
 use super::report::{Action, Issue, Rule};
@@ -98,6 +99,7 @@ pub(super) struct Intake<'a> {
     pub(super) issues: Vec<Issue>,
     /// Hashes of the references in tables of children or episodes.
     pub(super) children: HashSet<u64>,
+    pub(super) budget: Budget,
     /// The rows that are held back; `None` once all files are read.
     linked: Option<Linked>,
 }
@@ -111,6 +113,7 @@ impl<'a> Intake<'a> {
             drafts: Vec::new(),
             issues: Vec::new(),
             children: HashSet::new(),
+            budget: Budget::default(),
             linked: Some(Linked::default()),
         }
     }
@@ -190,6 +193,7 @@ impl<'a> Intake<'a> {
             .map_or("", |(_, text)| cells::reference(text));
         if let Some(linked) = &mut self.linked {
             if table.source() == Teller::Ssd {
+                self.budget.link(&draft.file, cells)?;
                 linked.hold((section, number), table, cells, column);
                 return Ok(());
             } else if table.opens_case() {
@@ -212,7 +216,7 @@ impl<'a> Intake<'a> {
             draft.not_used += 1;
             let issue = Issue::of_row(&draft.file, Some(table), number, rule, Action::RowNotUsed);
             self.issues.push(issue.in_column("CHILD"));
-            return Ok(());
+            return self.check_budget();
         }
         let kept = cells.iter().filter_map(|(place, text)| {
             let column = column(place)?;
@@ -232,11 +236,14 @@ impl<'a> Intake<'a> {
             draft.survey.unnumbered += 1;
         }
         let key = cells::reference_key(reference);
-        if table.opens_case() {
-            self.children.insert(spool::hash(&key));
-        }
+        let child = spool::hash(&key);
         let wanted =
             kept.filter(|(.., column)| column.is_wanted).map(|(place, text, _)| (place, text));
+        let texts = wanted.clone().map(|(_, text)| text);
+        self.budget.row(&draft.file, (child, self.spool.part_of(child)), texts)?;
+        if table.opens_case() {
+            self.children.insert(child);
+        }
         self.spool.add(&key, section, number, wanted)
     }
 

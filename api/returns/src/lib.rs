@@ -57,7 +57,7 @@ pub use allocation::Allocation;
 pub use cells::reference_key;
 pub use delivered::Behind;
 pub use episodes::left_care_on;
-pub use files::{Content, SourceFile};
+pub use files::{Content, Conversion, Isolation, SourceFile, convert_workbook, isolate_workbooks};
 pub use identity::Identity;
 pub use merge::Child;
 pub use onto::{Years, onto};

@@ -207,7 +207,16 @@ rules! {
     FileProtected = "file_protected", Error, "The file is protected with a password. Save it without one.";
     WorkbookUnreadable = "workbook_not_readable", Error, "The workbook is damaged. Open it and save it again.";
     ArchiveUnreadable = "archive_not_readable", Error, "The zip file is damaged.";
-    ArchiveTooLarge = "archive_too_large", Error, "The zip file contains more than 1,000 files or 4 GiB.";
+    ArchiveTooLarge = "archive_too_large", Error, "Unpacked, the zip file or workbook exceeds a limit: 1,000 files, 1 GiB for a file or workbook, 4 GiB for the import.";
+    RowTooLarge = "row_too_large", Error, "A row exceeds the limit of 1 MiB or 16,384 cells. Check that its quotation marks are closed.";
+    ElementTooLarge = "element_too_large", Error, "A child or another element exceeds the limit of 1 MiB or 100 levels.";
+    SheetTooLarge = "sheet_too_large", Error, "A sheet or file exceeds the limit of 2,000,000 rows or 100,000,000 cells. Delete stray cells below and beside the table.";
+    WorkbookTooLarge = "workbook_too_large", Error, "Reading the workbook exceeds the limit of 256 MiB or two minutes. Delete stray cells below and beside the tables, or save them as CSV.";
+    ChildTooLarge = "too_many_rows_of_child", Error, "One reference exceeds the limit of 10,000 rows. Check the column of the child.";
+    TooManyTables = "too_many_tables", Error, "The import exceeds the limit of 10,000 tables. Check the column of the year, and for repeated headings.";
+    TooManyChildren = "too_many_children", Error, "The import exceeds the limit of 500,000 references. Export only the children in care.";
+    TooManyIssues = "too_many_issues", Error, "The import exceeds the limit of 200,000 unusable rows and columns. Check the heading and the column of the child.";
+    ImportTooLarge = "import_too_large", Error, "The rows that must be in memory together exceed the limit of 256 MiB for an SSD extract, or 128 MiB otherwise. Export only the children in care, as CSV.";
     QuoteOpen = "quotation_mark_open", Error, "A quotation mark in this row is not closed, so the following rows cannot be separated.";
     OrderMixed = "date_order_mixed", Error, "Some dates have the day first and others the month. Write all dates in one way.";
     OrderUnknown = "date_order_not_known", Error, "The dates are valid with either the day or the month first, and the other files use different orders. Write the month as a word, or the year first.";

@@ -71,6 +71,11 @@ impl Spool {
         }
     }
 
+    /// The index of the part for the child with this hash.
+    pub(super) fn part_of(&self, child: u64) -> usize {
+        usize::try_from(child >> 32).unwrap_or(0) % self.parts.len().max(1)
+    }
+
     /// Adds a row of the child with this key.
     pub(super) fn add<'a>(
         &mut self,
@@ -79,7 +84,7 @@ impl Spool {
         number: u32,
         cells: impl Iterator<Item = (usize, &'a str)>,
     ) -> io::Result<()> {
-        let place = usize::try_from(hash(key) >> 32).unwrap_or(0) % self.parts.len().max(1);
+        let place = self.part_of(hash(key));
         let Some(part) = self.parts.get_mut(place) else {
             return Ok(());
         };

@@ -15,6 +15,7 @@ mod remote;
 pub mod report;
 pub mod serve;
 pub mod token;
+mod workbook;
 
 use std::io::{Write, stderr, stdout};
 use std::path::{Path, PathBuf};
@@ -43,6 +44,9 @@ enum Command {
     Backup(backup::BackupOptions),
     /// Check the configuration and everything that it names
     Config(config::Options),
+    /// Read the workbook on standard input; the program starts this itself
+    #[command(hide = true)]
+    ConvertWorkbook,
     /// Show how each clause of the loaded councils is implemented
     Coverage(coverage::Options),
     /// Evaluate exceptions and checkpoints for many children, one JSON document on each line
@@ -109,6 +113,7 @@ pub(crate) type Failure = Box<dyn std::error::Error>;
 /// Runs the program with the command line of the process.
 pub fn main() -> ExitCode {
     let cli = Cli::parse();
+    permanence_returns::isolate_workbooks(workbook::convert_in_child);
     match run(&cli) {
         Ok(()) => ExitCode::SUCCESS,
         Err(failure) => {
@@ -127,6 +132,7 @@ fn run(cli: &Cli) -> Result<(), Failure> {
     match &cli.command {
         Command::Backup(options) => backup::back_up(options, &config()?, &mut stdout()),
         Command::Config(options) => config::run(options, &config()?, &mut stdout()),
+        Command::ConvertWorkbook => workbook::run(),
         Command::Coverage(options) => coverage::run(options, &config()?, &mut stdout()),
         Command::Evaluate(options) => evaluate::run(options, &config()?, &mut stdout()),
         Command::Invent(options) => invent::run(options, &config()?, &mut stdout()),

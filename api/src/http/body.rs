@@ -19,7 +19,8 @@ use super::Json;
 use super::audited::SentBody;
 use super::faults::{escape, field_errors};
 use super::idempotency::BodyDigest;
-use super::unread::every_fault;
+use super::outline::{Outline, shortened};
+use super::unread::{MOST, every_fault};
 use crate::openapi::{Sketch, Takes};
 use crate::problem::{FieldError, Place, Problem, ProblemCode};
 
@@ -113,7 +114,8 @@ pub(crate) async fn bytes_within(
         return Err(too_large());
     }
     let whole = async {
-        let mut body = BytesMut::new();
+        // A buffer that grows needs up to three times its content.
+        let mut body = BytesMut::with_capacity(announced.unwrap_or(0));
         while let Some(chunk) = payload.next().await {
             let chunk = chunk
                 .map_err(|_| Problem::new(ProblemCode::BadRequest, "The body is incomplete."))?;
@@ -161,7 +163,8 @@ fn check_shape(body: &[u8]) -> Result<(), Problem> {
         if !value.is_object() {
             faults.push(FieldError::body("", "wrong_type", "Expected an object."));
         }
-        nul_faults("", &value, &mut faults);
+        let most = if Outline::of(body).is_small() { MOST } else { 1 };
+        nul_faults(&mut String::new(), &value, &mut faults, most);
         if !faults.is_empty() {
             return Err(Problem::invalid(faults));
         }
@@ -177,24 +180,24 @@ fn holds_nul(body: &[u8]) -> bool {
     body.windows(6).any(|window| window.eq_ignore_ascii_case(b"\\u0000"))
 }
 
-fn nul_faults(pointer: &str, value: &Value, faults: &mut Vec<FieldError>) {
+/// Adds an error for each text with U+0000 at or below `pointer`, until there are `most` errors.
+fn nul_faults(pointer: &mut String, value: &Value, faults: &mut Vec<FieldError>, most: usize) {
+    let mut below = |name: &str, value: &Value| {
+        let length = pointer.len();
+        pointer.extend(["/", name]);
+        nul_faults(pointer, value, faults, most);
+        pointer.truncate(length);
+    };
     match value {
-        Value::String(text) if text.contains('\0') => {
-            faults.push(FieldError::body(
-                pointer,
-                "invalid_value",
-                "The text contains a character that is not allowed.",
-            ));
-        }
         Value::Array(items) => {
-            for (at, item) in items.iter().enumerate() {
-                nul_faults(&format!("{pointer}/{at}"), item, faults);
-            }
+            items.iter().enumerate().for_each(|(at, item)| below(&at.to_string(), item));
         }
         Value::Object(members) => {
-            for (name, member) in members {
-                nul_faults(&format!("{pointer}/{}", escape(name)), member, faults);
-            }
+            members.iter().for_each(|(name, member)| below(&escape(name), member));
+        }
+        Value::String(text) if text.contains('\0') && faults.len() < most => {
+            let message = "The text contains a character that is not allowed.";
+            faults.push(FieldError::body(shortened(pointer.clone()), "invalid_value", message));
         }
         _ => {}
     }

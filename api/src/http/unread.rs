@@ -13,11 +13,12 @@ use utoipa::openapi::{self, RefOr};
 
 use super::duplicates::duplicate_members;
 use super::faults::escape;
+use super::outline::{Outline, shortened};
 use crate::json_schema::Schema;
 use crate::problem::FieldError;
 
 /// Maximum number of errors in a problem, as documented in the API description.
-const MOST: usize = 1000;
+pub(super) const MOST: usize = 1000;
 
 /// The schema of a type and those that it refers to, with their names.
 type Described = Vec<(String, RefOr<openapi::Schema>)>;
@@ -35,12 +36,16 @@ pub(super) fn every_fault<T: ToSchema>(body: &[u8], stopped_at: &Path) -> Vec<Fi
 }
 
 fn faults(schema: Option<&Schema>, body: &[u8], stopped_at: &Path) -> Vec<FieldError> {
+    let stopped_at = pointer(stopped_at);
+    if !Outline::of(body).is_small() {
+        let message = "The value is invalid. The body is too large to look for further errors.";
+        return vec![FieldError::body(shortened(stopped_at), "invalid_value", message)];
+    }
     let mut faults: Vec<FieldError> = duplicate_members(body)
         .into_iter()
         .map(|pointer| FieldError::body(pointer, "duplicate_member", "This member is duplicated."))
         .chain(schema.and_then(|schema| schema_faults(schema, body)).unwrap_or_default())
         .collect();
-    let stopped_at = pointer(stopped_at);
     let explained = |fault: &FieldError| {
         within(&fault.pointer, &stopped_at) || within(&stopped_at, &fault.pointer)
     };

@@ -16,6 +16,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use super::body::{JSON, bytes_within, parse};
+use super::outline::{MAX_VALUES, Outline};
 use crate::openapi::{Sketch, Takes};
 use crate::problem::{Problem, ProblemCode};
 
@@ -100,6 +101,11 @@ impl<T: DeserializeOwned + Validate + ToSchema> FromRequest for Upload<T> {
                 room.take(&request, limit).await?;
             }
             let body = bytes_within(&request, payload, &[JSON], limit, PATIENCE).await?;
+            if Outline::of(&body).values > MAX_VALUES {
+                let detail =
+                    format!("A body with files must not have more than {MAX_VALUES} values.");
+                return Err(Problem::new(ProblemCode::PayloadTooLarge, detail));
+            }
             parse(&body).map(Self)
         })
     }

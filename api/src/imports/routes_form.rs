@@ -9,6 +9,9 @@ use crate::http::{Form, FormParts, Part};
 use crate::problem::{FieldError, Problem};
 use crate::service::{Caller, Services};
 
+/// Number of errors after which the rest of a form is not read.
+const MAX_FAULTS: usize = 1_000;
+
 /// Maximum number of files in an import.
 const MOST_FILES: usize = 500;
 
@@ -111,6 +114,9 @@ async fn read(form: &mut Form, arriving: &mut Arriving) -> Result<(bool, String)
                 let text = form.text(&mut part).await?;
                 said.text(name, text.as_deref());
             }
+        }
+        if said.faults.len() >= MAX_FAULTS {
+            return Err(Problem::invalid(said.faults));
         }
     }
     if !said.kind {

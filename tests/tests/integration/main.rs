@@ -26,6 +26,7 @@ mod many_children;
 mod markers;
 mod openapi;
 mod operating;
+mod oversize;
 mod panel;
 mod panel_journey;
 mod panel_year;

@@ -14,7 +14,7 @@ use crate::report::Rule;
 use crate::told::Facts;
 use crate::unread::Dependents;
 
-const CHILD: &str = "la_child_id";
+pub(super) const CHILD: &str = "la_child_id";
 
 /// Whether a JSON object is such a child.
 pub(super) fn is_child(object: &Map<String, Value>) -> bool {

@@ -1,10 +1,12 @@
 //! Delimited text: one row per line, with commas, semicolons, tabs or vertical bars between the cells.
 
+use std::cell::Cell;
 use std::io::{self, Read as _, SeekFrom};
 
 use csv::{Reader, ReaderBuilder, StringRecord, Trim};
 use encoding_rs::{Encoding, WINDOWS_1252};
 
+use super::limits::{Exceeded, MAX_ROW_BYTES, Metered, SheetSize, exceeded};
 use super::{Input, text};
 use crate::heading;
 use crate::intake::{Intake, Next};
@@ -26,14 +28,23 @@ pub(super) fn read(
     }
     let separator = separator(input, encoding)?;
     let lines = text::Lines::new(text::decoded(input, encoding));
-    let mut rows = reader(lines, separator);
+    let used = Cell::new(0);
+    // The separators and quotation marks of a row count here, but not for its limit.
+    let (limit, rule) = (2 * MAX_ROW_BYTES, Rule::RowTooLarge);
+    let mut rows = reader(Metered { input: lines, used: &used, limit, rule }, separator);
+    let mut size = SheetSize::default();
     let mut sheet = intake.sheet(name, None);
     let mut row = StringRecord::new();
     loop {
+        used.set(0);
+        let line = u32::try_from(rows.position().line()).unwrap_or(u32::MAX);
         match rows.read_record(&mut row) {
             Ok(true) => {}
             Ok(false) => break,
             Err(error) => match error.into_kind() {
+                csv::ErrorKind::Io(error) if Exceeded::of(&error).is_some() => {
+                    return Err(exceeded(rule, Some(line)));
+                }
                 csv::ErrorKind::Io(error) => return Err(error),
                 _ => {
                     sheet.refuse(Rule::FileUnreadable, None);
@@ -41,8 +52,7 @@ pub(super) fn read(
                 }
             },
         }
-        let line = row.position().map_or(0, csv::Position::line);
-        let line = u32::try_from(line).unwrap_or(u32::MAX);
+        size.add(line, row.len(), row.as_slice().len())?;
         if is_separator_line(&row) {
             continue;
         }

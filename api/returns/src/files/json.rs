@@ -1,22 +1,29 @@
 //! JSON: a list of rows, an object with one list of rows per table, or the children of the department's API.
 //!
 //! The table of a row is identified by the names of its members, like the columns of a file. One row is in memory at a
-//! time, or one table if the file is an object of tables.
+//! time.
 
 use std::borrow::Cow;
+use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::io::{self, BufReader};
 
-use serde::de::{Deserializer as _, MapAccess, SeqAccess, Visitor};
+use serde::de::value::MapAccessDeserializer;
+use serde::de::{Deserialize as _, DeserializeSeed, Deserializer, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Value};
 
+use super::budget::MAX_TABLES;
+use super::limits::{MAX_ROW_BYTES, MAX_ROWS, Metered, exceeded, shortened};
 use super::{Input, text};
 use crate::cells;
 use crate::csc;
 use crate::format::{Format, Table};
 use crate::intake::{Intake, Refusal};
 use crate::report::Rule;
+
+/// Maximum length of a member that identifies a child, as JSON. Each row of the child gets a copy.
+const MAX_ID_BYTES: usize = 200;
 
 /// Reads the tables of a JSON file. A truncated file is rejected as a whole; otherwise the rows after the break would
 /// be missing without notice.
@@ -26,10 +33,12 @@ pub(super) fn read(
     intake: &mut Intake<'_>,
 ) -> io::Result<()> {
     let encoding = text::encoding(&mut input)?;
-    let mut tables =
-        Tables { name, intake, open: BTreeMap::new(), unknown: BTreeMap::new(), failed: None };
-    let reader = BufReader::new(text::decoded(input, encoding));
-    let mut json = serde_json::Deserializer::from_reader(reader);
+    let used = &Cell::new(0);
+    let (open, unknown) = (BTreeMap::new(), BTreeMap::new());
+    let mut tables = Tables { name, intake, open, unknown, elements: 0, used, failed: None };
+    let input = text::decoded(input, encoding);
+    let input = Metered { input, used, limit: MAX_ROW_BYTES, rule: Rule::ElementTooLarge };
+    let mut json = serde_json::Deserializer::from_reader(BufReader::new(input));
     let read = json.deserialize_any(&mut tables).and_then(|()| json.end());
     if let Some(error) = tables.failed.take() {
         return Err(error);
@@ -48,17 +57,43 @@ struct Tables<'b, 'a> {
     open: BTreeMap<Table, (usize, Vec<&'static str>, u32)>,
     /// The number of rows that do not belong to a known table, by the name of their list.
     unknown: BTreeMap<String, u32>,
-    /// An I/O error of this machine; it is not an error in the file.
+    /// The number of elements in all lists.
+    elements: u32,
+    /// The number of bytes that were read and are still in memory.
+    used: &'b Cell<usize>,
+    /// An I/O error of this machine, or a limit that was exceeded.
     failed: Option<io::Error>,
 }
 
 impl Tables<'_, '_> {
-    fn element(&mut self, list: &str, element: &Value) -> io::Result<()> {
-        let Some(object) = element.as_object() else {
+    /// Reads the elements of a list, one at a time.
+    fn list<'de, A: SeqAccess<'de>>(&mut self, name: &str, mut list: A) -> Result<(), A::Error> {
+        let before = self.used.get();
+        while let Some(element) = list.next_element::<Value>()? {
+            let done = self.element(shortened(name), element);
+            self.keep(done)?;
+            self.used.set(before);
+        }
+        Ok(())
+    }
+
+    fn element(&mut self, list: &str, mut element: Value) -> io::Result<()> {
+        self.elements += 1;
+        if self.elements > MAX_ROWS {
+            return Err(exceeded(Rule::SheetTooLarge, None));
+        } else if self.unknown.len() > MAX_TABLES {
+            return Err(exceeded(Rule::TooManyTables, None));
+        }
+        let Some(object) = element.as_object_mut() else {
             *self.unknown.entry(list.to_owned()).or_default() += 1;
             return Ok(());
         };
         if csc::is_child(object) {
+            let id = object.get_mut(csc::CHILD);
+            if let Some(id) = id.filter(|id| id.to_string().len() > MAX_ID_BYTES) {
+                // This is not a reference either, so the rows are reported in the same way.
+                *id = "(too long)".into();
+            }
             for (table, row) in csc::rows(object) {
                 self.row(table, &row)?;
             }
@@ -104,11 +139,12 @@ impl Tables<'_, '_> {
         self.intake.record(*section, *count, &cells)
     }
 
-    /// Stores an I/O error of this machine, so that reading stops.
-    fn keep(&mut self, done: io::Result<()>) -> bool {
-        let is_done = done.is_ok();
-        self.failed = done.err();
-        is_done
+    /// Stores an error that is not about the syntax, and stops the parser.
+    fn keep<E: serde::de::Error>(&mut self, done: io::Result<()>) -> Result<(), E> {
+        done.map_err(|error| {
+            self.failed = Some(error);
+            E::custom("stopped")
+        })
     }
 
     fn finish(self, is_complete: bool) {
@@ -143,40 +179,86 @@ impl<'de> Visitor<'de> for &mut Tables<'_, '_> {
         formatter.write_str("rows, or tables of rows")
     }
 
-    fn visit_seq<A: SeqAccess<'de>>(self, mut list: A) -> Result<(), A::Error> {
-        while let Some(element) = list.next_element::<Value>()? {
-            let done = self.element("", &element);
-            if !self.keep(done) {
-                return Err(serde::de::Error::custom("stopped"));
-            }
-        }
-        Ok(())
+    fn visit_seq<A: SeqAccess<'de>>(self, list: A) -> Result<(), A::Error> {
+        self.list("", list)
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut members: A) -> Result<(), A::Error> {
         let mut alone = Map::new();
-        while let Some((name, value)) = members.next_entry::<String, Value>()? {
+        let mut kept = 0;
+        while let Some(name) = members.next_key::<String>()? {
+            // The object of a single child contains lists too.
+            let value = if csc::is_child(&alone) || name == "social_care_episodes" {
+                Some(members.next_value()?)
+            } else {
+                members.next_value_seed(Member { tables: &mut *self, name: &name })?
+            };
             match value {
-                // The object of a single child contains lists too.
-                Value::Array(rows) if !csc::is_child(&alone) && name != "social_care_episodes" => {
-                    for row in &rows {
-                        let done = self.element(&name, row);
-                        if !self.keep(done) {
-                            return Err(serde::de::Error::custom("stopped"));
-                        }
-                    }
-                }
-                value => {
+                Some(value) => {
                     alone.insert(name, value);
+                    kept = self.used.get();
                 }
+                None => self.used.set(kept),
             }
         }
         if csc::is_child(&alone) {
-            let done = self.element("", &Value::Object(alone));
-            if !self.keep(done) {
-                return Err(serde::de::Error::custom("stopped"));
-            }
+            let done = self.element("", Value::Object(alone));
+            self.keep(done)?;
         }
         Ok(())
+    }
+}
+
+/// A member of the outer object. A list is read as a table; any other value is returned.
+struct Member<'m, 'b, 'a> {
+    tables: &'m mut Tables<'b, 'a>,
+    name: &'m str,
+}
+
+impl<'de> DeserializeSeed<'de> for Member<'_, '_, '_> {
+    type Value = Option<Value>;
+
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
+        deserializer.deserialize_any(self)
+    }
+}
+
+impl<'de> Visitor<'de> for Member<'_, '_, '_> {
+    type Value = Option<Value>;
+
+    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("a JSON value")
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, list: A) -> Result<Self::Value, A::Error> {
+        self.tables.list(self.name, list).map(|()| None)
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, members: A) -> Result<Self::Value, A::Error> {
+        Value::deserialize(MapAccessDeserializer::new(members)).map(Some)
+    }
+
+    fn visit_str<E>(self, value: &str) -> Result<Self::Value, E> {
+        Ok(Some(value.into()))
+    }
+
+    fn visit_bool<E>(self, value: bool) -> Result<Self::Value, E> {
+        Ok(Some(value.into()))
+    }
+
+    fn visit_i64<E>(self, value: i64) -> Result<Self::Value, E> {
+        Ok(Some(value.into()))
+    }
+
+    fn visit_u64<E>(self, value: u64) -> Result<Self::Value, E> {
+        Ok(Some(value.into()))
+    }
+
+    fn visit_f64<E>(self, value: f64) -> Result<Self::Value, E> {
+        Ok(Some(value.into()))
+    }
+
+    fn visit_unit<E>(self) -> Result<Self::Value, E> {
+        Ok(Some(Value::Null))
     }
 }

@@ -1,10 +1,13 @@
 //! Reads files of all supported types into rows of cells. The type is detected from the first bytes, not from the file
 //! name.
 
+mod budget;
 mod delimited;
 mod json;
+mod limits;
 mod merged;
 mod ods;
+mod sheets;
 mod text;
 mod workbook;
 mod xml;
@@ -13,12 +16,15 @@ mod zipped;
 use std::borrow::Cow;
 use std::fs::File;
 use std::io::{self, Cursor, Read, Seek, SeekFrom};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use permanence_core::care::CollectionYear;
 
 use super::intake::Intake;
 use super::report::Rule;
+
+pub(crate) use budget::Budget;
+pub use sheets::{Conversion, Isolation, convert_workbook, isolate_workbooks};
 
 /// A file as it was received.
 #[derive(Debug, Clone)]
@@ -66,21 +72,35 @@ impl Content<'_> {
         })
     }
 
-    /// The size in bytes.
+    /// The size in bytes; for a zip file an estimate of its unpacked size.
     ///
     /// # Errors
     /// If the file does not exist.
     pub(crate) fn len(&self) -> io::Result<u64> {
-        match self {
-            Self::Bytes(bytes) => Ok(u64::try_from(bytes.len()).unwrap_or(u64::MAX)),
-            Self::File(path) => Ok(path.metadata()?.len()),
-        }
+        let mut input = self.open()?;
+        Ok(zipped::content_size(&mut *input)?.max(input.seek(SeekFrom::End(0))?))
     }
 }
 
 /// Input that can be read more than once.
-trait Input: Read + Seek {}
-impl<T: Read + Seek> Input for T {}
+trait Input: Read + Seek {
+    /// The same bytes in a file, which is created in `scratch` if they are in memory.
+    fn as_file(&self, scratch: &Path) -> io::Result<File>;
+}
+
+impl Input for File {
+    fn as_file(&self, _: &Path) -> io::Result<File> {
+        self.try_clone()
+    }
+}
+
+impl Input for Cursor<&[u8]> {
+    fn as_file(&self, scratch: &Path) -> io::Result<File> {
+        let mut file = tempfile::tempfile_in(scratch)?;
+        io::Write::write_all(&mut file, self.get_ref())?;
+        Ok(file)
+    }
+}
 
 /// The type of a file, detected from its first bytes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -115,7 +135,20 @@ fn is_of_a_program(path: &str) -> bool {
             .any(|other| name.eq_ignore_ascii_case(other))
 }
 
+/// Reads a file of any type. If it exceeds a limit, nothing of it is used.
 fn read_any(
+    name: &str,
+    input: &mut dyn Input,
+    intake: &mut Intake<'_>,
+    may_be_zip: bool,
+) -> io::Result<()> {
+    let mark = intake.mark();
+    let read = intake.check_budget().and_then(|()| read_by_kind(name, input, intake, may_be_zip));
+    read.and_then(|()| intake.check_budget())
+        .or_else(|error| intake.refuse_since(mark, name, error))
+}
+
+fn read_by_kind(
     name: &str,
     mut input: &mut dyn Input,
     intake: &mut Intake<'_>,
@@ -124,7 +157,7 @@ fn read_any(
     match kind(&mut input)? {
         Kind::Empty => intake.refuse_file(name, Rule::FileEmpty),
         Kind::Zip => return zipped::read(name, input, intake, may_be_zip),
-        Kind::Compound => return workbook::read(name, input, workbook::Format::Xls, intake),
+        Kind::Compound => return sheets::read(name, input, intake),
         Kind::Xml => return xml::read(name, input, intake),
         Kind::Json => return json::read(name, input, intake),
         Kind::Delimited => return delimited::read(name, input, intake),
@@ -133,7 +166,7 @@ fn read_any(
     Ok(())
 }
 
-fn kind(input: &mut impl Input) -> io::Result<Kind> {
+fn kind(input: &mut (impl Read + Seek)) -> io::Result<Kind> {
     let encoding = text::encoding(input)?;
     let mut start = Vec::new();
     input.by_ref().take(1_024).read_to_end(&mut start)?;

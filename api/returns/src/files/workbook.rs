@@ -1,17 +1,19 @@
 //! Workbooks: one table per sheet. Dates are typed in workbooks, so they are passed on in an unambiguous format.
 
 use std::collections::HashSet;
-use std::io::{self, BufReader, Read, Seek, SeekFrom};
+use std::fs::File;
+use std::io::{self, BufReader, Read, Seek};
 
 use calamine::{
     Data, DataRef, Dimensions, Ods, OdsError, Reader, Xls, XlsError, Xlsb, XlsbError, Xlsx,
     XlsxError,
 };
 
+use super::limits::{SheetSize, check_row};
 use super::merged::Merged;
-use super::{Input, ods};
+use super::sheets::{Line, Lines};
+use super::{ods, zipped};
 use crate::cells;
-use crate::intake::{Intake, Next, SheetIntake};
 use crate::report::Rule;
 
 /// The supported workbook formats.
@@ -40,23 +42,27 @@ impl From<Vec<Dimensions>> for Layout {
 /// The serial number of 31 December 9999, the last day that a workbook can show.
 const MAX_SERIAL: f64 = 2_958_465.0;
 
-pub(super) fn read(
-    name: &str,
-    input: &mut dyn Input,
-    format: Format,
-    intake: &mut Intake<'_>,
-) -> io::Result<()> {
-    let refusal = match format {
+/// Maximum size of a workbook in the old format, which is read into memory as a whole.
+const MAX_XLS_BYTES: u64 = 128 << 20;
+
+/// Writes the rows of all sheets. Returns the rule by which the workbook is rejected, if it is.
+pub(super) fn convert(input: &mut File, lines: &mut Lines<'_>) -> io::Result<Option<Rule>> {
+    let format = zipped::workbook_format(input)?.unwrap_or(Format::Xls);
+    input.rewind()?;
+    Ok(Some(match format {
+        Format::Xls if input.metadata()?.len() > MAX_XLS_BYTES => Rule::WorkbookTooLarge,
         Format::Xls => match Xls::new(BufReader::new(&mut *input)) {
             Ok(mut workbook) => {
-                return whole(name, &mut workbook, intake, |workbook, sheet| {
+                whole(&mut workbook, lines, |workbook, sheet| {
                     workbook.merge_cells_by_sheet_name(sheet).ok().map(Layout::from)
-                });
+                })?;
+                return Ok(None);
             }
             Err(XlsError::Password) => Rule::FileProtected,
+            Err(XlsError::CellLimitExceeded { .. }) => Rule::SheetTooLarge,
             // A current workbook with a password is stored inside a file of the old format.
             Err(_) => {
-                input.seek(SeekFrom::Start(0))?;
+                input.rewind()?;
                 match Xlsx::new(BufReader::new(input)) {
                     Err(XlsxError::Password) => Rule::FileProtected,
                     _ => Rule::WorkbookUnreadable,
@@ -64,45 +70,36 @@ pub(super) fn read(
             }
         },
         Format::Xlsx => match Xlsx::new(BufReader::new(input)) {
-            Ok(mut workbook) => return cell_by_cell(name, &mut workbook, intake),
+            Ok(mut workbook) => return cell_by_cell(&mut workbook, lines).map(|()| None),
             Err(XlsxError::Password) => Rule::FileProtected,
             Err(_) => Rule::WorkbookUnreadable,
         },
         Format::Xlsb => match Xlsb::new(BufReader::new(input)) {
-            Ok(mut workbook) => {
-                return whole(name, &mut workbook, intake, |workbook, sheet| {
-                    workbook.merge_cells_by_sheet_name(sheet).ok().map(Layout::from)
-                });
-            }
+            Ok(mut workbook) => return binary_cell_by_cell(&mut workbook, lines).map(|()| None),
             Err(XlsbError::Password) => Rule::FileProtected,
             Err(_) => Rule::WorkbookUnreadable,
         },
         Format::Ods => {
             let mut layouts = ods::layouts(input).into_iter().flatten();
-            input.seek(SeekFrom::Start(0))?;
+            input.rewind()?;
             match Ods::new(BufReader::new(input)) {
                 Ok(mut workbook) => {
-                    return whole(name, &mut workbook, intake, |_, _| layouts.next());
+                    return whole(&mut workbook, lines, |_, _| layouts.next()).map(|()| None);
                 }
                 Err(OdsError::Password) => Rule::FileProtected,
+                Err(OdsError::CellLimitExceeded { .. }) => Rule::SheetTooLarge,
                 Err(_) => Rule::WorkbookUnreadable,
             }
         }
-    };
-    intake.refuse_file(name, refusal);
-    Ok(())
+    }))
 }
 
 /// Reads the sheets of the current format without loading a whole sheet into memory.
-fn cell_by_cell<R: Read + Seek>(
-    name: &str,
-    workbook: &mut Xlsx<R>,
-    intake: &mut Intake<'_>,
-) -> io::Result<()> {
+fn cell_by_cell<R: Read + Seek>(workbook: &mut Xlsx<R>, lines: &mut Lines<'_>) -> io::Result<()> {
     for sheet in workbook.sheet_names() {
-        let mut rows = intake.sheet(name, Some(&sheet));
+        lines.write(&Line::Sheet(sheet.clone()))?;
         let merged = workbook.merge_cells_by_sheet_name(&sheet);
-        let is_read = match (workbook.worksheet_cells_reader(&sheet), merged) {
+        let is_complete = match (workbook.worksheet_cells_reader(&sheet), merged) {
             (Ok(mut reader), Ok(merged)) => {
                 let cells =
                     std::iter::from_fn(|| reader.next_cell_with_formula_metadata().transpose());
@@ -114,47 +111,65 @@ fn cell_by_cell<R: Read + Seek>(
                         value => (cell.pos, text(value.into())),
                     })
                 });
-                gather(texts, merged, &mut rows)?
+                gather(texts, merged, lines)?
             }
             // Chart sheets have no cells.
             (Err(XlsxError::NotAWorksheet(_)), _) => true,
             _ => false,
         };
-        if !is_read {
-            rows.refuse(Rule::WorkbookUnreadable, None);
-        }
-        rows.finish();
+        lines.write(&Line::End { is_complete })?;
+    }
+    Ok(())
+}
+
+/// The same for the binary form of the current format.
+fn binary_cell_by_cell<R: Read + Seek>(
+    workbook: &mut Xlsb<R>,
+    lines: &mut Lines<'_>,
+) -> io::Result<()> {
+    for sheet in workbook.sheet_names() {
+        lines.write(&Line::Sheet(sheet.clone()))?;
+        let merged = workbook.merge_cells_by_sheet_name(&sheet);
+        let is_complete = match (workbook.worksheet_cells_reader(&sheet), merged) {
+            (Ok(mut reader), Ok(merged)) => {
+                let texts = std::iter::from_fn(|| reader.next_cell().transpose()).map(|cell| {
+                    cell.ok()
+                        .map(|cell| (cell.get_position(), text(cell.get_value().clone().into())))
+                });
+                gather(texts, merged, lines)?
+            }
+            _ => false,
+        };
+        lines.write(&Line::End { is_complete })?;
     }
     Ok(())
 }
 
 fn whole<R: Read + Seek, W: Reader<R>>(
-    name: &str,
     workbook: &mut W,
-    intake: &mut Intake<'_>,
+    lines: &mut Lines<'_>,
     mut layout: impl FnMut(&mut W, &str) -> Option<Layout>,
 ) -> io::Result<()> {
     for sheet in workbook.sheet_names() {
-        let mut rows = intake.sheet(name, Some(&sheet));
-        if let (Ok(range), Some(layout)) =
-            (workbook.worksheet_range(&sheet), layout(workbook, &sheet))
-        {
-            let (top, left) = range.start().unwrap_or_default();
-            let cells = range
-                .rows()
-                .zip(top..)
-                .flat_map(|(row, line)| (left..).map(move |column| (line, column)).zip(row));
-            let texts = cells.map(|(at, cell)| match cell {
-                Data::Empty if layout.without_value.contains(&at) => {
-                    (at, cells::NO_VALUE.to_owned())
-                }
-                _ => (at, text(cell.clone())),
-            });
-            gather(texts.map(Some), layout.merged, &mut rows)?;
-        } else {
-            rows.refuse(Rule::WorkbookUnreadable, None);
-        }
-        rows.finish();
+        lines.write(&Line::Sheet(sheet.clone()))?;
+        let is_complete = match (workbook.worksheet_range(&sheet), layout(workbook, &sheet)) {
+            (Ok(range), Some(layout)) => {
+                let (top, left) = range.start().unwrap_or_default();
+                let cells = range
+                    .rows()
+                    .zip(top..)
+                    .flat_map(|(row, line)| (left..).map(move |column| (line, column)).zip(row));
+                let texts = cells.map(|(at, cell)| match cell {
+                    Data::Empty if layout.without_value.contains(&at) => {
+                        (at, cells::NO_VALUE.to_owned())
+                    }
+                    _ => (at, text(cell.clone())),
+                });
+                gather(texts.map(Some), layout.merged, lines)?
+            }
+            _ => false,
+        };
+        lines.write(&Line::End { is_complete })?;
     }
     Ok(())
 }
@@ -163,25 +178,31 @@ fn whole<R: Read + Seek, W: Reader<R>>(
 fn gather(
     cells: impl Iterator<Item = Option<((u32, u32), String)>>,
     merged: Vec<Dimensions>,
-    rows: &mut SheetIntake<'_, '_>,
+    lines: &mut Lines<'_>,
 ) -> io::Result<bool> {
     let mut merged = Merged::new(merged);
+    let mut size = SheetSize::default();
     let mut add = |line: u32, mut row: Vec<String>| {
         if row.is_empty() {
-            return Ok(Next::Row);
+            return Ok(());
         }
         merged.fill(line, &mut row);
-        rows.row(line.saturating_add(1), row.iter().map(String::as_str))
+        let number = line.saturating_add(1);
+        size.add(number, row.len(), row.iter().map(String::len).sum())?;
+        lines.write(&Line::Row(number, row))
     };
-    let (mut line, mut row) = (0, Vec::new());
+    let (mut line, mut row, mut bytes) = (0, Vec::new(), 0);
     for cell in cells {
         let Some(((at, column), text)) = cell else { return Ok(false) };
-        if at != line && add(line, std::mem::take(&mut row))? == Next::Stop {
-            return Ok(true);
+        if at != line {
+            add(line, std::mem::take(&mut row))?;
+            (line, bytes) = (at, 0);
         }
-        line = at;
         if !text.is_empty() {
-            row.resize(row.len().max(usize::try_from(column).unwrap_or(0)), String::new());
+            let before = row.len().max(usize::try_from(column).unwrap_or(usize::MAX));
+            bytes += text.len();
+            check_row(line.saturating_add(1), before.saturating_add(1), bytes)?;
+            row.resize(before, String::new());
             row.push(text);
         }
     }

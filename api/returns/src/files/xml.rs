@@ -5,12 +5,14 @@
 //! seekers). This module separates them, so that both formats give the same tables.
 
 use std::borrow::Cow;
+use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, BufReader};
 
 use quick_xml::Reader;
 use quick_xml::events::{BytesRef, Event};
 
+use super::limits::{MAX_COLUMNS, MAX_ROW_BYTES, MAX_ROWS, Metered, exceeded, shortened};
 use super::{Input, text};
 use crate::cells;
 use crate::format::{Format, Table};
@@ -22,6 +24,9 @@ type Cells = BTreeMap<String, String>;
 /// Tables whose columns are elements of the header, next to the header's own columns.
 const IN_HEADER: [Table; 3] = [Table::Uasc, Table::Ad1, Table::Oc3];
 
+/// Maximum number of elements that are open at a time; a return has five.
+const MAX_DEPTH: usize = 100;
+
 /// Reads the tables of an XML return. A truncated file is rejected as a whole; otherwise the children after the break
 /// would be missing without notice.
 pub(super) fn read(
@@ -30,7 +35,10 @@ pub(super) fn read(
     intake: &mut Intake<'_>,
 ) -> io::Result<()> {
     let encoding = text::encoding(&mut input)?;
-    let mut reader = Reader::from_reader(BufReader::new(text::decoded(input, encoding)));
+    let (used, rule) = (Cell::new(0), Rule::ElementTooLarge);
+    let input = text::decoded(input, encoding);
+    let input = Metered { input, used: &used, limit: MAX_ROW_BYTES, rule };
+    let mut reader = Reader::from_reader(BufReader::new(input));
     let mut tables = Tables::new(name, intake);
     let mut path: Vec<String> = Vec::new();
     let mut groups: Vec<(String, Cells)> = Vec::new();
@@ -38,7 +46,10 @@ pub(super) fn read(
     let mut buffer = Vec::new();
     let is_complete = loop {
         buffer.clear();
-        match reader.read_event_into(&mut buffer) {
+        let event = reader.read_event_into(&mut buffer);
+        let is_end = matches!(event, Ok(Event::End(_) | Event::Empty(_)));
+        match event {
+            Ok(Event::Start(_)) if path.len() >= MAX_DEPTH => return Err(exceeded(rule, None)),
             Ok(Event::Start(element)) => {
                 let name = name_of(element.name().as_ref());
                 if is_group(&name) {
@@ -65,9 +76,15 @@ pub(super) fn read(
                 value.clear();
             }
             Ok(Event::Eof) => break path.is_empty(),
+            Err(_) if used.get() > MAX_ROW_BYTES => return Err(exceeded(rule, None)),
             Err(quick_xml::Error::Io(error)) => return Err(io::Error::from(error.kind())),
             Err(_) => break false,
             Ok(_) => {}
+        }
+        if is_end && groups.is_empty() && tables.child.is_empty() {
+            // Between two children only the names of the open elements are in memory.
+            value.clear();
+            used.set(path.iter().map(String::len).sum());
         }
     };
     tables.finish(is_complete);
@@ -204,12 +221,18 @@ impl<'b, 'a> Tables<'b, 'a> {
             (intake.open(name, table, &known, None), columns, 0)
         });
         *count += 1;
+        if *count > MAX_ROWS {
+            return Err(exceeded(Rule::SheetTooLarge, Some(*count)));
+        }
         let mut row = Vec::with_capacity(cells.len());
         for (name, text) in cells {
             match columns.iter().position(|column| column == name) {
                 Some(place) => row.push((place, Cow::Borrowed(text.as_str()))),
+                None if self.unknown.len() > MAX_COLUMNS => {
+                    return Err(exceeded(Rule::RowTooLarge, Some(*count)));
+                }
                 None => {
-                    self.unknown.insert((table, name.clone()));
+                    self.unknown.insert((table, shortened(name).to_owned()));
                 }
             }
         }

@@ -1,18 +1,28 @@
 //! Zip files: workbooks, and returns that were compressed for sending.
 
 use std::borrow::Cow;
-use std::io::{self, Read as _, Seek as _, SeekFrom};
+use std::cell::Cell;
+use std::io::{self, Read, Seek, SeekFrom};
 
 use zip::ZipArchive;
 use zip::result::ZipError;
 
-use super::{Input, read_any, workbook};
+use super::limits::{Metered, exceeded, shortened};
+use super::workbook::Format;
+use super::{Input, read_any, sheets};
 use crate::intake::Intake;
 use crate::report::Rule;
 
-/// The limit for a compressed return. More files are a mistake, or an attempt to fill the disk.
-const MOST_FILES: usize = 1_000;
-const MOST_BYTES: u64 = 4 << 30;
+/// Maximum number of files in an archive or a workbook.
+const MAX_FILES: usize = 1_000;
+/// Maximum unpacked size of a file in an archive, and of a workbook.
+const MAX_FILE_BYTES: u64 = 1 << 30;
+/// Maximum size of the list of files, which is read into memory before they can be counted.
+const MAX_DIRECTORY_BYTES: usize = 8 << 20;
+/// The record at the end of an archive is within this number of bytes, because only a comment follows it.
+const END_BYTES: u64 = 66_000;
+/// The usual ratio of the unpacked to the packed size of a table.
+const USUAL_RATIO: u64 = 8;
 
 pub(super) fn read(
     name: &str,
@@ -20,43 +30,106 @@ pub(super) fn read(
     intake: &mut Intake<'_>,
     may_be_packed: bool,
 ) -> io::Result<()> {
-    let Ok(mut archive) = ZipArchive::new(&mut *input) else {
-        intake.refuse_file(name, Rule::ArchiveUnreadable);
+    let mut archive = match open(&mut *input)? {
+        Ok(archive) => archive,
+        Err(rule) => {
+            intake.refuse_file(name, rule);
+            return Ok(());
+        }
+    };
+    let is_workbook = format(&archive).is_some();
+    if archive.index_for_name("word/document.xml").is_some() {
+        intake.refuse_file(name, Rule::FileIsDocument);
         return Ok(());
-    };
-    let has = |file: &str| archive.index_for_name(file).is_some();
-    let format = if has("xl/workbook.xml") {
-        Some(workbook::Format::Xlsx)
-    } else if has("xl/workbook.bin") {
-        Some(workbook::Format::Xlsb)
-    } else if has("content.xml") && has("mimetype") {
-        Some(workbook::Format::Ods)
-    } else {
-        None
-    };
-    let refusal = if has("word/document.xml") {
-        Some(Rule::FileIsDocument)
-    } else if format.is_none() && !may_be_packed {
-        Some(Rule::FileCompressed)
-    } else if archive.len() > MOST_FILES {
-        Some(Rule::ArchiveTooLarge)
-    } else {
-        None
-    };
-    if let Some(rule) = refusal {
-        intake.refuse_file(name, rule);
+    } else if !is_workbook && !may_be_packed {
+        intake.refuse_file(name, Rule::FileCompressed);
         return Ok(());
     }
-    if let Some(format) = format {
+    // The library fails at the first byte beyond the size that a file declares, so nothing has to be unpacked to know it.
+    let sizes = sizes(&mut archive);
+    let total = sizes.iter().fold(0_u64, |total, (size, _)| total.saturating_add(*size));
+    let largest = sizes.iter().map(|(size, _)| *size).max().unwrap_or(0);
+    if largest > MAX_FILE_BYTES || (is_workbook && total > MAX_FILE_BYTES) {
+        return Err(exceeded(Rule::ArchiveTooLarge, None));
+    }
+    intake.budget.unpack(total)?;
+    if is_workbook {
         drop(archive);
-        input.seek(SeekFrom::Start(0))?;
-        return workbook::read(name, input, format, intake);
+        return sheets::read(name, input, intake);
     }
-    let mut left = MOST_BYTES;
+    read_files(name, &mut archive, intake)
+}
+
+/// The format of the workbook, if the input is a zip file with one.
+pub(super) fn workbook_format(input: &mut dyn Input) -> io::Result<Option<Format>> {
+    Ok(open(input)?.ok().and_then(|archive| format(&archive)))
+}
+
+/// An estimate of the size of the tables in a zip file; 0 for other input. Its files may be workbooks, which are packed too.
+pub(super) fn content_size(input: &mut dyn Input) -> io::Result<u64> {
+    let Ok(mut archive) = open(input)? else { return Ok(0) };
+    let size = |(size, packed): (u64, u64)| size.max(packed.saturating_mul(USUAL_RATIO));
+    Ok(sizes(&mut archive).into_iter().map(size).fold(0, u64::saturating_add))
+}
+
+/// Opens an archive, or returns the rule by which it is rejected.
+fn open(input: &mut dyn Input) -> io::Result<Result<ZipArchive<&mut dyn Input>, Rule>> {
+    let mut start = Vec::new();
+    input.rewind()?;
+    (&mut *input).take(4).read_to_end(&mut start)?;
+    if start != b"PK\x03\x04" {
+        return Ok(Err(Rule::ArchiveUnreadable));
+    }
+    let (used, rule) = (Cell::new(0), Rule::ArchiveTooLarge);
+    let metered = Metered { input: &mut *input, used: &used, limit: MAX_DIRECTORY_BYTES, rule };
+    Ok(match ZipArchive::new(metered).map(|archive| archive.len()) {
+        Ok(..=MAX_FILES) => ZipArchive::new(input).map_err(|_| Rule::ArchiveUnreadable),
+        Ok(_) => Err(rule),
+        // Without the record at its end, the library searches the whole file for it.
+        Err(_) if used.get() > MAX_DIRECTORY_BYTES && has_end(input)? => Err(rule),
+        Err(_) => Err(Rule::ArchiveUnreadable),
+    })
+}
+
+fn has_end(input: &mut dyn Input) -> io::Result<bool> {
+    let size = input.seek(SeekFrom::End(0))?;
+    input.seek(SeekFrom::Start(size.saturating_sub(END_BYTES)))?;
+    let mut end = Vec::new();
+    input.read_to_end(&mut end)?;
+    Ok(end.windows(4).any(|bytes| bytes == b"PK\x05\x06"))
+}
+
+fn format(archive: &ZipArchive<impl Read + Seek>) -> Option<Format> {
+    let has = |file: &str| archive.index_for_name(file).is_some();
+    if has("xl/workbook.xml") {
+        Some(Format::Xlsx)
+    } else if has("xl/workbook.bin") {
+        Some(Format::Xlsb)
+    } else {
+        (has("content.xml") && has("mimetype")).then_some(Format::Ods)
+    }
+}
+
+/// The unpacked and the packed size of each file. One that cannot be opened has none, and cannot be unpacked either.
+fn sizes(archive: &mut ZipArchive<impl Read + Seek>) -> Vec<(u64, u64)> {
+    (0..archive.len())
+        .filter_map(|place| {
+            let file = archive.by_index_raw(place).ok()?;
+            Some((file.size(), file.compressed_size()))
+        })
+        .collect()
+}
+
+fn read_files(
+    name: &str,
+    archive: &mut ZipArchive<impl Read + Seek>,
+    intake: &mut Intake<'_>,
+) -> io::Result<()> {
     for place in 0..archive.len() {
+        intake.check_budget()?;
         let mut entry = match archive.by_index(place) {
             Ok(entry) => entry,
-            Err(ZipError::Io(error)) => return Err(error),
+            Err(ZipError::Io(error)) if !is_of_the_archive(&error) => return Err(error),
             Err(ZipError::UnsupportedArchive(ZipError::PASSWORD_REQUIRED)) => {
                 intake.refuse_file(name, Rule::FileProtected);
                 return Ok(());
@@ -70,24 +143,15 @@ pub(super) fn read(
         if entry.is_dir() || is_of_a_system(&inside) {
             continue;
         }
-        let path = format!("{name}/{inside}");
+        let path = format!("{name}/{}", shortened(&inside));
         let mut unpacked = tempfile::tempfile_in(intake.scratch())?;
-        let size = match io::copy(&mut entry.by_ref().take(left + 1), &mut unpacked) {
-            Ok(size) => size,
+        match io::copy(&mut entry, &mut unpacked) {
+            Ok(_) => read_any(&path, &mut unpacked, intake, false)?,
             Err(error) if is_of_the_archive(&error) => {
                 intake.refuse_file(&path, Rule::ArchiveUnreadable);
-                continue;
             }
             Err(error) => return Err(error),
-        };
-        if size > left {
-            intake.refuse_file(&path, Rule::ArchiveTooLarge);
-            return Ok(());
         }
-        left -= size;
-        unpacked.seek(SeekFrom::Start(0))?;
-        drop(entry);
-        read_any(&path, &mut unpacked, intake, false)?;
     }
     Ok(())
 }

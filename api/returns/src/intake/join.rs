@@ -48,7 +48,8 @@ impl Intake<'_> {
             // The row was already counted when it was held back.
             draft.read = draft.read.saturating_sub(1);
             row.cells.push((place, Cow::Owned(child)));
-            self.record(row.section, row.number, &row.cells)?;
+            let recorded = self.record(row.section, row.number, &row.cells);
+            recorded.or_else(|error| self.refuse_oversize(row.section, error))?;
         }
         Ok(())
     }

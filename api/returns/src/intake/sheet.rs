@@ -46,6 +46,7 @@ impl<'b, 'a> SheetIntake<'b, 'a> {
         number: u32,
         cells: impl Iterator<Item = &'c str> + Clone,
     ) -> io::Result<Next> {
+        self.intake.check_budget()?;
         if cells
             .clone()
             .all(|cell| cell == cells::MERGED || cells::is_decoration(&cells::clean(cell)))
