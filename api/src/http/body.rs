@@ -144,14 +144,16 @@ pub(crate) fn parse<T: DeserializeOwned + Validate + ToSchema>(body: &[u8]) -> R
 pub(crate) fn read_object<T: DeserializeOwned + ToSchema>(body: &[u8]) -> Result<T, Problem> {
     check_shape(body)?;
     let mut json = serde_json::Deserializer::from_slice(body);
-    let value = serde_path_to_error::deserialize(&mut json).map_err(|error| {
-        match error.inner().classify() {
-            Category::Data => Problem::invalid(every_fault::<T>(body, error.path())),
-            Category::Syntax | Category::Eof | Category::Io => malformed(),
-        }
-    })?;
-    json.end().map_err(|_| malformed())?;
-    Ok(value)
+    let stopped_at = match serde_path_to_error::deserialize(&mut json) {
+        Ok(value) => return json.end().map(|()| value).map_err(|_| malformed()),
+        Err(error) => match error.inner().classify() {
+            Category::Data => error.path().clone(),
+            Category::Syntax | Category::Eof | Category::Io => return Err(malformed()),
+        },
+    };
+    // The parser and its error can each hold a copy of the longest text.
+    drop(json);
+    Err(Problem::invalid(every_fault::<T>(body, &stopped_at)))
 }
 
 /// Without this check serde would accept an array for a struct, and U+0000 in text, which PostgreSQL rejects.

@@ -2,8 +2,8 @@
 
 /// Maximum number of values in an upload, and in a body whose errors are all reported.
 pub(super) const MAX_VALUES: usize = 50_000;
-/// Maximum length of the names on the way to a value, for a report of all errors. Each error has a copy of them.
-const MAX_PATH_BYTES: usize = 1_000;
+/// Maximum length of the names on the way to a value, in the same bodies. Each error has a copy of them.
+pub(super) const MAX_PATH_BYTES: usize = 1_000;
 /// The parser refuses deeper texts.
 const MAX_DEPTH: usize = 128;
 
@@ -11,7 +11,7 @@ const MAX_DEPTH: usize = 128;
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Outline {
     /// The number of values inside objects and arrays, at most.
-    pub(super) values: usize,
+    values: usize,
     /// The greatest length of the names on the way to a value.
     path_bytes: usize,
 }

@@ -11,12 +11,12 @@ use actix_web::http::header::CONTENT_LENGTH;
 use actix_web::{FromRequest, HttpMessage as _, HttpRequest};
 use futures_util::future::LocalBoxFuture;
 use serde::de::DeserializeOwned;
-use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+use tokio::sync::{Mutex, OwnedSemaphorePermit, Semaphore};
 use utoipa::ToSchema;
 use validator::Validate;
 
 use super::body::{JSON, bytes_within, parse};
-use super::outline::{MAX_VALUES, Outline};
+use super::outline::{MAX_PATH_BYTES, MAX_VALUES, Outline};
 use crate::openapi::{Sketch, Takes};
 use crate::problem::{Problem, ProblemCode};
 
@@ -35,6 +35,9 @@ impl Default for UploadLimit {
 
 /// Maximum time to wait for other uploads.
 const TURN: Duration = Duration::from_secs(10);
+
+/// Parsing needs up to three times the size of a body, so uploads are parsed one at a time.
+static PARSING: Mutex<()> = Mutex::const_new(());
 
 /// Space for the uploads of this process, in KiB; part of the application data.
 #[derive(Debug, Clone)]
@@ -101,11 +104,13 @@ impl<T: DeserializeOwned + Validate + ToSchema> FromRequest for Upload<T> {
                 room.take(&request, limit).await?;
             }
             let body = bytes_within(&request, payload, &[JSON], limit, PATIENCE).await?;
-            if Outline::of(&body).values > MAX_VALUES {
-                let detail =
-                    format!("A body with files must not have more than {MAX_VALUES} values.");
+            if !Outline::of(&body).is_small() {
+                let detail = format!(
+                    "A body with files must not have more than {MAX_VALUES} values, or member names of more than {MAX_PATH_BYTES} bytes."
+                );
                 return Err(Problem::new(ProblemCode::PayloadTooLarge, detail));
             }
+            let _turn = PARSING.lock().await;
             parse(&body).map(Self)
         })
     }
