@@ -180,7 +180,10 @@ fn operations(one: &FollowUp) -> Operations {
         (
             "approveMinutes",
             write,
-            one.code == *MINUTES && one.status != FollowUpState::Cancelled && !is_approved(one),
+            one.kind == FollowUpKind::Record
+                && one.code == *MINUTES
+                && one.status != FollowUpState::Cancelled
+                && !is_approved(one),
         ),
         ("updateFollowUp", write, is_open),
         ("escalateFollowUp", write, is_open && one.kind != FollowUpKind::Notice),

@@ -31,6 +31,13 @@ fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
                 lost(value, now.get(name).unwrap_or(&Value::Null), &at, found);
             }
         }
+        // A distribution offered the approval of minutes, which returned 404 there.
+        (Value::Array(then), _)
+            if at.starts_with("/distribution/") && then.contains(&json!("approveMinutes")) =>
+        {
+            let offered = then.iter().filter(|name| *name != "approveMinutes").cloned().collect();
+            lost(&Value::Array(offered), now, at, found);
+        }
         (Value::Array(then), Value::Array(now)) if then.len() == now.len() => {
             for (place, (then, now)) in then.iter().zip(now).enumerate() {
                 lost(then, now, &format!("{at}/{place}"), found);
