@@ -85,7 +85,7 @@ fn letter(path: &LetterTemplatePath) -> Reply<permanence_core::Code> {
 
 /// List letter templates
 ///
-/// Returns the council's own templates, sorted by letter.
+/// Returns the template of each letter that the council's policy requires, and any other of its own, sorted by letter.
 #[op(get "/v1/councils/{council}/letter-templates", tag = "Panel")]
 async fn list_letter_templates(
     who: Authz<scope::PanelRead>,

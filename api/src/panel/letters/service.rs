@@ -1,6 +1,7 @@
 //! The council's templates for letters, and letters as pages.
 
 use permanence_core::Code;
+use permanence_core::rulebook::Policy;
 use permanence_pages::Document;
 
 use super::record::LetterTemplate;
@@ -16,14 +17,34 @@ use crate::service::{Audited, ServiceError, Subject};
 use crate::store::ids::{CaseId, FollowUpId, TemplateId};
 use crate::store::{Conn, StoreError, Tx};
 
-/// Lists the council's own templates, sorted by code.
+/// Lists the council's own templates, and the default for each other letter of its policy, sorted by code.
 ///
 /// # Errors
 /// Any store error.
 pub async fn list(context: &CouncilContext) -> Result<Vec<LetterTemplate>, ServiceError> {
     let council = &context.caller.council;
     let read = async |conn: &mut Conn| letter_template_list(conn, council).await;
-    Ok(context.services.store.read(read).await?)
+    let mut all = context.services.store.read::<_, StoreError, _>(read).await?;
+    let policy = context.council.policy().on(context.services.today());
+    for code in policy.map(letters).unwrap_or_default() {
+        if all.iter().all(|known| known.code != code) {
+            all.push(default(context, code));
+        }
+    }
+    all.sort_by(|one, other| one.code.as_str().cmp(other.code.as_str()));
+    Ok(all)
+}
+
+/// The codes of the letters that a policy can require.
+fn letters(policy: &Policy) -> Vec<Code> {
+    let rulebook = &policy.rulebook;
+    // A rulebook that does not state its follow-ups has one letter for all clauses on letters.
+    if !rulebook.states_follow_ups() && rulebook.clauses.iter().any(|one| one.topic == *"letter") {
+        return Code::new("decision_letter").into_iter().collect();
+    }
+    let stated = rulebook.rules.iter().filter_map(|rule| rule.creates.as_ref());
+    let stated = stated.filter(|one| FollowUpKind::from(one.kind) == FollowUpKind::Letter);
+    stated.filter_map(|one| one.code.clone()).collect()
 }
 
 /// Returns the template of a letter; without one of the council's own, the one that applies to all.
@@ -34,15 +55,19 @@ pub async fn get(context: &CouncilContext, code: Code) -> Result<LetterTemplate,
     let council = &context.caller.council;
     let read = async |conn: &mut Conn| letter_template_get(conn, council, &code).await;
     let own = context.services.store.read(read).await?;
+    Ok(own.unwrap_or_else(|| default(context, code)))
+}
+
+fn default(context: &CouncilContext, code: Code) -> LetterTemplate {
     let now = context.services.now();
-    Ok(own.unwrap_or_else(|| LetterTemplate {
+    LetterTemplate {
         id: TemplateId::generate(),
         code,
         text: text::DEFAULT.to_owned(),
         version: 0,
         created_at: now,
         updated_at: now,
-    }))
+    }
 }
 
 /// Sets the council's own template for a letter. It is checked with invented values first.

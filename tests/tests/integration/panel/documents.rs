@@ -59,6 +59,14 @@ on_both_databases! {
         assert_eq!(agenda["entries"][0]["presenters"], json!([{ "role": "social_worker", "name": null }]));
     }
 
+    async fn only_the_record_of_minutes_offers_their_approval(database: &TestDatabase) {
+        let (_, _, made) = decided(database).await;
+        for (kind, is_offered) in [("record", true), ("distribution", false)] {
+            let minutes = follow_ups(&made, kind).into_iter().find(|one| one["code"] == "minutes").expect("minutes");
+            assert_eq!(minutes["operations"].to_string().contains("approveMinutes"), is_offered, "{minutes}");
+        }
+    }
+
     async fn a_letter_stays_as_it_was_issued(database: &TestDatabase) {
         let (day, _, made) = decided(database).await;
         let letter = follow_ups(&made, "letter")[0].clone();
@@ -66,6 +74,8 @@ on_both_databases! {
         let template = format!("/letter-templates/{code}");
         let known = day.get(Role::PanelChair, &template).await.expect(200).json();
         assert_eq!(known["own"], false);
+        let listed = day.get(Role::PanelChair, "/letter-templates").await.expect(200).json();
+        assert_eq!(listed["items"], json!([known]), "a council finds the codes before it has saved a template");
         let put = async |text: &str, etag: Option<&str>| {
             let put = day.app.put(&day.path(&template)).token(&day.token(Role::PanelAdministrator));
             let put = put.json(&json!({ "text": text }));
