@@ -10,7 +10,7 @@ use crate::config::{Config, LogFormat};
 use crate::imports::service::release_all;
 use crate::plugins;
 
-/// Serves requests until SIGTERM or SIGINT, then lets open requests finish.
+/// Serves requests until SIGTERM or SIGINT, then lets open requests finish and moves their reads to the audit trail.
 ///
 /// # Errors
 ///
@@ -34,6 +34,13 @@ pub fn run(config: Config) -> Result<(), Failure> {
         tracing::info!(%address, docs = format!("http://{address}/docs/"), "serving");
         server.await?;
         release_all(&services).await;
+        // The folder may end with this process, as that of a container does.
+        if let Err(cause) = services.reads.drain(&services.store).await {
+            tracing::error!(
+                error = &cause as &dyn std::error::Error,
+                "reads not moved to the audit trail; keep the folder in `database.reads` for the next start"
+            );
+        }
         Ok(())
     })
 }
