@@ -2,9 +2,12 @@
 
 use std::io::Write;
 
-use crate::store::{StoreError, migrations};
+use crate::causes::with_causes;
+use crate::clock::Clock;
+use crate::panel::follow_ups::upgraded;
+use crate::store::{Moment, Store, StoreError, migrations};
 
-/// Applies pending migrations and prints one line for each.
+/// Applies pending migrations and prints one line for each. With nothing to do it only reads.
 ///
 /// # Errors
 ///
@@ -17,5 +20,25 @@ pub fn run(database: &str, out: &mut impl Write) -> Result<(), StoreError> {
     for version in applied {
         writeln!(out, "Applied {version}.")?;
     }
+    // The caller's thread may have a runtime already.
+    let recorded = std::thread::scope(|scope| scope.spawn(|| record_changes(database)).join());
+    match recorded.unwrap_or(Err(StoreError::Abandoned))? {
+        0 => {}
+        count => writeln!(out, "Recorded the change of {count} notice(s) in the audit trail.")?,
+    }
     Ok(())
+}
+
+/// Adds to the audit trail what migrations have changed in records.
+fn record_changes(database: &str) -> Result<usize, StoreError> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    runtime.block_on(async {
+        let store = match Store::connect(database).await {
+            // A newer version has migrated the database, and has done this too.
+            Err(StoreError::SchemaBehind(_)) => return Ok(0),
+            other => other?,
+        };
+        let recorded = upgraded::record_all(&store, Moment::new(Clock::System.now()).utc()).await;
+        recorded.map_err(|cause| StoreError::unavailable(with_causes(&cause)))
+    })
 }

@@ -19,6 +19,7 @@ use crate::panel::follow_ups::cancellation::cancel_in_txn;
 use crate::panel::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::panel::follow_ups::service::{Draft, Origin, notices};
 use crate::panel::follow_ups::store::{follow_up_create_in_txn, follow_up_list_of_booking};
+use crate::panel::follow_ups::upgraded::is_upgraded;
 use crate::panel::sittings::places::overlaps;
 use crate::panel::sittings::waiting::fill_places_in_txn;
 use crate::policy::ask::CouncilContext;
@@ -66,7 +67,10 @@ impl Due {
             due.removal =
                 removal.map(|one| removal_notices(item, judgement, one)).unwrap_or_default();
         }
-        due.notices.retain(|draft| is_new(draft, &item.notices, &item.booking));
+        // An earlier version has dealt with the notices of this sitting, and it is too late for others.
+        let is_over =
+            item.sitting.held_on < judgement.as_of && item.notices.iter().any(is_upgraded);
+        due.notices.retain(|draft| !is_over && is_new(draft, &item.notices, &item.booking));
         due
     }
 

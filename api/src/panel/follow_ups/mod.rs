@@ -16,4 +16,5 @@ pub(crate) mod routes_management;
 pub(crate) mod routes_notices;
 pub mod service;
 pub mod store;
+pub(crate) mod upgraded;
 pub(crate) mod views;

@@ -281,6 +281,33 @@ pub async fn follow_up_list_to_remind(
     rows.into_iter().map(FollowUp::try_from).collect()
 }
 
+/// Lists follow-ups with this note that are still in their first version.
+///
+/// # Errors
+/// Any database error.
+pub(crate) async fn follow_up_list_first_versions(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    kind: FollowUpKind,
+    note: &str,
+    limit: i64,
+) -> Result<Vec<FollowUp>, StoreError> {
+    let rows: Vec<FollowUpRow> = on!(
+        conn,
+        load(
+            follow_ups::table
+                .filter(follow_ups::council.eq(council.as_str()))
+                .filter(follow_ups::kind.eq(kind.as_str()))
+                .filter(follow_ups::note.eq(note))
+                .filter(follow_ups::version.eq(1))
+                .order(follow_ups::id.asc())
+                .select(FollowUpRow::as_select())
+                .limit(limit)
+        )
+    )?;
+    rows.into_iter().map(FollowUp::try_from).collect()
+}
+
 impl FollowUpRow {
     fn of(council: &CouncilCode, follow_up: &FollowUp) -> Result<Self, StoreError> {
         Ok(Self {

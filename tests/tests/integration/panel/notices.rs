@@ -62,6 +62,39 @@ on_both_databases! {
         assert_eq!(view["notices"][0]["status"], "completed_late", "{view}");
     }
 
+    async fn notices_of_the_first_format_are_upgraded_with_an_audit_event(database: &TestDatabase) {
+        let path = format!("/bookings/{}", booked(database).await);
+        let day = Day::at(database, "derby", "2026-03-19T09:00:00Z").await;
+        let ask = json!({
+            "requestedBy": "team_manager", "decidedBy": "head_of_service_specialist_services", "reason": "It is promised."
+        });
+        day.change(Role::PanelChair, &path, &format!("{path}/removal-override"), &ask).await.expect(200);
+        drop(day);
+        // As that format stored them, and then the statement of its migration.
+        database.run("UPDATE follow_ups SET status = 'completed', version = 1, responsible_role = NULL").await;
+        let kind = if database.is_postgres() { "postgres" } else { "sqlite" };
+        let file = format!("{}/../migrations/{kind}/2026-12-22-000009_notices_and_withdrawals/up.sql", env!("CARGO_MANIFEST_DIR"));
+        let migration = std::fs::read_to_string(file).expect("it is committed");
+        database.run(&migration[migration.find("UPDATE follow_ups").expect("the statement")..]).await;
+        let stored = database.lines("SELECT code AS line FROM follow_ups").await;
+        for is_first in [true, false] {
+            let mut said = Vec::new();
+            permanence_api::cli::migrate::run(database.url(), &mut said).expect("it migrates");
+            assert_eq!(String::from_utf8_lossy(&said).contains("audit trail"), is_first);
+        }
+
+        let day = Day::at(database, "derby", "2026-04-02T09:00:00Z").await;
+        let all = notices(&day, "").await;
+        assert_eq!(all.len(), stored.len(), "none is added after the sitting: {all:?}");
+        let events = day.get(Role::Auditor, "/audit-events?operation=migrateDatabase").await.expect(200).json();
+        assert!(stored.iter().any(|code| code == "removed_from_list"), "{stored:?}");
+        for notice in all {
+            assert_eq!(notice["status"] == "cancelled", notice["code"] == "removed_from_list", "{notice}");
+            let last = events["items"].as_array().expect("events").iter().rfind(|event| event["subjectId"] == notice["id"]);
+            assert_eq!(notice["etag"], format!("\"v{}\"", last.expect("an event")["subjectVersion"]));
+        }
+    }
+
     async fn notices_of_a_case_that_leaves_its_sitting_are_cancelled(database: &TestDatabase) {
         let item = booked(database).await;
         let path = format!("/bookings/{item}");
