@@ -12,5 +12,6 @@ pub(crate) mod store_chain;
 pub mod store_imports;
 pub(crate) mod store_journals;
 pub(crate) mod store_read;
+pub(crate) mod store_recovery;
 mod store_requests;
 pub(crate) mod store_rows;

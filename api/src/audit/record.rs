@@ -111,7 +111,7 @@ pub struct AuditEvent {
 /// The head of a hash chain.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AuditHead {
-    /// Number of events in the chain.
+    /// Position of the last event.
     pub seq: i64,
     /// Hash of the last event.
     pub hash: Vec<u8>,
@@ -156,6 +156,8 @@ pub struct CheckedStretch {
     pub broken_at: Option<i64>,
     /// Whether the end of the chain was reached.
     pub reached_end: bool,
+    /// Number of positions that recoveries have left out.
+    pub skipped: i64,
 }
 
 impl AuditEvent {

@@ -49,7 +49,7 @@ pub struct ListAuditEvents {
 pub struct AuditEventView {
     /// Id.
     pub id: Uuid,
-    /// Position in the council's hash chain.
+    /// Position in the council's hash chain. Numbers are left out only before an event of the type `recovery`.
     #[schema(minimum = 1, example = 4711)]
     pub seq: i64,
     /// Time of the event.

@@ -115,6 +115,7 @@ pub async fn verify_chain(store: &Store, council: &CouncilCode) -> Result<ChainC
     };
     let mut good: Option<AuditHead> = None;
     let mut at_head: Option<Vec<u8>> = None;
+    let mut skipped = 0;
     loop {
         let (council, from) = (council.clone(), good.clone());
         let left = head.seq - from.as_ref().map_or(0, |good| good.seq);
@@ -126,6 +127,7 @@ pub async fn verify_chain(store: &Store, council: &CouncilCode) -> Result<ChainC
                 audit_check(conn, &council, from, left.min(STRIDE)).await
             })
             .await?;
+        skipped += stretch.skipped;
         let reached = stretch.good_until.clone();
         if reached.seq == head.seq {
             at_head = Some(reached.hash.clone());
@@ -137,12 +139,12 @@ pub async fn verify_chain(store: &Store, council: &CouncilCode) -> Result<ChainC
         }
     }
     let good = good.filter(|good| good.seq > 0);
-    let count = good.as_ref().map_or(0, |good| good.seq);
+    let last = good.as_ref().map_or(0, |good| good.seq);
     let broken_at = match at_head {
         Some(hash) if hash == head.hash => None,
         // The last event exists, but its hash differs from the one stored in the head.
         Some(_) => Some(head.seq),
-        None => Some(count + 1),
+        None => Some(last + 1),
     };
-    Ok(ChainCheck { good: count, broken_at, head: good })
+    Ok(ChainCheck { good: last - skipped, broken_at, head: good })
 }

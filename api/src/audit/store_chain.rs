@@ -67,16 +67,16 @@ async fn append_in_txn(
         Conn::Sqlite(sqlite) => {
             for row in &rows {
                 let insert = Prepared(diesel::insert_into(audit_events::table).values(row));
-                diesel::RunQueryDsl::execute(insert, &mut **sqlite)?;
+                sqlite.run(insert)?;
             }
-            diesel::RunQueryDsl::execute(end, &mut **sqlite)?;
+            sqlite.run(end)?;
         }
     }
     Ok(())
 }
 
 /// Advances and locks the head; returns its new position with the previous hash.
-async fn advance_head(
+pub(super) async fn advance_head(
     tx: &mut Tx,
     council: &CouncilCode,
     by: i64,

@@ -10,6 +10,7 @@ use permanence_core::CouncilCode;
 use super::read_journal::ReadKind;
 use super::record::{AuditEvent, AuditFilter, AuditHead, CheckedStretch};
 use super::store_chain::GENESIS;
+use super::store_recovery::RECOVERY;
 use super::store_rows::AuditRow;
 use crate::store::conn::on;
 use crate::store::ids::{AnyId, CareEventId, CaseId};
@@ -266,6 +267,7 @@ pub async fn audit_check(
 ) -> Result<CheckedStretch, StoreError> {
     let mut good = after.unwrap_or(AuditHead { seq: 0, hash: GENESIS.to_vec() });
     let until = good.seq.saturating_add(limit);
+    let mut skipped = 0;
     loop {
         let rows = chain_after(conn, council, good.seq, until, limit).await?;
         // No row ends within this section: the next row, if there is one, extends beyond it.
@@ -276,15 +278,20 @@ pub async fn audit_check(
         };
         let reached_end = rows.is_empty() && good.seq < until;
         if rows.is_empty() {
-            return Ok(CheckedStretch { good_until: good, broken_at: None, reached_end });
+            return Ok(CheckedStretch { good_until: good, broken_at: None, reached_end, skipped });
         }
         for row in rows {
+            let before = good.seq;
             if !row.follow(&mut good) {
                 return Ok(CheckedStretch {
                     broken_at: Some(good.seq + 1),
                     good_until: good,
                     reached_end: false,
+                    skipped,
                 });
+            }
+            if row.subject_kind == RECOVERY {
+                skipped += good.seq - before - 1;
             }
         }
     }

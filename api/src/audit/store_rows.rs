@@ -12,6 +12,7 @@ use sha2::{Digest as _, Sha256};
 use uuid::Uuid;
 
 use super::record::{Actor, AuditEvent, AuditHead, CaseChanges, Event};
+use super::store_recovery::RECOVERY;
 use crate::store::ids::{AnyId, AuditEventId, CaseId, ImportId};
 use crate::store::schema::audit_events;
 use crate::store::{Moment, StoreError};
@@ -219,7 +220,8 @@ impl AuditRow {
     }
 
     fn follow_with(&self, own: &Own<'_>, hash: &[u8], good: &mut AuditHead) -> bool {
-        let is_good = own.seq == good.seq + 1 && self.digest(&good.hash, own).as_slice() == hash;
+        let is_next = own.seq == good.seq + 1 || (own.kind == RECOVERY && own.seq > good.seq);
+        let is_good = is_next && self.digest(&good.hash, own).as_slice() == hash;
         if is_good {
             good.seq = own.seq;
             good.hash = hash.to_vec();

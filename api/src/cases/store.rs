@@ -229,7 +229,7 @@ pub async fn case_create_all_in_txn(
         Conn::Sqlite(sqlite) => {
             for row in rows {
                 let insert = Prepared(diesel::insert_into(cases::table).values(&row));
-                diesel::RunQueryDsl::execute(insert, &mut **sqlite)?;
+                sqlite.run(insert)?;
             }
         }
     }
@@ -263,7 +263,7 @@ pub async fn case_update_all_in_txn(
                     .find((council.as_str(), row.id))
                     .filter(cases::version.eq(row.version - 1));
                 let update = Prepared(diesel::update(stored).set(&row));
-                count += diesel::RunQueryDsl::execute(update, &mut **sqlite)?;
+                count += sqlite.run(update)?;
             }
             count
         }

@@ -13,10 +13,11 @@ use clap::Args;
 use super::Failure;
 use crate::audit::service::verify_chain;
 use crate::audit::store::audit_councils;
+use crate::audit::store_recovery::recovery_record_in_txn;
 use crate::causes::with_causes;
 use crate::clock::Clock;
 use crate::config::Config;
-use crate::store::{Conn, Location, Store, StoreError, copies};
+use crate::store::{Conn, Location, Store, StoreError, Tx, copies};
 
 /// The database in a backup.
 const DATABASE: &str = "permanence.db";
@@ -34,10 +35,14 @@ pub struct BackupOptions {
 #[derive(Debug, Args)]
 pub struct RestoreOptions {
     /// Folder with the backup
-    folder: PathBuf,
+    #[arg(required_unless_present = "record_only")]
+    folder: Option<PathBuf>,
     /// Replace an existing database; it is kept beside the new one
     #[arg(long)]
     replace: bool,
+    /// Only record that the database was put back by other means, such as a snapshot of its disk
+    #[arg(long, conflicts_with_all = ["folder", "replace"])]
+    record_only: bool,
 }
 
 /// Copies the database and the read journal, also while the server works.
@@ -88,12 +93,13 @@ pub fn restore(
     config: &Config,
     out: &mut impl Write,
 ) -> Result<(), Failure> {
+    let Some(backup) = options.folder.as_deref().filter(|_| !options.record_only) else {
+        return record_recovery(config, out);
+    };
     let database = file_of(config)?;
-    let copy = options.folder.join(DATABASE);
+    let copy = backup.join(DATABASE);
     if !copy.is_file() {
-        return Err(
-            format!("{} is not a backup: it has no {DATABASE}", options.folder.display()).into()
-        );
+        return Err(format!("{} is not a backup: it has no {DATABASE}", backup.display()).into());
     }
     copies::check(&copy).map_err(|cause| explain("the backup cannot be used", &cause))?;
     if database.exists() && !options.replace {
@@ -104,7 +110,10 @@ pub fn restore(
         fs::create_dir_all(folder)?;
     }
     let former = copies::put_back(&copy, &database, &aside(&database, now))
-        .map_err(|cause| explain("nothing was restored; stop the server first", &cause))?;
+        .map_err(|cause| match cause.is_damage() {
+            true => explain("nothing was restored; stop the server, and move the database and its -wal file away", &cause),
+            false => explain("nothing was restored; stop the server first", &cause),
+        })?;
     if let Some(former) = former {
         writeln!(out, "The former database is now {}.", former.display())?;
     }
@@ -113,13 +122,24 @@ pub fn restore(
         fs::rename(&reads, aside(&reads, now))?;
     }
     private_folder(&reads)?;
-    for (name, mut journal) in journals(&options.folder.join(READS))? {
+    for (name, mut journal) in journals(&backup.join(READS))? {
         let mut file = private_file(&reads.join(name))?;
         std::io::copy(&mut journal, &mut file)?;
         file.sync_all()?;
     }
-    writeln!(out, "Restored {} from {}.", database.display(), options.folder.display())?;
+    writeln!(out, "Restored {} from {}.", database.display(), backup.display())?;
     verify(config, out)
+}
+
+/// Lets every council's audit trail continue at positions that were never used.
+fn record_recovery(config: &Config, out: &mut impl Write) -> Result<(), Failure> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let recorded = runtime.block_on(async {
+        let store = Store::connect(&config.database.url).await?;
+        store.write(async |tx: &mut Tx| recovery_record_in_txn(tx).await).await
+    });
+    recorded.map_err(|cause| explain("database", &cause))?;
+    Ok(writeln!(out, "Recorded the restore in the audit trail of every council.")?)
 }
 
 /// Verifies the audit trail of every council in the database.
@@ -161,10 +181,10 @@ pub fn verify(config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     })
 }
 
-/// The path of the SQLite file.
+/// The path of the SQLite file itself, if the configuration names a link to it.
 fn file_of(config: &Config) -> Result<PathBuf, Failure> {
-    match Location::parse(&config.database.url) {
-        Location::Sqlite(file) => Ok(file),
+    match Location::parse(&config.database.url)? {
+        Location::Sqlite(file) => Ok(copies::target(&file)),
         Location::Postgres(_) => Err(
             "this command is for SQLite; for PostgreSQL use pg_dump and pg_restore, as docs/postgresql.md describes".into(),
         ),

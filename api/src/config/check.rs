@@ -3,6 +3,7 @@
 use reqwest::Url;
 
 use super::{Config, ConfigError, Cors, Issuer, Server, bad};
+use crate::store::Location;
 
 impl Config {
     /// Returns the first error that the types do not detect.
@@ -24,6 +25,9 @@ impl Config {
         if self.database.url.is_empty() {
             return Err(bad("database.url", "must not be empty"));
         }
+        Location::parse(&self.database.url).map_err(|cause| bad("database.url", cause))?;
+        Location::parse(&self.database.migration_url)
+            .map_err(|cause| bad("database.migration_url", cause))?;
         for (at, folder) in self.imports.folders.iter().enumerate() {
             if !folder.path.is_dir() {
                 let key = format!("imports.folders[{at}].path");

@@ -101,6 +101,8 @@ pub struct Server {
 pub struct Database {
     /// Path of an SQLite file, or URL of a PostgreSQL server.
     pub url: String,
+    /// URL with which migrations are applied; empty for the same.
+    pub migration_url: String,
     /// Folder of the read journal; empty for the default.
     pub reads: String,
     /// Folder for the files of imports in progress; empty for the default.
@@ -108,18 +110,23 @@ pub struct Database {
 }
 
 impl Database {
+    /// The URL with which migrations are applied.
+    pub fn url_for_migrations(&self) -> &str {
+        if self.migration_url.is_empty() { &self.url } else { &self.migration_url }
+    }
+
     /// The folder of the read journal. By default it is next to the SQLite file.
     pub fn reads_folder(&self) -> PathBuf {
         if !self.reads.is_empty() {
             return PathBuf::from(&self.reads);
         }
         match Location::parse(&self.url) {
-            Location::Sqlite(file) => {
+            Ok(Location::Sqlite(file)) => {
                 let mut name = file.into_os_string();
                 name.push(".reads");
                 PathBuf::from(name)
             }
-            Location::Postgres(_) => PathBuf::from("permanence.reads"),
+            _ => PathBuf::from("permanence.reads"),
         }
     }
 

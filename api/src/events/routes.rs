@@ -3,12 +3,14 @@
 use permanence_api_macros::{dto, op};
 use uuid::Uuid;
 
+use super::service::has_reached;
 use super::views::EventView;
 use crate::app::State;
 use crate::audit::service;
 use crate::audit::store::AuditFilter;
 use crate::auth::{Authz, scope};
 use crate::http::{Listing, Page, Query, Reply, Routes};
+use crate::problem::{FieldError, Place, Problem, ProblemCode};
 
 /// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
@@ -34,6 +36,9 @@ pub struct ListEvents {
 /// the record for its content. Changes are never missing and never appear later between others, so a client that stores the
 /// `sequence` of its last event can continue after it at any time, or begin again with the first.
 ///
+/// After a restore or a failover of the database the feed continues with `permanence.recovery.created`, at a much higher
+/// `sequence`. A position that the feed has not reached returns 400 with the error `unknown_position`.
+///
 /// A page can be shorter than the limit, or empty, and still have a next page.
 #[op(get "/v1/councils/{council}/events", tag = "Integration")]
 async fn list_events(
@@ -45,7 +50,20 @@ async fn list_events(
     let after: Option<i64> = listing.after(&query.0)?;
     let filter = AuditFilter { case_id: query.case_id.map(Into::into), ..AuditFilter::default() };
     let (caller, after) = (who.caller(), after.unwrap_or(query.since));
+    if !has_reached(&state.services, &caller, after).await? {
+        return Err(unknown_position());
+    }
     let (events, next) =
         service::changes(&state.services, &caller, filter, after, query.limit).await?;
     listing.page(events.into_iter().map(|event| EventView::new(&caller.council, event)), next)
+}
+
+fn unknown_position() -> Problem {
+    let cause =
+        "The feed has not reached this position: the database is an earlier copy, or another one.";
+    Problem::new(
+        ProblemCode::BadQuery,
+        "Start again with `since=0`, and read again the records that you keep.",
+    )
+    .with([FieldError::at(Place::Query, "/since", "unknown_position", cause)])
 }

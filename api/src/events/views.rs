@@ -31,7 +31,8 @@ pub struct EventView {
     pub subject: Option<String>,
     /// Time of the change.
     pub time: DateTime<Utc>,
-    /// Position in the feed. It increases with every event of the council.
+    /// Position in the feed. It increases with every event of the council and is never used again. Compare it as a 64-bit
+    /// number, not as text.
     #[rule(len(1, 20))]
     #[schema(example = "4711")]
     pub sequence: String,
@@ -60,6 +61,12 @@ pub struct EventData {
     /// True if this change restricted the case, false if it ended the restriction, otherwise absent. Clients without access to a
     /// restricted case get no other event about it: hide your copy unless you can still read the case.
     pub restricted: Option<bool>,
+    /// Only in `permanence.recovery.created`: the last position that the database still had. The changes of events between that
+    /// one and this one are lost.
+    #[rule(len(1, 20))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "4700")]
+    pub last_kept_sequence: Option<String>,
 }
 
 impl EventView {
@@ -78,6 +85,7 @@ impl EventView {
             sequence: event.seq.to_string(),
             data: EventData {
                 restricted,
+                last_kept_sequence: event.last_kept_seq().map(|seq| seq.to_string()),
                 operation: event.operation,
                 record_kind: event.subject_kind,
                 record_id,

@@ -55,7 +55,7 @@ pub async fn import_issues_add_in_txn(
         Conn::Sqlite(sqlite) => {
             for row in rows {
                 let insert = Prepared(diesel::insert_into(import_issues::table).values(&row));
-                diesel::RunQueryDsl::execute(insert, &mut **sqlite)?;
+                sqlite.run(insert)?;
             }
         }
     }

@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use std::time::{Duration, Instant};
 
 use aws_lc_rs::aead::{AES_256_GCM, Aad, NONCE_LEN, Nonce, RandomizedNonceKey};
 use permanence_core::CouncilCode;
@@ -10,6 +11,9 @@ use super::{ServiceError, Services};
 use crate::store::cursor_keys::{cursor_key_create_in_txn, cursor_key_get};
 use crate::store::{Conn, StoreError, Tx};
 
+/// Time after which a key is read again, because a failover can lose it, and another server then creates a new one.
+const READ_AGAIN_AFTER: Duration = Duration::from_secs(2);
+
 /// The key for the cursors of one council.
 #[derive(Debug)]
 pub struct CursorKey(RandomizedNonceKey);
@@ -17,7 +21,7 @@ pub struct CursorKey(RandomizedNonceKey);
 /// The keys that this process uses.
 #[derive(Debug, Default)]
 pub struct CursorKeys {
-    stored: Mutex<HashMap<CouncilCode, Arc<CursorKey>>>,
+    stored: Mutex<HashMap<CouncilCode, (Arc<CursorKey>, Instant)>>,
     /// The key for councils whose key cannot be stored at the moment. Its cursors end with this process.
     temporary: OnceLock<Arc<CursorKey>>,
 }
@@ -71,7 +75,7 @@ pub async fn cursor_key(
 ) -> Result<Arc<CursorKey>, ServiceError> {
     let keys = &services.cursor_keys.stored;
     let known = keys.lock().unwrap_or_else(PoisonError::into_inner).get(council).cloned();
-    if let Some(key) = known {
+    if let Some((key, _)) = known.filter(|(_, read_at)| read_at.elapsed() < READ_AGAIN_AFTER) {
         return Ok(key);
     }
     let get = async |conn: &mut Conn| cursor_key_get(conn, council).await;
@@ -84,7 +88,8 @@ pub async fn cursor_key(
         },
     };
     let key = Arc::new(CursorKey::new(&stored)?);
-    keys.lock().unwrap_or_else(PoisonError::into_inner).insert(council.clone(), Arc::clone(&key));
+    let entry = (Arc::clone(&key), Instant::now());
+    keys.lock().unwrap_or_else(PoisonError::into_inner).insert(council.clone(), entry);
     Ok(key)
 }
 

@@ -3,9 +3,8 @@
 use std::ops::{Deref, DerefMut};
 use std::sync::Arc;
 
-use diesel::SqliteConnection;
-
 use super::postgres::PgConn;
+use super::sqlite::SqliteConn;
 use crate::audit::store_rows::Recorded;
 
 /// A connection to either database.
@@ -13,7 +12,7 @@ pub enum Conn {
     /// PostgreSQL: shared, so that queries of several callers can be pipelined.
     Pg(Arc<PgConn>),
     /// SQLite: one caller at a time.
-    Sqlite(Box<SqliteConnection>),
+    Sqlite(SqliteConn),
 }
 
 /// A connection with an open transaction.
@@ -64,7 +63,8 @@ macro_rules! on {
             $crate::store::conn::Conn::Sqlite(sqlite) => {
                 #[allow(dead_code, reason = "only boxed queries use it")]
                 type Db = ::diesel::sqlite::Sqlite;
-                ::diesel::RunQueryDsl::$method($query, &mut **sqlite)
+                let answer = ::diesel::RunQueryDsl::$method($query, &mut **sqlite);
+                sqlite.noted(answer)
             }
         }
     };
@@ -88,7 +88,9 @@ impl Conn {
         match self {
             Self::Pg(shared) => shared.batch(sql).await,
             Self::Sqlite(sqlite) => {
-                diesel::connection::SimpleConnection::batch_execute(&mut **sqlite, sql)
+                let answer =
+                    diesel::connection::SimpleConnection::batch_execute(&mut **sqlite, sql);
+                sqlite.noted(answer)
             }
         }
     }

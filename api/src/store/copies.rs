@@ -4,12 +4,15 @@
 
 use std::fs::{File, remove_file, rename};
 use std::io::ErrorKind;
+use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 
+use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::Text;
 use diesel::{Connection as _, RunQueryDsl as _, SqliteConnection};
 
-use super::{StoreError, sqlite};
+use super::StoreError;
+use super::sqlite::{self, RESTORED, SqliteConn};
 
 /// Writes the state of the database at this moment to a new file. Neither readers nor writers wait.
 ///
@@ -20,7 +23,7 @@ pub fn copy(database: &Path, to: &Path) -> Result<(), StoreError> {
     let mut conn = open(database)?;
     let query = diesel::sql_query("VACUUM INTO ?");
     query.bind::<Text, _>(text(to)?).execute(&mut *conn)?;
-    Ok(File::open(to)?.sync_all()?)
+    finish(to)
 }
 
 /// Checks that a copy is a whole database.
@@ -55,7 +58,7 @@ pub fn check(copy: &Path) -> Result<(), StoreError> {
 pub fn put_back(copy: &Path, database: &Path, aside: &Path) -> Result<Option<PathBuf>, StoreError> {
     let fresh = beside(database, ".restoring");
     std::fs::copy(copy, &fresh)?;
-    File::open(&fresh)?.sync_all()?;
+    finish(&fresh)?;
     let former = match database.exists() {
         true => {
             close(database)?;
@@ -77,6 +80,27 @@ pub fn put_back(copy: &Path, database: &Path, aside: &Path) -> Result<Option<Pat
     Ok(former)
 }
 
+/// The file that a path leads to, through symbolic links. It need not exist.
+pub(crate) fn target(path: &Path) -> PathBuf {
+    // As many as Linux follows.
+    const MAX_LINKS: usize = 40;
+    let follow = |link: &PathBuf| Some(link.parent()?.join(link.read_link().ok()?));
+    let chain = std::iter::successors(Some(path.to_owned()), follow);
+    chain.take(MAX_LINKS).last().unwrap_or_else(|| path.to_owned())
+}
+
+/// Marks a new file as a copy, so that the first write to it records a recovery, and syncs it.
+fn finish(copy: &Path) -> Result<(), StoreError> {
+    // It has the permissions of its original, and a backup may be write-protected.
+    let mut permissions = copy.metadata()?.permissions();
+    permissions.set_mode(permissions.mode() | 0o600);
+    std::fs::set_permissions(copy, permissions)?;
+    let mut conn = SqliteConnection::establish(text(copy)?).map_err(StoreError::unavailable)?;
+    conn.batch_execute(RESTORED)?;
+    drop(conn);
+    Ok(File::open(copy)?.sync_all()?)
+}
+
 /// Moves the log into the database and removes it, which SQLite only does if nobody else has the database open.
 fn close(database: &Path) -> Result<(), StoreError> {
     #[derive(diesel::QueryableByName)]
@@ -93,7 +117,7 @@ fn close(database: &Path) -> Result<(), StoreError> {
     }
 }
 
-fn open(database: &Path) -> Result<Box<SqliteConnection>, StoreError> {
+fn open(database: &Path) -> Result<SqliteConn, StoreError> {
     if !database.exists() {
         return Err(StoreError::unavailable("the database file does not exist"));
     }

@@ -56,6 +56,12 @@ impl StoreError {
     pub(crate) fn unavailable(cause: impl Into<Box<dyn Error + Send + Sync>>) -> Self {
         Self::Unavailable(with_causes(cause.into().as_ref()))
     }
+
+    /// Whether SQLite found that its file is damaged.
+    pub(crate) fn is_damage(&self) -> bool {
+        let Self::Database(cause) = self else { return false };
+        matches!(&**cause, DieselError::DatabaseError(_, info) if is_damage(info.message()))
+    }
 }
 
 impl From<serde_json::Error> for StoreError {
@@ -111,13 +117,21 @@ fn is_ended(message: &str) -> bool {
     message.starts_with("terminating connection") || message.starts_with("the database system is")
 }
 
+/// Whether this is SQLite's message for a damaged file.
+pub(super) fn is_damage(message: &str) -> bool {
+    const SQLITE: [&str; 3] =
+        ["database disk image is malformed", "file is not a database", "malformed database schema"];
+    SQLITE.iter().any(|start| message.starts_with(start))
+}
+
 /// Whether the database cannot use its files at the moment. Its messages are fixed, and diesel does not pass on its codes.
-fn is_storage_failure(message: &str) -> bool {
-    const SQLITE: [&str; 4] = [
-        "attempt to write a readonly database",
-        "database or disk is full",
-        "disk I/O error",
-        "unable to open database file",
-    ];
-    SQLITE.contains(&message) || message.ends_with("No space left on device")
+pub(super) fn is_storage_failure(message: &str) -> bool {
+    is_access_failure(message)
+        || ["database or disk is full", "disk I/O error"].contains(&message)
+        || message.ends_with("No space left on device")
+}
+
+/// Whether SQLite could not open its files for writing.
+pub(super) fn is_access_failure(message: &str) -> bool {
+    ["attempt to write a readonly database", "unable to open database file"].contains(&message)
 }

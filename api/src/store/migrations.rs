@@ -4,7 +4,7 @@ use std::fs::File;
 use std::path::Path;
 
 use diesel::backend::Backend;
-use diesel::dsl::sql;
+use diesel::dsl::{Select, sql};
 use diesel::migration::MigrationSource;
 use diesel::pg::Pg;
 use diesel::sql_types::Bool;
@@ -17,6 +17,7 @@ use diesel_migrations::{EmbeddedMigrations, MigrationHarness, embed_migrations};
 use super::conn::on;
 use super::postgres::{Connector, Purpose};
 use super::{Conn, Location, StoreError, sqlite};
+use applied_versions::__diesel_schema_migrations as versions_table;
 
 const POSTGRES: EmbeddedMigrations = embed_migrations!("../migrations/postgres");
 const SQLITE: EmbeddedMigrations = embed_migrations!("../migrations/sqlite");
@@ -33,22 +34,31 @@ mod applied_versions {
 /// Applies pending migrations and returns their names.
 ///
 /// Creates the SQLite file if it does not exist. Several processes can call this at the same time: one applies the migrations,
-/// and the others wait for it.
+/// and the others wait for it. If none is pending, the right to read is enough.
 ///
 /// # Errors
 ///
 /// If the database is not available or a statement fails. The database is then as it was before.
 pub fn run(url: &str) -> Result<Vec<String>, StoreError> {
-    match Location::parse(url) {
+    match Location::parse(url)? {
         Location::Sqlite(path) => {
             let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
             let folder = folder.unwrap_or(Path::new("."));
             std::fs::create_dir_all(folder)?;
             let _alone = alone_in(folder);
             let mut conn = sqlite::connect(&path)?;
+            if is_complete(versions().load(&mut *conn))? {
+                return Ok(Vec::new());
+            }
             conn.exclusive_transaction(|conn| apply(conn, SQLITE))
         }
-        Location::Postgres(url) => on_postgres(url, |conn| apply(conn, POSTGRES)),
+        Location::Postgres(url) => on_postgres(url, |conn| {
+            // In a savepoint, because an error would abort the transaction.
+            match is_complete(conn.transaction(|conn| versions().load(conn)))? {
+                true => Ok(Vec::new()),
+                false => apply(conn, POSTGRES),
+            }
+        }),
     }
 }
 
@@ -58,10 +68,21 @@ pub fn run(url: &str) -> Result<Vec<String>, StoreError> {
 ///
 /// If the database is not available or a statement fails.
 pub fn revert_all(url: &str) -> Result<Vec<String>, StoreError> {
-    match Location::parse(url) {
+    match Location::parse(url)? {
         Location::Sqlite(path) => revert(&mut *sqlite::connect(&path)?, SQLITE),
         Location::Postgres(url) => on_postgres(url, |conn| revert(conn, POSTGRES)),
     }
+}
+
+/// The query for the applied versions.
+fn versions() -> Select<versions_table::table, versions_table::version> {
+    versions_table::table.select(versions_table::version)
+}
+
+/// Whether every migration is among these versions. If they cannot be read, applying the migrations reports why.
+fn is_complete(applied: diesel::QueryResult<Vec<String>>) -> Result<bool, StoreError> {
+    let applied = applied.unwrap_or_default();
+    Ok(known()?.iter().all(|version| applied.contains(version)))
 }
 
 fn apply<DB: Backend>(
@@ -89,7 +110,7 @@ fn revert<DB: Backend>(
 fn failed(name: Option<&str>, cause: Box<dyn std::error::Error + Send + Sync>) -> StoreError {
     let cause = cause.to_string();
     let hint = if cause.contains("permission denied") || cause.contains("must be owner") {
-        ". Run `permanence migrate` as the role that owns the tables"
+        ". Set `database.migration_url` to the URL of the role that owns the tables"
     } else {
         ""
     };
@@ -103,7 +124,6 @@ fn failed(name: Option<&str>, cause: Box<dyn std::error::Error + Send + Sync>) -
 
 /// The versions applied to a database; empty if it has never been migrated. The role needs no rights but to read.
 pub(crate) async fn applied(conn: &mut Conn) -> Result<Vec<String>, StoreError> {
-    use applied_versions::__diesel_schema_migrations::dsl;
     let exists = match conn.either() {
         Conn::Pg(_) => "to_regclass('__diesel_schema_migrations') IS NOT NULL",
         Conn::Sqlite(_) => {
@@ -114,8 +134,7 @@ pub(crate) async fn applied(conn: &mut Conn) -> Result<Vec<String>, StoreError> 
     if !exists {
         return Ok(Vec::new());
     }
-    let versions = dsl::__diesel_schema_migrations.select(dsl::version).order(dsl::version.asc());
-    Ok(on!(conn, load(versions))?)
+    Ok(on!(conn, load(versions().order(versions_table::version.asc())))?)
 }
 
 /// Checks that the applied migrations are exactly those of this program.

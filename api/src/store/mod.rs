@@ -14,7 +14,7 @@ pub mod idempotency;
 pub mod ids;
 pub(crate) mod keyed;
 pub mod keyset;
-mod log_sync;
+mod location;
 pub mod migrations;
 pub(crate) mod postgres;
 pub(crate) mod prepared;
@@ -23,7 +23,6 @@ pub(crate) mod sqlite;
 pub mod types;
 pub(crate) mod work;
 
-use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use futures_util::FutureExt as _;
@@ -31,10 +30,11 @@ use futures_util::future::LocalBoxFuture;
 
 pub use conn::{Conn, Tx};
 pub use error::StoreError;
+pub(crate) use location::Location;
 pub use types::{Document, Moment};
 
 use postgres::PgPool;
-use sqlite::SqlitePool;
+use sqlite::{Size, SqlitePool};
 use work::{Movable, Outcome, Work, typed};
 
 /// The database with the records of all councils; clones share the same connections.
@@ -49,25 +49,6 @@ enum Backend {
     Sqlite(Arc<SqlitePool>),
 }
 
-/// Location of a database.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Location {
-    Postgres(String),
-    Sqlite(PathBuf),
-}
-
-impl Location {
-    /// `postgres://…` and `postgresql://…` are servers; anything else is a file path, optionally prefixed with `sqlite:`.
-    pub(crate) fn parse(url: &str) -> Self {
-        if url.starts_with("postgres://") || url.starts_with("postgresql://") {
-            return Self::Postgres(url.to_owned());
-        }
-        let path =
-            url.strip_prefix("sqlite://").or_else(|| url.strip_prefix("sqlite:")).unwrap_or(url);
-        Self::Sqlite(Path::new(path).to_owned())
-    }
-}
-
 impl Store {
     /// Opens the database at `url`: `postgres://…`, or the path of an SQLite file.
     ///
@@ -75,7 +56,7 @@ impl Store {
     ///
     /// If the database is not available, or its schema does not match this version (see [`migrations::run`]).
     pub async fn connect(url: &str) -> Result<Self, StoreError> {
-        let backend = match Location::parse(url) {
+        let backend = match Location::parse(url)? {
             Location::Postgres(url) => {
                 let pool = PgPool::new(&url)?;
                 pool.check().await?;
@@ -136,7 +117,6 @@ impl Store {
     ///
     /// Every index begins with the council. While PostgreSQL believes that a table is nearly empty, all of them look equal, and
     /// it may check each foreign key by reading all cases of the council. Autovacuum corrects that, but only after minutes.
-    /// A role that does not own the tables gets a warning from the database, and waits for autovacuum.
     ///
     /// # Errors
     ///
@@ -165,14 +145,14 @@ impl Store {
     {
         let outcome = match &self.backend {
             Backend::Pg(pool) => pool.write(Box::new(move || Box::new(work.clone()))).boxed_local(),
-            Backend::Sqlite(_) => self.backend.write_once(Box::new(work)),
+            Backend::Sqlite(pool) => pool.write(Box::new(work), Size::Small).boxed_local(),
         };
         outcome.map(typed)
     }
 
     /// Like [`Store::write`] without a repetition after a conflict, for batches that are too large to copy.
     ///
-    /// The caller handles [`StoreError::Busy`] itself.
+    /// The caller handles [`StoreError::Busy`] itself. With SQLite it does not share its commit with other writes.
     ///
     /// # Errors
     ///
@@ -205,7 +185,7 @@ impl Backend {
     fn write_once(&self, work: Movable<Tx>) -> LocalBoxFuture<'_, Outcome> {
         match self {
             Self::Pg(pool) => Box::pin(pool.write_once(work)),
-            Self::Sqlite(pool) => Box::pin(pool.write(work)),
+            Self::Sqlite(pool) => Box::pin(pool.write(work, Size::Large)),
         }
     }
 }

@@ -59,7 +59,7 @@ pub async fn care_event_create_in_txn(
         Conn::Sqlite(sqlite) => {
             for row in rows {
                 let insert = Prepared(diesel::insert_into(care_events::table).values(&row));
-                diesel::RunQueryDsl::execute(insert, &mut **sqlite)?;
+                sqlite.run(insert)?;
             }
         }
     }
@@ -93,7 +93,7 @@ pub async fn care_event_update_all_in_txn(
                     .find((council.as_str(), row.id))
                     .filter(care_events::version.eq(row.version - 1));
                 let update = Prepared(diesel::update(stored).set(&row));
-                count += diesel::RunQueryDsl::execute(update, &mut **sqlite)?;
+                count += sqlite.run(update)?;
             }
             count
         }

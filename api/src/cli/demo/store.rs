@@ -10,7 +10,7 @@ use crate::store::{Conn, Location, StoreError, migrations, sqlite};
 
 /// Whether the database has a case of any council. The tables can be missing or belong to another version.
 pub async fn has_cases(url: &str) -> Result<bool, StoreError> {
-    match Location::parse(url) {
+    match Location::parse(url)? {
         Location::Postgres(url) => typed(PgPool::new(&url)?.read(Box::new(find)).await),
         Location::Sqlite(path) if path.exists() => {
             find(&mut Conn::Sqlite(sqlite::connect(&path)?)).await

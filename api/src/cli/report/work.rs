@@ -75,7 +75,8 @@ async fn open(
     let url = folder.join("report.db").display().to_string();
     migrations::run(&url)?;
     let store = Store::connect(&url).await?;
-    config.database = Database { url, reads: String::new(), scratch: String::new() };
+    config.database =
+        Database { url, reads: String::new(), scratch: String::new(), ..config.database };
     let (clock, auth) = (config.clock()?, Authenticator::new(&config.auth, &config.limits, None));
     let services = AppState::new(config, clock, auth, store, councils)?.services;
     let caller = Caller {

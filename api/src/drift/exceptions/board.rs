@@ -2,7 +2,7 @@
 //!
 //! The audit trail tells which cases changed, because each change has a position in the council's chain. So the findings
 //! are right with several servers on one database, and a page of overdue children does not need a new evaluation of the
-//! whole caseload.
+//! whole caseload. A restore or a failover is an event of the whole council at a new position, so it drops everything.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};

@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashMap};
 use std::sync::{Mutex, PoisonError};
 
-use chrono::NaiveDate;
+use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::Code;
 use permanence_core::evaluation::FollowUpKind;
 use permanence_core::rulebook::Policy;
@@ -30,7 +30,10 @@ const PAGE: i64 = 200;
 
 /// Versions of undecided bookings on past sittings for which nothing was due. The passing of time changes nothing for them
 /// any more, so they are not assessed for every list.
-static FINAL: Mutex<BTreeSet<(BookingId, i64)>> = Mutex::new(BTreeSet::new());
+static FINAL: Mutex<BTreeSet<Version>> = Mutex::new(BTreeSet::new());
+
+/// A version of a booking. It includes the time, because a failover can lose a version, whose number is then used again.
+type Version = (BookingId, i64, DateTime<Utc>);
 
 /// Number of versions that are kept.
 const MOST_FINAL: usize = 100_000;
@@ -117,7 +120,7 @@ pub(crate) async fn settle(
         let full = i64::try_from(page.len()).is_ok_and(|count| count == PAGE);
         after = page.last().map(|placed| placed.booking.id);
         for Placed { booking, panel, held_on } in page {
-            let version = (booking.id, booking.version);
+            let version = (booking.id, booking.version, booking.updated_at);
             let settled = known.entry(booking.case_id).or_default();
             if !may_be_due(policy, &booking, (&panel, held_on), as_of, work)
                 || settled.contains(&booking.id)
@@ -214,11 +217,11 @@ pub(crate) async fn settle_case(
 }
 
 /// Whether nothing more can become due for this version of a booking.
-fn is_final(version: (BookingId, i64)) -> bool {
+fn is_final(version: Version) -> bool {
     FINAL.lock().unwrap_or_else(PoisonError::into_inner).contains(&version)
 }
 
-fn keep_final(version: (BookingId, i64)) {
+fn keep_final(version: Version) {
     let mut all = FINAL.lock().unwrap_or_else(PoisonError::into_inner);
     if all.len() >= MOST_FINAL {
         all.clear();

@@ -2,6 +2,7 @@
 
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Instant;
 
 use diesel::QueryResult;
 use diesel::result::{DatabaseErrorKind, Error as DieselError};
@@ -17,6 +18,7 @@ pub struct PgConn {
     driver: AbortHandle,
     sent: AtomicU32,
     trouble: Mutex<Option<Trouble>>,
+    continuous_at: Mutex<Option<Instant>>,
 }
 
 /// What the error of a statement means for its transaction.
@@ -36,7 +38,14 @@ impl PgConn {
         closed: Arc<AtomicBool>,
         driver: AbortHandle,
     ) -> Self {
-        Self { inner, closed, driver, sent: AtomicU32::new(0), trouble: Mutex::default() }
+        Self {
+            inner,
+            closed,
+            driver,
+            sent: AtomicU32::new(0),
+            trouble: Mutex::default(),
+            continuous_at: Mutex::default(),
+        }
     }
 
     /// The connection for diesel-async, which needs only a shared reference. Each statement asks for it once.
@@ -84,6 +93,15 @@ impl PgConn {
     /// The first trouble since the last call.
     pub(super) fn take_trouble(&self) -> Option<Trouble> {
         self.trouble.lock().unwrap_or_else(PoisonError::into_inner).take()
+    }
+
+    /// When this connection last found that no recovery has to be recorded.
+    pub(super) fn continuous_at(&self) -> Option<Instant> {
+        *self.continuous_at.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(super) fn note_continuous(&self) {
+        *self.continuous_at.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
     }
 
     /// The number of statements sent so far; it wraps around.

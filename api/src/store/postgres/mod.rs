@@ -9,6 +9,7 @@ mod attention;
 mod checks;
 mod connect;
 mod connection;
+mod continuity;
 mod readers;
 mod refusal;
 mod tls;
@@ -36,6 +37,8 @@ pub use connection::PgConn;
 use connection::Trouble;
 use readers::Readers;
 
+/// Begins a transaction. A server's or a role's default must not change what the queries see.
+const BEGIN: &str = "BEGIN ISOLATION LEVEL READ COMMITTED";
 /// Maximum number of concurrent transactions.
 const WRITERS: usize = 16;
 /// Maximum time to wait until one of them has ended.
@@ -142,6 +145,7 @@ impl PgPool {
         };
         let mut tx = Tx::new(Conn::Pg(Arc::clone(&writer)));
         let working = async {
+            continuity::check_in_txn(&mut tx, &writer).await?;
             let done = work.run(&mut tx).await?;
             let turns = self.append_recorded(&mut tx, &writer).await?;
             Ok((done, turns))
@@ -170,9 +174,10 @@ impl PgPool {
 
     /// Collects statistics on the tables that imports fill. A table that another process analyses is skipped.
     pub(crate) async fn collect_statistics(&self) -> Result<(), StoreError> {
-        const TABLES: &str = "ANALYZE (SKIP_LOCKED) cases, care_events, audit_events";
+        // The function has the rights of the tables' owner.
+        const COLLECT: &str = "SELECT collect_statistics()";
         let conn = Arc::new(self.open_since(Instant::now()).await?);
-        self.attended(&conn, pin!(async { Ok(conn.batch(TABLES).await?) })).await
+        self.attended(&conn, pin!(async { Ok(conn.batch(COLLECT).await?) })).await
     }
 
     /// Appends the audit events of a transaction, and holds the locks of their councils until it has ended.
@@ -207,8 +212,6 @@ impl PgPool {
 
     /// Starts a transaction on an idle connection, or on a new one if the idle ones have failed.
     async fn begin(&self, asked: Instant) -> Result<PgConn, StoreError> {
-        // A server's or a role's default must not change what the queries see.
-        const BEGIN: &str = "BEGIN ISOLATION LEVEL READ COMMITTED";
         while let Some(idle) = self.idle() {
             if idle.is_closed() {
                 continue;

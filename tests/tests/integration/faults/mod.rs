@@ -7,5 +7,7 @@ mod postgres;
 mod postgres_backup;
 pub mod postgres_cluster;
 mod postgres_tls;
+mod recoveries;
+mod sqlite_file;
 mod storage;
 mod wire;

@@ -20,11 +20,7 @@ impl Cluster {
     ///
     /// The files are created in the folder of its data first.
     pub fn start(settings: &str, hba: &str, files: &[(&str, &str)]) -> Self {
-        let folder = tempfile::tempdir().expect("a temporary folder");
-        let mut cluster = Self { folder, bin: programs(), port: 0 };
-        if is_root() {
-            run(Command::new("chown").arg("postgres").arg(cluster.folder.path()));
-        }
+        let cluster = Self::empty();
         let data = cluster.data();
         let data = data.to_str().expect("a path");
         cluster.program(
@@ -57,16 +53,44 @@ impl Cluster {
                 run(Command::new("chown").arg("postgres").arg(&path));
             }
         }
+        cluster.on_a_free_port()
+    }
+
+    /// Starts a standby that has everything up to now, and receives nothing more.
+    pub fn lagging_replica(&self) -> Self {
+        let replica = Self::empty();
+        let (data, port) = (replica.data().display().to_string(), self.port.to_string());
+        let from = ["-h", &self.socket(), "-p", &port, "-U", "permanence"];
+        let to = ["-D", &data, "--checkpoint=fast", "--no-sync"];
+        self.program("pg_basebackup", &[&from[..], &to[..]].concat());
+        fs::write(replica.data().join("standby.signal"), "").expect("a file");
+        replica.on_a_free_port()
+    }
+
+    /// Makes a standby the server that accepts changes.
+    pub fn promote(&self) {
+        self.control(&["-w", "promote"]).expect("it is promoted");
+    }
+
+    fn empty() -> Self {
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        if is_root() {
+            run(Command::new("chown").arg("postgres").arg(folder.path()));
+        }
+        Self { folder, bin: programs(), port: 0 }
+    }
+
+    fn on_a_free_port(mut self) -> Self {
         // Another program may take a free port before the server does.
         for _ in 0..5 {
             let listener = std::net::TcpListener::bind("127.0.0.1:0").expect("a free port");
-            cluster.port = listener.local_addr().expect("an address").port();
+            self.port = listener.local_addr().expect("an address").port();
             drop(listener);
-            if cluster.try_start() {
-                return cluster;
+            if self.try_start() {
+                return self;
             }
         }
-        let log = fs::read_to_string(cluster.folder.path().join("log")).unwrap_or_default();
+        let log = fs::read_to_string(self.folder.path().join("log")).unwrap_or_default();
         panic!("the server does not start: {log}");
     }
 
@@ -184,7 +208,7 @@ pub fn programs() -> PathBuf {
         .join("bin")
 }
 
-fn is_root() -> bool {
+pub fn is_root() -> bool {
     use std::os::unix::fs::MetadataExt as _;
     fs::metadata("/proc/self").is_ok_and(|this| this.uid() == 0)
 }

@@ -1,7 +1,7 @@
 //! The server as a process of its own, for faults that end it or that concern its files.
 
 use std::io::{BufRead as _, BufReader};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::sync::{Arc, Condvar, Mutex};
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
@@ -232,17 +232,20 @@ impl FaultyDisk {
 
     /// Starts a server on this disk.
     pub fn serve(&self) -> Process {
+        self.serve_with(&[])
+    }
+
+    /// The same with further settings.
+    pub fn serve_with(&self, settings: &[(&str, &str)]) -> Process {
         let (files, control) = (self.home().join("data"), self.home().join("control"));
         let library = library("examples/libfaulty_disk.so");
-        let text = |path: &PathBuf| path.display().to_string();
-        Process::start(
-            self.home(),
-            &[
-                ("LD_PRELOAD", &text(&library)),
-                ("FAULTY_DISK_FILES", &text(&files)),
-                ("FAULTY_DISK_CONTROL", &text(&control)),
-            ],
-        )
+        let disk = [
+            ("LD_PRELOAD", &library),
+            ("FAULTY_DISK_FILES", &files),
+            ("FAULTY_DISK_CONTROL", &control),
+        ];
+        let disk = disk.map(|(name, path)| (name, path.to_str().expect("a path")));
+        Process::start(self.home(), &[&disk, settings].concat())
     }
 
     /// Lets operations fail: `full`, `read-only`, `broken` or `broken-sync`.

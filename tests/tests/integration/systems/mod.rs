@@ -7,5 +7,5 @@ mod external_refs;
 mod journey;
 mod provider;
 mod proxies;
-mod receiver;
+pub mod receiver;
 mod webhooks;

@@ -1,0 +1,68 @@
+//! Records that the database was restored, or that another copy of it took over.
+//!
+//! Its latest changes may then be lost, although other systems and the servers' caches have seen them. So no position in a chain
+//! is used again: each chain continues beyond every position that it can have had, with an event that says so. Anything that
+//! asks for the events after a position then gets this event and all later ones, and needs no check of its own.
+
+use serde::{Deserialize, Serialize};
+
+use super::record::{Actor, AuditEvent, Event};
+use super::store::{audit_councils, audit_record_in_txn};
+use super::store_chain::{advance_head, append_recorded_in_txn};
+use crate::clock::Clock;
+use crate::store::ids::AnyId;
+use crate::store::{StoreError, Tx};
+
+/// The type of record of these events. They are the only ones before which positions are left out.
+pub(crate) const RECOVERY: &str = "recovery";
+
+/// The document of such an event.
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct Recovery {
+    /// Position of the last event that the database still had.
+    last_kept_seq: i64,
+}
+
+/// Appends the event to the chain of every council. It comes before anything else that the transaction records.
+///
+/// # Errors
+///
+/// Database errors.
+pub(crate) async fn recovery_record_in_txn(tx: &mut Tx) -> Result<(), StoreError> {
+    let now = Clock::System.now();
+    for council in audit_councils(tx).await? {
+        let last_kept_seq = advance_head(tx, &council, 0).await?.seq;
+        // The lost positions are unknown, and the same backup can be restored twice. But a chain grows by less than one event in
+        // a microsecond, so it is always behind the clock. The numbers stay exact in JavaScript until the year 2255.
+        advance_head(tx, &council, (now.timestamp_micros() - last_kept_seq).max(0)).await?;
+        tracing::warn!(
+            %council,
+            last_kept_seq,
+            "the database was restored, has failed over or has crashed; later changes may be lost, see docs/operations.md"
+        );
+        let event = Event {
+            council,
+            occurred_at: now,
+            actor: Actor { id: "system:database".to_owned(), role: None },
+            operation: "recoverDatabase".to_owned(),
+            subject_kind: RECOVERY,
+            subject_id: Some(AnyId::generate()),
+            subject_version: Some(1),
+            case_id: None,
+            after_document: Some(serde_json::to_value(Recovery { last_kept_seq })?),
+            why: None,
+            request_id: None,
+        };
+        audit_record_in_txn(tx, event);
+    }
+    append_recorded_in_txn(tx).await
+}
+
+impl AuditEvent {
+    /// For the event of a recovery, the position of the last event that the database still had.
+    pub(crate) fn last_kept_seq(&self) -> Option<i64> {
+        let document = self.document.as_deref().filter(|_| self.subject_kind == RECOVERY)?;
+        serde_json::from_str(document).ok().map(|recovery: Recovery| recovery.last_kept_seq)
+    }
+}

@@ -1,0 +1,27 @@
+//! Positions in the feed.
+
+use crate::audit::store::audit_head;
+use crate::service::{Caller, ServiceError, Services};
+use crate::store::{Conn, StoreError, Tx};
+
+/// Whether the feed has reached a position. If not, the caller has it from changes that are lost, or from another database.
+///
+/// # Errors
+///
+/// Database errors; also on a standby, which may only be behind.
+pub(crate) async fn has_reached(
+    services: &Services,
+    caller: &Caller,
+    position: i64,
+) -> Result<bool, ServiceError> {
+    let council = caller.council.clone();
+    let reached = async move |conn: &mut Conn| {
+        let head = audit_head(conn, &council).await?;
+        Ok::<_, StoreError>(position <= head.map_or(0, |head| head.seq))
+    };
+    if position == 0 || services.store.read(reached.clone()).await? {
+        return Ok(true);
+    }
+    // The first transaction after a restore or a failover moves the feed beyond all lost positions.
+    Ok(services.store.write(async move |tx: &mut Tx| reached(tx).await).await?)
+}

@@ -1,0 +1,3 @@
+DROP FUNCTION collect_statistics();
+DROP FUNCTION claim_recovery();
+DROP TABLE __continuity;
