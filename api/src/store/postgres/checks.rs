@@ -16,13 +16,19 @@ const TABLES_WITHOUT_RIGHTS: &str = "coalesce((SELECT string_agg(relname::text, 
     AND has_table_privilege(oid, 'UPDATE') AND has_table_privilege(oid, 'DELETE'))), '')";
 
 impl PgPool {
-    /// Checks the rights of the role and the language of the server.
+    /// Checks the sessions, the rights of the role and the language of the server.
     ///
     /// # Errors
     ///
-    /// If the role may not even read which migrations were applied. Other findings are warnings, because a table may belong to
-    /// another program.
+    /// If connections share sessions, or the role may not even read which migrations were applied. Other findings are warnings,
+    /// because a table may belong to another program.
     pub(crate) async fn check(&self) -> Result<(), StoreError> {
+        if !self.connector.has_own_sessions().await? {
+            return Err(StoreError::unavailable(
+                "a pooler shares sessions between connections, so prepared statements and time limits would be lost. \
+                Set `pool_mode = session` for this database in PgBouncer, or connect to PostgreSQL itself",
+            ));
+        }
         let ask = async |conn: &mut Conn| {
             let language = sql::<Text>("current_setting('lc_messages')");
             let found = diesel::select((language, sql::<Text>(TABLES_WITHOUT_RIGHTS)));

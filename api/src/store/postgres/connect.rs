@@ -5,8 +5,9 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use diesel_async::AsyncPgConnection;
+use tokio::task::AbortHandle;
 use tokio_postgres::config::SslMode;
-use tokio_postgres::{Client, Config, Connection, Socket};
+use tokio_postgres::{Client, Config, Connection, SimpleQueryMessage, Socket};
 
 use super::address::{Address, TlsMode};
 use super::connection::{Ended, PgConn};
@@ -34,6 +35,7 @@ pub(crate) struct Connector {
     config: Config,
     mode: TlsMode,
     tls: Tls,
+    purpose: Purpose,
     is_remote: bool,
     warned: AtomicBool,
 }
@@ -50,6 +52,12 @@ pub(crate) struct NotConnected {
 impl From<NotConnected> for StoreError {
     fn from(fault: NotConnected) -> Self {
         Self::unavailable(fault.why)
+    }
+}
+
+impl From<tokio_postgres::Error> for NotConnected {
+    fn from(fault: tokio_postgres::Error) -> Self {
+        Self { why: explain(&fault), is_answer: fault.as_db_error().is_some() }
     }
 }
 
@@ -70,9 +78,7 @@ impl Connector {
     /// If it is invalid, or a file that it names cannot be read.
     pub(crate) fn new(url: &str, purpose: Purpose) -> Result<Self, StoreError> {
         let Address { mut config, mode, roots, is_remote } = Address::parse(url)?;
-        let options = format!("{} {}", config.get_options().unwrap_or_default(), settings(purpose));
         config
-            .options(options.trim())
             .connect_timeout(CONNECT_TIMEOUT)
             .tcp_user_timeout(UNACKNOWLEDGED)
             .keepalives(true)
@@ -81,7 +87,7 @@ impl Connector {
             .keepalives_retries(KEEPALIVE_RETRIES)
             .application_name("permanence");
         let tls = Tls::new(mode, roots.as_ref())?;
-        Ok(Self { config, mode, tls, is_remote, warned: AtomicBool::new(false) })
+        Ok(Self { config, mode, tls, purpose, is_remote, warned: AtomicBool::new(false) })
     }
 
     /// Opens a connection. Its driver runs on the current runtime.
@@ -90,13 +96,34 @@ impl Connector {
     ///
     /// The reason with a hint.
     pub(crate) async fn open(&self) -> Result<PgConn, NotConnected> {
-        match tokio::time::timeout(CONNECT_TIMEOUT, self.connect()).await {
-            Ok(opened) => opened,
-            Err(_) => Err(NotConnected { why: UNANSWERED.to_owned(), is_answer: false }),
-        }
+        in_time(async {
+            let Session { client, closed, driver } = self.connect().await?;
+            // Not as parameters of the start, which poolers refuse or ignore.
+            client.batch_execute(&settings(self.purpose)).await?;
+            let inner =
+                AsyncPgConnection::try_from(client).await.map_err(|fault| NotConnected {
+                    why: format!("the server closed the new connection: {fault}"),
+                    is_answer: false,
+                })?;
+            Ok(PgConn::new(inner, closed, driver))
+        })
+        .await
     }
 
-    async fn connect(&self) -> Result<PgConn, NotConnected> {
+    /// Whether each connection has a session of its own, which a pooler in transaction mode does not provide.
+    ///
+    /// Such a pooler lends two connections the same server process, or one of them several in turn.
+    pub(super) async fn has_own_sessions(&self) -> Result<bool, NotConnected> {
+        let (one, other) = (in_time(self.connect()).await?, in_time(self.connect()).await?);
+        in_time(async {
+            let first = (one.process().await?, other.process().await?);
+            let second = (one.process().await?, other.process().await?);
+            Ok(first == second && first.0 != first.1)
+        })
+        .await
+    }
+
+    async fn connect(&self) -> Result<Session, NotConnected> {
         let (first, second) = match self.mode {
             TlsMode::Disable => (SslMode::Disable, None),
             TlsMode::Allow => (SslMode::Disable, Some(SslMode::Require)),
@@ -104,24 +131,21 @@ impl Connector {
             TlsMode::Require | TlsMode::VerifyCa | TlsMode::VerifyFull => (SslMode::Require, None),
         };
         let mut fault = match self.connect_as(first).await {
-            Ok(opened) => return opened,
+            Ok(opened) => return Ok(opened),
             Err(fault) => fault,
         };
         if let Some(second) = second.filter(|_| is_about_encryption(&fault)) {
             match self.connect_as(second).await {
-                Ok(opened) => return opened,
+                Ok(opened) => return Ok(opened),
                 // The first reason was the encryption, and this one remains without it.
                 Err(other) if !is_about_encryption(&other) => fault = other,
                 Err(_) => {}
             }
         }
-        Err(NotConnected { why: explain(&fault), is_answer: fault.as_db_error().is_some() })
+        Err(fault.into())
     }
 
-    async fn connect_as(
-        &self,
-        encryption: SslMode,
-    ) -> Result<Result<PgConn, NotConnected>, tokio_postgres::Error> {
+    async fn connect_as(&self, encryption: SslMode) -> Result<Session, tokio_postgres::Error> {
         let mut config = self.config.clone();
         config.ssl_mode(encryption);
         let tls = self.tls.for_connection();
@@ -132,12 +156,37 @@ impl Connector {
                 or `verify-full` in `database.url`"
             );
         }
-        Ok(drive(client, driver).await)
+        Ok(drive(client, driver))
     }
 }
 
+/// A new connection, before its settings.
+struct Session {
+    client: Client,
+    closed: Arc<AtomicBool>,
+    driver: AbortHandle,
+}
+
+impl Session {
+    /// The id of the server's process that answers now.
+    async fn process(&self) -> Result<Option<String>, NotConnected> {
+        let answer = self.client.simple_query("SELECT pg_backend_pid()").await?;
+        Ok(answer.iter().find_map(|message| match message {
+            SimpleQueryMessage::Row(row) => row.get(0).map(str::to_owned),
+            _ => None,
+        }))
+    }
+}
+
+async fn in_time<T>(
+    work: impl Future<Output = Result<T, NotConnected>>,
+) -> Result<T, NotConnected> {
+    let late = |_| NotConnected { why: UNANSWERED.to_owned(), is_answer: false };
+    tokio::time::timeout(CONNECT_TIMEOUT, work).await.map_err(late)?
+}
+
 /// Runs the driver of a connection until it ends.
-async fn drive<S>(client: Client, driver: Connection<Socket, S>) -> Result<PgConn, NotConnected>
+fn drive<S>(client: Client, driver: Connection<Socket, S>) -> Session
 where
     S: tokio_postgres::tls::TlsStream + Unpin + Send + 'static,
 {
@@ -152,17 +201,13 @@ where
             );
         }
     });
-    let inner = AsyncPgConnection::try_from(client).await.map_err(|fault| NotConnected {
-        why: format!("the server closed the new connection: {fault}"),
-        is_answer: false,
-    })?;
-    Ok(PgConn::new(inner, closed, driver.abort_handle()))
+    Session { client, closed, driver: driver.abort_handle() }
 }
 
 /// Settings of the session. Those of the server and of the role must not change how the program works.
 fn settings(purpose: Purpose) -> String {
     let mut settings = vec![
-        ("default_transaction_isolation", r"read\ committed".to_owned()),
+        ("default_transaction_isolation", "read committed".to_owned()),
         ("tcp_keepalives_idle", KEEPALIVE_IDLE.as_secs().to_string()),
         ("tcp_keepalives_interval", KEEPALIVE_INTERVAL.as_secs().to_string()),
         ("tcp_keepalives_count", KEEPALIVE_RETRIES.to_string()),
@@ -181,6 +226,6 @@ fn settings(purpose: Purpose) -> String {
         ],
     });
     let settings: Vec<String> =
-        settings.into_iter().map(|(name, value)| format!("-c {name}={value}")).collect();
+        settings.into_iter().map(|(name, value)| format!("SET {name} = '{value}';")).collect();
     settings.join(" ")
 }

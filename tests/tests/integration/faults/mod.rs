@@ -2,6 +2,7 @@
 //! `Retry-After`, and normal work resumes without a restart.
 
 mod identity;
+mod pgbouncer;
 mod plugins;
 mod postgres;
 mod postgres_backup;
