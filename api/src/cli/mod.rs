@@ -142,7 +142,9 @@ fn run(cli: &Cli) -> Result<(), Failure> {
         Command::Restore(options) => backup::restore(options, &config()?, &mut stdout()),
         Command::Serve => serve::run(config()?),
         Command::Jobs(options) => jobs::run(options, config()?, &mut stdout()),
-        Command::Migrate => Ok(migrate::run(&config()?.database.url, &mut stdout())?),
+        Command::Migrate => {
+            Ok(migrate::run(config()?.database.url_for_migrations(), &mut stdout())?)
+        }
         Command::Openapi(options) => openapi::run(options),
         Command::Plugin(options) => plugin::run(options, &mut stdout()),
         Command::Token(options) => token::run(options, &config()?, &mut stdout()),

@@ -1,12 +1,11 @@
 //! The server's role can read and write the tables of PostgreSQL, and nothing else.
 
 use permanence_api::auth::Role;
-use permanence_api::store::migrations;
 use serde_json::json;
 
 use crate::databases::TestDatabase;
 use crate::imports::{assert_adds_up, finished, invented, send};
-use crate::support::TestApp;
+use crate::support::{Process, TestApp};
 
 /// The statements that the manual tells the owner of the database to run.
 fn documented() -> &'static str {
@@ -26,8 +25,23 @@ async fn the_role_of_the_server_needs_rights_on_the_tables_only() {
     database.run(&format!("REVOKE CREATE ON SCHEMA public FROM PUBLIC; {grant}")).await;
     let statements = documented().replace("permanence_server", server.name());
     owner.database().run(&statements).await;
+    // The package's service runs `migrate` before each start.
+    let home = tempfile::tempdir().expect("a folder");
+    let migrate = |migration_url: &str| {
+        let server = server.database();
+        let urls = [
+            ("PERMANENCE__DATABASE__URL", server.url()),
+            ("PERMANENCE__DATABASE__MIGRATION_URL", migration_url),
+        ];
+        let output =
+            Process::command(home.path(), &["migrate"], &urls).output().expect("it starts");
+        (output.status.success(), String::from_utf8_lossy(&output.stderr).into_owned())
+    };
+    let (is_done, why) = migrate("");
+    assert!(!is_done && why.contains("`database.migration_url`"), "{why}");
     // The rights of the server cover tables that the owner creates later.
-    migrations::run(owner.database().url()).expect("the owner migrates");
+    assert_eq!(migrate(owner.database().url()), (true, String::new()));
+    assert_eq!(migrate(""), (true, String::new()), "with nothing pending it only reads");
 
     let app = TestApp::on(server.database()).await;
     let token = app.token("derby", Role::IntegrationClient);
@@ -37,10 +51,17 @@ async fn the_role_of_the_server_needs_rights_on_the_tables_only() {
     let change = json!({ "team": "south", "why": "The family moved." });
     let changed = app.patch(made.header("location")).token(&token).if_match(made.etag());
     changed.merge_patch(&change).send().await.expect(200);
-    let body = json!({ "kind": "ssda903", "files": invented(50).0 });
+    let body = json!({ "kind": "ssda903", "files": invented(120).0 });
     let sent = send(&app, &body).await.expect(202);
     let done = finished(&app, sent.header("location")).await;
     assert_adds_up(&app, &done).await;
+    let analysed =
+        "SELECT DISTINCT tablename::text AS line FROM pg_stats WHERE tablename = 'cases'";
+    assert_eq!(
+        database.lines(analysed).await,
+        ["cases"],
+        "without statistics a large import is quadratic"
+    );
     let auditor = app.token("derby", Role::Auditor);
     let chain = app.get("/v1/councils/derby/audit-chain").token(&auditor).send().await.expect(200);
     assert_eq!(chain.json()["intact"], true);
@@ -55,7 +76,4 @@ async fn the_role_of_the_server_needs_rights_on_the_tables_only() {
         let said = server.database().try_run(statement).await.expect_err("it is refused");
         assert!(said.contains(why), "{statement}: {said}");
     }
-    let why =
-        migrations::run(server.database().url()).expect_err("only the owner migrates").to_string();
-    assert!(why.contains("the role that owns the tables"), "{why}");
 }
