@@ -30,6 +30,9 @@ pub(super) fn breaks_off(stored: &[Episode], new: &[Episode], has_refused_row: b
     let (Some(old), Some(last)) = (stored.last(), new.last()) else {
         return false;
     };
+    if lacks_start(old, new) {
+        return true;
+    }
     if last.ended_on.is_none() || last.source.years.last() < old.source.years.last() {
         return false;
     }
@@ -42,6 +45,13 @@ pub(super) fn breaks_off(stored: &[Episode], new: &[Episode], has_refused_row: b
                 || (old.started_on >= left && earlier.any(|it| left_care_on(it) == Some(left)))
         }
     }
+}
+
+/// Whether the episode has been open since an earlier year, and the new return of its last year begins after 1 April.
+fn lacks_start(old: &Episode, new: &[Episode]) -> bool {
+    let [_, .., year] = old.source.years[..] else { return false };
+    let first = new.iter().find(|episode| episode.source.years.contains(&year));
+    old.ended_on.is_none() && first.is_some_and(|first| first.started_on > year.first_day())
 }
 
 /// Whether an episode takes the place of one that the files no longer contain.

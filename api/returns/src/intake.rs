@@ -53,6 +53,12 @@ pub(super) struct Refusal {
     pub(super) column: Option<&'static str>,
 }
 
+impl From<Rule> for Refusal {
+    fn from(rule: Rule) -> Self {
+        Self { rule, row: None, column: None }
+    }
+}
+
 /// A column of a table.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Column {

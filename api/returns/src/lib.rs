@@ -51,7 +51,7 @@ use std::collections::BTreeMap;
 use std::io;
 
 use chrono::NaiveDate;
-use permanence_core::care::Coverage;
+use permanence_core::care::{Coverage, Teller};
 
 pub use allocation::Allocation;
 pub use cells::reference_key;
@@ -95,7 +95,11 @@ pub fn read(files: &[SourceFile<'_>], today: NaiveDate) -> io::Result<Reading> {
     let mut reading = Reading::default();
     while let Some(batch) = reader.next_batch()? {
         reading.issues.extend(batch.issues);
-        for child in batch.children {
+        for mut child in batch.children {
+            for source in Teller::ALL {
+                let lists = child.facts.iter_mut().filter(|list| list.by == source);
+                reconcile(lists.map(|list| (list.list, &mut list.facts)).collect());
+            }
             if child.opens_case {
                 reading.children.insert(child.reference.clone(), child);
             } else {

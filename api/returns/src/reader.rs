@@ -174,10 +174,10 @@ impl Reader {
             draft.refusal = Some(Refusal { rule: rule(doubt), row, column });
         }
         let year = verdict.and_then(|verdict| verdict.year).map(|(year, _)| year);
-        if let Some(rule) =
+        if let Some(refusal) =
             draft.table.and_then(|table| self.holds.held.get(&Piece { table, year }))
         {
-            draft.refusal.get_or_insert(Refusal { rule: *rule, row: None, column: None });
+            draft.refusal.get_or_insert_with(|| refusal.clone());
         }
         let line = |rule, action| Issue {
             table: draft.table,

@@ -258,11 +258,12 @@ rules! {
     ExtractOlder = "extract_older", Warning, "The table is older than the stored data. Send a newer one, or confirm the import to go back to this one.";
     RowsOlder = "rows_older", Warning, "The child's rows are older than the stored data. Put the day of the extract in the file name, or confirm the import.";
     CopyOlder = "copy_older", Notice, "The import also has a newer extract with this child; that one was used.";
-    RemovesMany = "removes_many_records", Warning, "The table lacks an unusual share of the stored records. Export it again, or confirm the import to withdraw them.";
+    RemovesMany = "removes_many_records", Warning, "The table lacks an unusual share of the stored records or values. Export it again, or confirm the import to withdraw them; a confirmed dry run lists them.";
     ManyLeave = "many_children_leave", Warning, "An unusual share of the children leaves care in one week. Check the export, or confirm the import to close their cases.";
     BirthDoubtful = "date_of_birth_doubtful", Warning, "By the new date of birth the child is an adult, or was born after coming into care. The earlier date stays. Correct the files or the case, or confirm the import.";
     ReviewBooked = "review_booked", Warning, "The review is dated after the day of the extract, so it counts as booked and not as held.";
     LastDayAssumed = "last_day_assumed", Notice, "The return has too few records to show when it was produced, and counts as complete up to today. Put the day of the extract into the name of its folder.";
+    LastDayEarlier = "last_day_earlier", Warning, "The records of the return end more than four weeks before the day in its name, so it counts only up to its last record.";
     ReferenceChanged = "reference_changed", Notice, "The case had the child's pers_person_id as its reference, and now has the reference of these files.";
     TableEmpty = "table_empty", Warning, "The table has a heading but no rows, so it replaces nothing. Export it again.";
     TableLags = "table_not_refreshed", Warning, "The last day of the data cannot move until a newer extract of this table is imported.";
@@ -270,7 +271,7 @@ rules! {
     ManyAbsent = "many_children_missing", Warning, "An unusual share of the children in care is missing from the files. Their cases stay open. Check the filter of the export.";
     RecordAbsent = "record_not_in_extract", Warning, "A stored record of this child has no usable row in the files. Correct the files, or confirm the import if the record was deleted on purpose.";
     RecordWithdrawn = "record_withdrawn", Notice, "The files no longer contain a record of this child.";
-    CareBreaksOff = "care_breaks_off", Warning, "The child's rows stop short: a later row or the reason for leaving care is missing or was refused. The stored time in care stays.";
+    CareBreaksOff = "care_breaks_off", Warning, "The child's rows stop short: a row or the reason for leaving care is missing or was refused. The stored time in care stays.";
     CorrectionKept = "correction_kept", Warning, "A user corrected this, and the files differ. The correction stays; make it in the case system too.";
     FormerReference = "former_reference", Warning, "This is a former reference of a child whom the files also have under the current one.";
     AllocationInvalid = "allocation_not_usable", Warning, "The team or worker is longer than 200 characters or contains control characters.";
@@ -328,7 +329,10 @@ rules! {
     WorkerEndFirst = "social_worker_ended_first", Error, "The social worker ended before beginning.";
     ListStartInvalid = "list_start_invalid", Error, "The day on which the child became looked after is missing or not a date.";
     ListEndInvalid = "list_end_invalid", Error, "The day on which the child ceased to be looked after is not a date, or is before the first day.";
-    ListEndWithoutReason = "list_end_without_reason", Error, "The child ceased to be looked after, but the reason or its column is missing. Only a stated reason ends a time in care.";
+    ListEndWithoutReason = "list_end_without_reason", Error, "The child ceased to be looked after, but the reason is missing or was not recognised. Only a stated reason ends a time in care.";
+    ListEndPlanned = "list_end_in_future", Warning, "The day is after the day of the list, so this has not happened yet.";
+    ValueRemoved = "value_removed", Warning, "The last list had a value for this child, and this one has none.";
+    CareStartMoved = "care_start_moved", Warning, "The time in care begins later than in the last list, and no row ends the earlier one. Time limits count from the new day.";
     ListLegalStatusUnknown = "list_legal_status_unknown", Warning, "The legal status contains no code of the return, and its words were not recognised.";
     ListLegalStatusSinceInvalid = "list_legal_status_since_invalid", Warning, "The first day of the legal status is not a date.";
     ListReviewInvalid = "list_review_invalid", Warning, "The day of the latest review is not a date.";

@@ -144,7 +144,7 @@ impl Facts {
 pub(super) type Rows = Vec<(RowAt, Facts)>;
 
 /// Combines the lists about one child. Within one list only the latest row counts, because a child who returned to care
-/// has a row for each period of care. Each further list adds the facts that the previous lists leave open.
+/// has a row for each period of care. Each list keeps all its facts, as if it came alone: see [`reconcile`].
 pub(super) fn together(rows: Rows, ledger: &mut Ledger) -> Vec<SourceFacts> {
     let mut by_table: BTreeMap<Table, Rows> = BTreeMap::new();
     for (at, facts) in rows {
@@ -154,14 +154,15 @@ pub(super) fn together(rows: Rows, ledger: &mut Ledger) -> Vec<SourceFacts> {
     }
     let mut lists: Vec<SourceFacts> = Vec::new();
     for (table, rows) in by_table {
-        let Some((at, mut facts)) = latest(rows, ledger) else {
+        let Some((at, facts)) = latest(rows, ledger) else {
             continue;
         };
         let Some(known_on) = ledger.drawn_on(&at) else {
             continue;
         };
-        let before = lists.iter_mut().filter(|list| list.by == table.source());
-        if !beside(&mut facts.known, before.map(|list| &mut list.facts)) {
+        let before = lists.iter().filter(|list| list.by == table.source());
+        let mut before: Vec<_> = before.map(|list| list.facts.clone()).collect();
+        if !beside(&mut facts.known.clone(), before.iter_mut()) {
             ledger.line(&at, Rule::ListsDiffer, Action::ValueNotUsed, None);
         }
         lists.push(SourceFacts {

@@ -17,14 +17,7 @@ pub(super) struct Unread(Vec<&'static [&'static str]>);
 
 impl Unread {
     pub(super) fn of(table: Table, is_unread: impl Fn(&str) -> bool) -> Self {
-        let columns = match table {
-            Table::AnnexAList8 => annex_a::LIST_8,
-            Table::AnnexAList10 => annex_a::LIST_10,
-            Table::SsdPermanence => ssd::PERMANENCE,
-            Table::CscAdoptions => csc::ADOPTION,
-            _ => &[],
-        };
-        let unread = columns.iter().filter(|(column, _)| is_unread(column));
+        let unread = dependents(table).iter().filter(|(column, _)| is_unread(column));
         Self(unread.map(|(_, names)| *names).collect())
     }
 
@@ -54,6 +47,21 @@ impl Unread {
                 }
             }
         }
+    }
+}
+
+/// The first column that a fact of this table depends on.
+pub(super) fn column_of(table: Table, fact: &str) -> Option<&'static str> {
+    dependents(table).iter().find(|(_, names)| names.contains(&fact)).map(|(column, _)| *column)
+}
+
+fn dependents(table: Table) -> Dependents {
+    match table {
+        Table::AnnexAList8 => annex_a::LIST_8,
+        Table::AnnexAList10 => annex_a::LIST_10,
+        Table::SsdPermanence => ssd::PERMANENCE,
+        Table::CscAdoptions => csc::ADOPTION,
+        _ => &[],
     }
 }
 

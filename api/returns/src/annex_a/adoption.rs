@@ -1,7 +1,7 @@
 //! List 10: children whom the council decided to place for adoption.
 
 use super::words::ORDERS;
-use super::{born, left};
+use super::{born, happened, left};
 use crate::records::{Cell, Cells};
 use crate::report::Rule;
 use crate::told::Facts;
@@ -10,6 +10,7 @@ use crate::unread::Dependents;
 const DECIDED: &str = "DATE_OF_DECISION_THAT_CHILD_SHOULD_BE_PLACED_FOR_ADOPTION";
 const MATCHED: &str = "DATE_OF_MATCHING_CHILD_AND_PROSPECTIVE_ADOPTERS";
 const PLACED: &str = "DATE_PLACED_FOR_ADOPTION";
+const ORDERED: &str = "DATE_OF_ADOPTION_ORDER";
 const REVERSED: &str = "DATE_OF_DECISION_THAT_CHILD_SHOULD_NO_LONGER_BE_PLACED_FOR_ADOPTION";
 
 /// Date columns, with the fact that each sets.
@@ -32,7 +33,7 @@ pub(crate) fn adoption(cells: &mut Cells<'_>) -> Option<Facts> {
     }
     let mut facts = Facts::default();
     born(&mut facts, cells);
-    if let Some(day) = reversed.value() {
+    if let Some(day) = happened(cells, REVERSED, reversed.value()) {
         facts.since(Some(day), "shobpa_decision", false);
         facts.none(Some(day), &["shobpa_decision_on"]);
         if cells.is_left_empty(MATCHED) {
@@ -45,8 +46,8 @@ pub(crate) fn adoption(cells: &mut Cells<'_>) -> Option<Facts> {
     facts.since(Some(decided), "option", "adoption");
     facts.since(Some(decided), "has_permanence_plan", true);
     let [adoption_order, ..] = ORDERS;
-    let ordered = cells.day_or_none("DATE_OF_ADOPTION_ORDER", Rule::ListDateInvalid);
-    if let Some(day) = ordered {
+    let ordered = cells.day_or_none(ORDERED, Rule::ListDateInvalid);
+    if let Some(day) = happened(cells, ORDERED, ordered) {
         left(&mut facts, day, Some(adoption_order));
         return Some(facts);
     }

@@ -5,8 +5,7 @@ use permanence_core::care::{LegalStatus, PlacementGroup, provider_type};
 use serde_json::{Value, json};
 
 use super::words::{self, Ending, ORDERS};
-use super::{born, left};
-use crate::cells::is_broken;
+use super::{born, happened, left};
 use crate::records::{Cell, Cells};
 use crate::report::{Action, Rule};
 use crate::told::Facts;
@@ -58,9 +57,9 @@ pub(crate) fn looked_after(cells: &mut Cells<'_>) -> Option<Facts> {
     let mut facts = Facts::default();
     born(&mut facts, cells);
     let ending = words::ending(cells.text(REASON));
-    match ceased.value() {
+    match happened(cells, CEASED, ceased.value()) {
         Some(day) if day < started => return cells.refuse(Rule::ListEndInvalid, CEASED),
-        Some(_) if cells.text(REASON).is_empty() || is_broken(cells.text(REASON)) => {
+        Some(_) if ending == Ending::NotStated => {
             return cells.refuse(Rule::ListEndWithoutReason, REASON);
         }
         Some(day) if ending != Ending::NextEpisode => {

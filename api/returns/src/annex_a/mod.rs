@@ -22,13 +22,22 @@ pub(super) use looked_after::{DEPENDENTS as LIST_8, USUALLY_FILLED, looked_after
 pub(super) use words::{code_by_phrases, legal_status};
 
 use crate::records::Cells;
-use crate::report::Rule;
+use crate::report::{Action, Rule};
 use crate::told::Facts;
 
 pub(super) fn born(facts: &mut Facts, cells: &mut Cells<'_>) {
     if let Some(day) = cells.day_or_none("DOB", Rule::BirthInvalid) {
         facts.day("date_of_birth", day);
     }
+}
+
+/// The day of an end, unless it is after the day of the list and so only planned or mistyped.
+fn happened(cells: &mut Cells<'_>, column: &str, day: Option<NaiveDate>) -> Option<NaiveDate> {
+    if day > cells.drawn_on() {
+        cells.note(Rule::ListEndPlanned, Action::ValueNotUsed, column);
+        return None;
+    }
+    day
 }
 
 /// The period of care ended on this day, with or without an order.

@@ -45,8 +45,10 @@ pub(super) enum Ending {
     NextEpisode,
     /// With an order, identified by the name of its fact.
     Order(&'static str),
-    /// Without an order, or for an unknown reason.
+    /// Without an order.
     Other,
+    /// The text is not a reason for leaving care.
+    NotStated,
 }
 
 /// Orders that end a period of care, by the names of their facts.
@@ -102,8 +104,11 @@ pub(super) fn ending(text: &str) -> Ending {
         };
     }
     let found = entry(text, &words().reason_ceased).map_or("", |entry| &entry.is);
-    if found == "next_episode" {
-        return Ending::NextEpisode;
+    match found {
+        "next_episode" => return Ending::NextEpisode,
+        "" if text.eq_ignore_ascii_case("other") => return Ending::Other,
+        "" => return Ending::NotStated,
+        _ => {}
     }
     let order = ORDERS.into_iter().find(|order| *order == found);
     order.map_or(Ending::Other, Ending::Order)
@@ -241,7 +246,12 @@ mod tests {
             ("Return home, not under a special guardianship order", Ending::Other),
             ("Age assessment: E5, E6 and E7 do not apply", Ending::Other),
             ("X1 new episode", Ending::NextEpisode),
-            ("", Ending::Other),
+            ("Moved to Indep Liv without formal support", Ending::Other),
+            ("Transferred to services of another LA", Ending::Other),
+            ("", Ending::NotStated),
+            ("TBC", Ending::NotStated),
+            ("Still looked after, with parents", Ending::NotStated),
+            ("Change of placement", Ending::NotStated),
         ] {
             assert_eq!(ending(text), expected, "{text}");
         }

@@ -54,12 +54,15 @@ impl Reader {
                         folders.get(&(year, drawn::together(&draft.file))).copied().flatten();
                     let tally = years.get(&year).copied().unwrap_or_default();
                     let to = complete::last_day(year, &tally, drawn_on, context.today);
-                    if drawn_on.is_none()
-                        && draft.table == Some(Table::Episodes)
-                        && complete::is_assumed(year, &tally, to)
-                    {
-                        let (rule, action) = (Rule::LastDayAssumed, Action::KeptAsItStands);
-                        let issue = Issue::of_file(&draft.file, rule, action);
+                    let doubt = match drawn_on {
+                        Some(day) if to < day.min(year.last_day()) => Some(Rule::LastDayEarlier),
+                        None if complete::is_assumed(year, &tally, to) => {
+                            Some(Rule::LastDayAssumed)
+                        }
+                        _ => None,
+                    };
+                    if let Some(rule) = doubt.filter(|_| draft.table == Some(Table::Episodes)) {
+                        let issue = Issue::of_file(&draft.file, rule, Action::KeptAsItStands);
                         self.ledger.issues.push(Issue { table: draft.table, ..issue });
                     }
                     let dates = (tally.within + tally.starts).max(1);

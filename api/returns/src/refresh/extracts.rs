@@ -7,11 +7,13 @@ use chrono::NaiveDate;
 use permanence_core::care::{CareHistory, Teller};
 
 use super::Merging;
+use super::losses::watched;
 use crate::delivered::Piece;
 use crate::format::Table;
 use crate::onto::{Years, onto};
-use crate::report::{Action, Rule};
+use crate::report::{Action, Issue, Rule};
 use crate::told::{self, SourceFact, SourceFacts};
+use crate::unread::column_of;
 use crate::{dated, episodes};
 
 impl Merging<'_> {
@@ -112,6 +114,18 @@ impl Merging<'_> {
             }
             self.keep(piece, Some(before), false);
             return None;
+        }
+        if in_care_since.is_some() && told::looked_after(&new.facts, true) > in_care_since {
+            self.line(piece.table, Rule::CareStartMoved, Action::KeptAsItStands);
+        }
+        for (fact, _) in
+            watched(&new.facts, facts, before).into_iter().filter(|(_, is_lost)| *is_lost)
+        {
+            self.issues.push(Issue {
+                child: Some(self.child.reference.clone()),
+                column: column_of(piece.table, fact).map(str::to_owned),
+                ..Issue::of_file("", Rule::ValueRemoved, Action::KeptAsItStands)
+            });
         }
         self.known_to(piece, new.known_on);
         (!is_same || new.known_on < written).then_some(new)

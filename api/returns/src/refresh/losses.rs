@@ -9,17 +9,18 @@ use serde_json::Value;
 use super::is_unusual;
 use crate::delivered::Piece;
 use crate::episodes::left_care_on;
+use crate::format::Table;
+use crate::intake::Refusal;
 use crate::report::Rule;
 use crate::told::{self, SourceFact, SourceFacts};
-use crate::unread::{continues, find};
+use crate::unread::{column_of, continues, find};
 
 /// Facts that a child keeps as long as the time in care lasts.
 const LASTING: [&str; 3] = ["has_permanence_plan", "reviews", "legal_status"];
-/// Facts that can end, also for several siblings at once.
-const PASSING: [&str; 4] =
-    ["placement_type", "placement_order_on", "matched_on", "placed_for_adoption_on"];
-/// Stands for the end of care among the facts.
-const LEFT: &str = "left";
+/// The facts of list 8 that are watched.
+const OF_CARE: [&str; 4] = ["has_permanence_plan", "reviews", "legal_status", "placement_type"];
+/// Those of the lists about adoption. They can end, also for several siblings at once.
+const OF_ADOPTION: [&str; 3] = ["placement_order_on", "matched_on", "placed_for_adoption_on"];
 
 /// More children than in a group of siblings.
 const MANY: usize = 10;
@@ -68,28 +69,21 @@ impl Losses {
             told::looked_after(facts, false)
                 .filter(|_| find(facts, "short_breaks_started_on").is_none())
         };
-        match left(stored) {
-            Some(left) => {
-                let since = told::looked_after(&new.facts, true);
-                self.value(LEFT, since.is_some_and(|since| since < left));
-            }
-            None if is_open => self.child(left(&new.facts), day),
-            None => {}
+        if is_open && left(stored).is_none() {
+            self.child(left(&new.facts), day);
         }
-        let Some(day) = day.filter(|day| continues(&new.facts, stored, *day)) else { return };
+        let Some(day) = day else { return };
         let mut facts = new.facts.clone();
         new.unread.fill(&mut facts, stored, day);
-        let has = |facts: &[SourceFact], name| {
-            find(facts, name)
-                .is_some_and(|it| !matches!(it.value, Value::Null | Value::Bool(false)))
-        };
-        for name in LASTING.into_iter().chain(PASSING).filter(|name| has(stored, name)) {
-            self.value(name, !has(&facts, name));
+        for (name, is_lost) in watched(&facts, stored, day) {
+            let (had, lost) = self.values.entry(name).or_default();
+            *had += 1;
+            *lost += usize::from(is_lost);
         }
     }
 
-    /// The reason for which the table waits for a confirmation.
-    pub(super) fn reason(&self) -> Option<Rule> {
+    /// The reason for which this table waits for a confirmation.
+    pub(super) fn reason(&self, table: Table) -> Option<Refusal> {
         let mut days = self.leaving.clone();
         days.sort_unstable();
         let in_week = |(place, first): (usize, &NaiveDate)| {
@@ -97,25 +91,34 @@ impl Losses {
         };
         let most = days.iter().enumerate().map(in_week).max().unwrap_or(0);
         if is_majority(most, self.in_care) || (most >= MANY && is_unusual(most, self.in_care)) {
-            return Some(Rule::ManyLeave);
+            return Some(Rule::ManyLeave.into());
         }
-        let is_loss = |(name, (had, lost)): (&&str, &(usize, usize))| match PASSING.contains(name) {
-            true => is_majority(*lost, *had),
-            false => is_unusual(*lost, *had),
-        };
-        self.values.iter().any(is_loss).then_some(Rule::RemovesMany)
+        let (fact, _) =
+            self.values.iter().find(|(name, (had, lost))| match LASTING.contains(name) {
+                true => is_unusual(*lost, *had),
+                false => is_majority(*lost, *had),
+            })?;
+        Some(Refusal { column: column_of(table, fact), ..Rule::RemovesMany.into() })
     }
 
     fn child(&mut self, left_on: Option<NaiveDate>, known_to: Option<NaiveDate>) {
         self.in_care += 1;
         self.leaving.extend(left_on.and(left_on.max(known_to)));
     }
+}
 
-    fn value(&mut self, name: &'static str, is_lost: bool) {
-        let (had, lost) = self.values.entry(name).or_default();
-        *had += 1;
-        *lost += usize::from(is_lost);
-    }
+/// The watched facts for which a child's row in the list of an earlier day has a value, and whether the new row lacks it.
+pub(super) fn watched(
+    facts: &[SourceFact],
+    earlier: &[SourceFact],
+    day: NaiveDate,
+) -> Vec<(&'static str, bool)> {
+    let has = |facts: &[SourceFact], name: &str| {
+        find(facts, name).is_some_and(|it| !matches!(it.value, Value::Null | Value::Bool(false)))
+    };
+    let names: &[&'static str] = if has(earlier, "looked_after") { &OF_CARE } else { &OF_ADOPTION };
+    let names = names.iter().filter(|name| continues(facts, earlier, day) && has(earlier, name));
+    names.map(|name| (*name, !has(facts, name))).collect()
 }
 
 const fn is_majority(part: usize, of: usize) -> bool {

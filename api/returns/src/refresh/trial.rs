@@ -11,6 +11,7 @@ use super::losses::Losses;
 use crate::dated::{self, Dated};
 use crate::delivered::{Behind, Piece};
 use crate::format::Table;
+use crate::intake::Refusal;
 use crate::merge::Child;
 use crate::reader::Reader;
 use crate::report::Rule;
@@ -26,7 +27,7 @@ pub const fn is_unusual(lost: usize, of: usize) -> bool {
 #[derive(Debug, Clone, Default)]
 pub struct Holds {
     /// Tables that wait for a confirmation, with the reason.
-    pub(crate) held: BTreeMap<Piece, Rule>,
+    pub(crate) held: BTreeMap<Piece, Refusal>,
     /// Tables that have rows, but none that can be used.
     pub(crate) unusable: BTreeSet<Piece>,
     /// Tables with refused rows whose child is not known.
@@ -54,8 +55,8 @@ struct Balance {
     latest: Option<NaiveDate>,
     /// The number of children about whom the files have more dates than are stored.
     gains: usize,
-    /// The latest stored date of each child about whom they have fewer.
-    losses: Vec<NaiveDate>,
+    /// The latest stored date of each child about whom they have fewer, and whether a whole record is missing.
+    losses: Vec<(NaiveDate, bool)>,
 }
 
 impl Trial {
@@ -86,7 +87,8 @@ impl Trial {
             balance.gains += usize::from(now.len() > before.len());
             if !child.doubts.contains(piece) {
                 balance.lost += had.len().saturating_sub(has.len());
-                balance.losses.extend(before.iter().max().filter(|_| now.len() < before.len()));
+                let latest = before.iter().max().filter(|_| now.len() < before.len());
+                balance.losses.extend(latest.map(|day| (*day, has.len() < had.len())));
             }
         }
     }
@@ -131,7 +133,7 @@ impl Trial {
         Holds { held, unusable, faulty }
     }
 
-    fn reason(&self, piece: Piece) -> Option<Rule> {
+    fn reason(&self, piece: Piece) -> Option<Refusal> {
         let is_beside =
             |other: &Piece| *other == piece || (piece.year.is_some() && other.year == piece.year);
         let named = self.refresh.deliveries.get(&piece).and_then(|it| it.drawn_on);
@@ -139,36 +141,38 @@ impl Trial {
         let stored = stored(piece).or_else(|| stored(Piece { table: Table::Episodes, ..piece }));
         let stored = stored.and_then(|it| it.drawn_on);
         if named.is_some() && named < stored {
-            return Some(Rule::ExtractOlder);
+            return Some(Rule::ExtractOlder.into());
         }
-        // If the name shows that the files are newer, one missing record is a correction.
-        let least = if stored.is_some() && named > stored { 2 } else { 1 };
+        let is_named_newer = stored.is_some() && named > stored;
         let beside = self.tables.iter().filter(|(other, it)| is_beside(other) && it.new > 0);
         let beside: Vec<&Balance> = beside.map(|(_, balance)| balance).collect();
-        if ends_earlier(&beside, least) {
-            return Some(Rule::ExtractOlder);
+        if ends_earlier(&beside, is_named_newer) {
+            return Some(Rule::ExtractOlder.into());
         }
         let mut losses = self.losses.iter().filter(|(other, _)| is_beside(other));
-        if let Some(rule) = losses.find_map(|(_, losses)| losses.reason()) {
-            return Some(rule);
+        if let Some(refusal) = losses.find_map(|(other, losses)| losses.reason(other.table)) {
+            return Some(refusal);
         }
         let own = self.tables.get(&piece)?;
-        if own.new > 0 && ends_earlier(&[own], 2) {
-            return Some(Rule::ExtractOlder);
+        if own.new > 0 && ends_earlier(&[own], true) {
+            return Some(Rule::ExtractOlder.into());
         }
         // Missing episodes and decisions are kept child by child.
         let is_kept = [Table::Episodes, Table::PlacedForAdoption].map(|it| piece.table.is_like(it));
         let removes_many = !is_kept.contains(&true) && is_unusual(own.lost, own.stored);
-        (removes_many || (own.new == 0 && own.lost > 0)).then_some(Rule::RemovesMany)
+        (removes_many || (own.new == 0 && own.lost > 0)).then_some(Rule::RemovesMany.into())
     }
 }
 
 /// Whether the files lack what happened after their own latest date, for more children than they bring news about.
-fn ends_earlier(tables: &[&Balance], least: usize) -> bool {
+/// If something else shows that they are newer, one missing record and any number of missing ends are corrections.
+fn ends_earlier(tables: &[&Balance], seem_newer: bool) -> bool {
     let latest = tables.iter().filter_map(|it| it.latest).max();
     let losses = tables.iter().flat_map(|it| &it.losses);
-    let later = losses.filter(|day| Some(**day) > latest).count();
-    later >= least && later > tables.iter().map(|it| it.gains).sum()
+    let later = losses
+        .filter(|(day, is_record)| Some(*day) > latest && (*is_record || !seem_newer))
+        .count();
+    later > usize::from(seem_newer) && later > tables.iter().map(|it| it.gains).sum()
 }
 
 /// The past dates of these records that are in the year of the table.

@@ -83,12 +83,69 @@ on_both_databases! {
         }
     }
 
-    async fn a_list_without_the_column_for_the_reason_closes_no_case(database: &TestDatabase) {
+    async fn only_a_reason_for_leaving_and_a_past_day_end_care_in_a_list(database: &TestDatabase) {
         let council = Council::on(database).await;
         council.import(&list(4, "2026-06-01")).await;
-        let files = list(4, "2026-06-08").replace("20,,,", "20,,2026-06-05,").replace("Reason Ceased", "Lunch");
-        council.import(&files).await.line("list_end_without_reason");
-        assert_eq!(children(&council, "overdue").await, ["L1", "L2"]);
+        let ended = |end: &str| list(4, "2026-06-08").replace("20,,,", &format!("20,,{end}"));
+        for (files, rule) in [
+            (ended("2026-06-05,E8").replace("Reason Ceased", "Lunch"), "list_end_without_reason"),
+            (ended("2026-06-05,Still looked after"), "list_end_without_reason"),
+            (ended("2026-06-05,TBC"), "list_end_without_reason"),
+            (ended("2026-12-25,E4A"), "list_end_in_future"),
+        ] {
+            council.import(&files).await.line(rule);
+            assert_eq!(children(&council, "overdue").await, ["L1", "L2"]);
+        }
+        council.import(&ended("2026-06-05,Moved abroad")).await.line("left_care");
+    }
+
+    async fn the_next_good_extract_brings_wrong_leavers_back(database: &TestDatabase) {
+        let council = Council::on(database).await;
+        council.import(&good().under("2026-03-16").and(list(4, "2026-05-25"))).await;
+        let wrong = good().replace("E1,N1,U6,PR1,,", "E1,N1,U6,PR1,2026-03-19,E4A").replace("PR0,,", "PR0,2026-03-19,E4A");
+        council.import(&wrong.under("2026-03-23")).await;
+        council.import(&list(4, "2026-06-01").replace("20,Long-term fostering,,", "20,,2026-05-28,E4A")).await;
+        assert_eq!(council.list("/cases?status=closed&").await.len(), 5);
+        let report = council.import(&good().under("2026-03-30").and(list(4, "2026-06-08"))).await;
+        assert_eq!(report.import["result"]["casesReopened"], 4, "{report:#?}");
+    }
+
+    async fn lists_8_and_10_are_the_same_together_and_one_by_one(database: &TestDatabase) {
+        let council = Council::on(database).await;
+        let care = "Child Unique ID,Date Started to be Looked After,Child's Legal Status,Start date of current legal status,\
+            What is the permanence plan for this child?,Date Ceased to be Looked After\n";
+        let adoption = "Child Unique ID,Date of Decision that Child Should be Placed for Adoption,Date of Placement Order,\
+            Date of Decision that Child Should No Longer be Placed for Adoption\n";
+        let rows = |row: &str| ["A1", "A2", "A3"].map(|child| format!("{child},{row}\n")).concat();
+        let eight = Files::default().with("8.csv", care, &rows("2025-01-13,E1,2025-05-19,Adoption,"));
+        let ten = Files::default().with("10.csv", adoption, &rows("2025-04-03,2025-05-19,"));
+        let both = eight.clone().and(ten.clone());
+        for (files, day) in [(&both, "2026-06-01"), (&ten, "2026-06-08"), (&both, "2026-06-15"), (&eight, "2026-06-22"), (&both, "2026-06-29")] {
+            let report = council.import(&files.clone().under(day)).await;
+            assert_eq!(report.import["result"]["rowsNotUsed"], 0, "{report:#?}");
+        }
+        // The placement orders of three siblings are revoked.
+        let report = council.import(&eight.replace("E1,2025-05-19", "C2,2026-06-30").under("2026-06-30")).await;
+        assert_eq!(report.import["result"]["rowsNotUsed"], 0, "{report:#?}");
+    }
+
+    async fn a_change_that_ends_a_finding_without_an_event_is_reported(database: &TestDatabase) {
+        let council = Council::on(database).await;
+        council.import(&list(4, "2026-06-01")).await;
+        let report = council.import(&list(4, "2026-06-08").replace("2025-09-15", "").replace("06,2024-01-08", "06,2026-04-01")).await;
+        assert_eq!(report.members("value_removed"), ["DATE_OF_LATEST_STATUTORY_REVIEW"]);
+        assert_eq!(report.line("care_start_moved")["caseId"], council.case("L1").await["id"]);
+    }
+
+    async fn a_mistyped_start_of_an_episode_from_last_year_restarts_no_clock(database: &TestDatabase) {
+        let council = Council::on(database).await;
+        let this_year = |start: &str, day: &str| {
+            let rows = format!("K1,{start},L,E1,N1,U6,PR1,,\nK9,2026-04-07,S,V2,N1,U6,PR1,2026-05-05,E4A\n");
+            Files::default().with("episodes.csv", EPISODES, &rows).under(day)
+        };
+        council.import(&good().under("2025-26").and(this_year("2025-05-19", "2026-06-22"))).await;
+        let report = council.import(&this_year("2026-06-22", "2026-06-29")).await;
+        assert_eq!((&report.line("care_breaks_off")["action"], report.changes()), (&"held_back".into(), 0));
     }
 
     async fn a_booked_review_is_not_held_and_does_not_move_the_last_day(database: &TestDatabase) {
@@ -131,10 +188,13 @@ on_both_databases! {
         assert_eq!(council.list("/cases?").await.len(), 4);
     }
 
-    async fn a_last_day_that_is_only_assumed_is_reported(database: &TestDatabase) {
+    async fn a_last_day_that_is_not_the_named_one_is_reported(database: &TestDatabase) {
         let council = Council::on(database).await;
         let files = Files::default().with("episodes.csv", EPISODES, "K1,2026-04-07,S,C1,N1,U6,PR1,,\n");
         council.import(&files).await.line("last_day_assumed");
         assert!(council.import(&files.under("2026-06-29")).await.members("last_day_assumed").is_empty());
+        let rows = (1..=6).map(|child| format!("Q{child},2026-04-0{child},S,C1,N1,U6,PR1,,\n")).collect::<String>();
+        let quiet = Files::default().with("episodes.csv", EPISODES, &rows).under("2026-06-30");
+        council.import(&quiet).await.line("last_day_earlier");
     }
 }
