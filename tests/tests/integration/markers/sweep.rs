@@ -44,12 +44,7 @@ pub async fn sweep(
     }
     let mut refused = BTreeSet::new();
     for one in &requests {
-        let people = match (right_of(&one.operation), is_main_format(one)) {
-            (None, _) => 1,
-            (_, false) => Role::ALL.len(),
-            (_, true) => usize::MAX,
-        };
-        for who in everyone().take(people) {
+        for who in callers(one, untried.contains(&one.operation.id)) {
             // The permission is checked before the format and the query.
             let lacks = right_of(&one.operation).is_some_and(|right| reach(who.1, right).is_none());
             if !lacks || refused.insert((who, &one.operation.id)) {
@@ -62,6 +57,17 @@ pub async fn sweep(
     }
 }
 
+/// Each role calls each operation in each format. For a filter, or in a later story, one role of each scope is enough.
+fn callers(request: &Request, is_new: bool) -> Vec<Who> {
+    let Some(right) = right_of(&request.operation) else { return everyone().take(1).collect() };
+    let is_for_head = !reach(Role::HeadOfService, right).is_none();
+    if is_for_head && (!is_new || is_filtered(request)) {
+        let few = ["social_worker", "panel_member", "head_of_service"];
+        return everyone().filter(|who| few.contains(&who.0)).collect();
+    }
+    everyone().take(if is_main_format(request) { usize::MAX } else { Role::ALL.len() }).collect()
+}
+
 /// Whether it is not for a PDF or a table that repeats another format.
 fn is_main_format(request: &Request) -> bool {
     let formats = request.operation.said["responses"]["200"]["content"].as_object();
@@ -70,7 +76,15 @@ fn is_main_format(request: &Request) -> bool {
 }
 
 fn is_filtered(request: &Request) -> bool {
-    request.address.contains('?') && request.child.is_none()
+    let is_sent = |name: &str| {
+        ['?', '&'].iter().any(|mark| request.address.contains(&format!("{mark}{name}=")))
+    };
+    let optional = parameters(&request.operation).filter(|one| one["required"] != true);
+    // These add to a response.
+    let mut filters = optional
+        .filter_map(|one| one["name"].as_str())
+        .filter(|name| !["part", "children"].contains(name));
+    request.child.is_none() && filters.any(is_sent)
 }
 
 /// One person for each role, and then those with other access.
