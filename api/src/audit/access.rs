@@ -38,10 +38,7 @@ pub(crate) async fn record_disclosure(
             cases.remove(&changed);
         }
     }
-    if cases.is_empty() {
-        return Ok(());
-    }
-    record(services, caller, ReadKind::Case, cases)
+    services.record_read(caller, cases)
 }
 
 /// Records an attempt on each named case that is outside the caller's scope, and returns these cases. A missing permission is
@@ -78,7 +75,7 @@ pub(crate) async fn record_refusal(
     Ok(refused)
 }
 
-pub(super) fn record(
+pub(crate) fn record(
     services: &Services,
     caller: &Caller,
     kind: ReadKind,

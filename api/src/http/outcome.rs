@@ -84,7 +84,7 @@ pub(crate) fn once<T: 'static, V: Serialize + 'static>(
         return Idempotent::unkeyed();
     };
     let rights = Some(caller.rights);
-    Idempotent::keyed(claim, caller.scope.clone(), move |made| {
+    Idempotent::keyed_within(claim, caller.scope.clone(), move |made| {
         let stored = answer(made).and_then(|created| written_for(rights, || created.stored()));
         let stored = stored.map_err(|_| {
             ServiceError::Internal(StoreError::Corrupt("a response cannot be serialised as JSON"))

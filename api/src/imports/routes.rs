@@ -225,7 +225,7 @@ fn once(key: &Idempotency, caller: &Caller) -> Idempotent<Import> {
         return Idempotent::unkeyed();
     };
     let caller = caller.clone();
-    Idempotent::keyed(claim, caller.scope.clone(), move |import| {
+    Idempotent::keyed_within(claim, caller.scope.clone(), move |import| {
         let unwritable = |_| {
             ServiceError::Internal(StoreError::Corrupt("a response cannot be serialised as JSON"))
         };

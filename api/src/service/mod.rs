@@ -18,7 +18,7 @@ use permanence_core::CouncilCode;
 use permanence_core::weekly::Outlook;
 use serde::Serialize;
 
-use crate::audit::read_journal::ReadJournal;
+use crate::audit::read_journal::{ReadJournal, ReadKind};
 use crate::audit::record::{Actor, Event};
 use crate::audit::store::audit_record_in_txn;
 use crate::auth::Rights;
@@ -118,8 +118,16 @@ impl<T> Idempotent<T> {
         Self { keyed: None }
     }
 
-    /// With a key; `answer` builds the response for the first request and all repetitions within `scope`.
+    /// With a key, for a caller who may see every case.
     pub fn keyed(
+        claim: Claim,
+        answer: impl Fn(&T) -> Result<FirstAnswer, ServiceError> + Send + Sync + 'static,
+    ) -> Self {
+        Self::keyed_within(claim, CaseScope::all(), answer)
+    }
+
+    /// With a key; `answer` builds the response for the first request and all repetitions within `scope`.
+    pub fn keyed_within(
         claim: Claim,
         scope: CaseScope,
         answer: impl Fn(&T) -> Result<FirstAnswer, ServiceError> + Send + Sync + 'static,
@@ -180,6 +188,23 @@ impl Services {
     /// [`ServiceError::NotFound`] if the council is not on this server.
     pub fn council(&self, caller: &Caller) -> Result<&Arc<Council>, ServiceError> {
         self.councils.get(caller.council.as_str()).ok_or(ServiceError::NotFound)
+    }
+
+    /// Records a read of these cases outside a request. The router records those of a response.
+    ///
+    /// # Errors
+    ///
+    /// If the read cannot be recorded.
+    pub fn record_read(
+        &self,
+        caller: &Caller,
+        cases: impl IntoIterator<Item = CaseId>,
+    ) -> Result<(), ServiceError> {
+        let mut cases = cases.into_iter().peekable();
+        match cases.peek() {
+            Some(_) => crate::audit::access::record(self, caller, ReadKind::Case, cases),
+            None => Ok(()),
+        }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use permanence_core::CouncilCode;
 
-use super::store::{excluded_case_ids, hidden_case_ids};
+use super::store::{excluded_case_ids, hidden_case_ids_with};
 use crate::auth::{Principal, Right};
 use crate::panel::attendance::store::attendance_cases_heard;
 use crate::service::{ServiceError, Services};
@@ -37,7 +37,7 @@ impl Limits {
         let has_seat = || Right::ALL.iter().any(|right| principal.reach(*right).sittings);
         let read = async |conn: &mut Conn| {
             let with_emergency = !strict || right.is_for_emergencies();
-            let hidden = hidden_case_ids(conn, council, person, now, with_emergency).await?;
+            let hidden = hidden_case_ids_with(conn, council, person, now, with_emergency).await?;
             let heard = match strict && has_seat() {
                 true => Some(attendance_cases_heard(conn, council, person).await?),
                 false => None,

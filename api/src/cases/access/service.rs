@@ -3,6 +3,7 @@
 use chrono::{DateTime, Utc};
 use permanence_core::CouncilCode;
 
+pub use super::emergency::take;
 use super::record::{AccessFilter, CaseAccess};
 use super::store::{
     case_access_create_in_txn, case_access_get, case_access_list, case_access_update_in_txn,
@@ -45,7 +46,7 @@ pub(crate) async fn hidden_cases(
     person: &str,
 ) -> Result<Vec<CaseId>, ServiceError> {
     let now = services.now();
-    let read = async |conn: &mut Conn| hidden_case_ids(conn, council, person, now, true).await;
+    let read = async |conn: &mut Conn| hidden_case_ids(conn, council, person, now).await;
     Ok(services.store.read(read).await?)
 }
 

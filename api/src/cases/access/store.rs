@@ -48,11 +48,20 @@ macro_rules! current_of {
 }
 
 /// Returns the restricted cases to which a person has no access at this time, and the cases from which they are excluded.
-/// Access that was taken in an emergency counts only `with_emergency`.
 ///
 /// # Errors
 /// Any database error.
 pub async fn hidden_case_ids(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    person: &str,
+    now: DateTime<Utc>,
+) -> Result<Vec<CaseId>, StoreError> {
+    hidden_case_ids_with(conn, council, person, now, true).await
+}
+
+/// The same; access that was taken in an emergency counts only `with_emergency`.
+pub(crate) async fn hidden_case_ids_with(
     conn: &mut Conn,
     council: &CouncilCode,
     person: &str,

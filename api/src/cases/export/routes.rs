@@ -146,5 +146,5 @@ async fn exported(
     let (caller, case_id) = (who.caller(), path.case_id.into());
     let readable =
         Readable::of(&state.services, &caller, case_id, |right| who.scope_of(right)).await?;
-    Ok(service::export(&state.services, &caller, &readable).await?)
+    Ok(service::readable_export(&state.services, &caller, &readable).await?)
 }

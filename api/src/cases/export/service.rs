@@ -10,12 +10,12 @@ use crate::audit::read_journal::ReadKind;
 use crate::audit::store::{AuditFilter, audit_list};
 use crate::auth::Right;
 use crate::cases::history::readable::Readable;
-use crate::cases::history::service::{StandingRecord, as_of};
+use crate::cases::history::service::{StandingRecord, readable_as_of};
 use crate::openapi::set;
 use crate::panel::legal_advice::store::legal_advice_list_of_case;
 use crate::panel::minutes::store::minutes_list_of_sitting;
 use crate::service::{Caller, ServiceError, Services};
-use crate::store::ids::SittingId;
+use crate::store::ids::{CaseId, SittingId};
 use crate::store::{Conn, StoreError};
 
 /// Number of audit events read at a time.
@@ -61,11 +61,22 @@ pub struct CaseExport {
 pub async fn export(
     services: &Services,
     caller: &Caller,
+    case_id: CaseId,
+    privileged: bool,
+) -> Result<CaseExport, ServiceError> {
+    let readable = Readable::whole(services, caller, case_id, privileged).await?;
+    readable_export(services, caller, &readable).await
+}
+
+/// The same with only the records that the caller's permissions cover.
+pub(crate) async fn readable_export(
+    services: &Services,
+    caller: &Caller,
     readable: &Readable,
 ) -> Result<CaseExport, ServiceError> {
     let at = services.now();
     let (case_id, privileged) = (readable.case_id, readable.has(Right::PrivilegedRead));
-    let mut records = as_of(services, caller, readable, at).await?;
+    let mut records = readable_as_of(services, caller, readable, at).await?;
     let sittings: BTreeSet<SittingId> =
         records.iter().flat_map(|record| sittings_in(&record.document)).collect();
     let council = caller.council.clone();

@@ -8,6 +8,7 @@ use permanence_core::care::{Account, Settled, settle};
 use permanence_core::facts::Dictionary;
 use serde_json::Value;
 
+pub use self::get_fact as changed_fact;
 use super::record::CaseFact;
 use crate::cases::child::{Child, child_load};
 use crate::panel::bookings::settle::settle_status;

@@ -249,7 +249,7 @@ async fn get_case_history(
     let readable =
         Readable::of(&state.services, &caller, case_id, |right| who.scope_of(right)).await?;
     let (changes, next) =
-        service::changes(&state.services, &caller, readable, before, query.limit).await?;
+        service::readable_changes(&state.services, &caller, readable, before, query.limit).await?;
     listing.page(changes.into_iter().map(CaseChangeView::from), next)
 }
 
@@ -267,7 +267,7 @@ async fn get_case_as_of(
     let (caller, case_id) = (who.caller(), path.case_id.into());
     let readable =
         Readable::of(&state.services, &caller, case_id, |right| who.scope_of(right)).await?;
-    let records = service::as_of(&state.services, &caller, &readable, query.at).await?;
+    let records = service::readable_as_of(&state.services, &caller, &readable, query.at).await?;
     Ok(Json(CaseAsOfView {
         at: query.at,
         records: records.into_iter().map(StandingRecordView::from).collect(),

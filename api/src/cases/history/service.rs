@@ -62,6 +62,19 @@ pub struct StandingRecord {
 pub async fn changes(
     services: &Services,
     caller: &Caller,
+    case_id: CaseId,
+    privileged: bool,
+    before: Option<i64>,
+    limit: u16,
+) -> Result<(Vec<CaseChange>, Option<i64>), ServiceError> {
+    let readable = Readable::whole(services, caller, case_id, privileged).await?;
+    readable_changes(services, caller, readable, before, limit).await
+}
+
+/// The same with only the content that the caller's permissions cover.
+pub(crate) async fn readable_changes(
+    services: &Services,
+    caller: &Caller,
     readable: Readable,
     before: Option<i64>,
     limit: u16,
@@ -119,6 +132,18 @@ pub async fn changes_of_record(
 /// # Errors
 /// [`ServiceError::NotFound`] if the case does not exist, did not exist at that time, or is outside the caller's scope.
 pub async fn as_of(
+    services: &Services,
+    caller: &Caller,
+    case_id: CaseId,
+    at: DateTime<Utc>,
+    privileged: bool,
+) -> Result<Vec<StandingRecord>, ServiceError> {
+    let readable = Readable::whole(services, caller, case_id, privileged).await?;
+    readable_as_of(services, caller, &readable, at).await
+}
+
+/// The same with only the records that the caller's permissions cover.
+pub(crate) async fn readable_as_of(
     services: &Services,
     caller: &Caller,
     readable: &Readable,

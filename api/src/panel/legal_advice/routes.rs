@@ -118,7 +118,7 @@ async fn list_legal_advice(
 ) -> Reply<About<Page<LegalAdviceView>>> {
     let after = listing.after(&query.0)?;
     let (context, id) = (context(&who, &state)?, path.booking_id.into());
-    let (case_id, found, next) = service::list(&context, id, after, query.limit).await?;
+    let (case_id, found, next) = service::list_with_case(&context, id, after, query.limit).await?;
     // That there is no advice is about the child too.
     Ok(About::cases([case_id], listing.page(found.iter().map(LegalAdviceView::from), next)?))
 }

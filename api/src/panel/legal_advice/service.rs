@@ -70,6 +70,17 @@ pub async fn list(
     id: BookingId,
     after: Option<LegalAdviceId>,
     limit: u16,
+) -> Result<(Vec<LegalAdvice>, Option<LegalAdviceId>), ServiceError> {
+    let (_, advice, next) = list_with_case(context, id, after, limit).await?;
+    Ok((advice, next))
+}
+
+/// The same with the case of the item.
+pub(crate) async fn list_with_case(
+    context: &CouncilContext,
+    id: BookingId,
+    after: Option<LegalAdviceId>,
+    limit: u16,
 ) -> Result<(CaseId, Vec<LegalAdvice>, Option<LegalAdviceId>), ServiceError> {
     let (council, scope) = (context.caller.council.clone(), context.caller.scope.clone());
     let (case_id, found) = context

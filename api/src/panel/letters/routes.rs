@@ -153,6 +153,7 @@ async fn get_letter_page(
     path: Path<LetterPath>,
     state: State,
 ) -> Reply<About<Printed>> {
-    let (case_id, page) = service::page(&context(&who, &state)?, path.letter_id.into()).await?;
+    let (case_id, page) =
+        service::page_with_case(&context(&who, &state)?, path.letter_id.into()).await?;
     Ok(About::cases(case_id, Printed::new("letter", page)))
 }

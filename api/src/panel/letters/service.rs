@@ -111,11 +111,16 @@ pub async fn example(context: &CouncilContext, code: Code) -> Result<Document, S
     text::sample(context, &get(context, code).await?.text)
 }
 
-/// The case of a letter, and the letter as it was issued, or as it would be issued today.
+/// A letter as it was issued, or as it would be issued today.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Conflict`] if the council's template does not fit it.
-pub async fn page(
+pub async fn page(context: &CouncilContext, id: FollowUpId) -> Result<Document, ServiceError> {
+    Ok(page_with_case(context, id).await?.1)
+}
+
+/// The same with the case of the letter.
+pub(crate) async fn page_with_case(
     context: &CouncilContext,
     id: FollowUpId,
 ) -> Result<(Option<CaseId>, Document), ServiceError> {
