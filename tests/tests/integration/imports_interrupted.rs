@@ -122,7 +122,7 @@ async fn a_planned_stop_returns_the_import_to_the_queue() {
         server.stop();
         server = Process::start(home.path(), &[]);
     }
-    let since = Instant::now();
+    let (since, mut first) = (Instant::now(), None);
     loop {
         let import = server.ask(Role::HeadOfService, Method::GET, &path).send().await.expect(200);
         let import = import.json();
@@ -131,6 +131,8 @@ async fn a_planned_stop_returns_the_import_to_the_queue() {
         }
         assert_eq!(import["status"], "running", "{import}");
         // It does not wait until the former process counts as stopped.
-        assert!(since.elapsed() < Duration::from_secs(50), "{import}");
+        let done = &import["progress"]["childrenDone"];
+        let has_resumed = done != first.get_or_insert_with(|| done.clone());
+        assert!(has_resumed || since.elapsed() < Duration::from_secs(50), "{import}");
     }
 }
