@@ -152,7 +152,7 @@ on_both_servers! {
         let checked = store
             .list(async move |conn: &mut Conn| {
                 let head = audit_head(conn, &council).await?.unwrap();
-                let checked = audit_check(conn, &council, None, head.seq + 1).await?;
+                let checked = audit_check(conn, &council, None, head.seq).await?;
                 Ok::<_, StoreError>((head, checked))
             })
             .await
