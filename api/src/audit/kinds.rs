@@ -3,10 +3,11 @@
 use crate::auth::Right;
 
 /// The kinds by their names in the audit log. The history of a case does not show the content of a kind that is missing here.
-pub const OF_CASES: [(&str, Right); 17] = [
+pub const OF_CASES: [(&str, Right); 18] = [
     ("case", Right::CasesRead),
     ("care_event", Right::CasesRead),
     ("case_fact", Right::CasesRead),
+    ("source_facts", Right::CasesRead),
     ("case_access", Right::AccessManage),
     ("booking", Right::PanelRead),
     ("paperwork", Right::PanelRead),
