@@ -194,5 +194,11 @@ on_both_databases! {
         }
         let chain = one.get(Role::Auditor, "/audit-chain").await.expect(200).json();
         assert_eq!(chain["intact"], true, "{chain}");
+        if database.is_postgres() {
+            // A connection reports its counts at the latest when it closes.
+            drop((one, other));
+            let count = "SELECT deadlocks::text AS line FROM pg_stat_database WHERE datname = current_database()";
+            assert_eq!(database.lines(count).await, ["0"], "each deadlock holds up a sitting for a second");
+        }
     }
 }

@@ -1,5 +1,7 @@
 //! Withdrawing, deferring and moving a booking before it is heard.
 
+use std::collections::BTreeSet;
+
 use chrono::NaiveDate;
 use permanence_core::facts::FactValue;
 use permanence_core::life_cycle::BookingMove;
@@ -192,6 +194,10 @@ async fn move_once(
     let caller = context.caller.clone();
     let why = reason.clone();
     let work = async move |tx: &mut Tx| {
+        // Always in the same order, or two moves in opposite directions would wait for each other.
+        for sitting in BTreeSet::from([before.sitting_id, goal.sitting_id]) {
+            sitting_lock_in_txn(tx, &caller.council, sitting).await?;
+        }
         join_in_txn(tx, &caller, &goal, with, now).await?;
         check_place_in_txn(tx, &caller.council, &goal, &seen, today).await?;
         let mut changed = goal;
