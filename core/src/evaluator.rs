@@ -186,6 +186,8 @@ pub(crate) struct Part<'a> {
     pub(crate) said: ClauseAnswer,
     /// The rule.
     rule: &'a Rule,
+    /// Whether its condition holds.
+    applies: bool,
     /// The follow-up that it creates; none if it does not apply.
     creates: Option<&'a Creates>,
     /// Whether it has findings that `exceptions` leaves out.
@@ -282,7 +284,10 @@ fn run<'a>(
                 let creates = rule.creates.as_ref().filter(|creates| {
                     applies && creates.when.as_ref().is_none_or(|when| when.holds(&context))
                 });
-                parts.push((at, Some(Part { clauses, said, rule, creates, drift_has_ended })));
+                parts.push((
+                    at,
+                    Some(Part { clauses, said, rule, applies, creates, drift_has_ended }),
+                ));
             }
         }
     }

@@ -6,6 +6,7 @@ pub mod code;
 pub mod coded;
 pub mod compare;
 pub mod condition;
+pub mod contract;
 pub mod coverage;
 pub mod evaluation;
 pub mod evaluator;

@@ -7,6 +7,8 @@ use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_core::care::Coverage;
+use permanence_core::code::camel;
+use permanence_core::contract::fact;
 use permanence_core::facts::Dictionary;
 use permanence_core::{CouncilCode, FactName, FactValue, Facts};
 use serde_json::{Map, Value};
@@ -197,8 +199,8 @@ impl Child {
 
     /// The service of the case. Left out if it is not one of the council's codes.
     fn service(&self, dictionary: &Dictionary) -> Option<(String, Value)> {
-        dictionary.by_wire_name("service")?;
-        let member = ("service".to_owned(), Value::from(self.case.service.clone()?));
+        dictionary.by_wire_name(fact::SERVICE)?;
+        let member = (fact::SERVICE.to_owned(), Value::from(self.case.service.clone()?));
         let alone = Map::from_iter([member.clone()]);
         Facts::read(&alone, dictionary).is_ok().then_some(member)
     }
@@ -211,9 +213,9 @@ fn mark_as_exact(members: &mut Map<String, Value>, fact: &FactName) {
             names.retain(|name| name != fact.as_str());
         }
     };
-    leave_out(members.get_mut("lowerBounds"));
-    if let Some(Value::Array(sources)) = members.get_mut("factsKnownTo") {
-        sources.iter_mut().for_each(|source| leave_out(source.get_mut("facts")));
+    leave_out(members.get_mut(&camel(fact::LOWER_BOUNDS)));
+    if let Some(Value::Array(sources)) = members.get_mut(&camel(fact::FACTS_KNOWN_TO)) {
+        sources.iter_mut().for_each(|source| leave_out(source.get_mut(fact::FACTS)));
     }
 }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use permanence_core::contract::fact;
 use permanence_core::mechanism::Mechanism;
 use permanence_core::rulebook::{Policy, Rule};
 use permanence_core::{Answer, Effect, FactName, Finding};
@@ -13,8 +14,10 @@ use crate::service::{Fault, ServiceError};
 pub(crate) type Member = (&'static str, &'static str);
 
 /// Errors of the shared vocabulary that are always about the same fact.
-const ALWAYS_ABOUT: [(&str, &str); 2] =
-    [("role_not_authorised", "requested_by"), ("decision_maker_not_authorised", "decided_by")];
+const ALWAYS_ABOUT: [(&str, &str); 2] = [
+    ("role_not_authorised", fact::REQUESTED_BY),
+    ("decision_maker_not_authorised", fact::DECIDED_BY),
+];
 
 /// Returns an error if an answer forbids the request. Each entry names the member with the fact that caused it, a member of
 /// `/facts`, or else the pointer `otherwise`.

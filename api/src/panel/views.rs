@@ -2,10 +2,10 @@
 
 use chrono::{NaiveDate, NaiveTime};
 use permanence_api_macros::dto;
+use permanence_core::contract::{NamedDay, Quorum, Reading};
 use permanence_core::{Answer, Code, Finding};
 use serde_json::Value;
 
-use super::days::NamedDay;
 use crate::app::State;
 use crate::auth::Authz;
 use crate::http::Reply;
@@ -125,13 +125,12 @@ pub struct QuorumView {
     pub findings: Vec<Finding>,
 }
 
-impl QuorumState {
-    /// The state that the policy's result `quorate` stands for.
-    pub fn of(quorate: Option<&Value>) -> Self {
-        match quorate.and_then(Value::as_bool) {
-            Some(true) => Self::Quorate,
-            Some(false) => Self::NotQuorate,
-            None => Self::NoQuorumRule,
+impl From<Quorum> for QuorumState {
+    fn from(Quorum(quorate): Quorum) -> Self {
+        match quorate {
+            Reading::Known(true) => Self::Quorate,
+            Reading::Known(false) | Reading::Unknown | Reading::Conflicting => Self::NotQuorate,
+            Reading::NoRule => Self::NoQuorumRule,
         }
     }
 }
@@ -141,7 +140,7 @@ impl QuorumView {
     pub fn new(session: Option<&Code>, answer: &Answer) -> Self {
         Self {
             session: session.map(Code::to_string),
-            state: QuorumState::of(answer.results.get("quorate")),
+            state: Quorum::of(answer).into(),
             results: Value::Object(answer.results.clone()),
             because: serde_json::to_value(&answer.because).unwrap_or_default(),
             findings: answer.findings.clone(),

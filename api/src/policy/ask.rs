@@ -5,6 +5,7 @@
 use std::sync::Arc;
 
 use chrono::{Months, NaiveDate};
+use permanence_core::contract::fact;
 use permanence_core::facts::FactValue;
 use permanence_core::rulebook::{Panel, Policy};
 use permanence_core::{Answer, Capability, Code, Effect, FactName, Facts, Finding};
@@ -104,10 +105,10 @@ impl CouncilContext {
         as_of: NaiveDate,
         mut facts: Facts,
     ) -> Result<Facts, ServiceError> {
-        let told = !facts.is_absent("panel_dates") || !facts.is_absent("anchor_date");
+        let told = !facts.is_absent(fact::PANEL_DATES) || !facts.is_absent(fact::ANCHOR_DATE);
         let panel = self
             .policy(as_of)?
-            .panel(facts.code("panel").map(Code::as_str))
+            .panel(facts.code(fact::PANEL).map(Code::as_str))
             .filter(|panel| panel.sits.needs_anchor());
         let Some(panel) = panel.filter(|_| !told && *capabilities != [Capability::Sittings]) else {
             return Ok(facts);
@@ -127,7 +128,7 @@ impl CouncilContext {
                 sitting_list(conn, &council, &filter, page).await
             })
             .await?;
-        if let Ok(name) = FactName::new("panel_dates") {
+        if let Ok(name) = FactName::new(fact::PANEL_DATES) {
             let days = sittings.iter().map(|sitting| FactValue::Date(sitting.held_on));
             facts.insert(name, FactValue::List(days.collect()));
         }

@@ -1,6 +1,6 @@
 //! Codes in answers and in a council's code lists.
 
-use permanence_core::facts::Dictionary;
+pub use permanence_core::contract::code::postpones as postpones_in;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Code};
 use serde_json::Value;
@@ -48,11 +48,7 @@ pub fn words(name: &str) -> String {
 /// The group of a code in the council's code list, such as `postponed` for outcomes.
 #[must_use]
 pub fn group_of<'a>(policy: &'a Policy, list: &str, code: &Code) -> Option<&'a Code> {
-    group_in(policy.dictionary(), list, code)
-}
-
-fn group_in<'a>(dictionary: &'a Dictionary, list: &str, code: &Code) -> Option<&'a Code> {
-    let list = dictionary.vocabulary().list(&Code::new(list).ok()?)?;
+    let list = policy.dictionary().vocabulary().list(&Code::new(list).ok()?)?;
     list.codes.get(code)?.group.as_ref()
 }
 
@@ -60,12 +56,6 @@ fn group_in<'a>(dictionary: &'a Dictionary, list: &str, code: &Code) -> Option<&
 #[must_use]
 pub fn postpones(policy: &Policy, outcome: &Code) -> bool {
     postpones_in(policy.dictionary(), outcome)
-}
-
-/// Whether an outcome only postpones the item, according to the code lists of a dictionary.
-#[must_use]
-pub fn postpones_in(dictionary: &Dictionary, outcome: &Code) -> bool {
-    group_in(dictionary, "outcomes", outcome).is_some_and(|group| *group == *"postponed")
 }
 
 /// Validates a code against a code list of the council.

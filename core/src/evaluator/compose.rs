@@ -7,9 +7,12 @@ use serde_json::{Map, Value};
 use super::follow_ups::Created;
 use super::{Extent, Part, inferred};
 use crate::code::{ClauseId, camel};
+use crate::contract::Output;
 use crate::evaluation::{Answer, Capability, Question};
 use crate::mechanism::Combined;
 use crate::rulebook::{OLDER_NAMES_OF_DUE_ON, Policy};
+
+const QUORATE: &str = Output::Quorate.name();
 
 /// Combines the answers of the rules into one, with the clauses behind each result.
 pub(super) fn compose(
@@ -36,6 +39,9 @@ pub(super) fn compose(
     let mut because: BTreeMap<String, Vec<ClauseId>> = BTreeMap::new();
     let mut conflicts: BTreeSet<String> = BTreeSet::new();
     let mut findings = Vec::new();
+    let doubts =
+        |part: &Part<'_>| part.applies && part.said.results.get(QUORATE) == Some(&Value::Null);
+    let is_quorum_in_doubt = parts.iter().any(doubts);
     for Part { clauses, said, .. } in parts {
         findings.extend(said.findings);
         if extent == Extent::Findings {
@@ -64,6 +70,12 @@ pub(super) fn compose(
     }
     for name in &conflicts {
         results.remove(name);
+    }
+    // The yes of one rule does not settle what another rule cannot tell.
+    if let Some(quorate @ Value::Bool(true)) =
+        results.get_mut(QUORATE).filter(|_| is_quorum_in_doubt)
+    {
+        *quorate = Value::Null;
     }
     let by_clause = match by_clause {
         Some(by_clause) if !whole => only(&conflicts, by_clause),
@@ -199,7 +211,7 @@ fn merge(policy: &Policy, name: &str, known: &mut Value, value: Value) -> bool {
 
 /// How the yes of one rule and the no of another are combined; `None` if they conflict.
 fn combined(policy: &Policy, name: &str) -> Option<Combined> {
-    if name == "accepted" {
+    if name == "accepted" || name == QUORATE {
         return Some(Combined::All);
     }
     if policy.states_follow_ups() {

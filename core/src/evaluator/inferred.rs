@@ -8,6 +8,8 @@ use serde_json::{Map, Value};
 
 use super::follow_ups::roles;
 use crate::code::{ClauseId, Code, FactName};
+use crate::contract::Output;
+use crate::contract::code::{RATIFY, REMOVED_FROM_LIST as REMOVED};
 use crate::evaluation::{Answer, Capability, Effect, Finding, FollowUp, FollowUpKind, add};
 use crate::rulebook::{Clause, Policy};
 
@@ -17,11 +19,6 @@ const NOTICES: [(&str, &str); 3] = [
     ("bookingEmailOn", "booking_email"),
     ("sendToChairOn", "papers_to_chair"),
 ];
-/// The status of a case that was removed from the list of its sitting, and the code of the notice about it.
-const REMOVED: &str = "removed_from_list";
-
-/// The action that brings a decision made outside panel back to the panel.
-const RATIFY: &str = "ratify_urgent_decision";
 
 /// Whether a result of this name is true only if all rules return true: `complete`, `paperworkComplete`.
 pub(super) fn needs_every_yes(name: &str) -> bool {
@@ -185,11 +182,11 @@ fn notices(answer: &Answer) -> Vec<FollowUp> {
 
 /// The notice that a case was removed from the list of its sitting.
 fn removal(answer: &Answer) -> Option<FollowUp> {
-    if answer.results.get("itemStatus")?.as_str()? != REMOVED {
+    if answer.results.get(Output::ItemStatus.name())?.as_str()? != REMOVED {
         return None;
     }
     let says_so = |results: &Map<String, Value>| {
-        results.get("itemStatus").and_then(Value::as_str) == Some(REMOVED)
+        results.get(Output::ItemStatus.name()).and_then(Value::as_str) == Some(REMOVED)
     };
     let own: Vec<ClauseId> = answer
         .results_by_clause()

@@ -67,7 +67,7 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
     let mut named = held::Named::new();
     for clause in &rulebook.clauses {
         if !seen.insert(&clause.id) {
-            add(format!("clause {}", clause.id), "this id stands twice".into());
+            add(format!("clause {}", clause.id), "duplicate id".into());
         }
         if clause.capability().is_none() && clause.kind == ClauseKind::Rule {
             add(
@@ -94,7 +94,7 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
             if cited(id).is_none() {
                 add(
                     format!("panel {}", panel.code),
-                    format!("it cites {id}, which is no clause of this edition"),
+                    format!("it cites {id}, which is not a clause of this edition"),
                 );
             }
         }
@@ -102,7 +102,7 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
     for (place, clauses) in entries(rulebook) {
         for id in clauses {
             if cited(id).is_none() {
-                add(place.clone(), format!("it cites {id}, which is no clause of this edition"));
+                add(place.clone(), format!("it cites {id}, which is not a clause of this edition"));
             }
         }
     }
@@ -123,9 +123,10 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
         };
         for id in &rule.clauses {
             match cited(id) {
-                None => {
-                    add(place.clone(), format!("it cites {id}, which is no clause of this edition"))
-                }
+                None => add(
+                    place.clone(),
+                    format!("it cites {id}, which is not a clause of this edition"),
+                ),
                 Some(clause) if clause.kind != ClauseKind::Rule => {
                     add(place.clone(), format!("it cites {id}, which is not of kind rule"));
                 }
@@ -187,7 +188,7 @@ fn schemas(rulebook: &Rulebook) -> Vec<(String, String)> {
     for (what, code, schema) in forms.chain(trackers) {
         let place = format!("{what} {code}");
         if !seen.insert(place.clone()) {
-            problems.push((place.clone(), "this code stands twice".to_owned()));
+            problems.push((place.clone(), "duplicate code".to_owned()));
         }
         if schema.get("type").and_then(serde_json::Value::as_str) != Some("object") {
             problems.push((place.clone(), "its schema must describe an object".to_owned()));

@@ -8,6 +8,7 @@ use super::{
     Clause, Council, Limit, Panel, PolicyDocument, Problem, Rule, Rulebook, Step, check, reads,
 };
 use crate::code::{ClauseId, Code, FactName};
+use crate::contract::{Names, name_papers};
 use crate::evaluation::Capability;
 use crate::evaluator::REVIEWS_KNOWN_TO;
 use crate::facts::{Dictionary, Facts};
@@ -68,7 +69,7 @@ impl CouncilPolicy {
 pub struct Policy {
     /// The council whose policy it is.
     pub council: Council,
-    /// The edition as it was written.
+    /// The edition.
     pub rulebook: Rulebook,
     dictionary: Dictionary,
     by_capability: BTreeMap<Capability, Vec<usize>>,
@@ -78,6 +79,7 @@ pub struct Policy {
     limits: Vec<Option<Limit>>,
     combined: HashMap<String, Combined>,
     states_follow_ups: bool,
+    names: Names,
 }
 
 /// Facts about the calendar and the reliability of a question; every rule may read them.
@@ -85,7 +87,7 @@ pub(crate) const SURROUNDINGS: [&str; 4] = ["anchor_date", "lower_bounds", "pane
 
 impl Policy {
     /// Checks one edition; every problem is reported.
-    pub fn new(council: &Council, rulebook: Rulebook) -> Result<Self, Vec<Problem>> {
+    pub fn new(council: &Council, mut rulebook: Rulebook) -> Result<Self, Vec<Problem>> {
         let vocabulary = Vocabulary::shared().with_lists(&rulebook.codes);
         let mut dictionary =
             Dictionary::new(vocabulary, &rulebook.facts).with_older_forms(&rulebook.older_forms);
@@ -117,6 +119,10 @@ impl Policy {
                 by_capability.entry(capability).or_default().push(index);
             }
         }
+        name_papers(
+            &mut rulebook,
+            by_capability.get(&Capability::Paperwork).map_or(&[], Vec::as_slice),
+        );
         let facts_by_capability = reads::by_capability(&rulebook, &by_capability);
         let mut coded_reads: HashMap<Code, BTreeSet<FactName>> = HashMap::new();
         let limits = Limit::of_rules(&rulebook, &by_capability);
@@ -136,7 +142,7 @@ impl Policy {
             stated.chain(rule.rule.combined())
         });
         let combined = results.map(|(name, how)| (name.camel(), how)).collect();
-        Ok(Self {
+        let mut policy = Self {
             council: council.clone(),
             combined,
             states_follow_ups: rulebook.states_follow_ups(),
@@ -147,7 +153,19 @@ impl Policy {
             clauses,
             coded_reads,
             limits,
-        })
+            names: Names::default(),
+        };
+        policy.names = Names::new(&policy);
+        Ok(policy)
+    }
+
+    pub(crate) fn names(&self) -> &Names {
+        &self.names
+    }
+
+    /// Whether one of these clauses has a topic.
+    pub(crate) fn has_topic(&self, clauses: &[ClauseId], topic: &str) -> bool {
+        clauses.iter().filter_map(|id| self.clause(id)).any(|clause| clause.topic == topic)
     }
 
     /// The facts that a question may contain.

@@ -95,7 +95,7 @@ fn a_rule_that_cites_a_missing_clause_is_reported_with_its_line() {
     assert_eq!(
         problems[0],
         "rules.yaml, line 2: edition 1.0, rule 1 (ANY-CHECKPOINT-09): \
-         it cites ANY-CHECKPOINT-09, which is no clause of this edition"
+         it cites ANY-CHECKPOINT-09, which is not a clause of this edition"
     );
 }
 
@@ -146,8 +146,5 @@ fn duplicate_entries_are_rejected() {
     assert!(again[0].contains("the entry council is here and in"), "{again:?}");
     let problems = compiled(&[("council.yaml", COUNCIL), ("a.yaml", CLAUSES), ("b.yaml", CLAUSES)])
         .unwrap_err();
-    assert_eq!(
-        problems,
-        ["b.yaml, line 2: edition 1.0, clause ANY-CHECKPOINT-01: this id stands twice"]
-    );
+    assert_eq!(problems, ["b.yaml, line 2: edition 1.0, clause ANY-CHECKPOINT-01: duplicate id"]);
 }

@@ -1,6 +1,8 @@
 //! The steps of a child to adoption or another order.
 
 use chrono::NaiveDate;
+use permanence_core::code::camel;
+use permanence_core::contract::fact;
 use permanence_core::facts::Dictionary;
 use serde_json::{Map, Value};
 
@@ -18,9 +20,9 @@ const STRIDE: i64 = 500;
 
 /// Orders that end the way to permanence, with their names in the Standard Safeguarding Dataset.
 const ORDERS: [(&str, &str); 3] = [
-    ("adoptionOrderOn", "Adoption Order"),
-    ("specialGuardianshipOrderOn", "Special Guardianship Order"),
-    ("childArrangementsOrderOn", "Child Arrangements Order"),
+    (fact::ADOPTION_ORDER_ON, "Adoption Order"),
+    (fact::SPECIAL_GUARDIANSHIP_ORDER_ON, "Special Guardianship Order"),
+    (fact::CHILD_ARRANGEMENTS_ORDER_ON, "Child Arrangements Order"),
 ];
 
 /// The steps that follow from one decision that a child should be placed for adoption, or without one.
@@ -106,10 +108,10 @@ fn of(
     let order = ORDERS.iter().filter_map(|(name, order)| Some((day(&facts, name)?, *order)));
     let present = Steps {
         reference: reference(),
-        decided_on: day(&facts, "shobpaDecisionOn"),
-        placement_order_on: day(&facts, "placementOrderOn"),
-        matched_on: day(&facts, "matchedOn"),
-        placed_on: day(&facts, "placedForAdoptionOn"),
+        decided_on: day(&facts, fact::SHOBPA_DECISION_ON),
+        placement_order_on: day(&facts, fact::PLACEMENT_ORDER_ON),
+        matched_on: day(&facts, fact::MATCHED_ON),
+        placed_on: day(&facts, fact::PLACED_FOR_ADOPTION_ON),
         order: order.max(),
         ..Steps::default()
     };
@@ -120,5 +122,5 @@ fn of(
 }
 
 fn day(facts: &Map<String, Value>, name: &str) -> Option<NaiveDate> {
-    facts.get(name)?.as_str()?.parse().ok()
+    facts.get(&camel(name))?.as_str()?.parse().ok()
 }

@@ -9,6 +9,8 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::care::{
     Account, CareFacts, Coverage, Teller, Told, facts as care_facts, members, settle,
 };
+use permanence_core::code::camel;
+use permanence_core::contract::fact;
 use permanence_core::facts::Dictionary;
 use serde_json::{Map, Value, json};
 
@@ -35,9 +37,10 @@ impl Child {
         if self.listed.is_empty() && self.stated.is_empty() && !self.events.iter().any(is_beside) {
             let facts = self.returned(as_of)?;
             let names: Vec<&str> = facts.iter().map(|(name, _)| name).collect();
-            let last = known_to(&facts).map(|to| json!({ "knownTo": to, "facts": names }));
+            let last =
+                known_to(&facts).map(|to| json!({ camel(fact::KNOWN_TO): to, fact::FACTS: names }));
             let mut members = facts.to_json();
-            members.insert("factsKnownTo".to_owned(), last.into_iter().collect());
+            members.insert(camel(fact::FACTS_KNOWN_TO), last.into_iter().collect());
             return Ok(members);
         }
         Ok(members(&settle(&self.accounts(dictionary, as_of)?)))
@@ -100,7 +103,8 @@ impl Child {
             let days = accounts.iter().filter_map(|account| account.facts.get(name));
             days.filter_map(|fact| fact.value.as_str()?.parse().ok()).max()
         };
-        let (since, adoption_on) = (last("became_looked_after_on"), last("shobpa_decision_on"));
+        let (since, adoption_on) =
+            (last(fact::BECAME_LOOKED_AFTER_ON), last(fact::SHOBPA_DECISION_ON));
         let recorded = stated_events::of_events(&self.events, since, adoption_on, as_of);
         let recorded = recorded.into_iter();
         for mut account in recorded.chain(stated::of_records(&self.stated, dictionary, as_of)) {
@@ -158,7 +162,7 @@ impl Child {
         }
         // Imports and users decide on the date of birth of the case.
         if let Some(born) = self.case.date_of_birth {
-            facts.retain(|name, told| name != "date_of_birth" || told.value == json!(born));
+            facts.retain(|name, told| name != fact::DATE_OF_BIRTH || told.value == json!(born));
         }
         (!facts.is_empty()).then_some(Account { by, facts })
     }
@@ -178,7 +182,7 @@ impl Child {
 
 /// The last day of the data behind the facts of a history.
 fn known_to(facts: &CareFacts) -> Option<NaiveDate> {
-    facts.get("records_known_to")?.value.day()
+    facts.get(fact::RECORDS_KNOWN_TO)?.value.day()
 }
 
 /// Whether an event belongs to a source whose records form a separate history.

@@ -3,9 +3,9 @@
 
 use chrono::NaiveDate;
 use permanence_core::care::{Account, GROUPS, Teller};
+use permanence_core::code::camel;
+use permanence_core::contract::fact;
 use serde_json::Value;
-
-const REVIEWS: &str = "reviews";
 
 /// Removes from the other imports what they share with `wrong`, which is the account of one source before its corrections.
 pub(super) fn overrule(accounts: &mut [Account], wrong: &Account) {
@@ -17,14 +17,15 @@ pub(super) fn overrule(accounts: &mut [Account], wrong: &Account) {
             given.is_some() && given != value(&right, name) && given == value(other, name)
         };
         // If the end of care was the mistake, the other source has no legal status or placement either.
-        let has_left = is_mistaken(&"looked_after");
+        let has_left = is_mistaken(&fact::LOOKED_AFTER);
         let groups = GROUPS.into_iter().filter(|group| {
             (has_left || group.iter().any(is_mistaken)) && !has_news(other, wrong, group)
         });
         for name in groups.flatten().collect::<Vec<_>>() {
             other.facts.remove(*name);
         }
-        if let Some(Value::Array(held)) = other.facts.get_mut(REVIEWS).map(|it| &mut it.value) {
+        if let Some(Value::Array(held)) = other.facts.get_mut(fact::REVIEWS).map(|it| &mut it.value)
+        {
             held.retain(|review| !has_review(wrong, review) || has_review(&right, review));
         }
     }
@@ -42,6 +43,7 @@ fn has_news(other: &Account, corrected: &Account, names: &[&str]) -> bool {
 }
 
 fn has_review(account: &Account, review: &Value) -> bool {
-    let held = value(account, REVIEWS).and_then(Value::as_array);
-    held.into_iter().flatten().any(|it| it.get("reviewOn") == review.get("reviewOn"))
+    let day = camel(fact::REVIEW_ON);
+    let held = value(account, fact::REVIEWS).and_then(Value::as_array);
+    held.into_iter().flatten().any(|it| it.get(&day) == review.get(&day))
 }

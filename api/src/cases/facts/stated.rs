@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::care::{Account, GROUPS, Teller, Told};
+use permanence_core::code::camel;
+use permanence_core::contract::fact;
 use permanence_core::facts::Dictionary;
 use permanence_core::{Code, FactName, Facts};
 use serde_json::{Map, Value, json};
@@ -95,37 +97,6 @@ impl Stated {
     }
 }
 
-/// Facts of a form that describe the occasion on which it was completed, not the child.
-const OF_THE_OCCASION: [&str; 27] = [
-    "attended",
-    "chair",
-    "chair_decision",
-    "conditions",
-    "consensus",
-    "decided_by",
-    "decided_on",
-    "decision_date",
-    "documents",
-    "exceptional_reason",
-    "from",
-    "meeting_date",
-    "meeting_kind",
-    "meeting_on",
-    "outcome",
-    "panel",
-    "panel_date",
-    "present",
-    "rationale",
-    "reason",
-    "request_type",
-    "requested_by",
-    "sent_to",
-    "session",
-    "signed",
-    "signed_on",
-    "to",
-];
-
 /// The facts that forms, bookings and decisions state.
 pub(crate) fn of_records(
     records: &[Stated],
@@ -155,7 +126,7 @@ fn of_forms(records: &[Stated], dictionary: &Dictionary, as_of: NaiveDate) -> Op
             let day = value.as_str().and_then(|text| text.parse::<NaiveDate>().ok());
             // Care episodes record the placement and the legal status better than a form that mentions them.
             let of_history = GROUPS.iter().any(|group| group.contains(&name.as_str()));
-            if OF_THE_OCCASION.contains(&name.as_str()) || (of_history && day.is_none()) {
+            if fact::OF_THE_OCCASION.contains(&name.as_str()) || (of_history && day.is_none()) {
                 continue;
             }
             if day.is_some() || on <= as_of {
@@ -185,24 +156,24 @@ fn of_panel(records: &[Stated], dictionary: &Dictionary, as_of: NaiveDate) -> Op
         let asked = booking.map(|booking| &booking.request_type).or(decision.request_type.as_ref());
         let forum = booking.map(|booking| &booking.panel);
         let mut entry = Map::new();
-        entry.insert("outcome".into(), json!(decision.outcome));
-        entry.insert("decidedOn".into(), json!(decision.decided_on));
-        entry.extend(asked.map(|asked| ("requestType".to_owned(), json!(asked))));
-        entry.extend(forum.map(|panel| ("forum".to_owned(), json!(panel))));
+        entry.insert(camel(fact::OUTCOME), json!(decision.outcome));
+        entry.insert(camel(fact::DECIDED_ON), json!(decision.decided_on));
+        entry.extend(asked.map(|asked| (camel(fact::REQUEST_TYPE), json!(asked))));
+        entry.extend(forum.map(|panel| (camel(fact::FORUM), json!(panel))));
         decided.push((decision.decided_on, Value::Object(entry)));
         let Some(booking) = booking.filter(|_| !decision.outside_panel) else { continue };
         heard.push((
             booking.held_on,
-            json!({ "requestType": booking.request_type, "heardOn": booking.held_on }),
+            json!({ camel(fact::REQUEST_TYPE): booking.request_type, camel(fact::HEARD_ON): booking.held_on }),
         ));
         // A panel that only postpones an item has not considered the child yet.
         if !postpones_in(dictionary, &decision.outcome) {
-            facts.last("presented_at_panel_on", booking.held_on);
-            facts.last(&format!("{}_on", booking.panel), booking.held_on);
-            facts.last(&format!("presented_to_{}_on", booking.panel), booking.held_on);
+            for name in fact::heard_by(&booking.panel) {
+                facts.last(&name, booking.held_on);
+            }
         }
     }
-    for (name, mut list) in [("panel_hearings", heard), ("panel_decisions", decided)] {
+    for (name, mut list) in [(fact::PANEL_HEARINGS, heard), (fact::PANEL_DECISIONS, decided)] {
         list.sort_by_key(|(on, _)| *on);
         if let Some((last, _)) = list.last() {
             let last = *last;
@@ -212,7 +183,7 @@ fn of_panel(records: &[Stated], dictionary: &Dictionary, as_of: NaiveDate) -> Op
     }
     let ahead = bookings().filter(|booking| booking.booked_on <= as_of && booking.held_on >= as_of);
     if let Some(next) = ahead.map(|booking| booking.held_on).min() {
-        facts.set("panel_date", json!(next), as_of);
+        facts.set(fact::PANEL_DATE, json!(next), as_of);
     }
     facts.account(Teller::Panel)
 }

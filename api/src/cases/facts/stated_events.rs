@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::care::{Account, Teller};
+use permanence_core::contract::fact;
 use serde_json::Value;
 
 use super::stated::Collected;
@@ -41,49 +42,40 @@ pub(crate) fn of_events(
         let said = |name: &str| event.details.get(name).filter(|value| !value.is_null());
         match CareEventKind::parse(&event.kind) {
             Some(CareEventKind::PermanencePlan) if of_this_period => {
-                if !facts.first("permanence_plan_on", on) {
-                    facts.last("permanence_plan_updated_on", on);
+                if !facts.first(fact::PERMANENCE_PLAN_ON, on) {
+                    facts.last(fact::PERMANENCE_PLAN_UPDATED_ON, on);
                 }
                 if over.is_some() {
                     continue;
                 }
                 let adoption_is_later = adoption_decided_on.is_some_and(|decided| decided > on);
                 if let Some(option) = said("option").filter(|_| !adoption_is_later) {
-                    facts.set("option", option.clone(), on);
+                    facts.set(fact::OPTION, option.clone(), on);
                 }
                 if let Some(orders) = said("orders") {
-                    facts.set("legal_orders", orders.clone(), on);
+                    facts.set(fact::LEGAL_ORDERS, orders.clone(), on);
                 }
                 if said("contingency").and_then(Value::as_array).is_some_and(|it| !it.is_empty()) {
-                    facts.last("contingency_plan_on", on);
+                    facts.last(fact::CONTINGENCY_PLAN_ON, on);
                 }
             }
             Some(CareEventKind::PlanningMeeting) if since.is_none_or(|since| on >= since) => {
-                facts.first("first_planning_meeting_on", on);
-                facts.last("last_planning_meeting_on", on);
-                facts.last("planning_meeting_on", on);
+                facts.first(fact::FIRST_PLANNING_MEETING_ON, on);
+                facts.last(fact::LAST_PLANNING_MEETING_ON, on);
+                facts.last(fact::PLANNING_MEETING_ON, on);
             }
             Some(CareEventKind::Assessment) => {
                 let Some(kind) = said("assessment").and_then(Value::as_str) else { continue };
                 let done = event.ended_on.unwrap_or(on);
-                for name in completed_names(kind) {
+                for name in fact::assessed_on(kind) {
                     facts.last(&name, done);
                 }
                 if let Some(outcome) = said("outcome") {
-                    facts.set(&format!("{kind}_outcome"), outcome.clone(), on);
+                    facts.set(&fact::outcome_of(kind), outcome.clone(), on);
                 }
             }
             _ => {}
         }
     }
     facts.account(Teller::Api)
-}
-
-/// The facts that may hold the date of an assessment of this kind. The dictionary determines which of them exist.
-fn completed_names(kind: &str) -> Vec<String> {
-    let mut names = vec![format!("{kind}_completed_on"), format!("{kind}_assessment_completed_on")];
-    if kind == "special_guardianship" {
-        names.push("assessment_completed_on".to_owned());
-    }
-    names
 }

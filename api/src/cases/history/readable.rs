@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use permanence_core::code::camel;
+use permanence_core::contract::fact;
 use serde_json::Value;
 
 use crate::audit::kinds::OF_CASES;
@@ -96,8 +98,8 @@ pub(super) fn own_document(event: &AuditEvent) -> Result<Option<Value>, StoreErr
         "decision" => {
             let facts = document.get_mut("facts").and_then(Value::as_object_mut);
             // This text is from the legal advice, where its readers find it.
-            if let Some(facts) = facts.filter(|facts| facts.contains_key("givenBy")) {
-                facts.shift_remove("exceptionalReason");
+            if let Some(facts) = facts.filter(|facts| facts.contains_key(&camel(fact::GIVEN_BY))) {
+                facts.shift_remove(&camel(fact::EXCEPTIONAL_REASON));
             }
         }
         _ => {}

@@ -4,6 +4,8 @@
 use std::collections::BTreeSet;
 
 use chrono::{DateTime, Utc};
+use permanence_core::contract::fact;
+use permanence_core::contract::{Output, Reading};
 use permanence_core::life_cycle::ExceptionReportMove;
 use permanence_core::rulebook::{Policy, Rule};
 use permanence_core::{Capability, ClauseId, Code, FactName, FactValue};
@@ -14,17 +16,11 @@ use super::store::exception_report_update_in_txn;
 use crate::cases::child::Child;
 use crate::cases::service::Admits;
 use crate::policy::ask::CouncilContext;
-use crate::policy::codes::{known_code, listed_codes};
+use crate::policy::codes::known_code;
 use crate::policy::fact_sheet::{FactSheet, local, record};
 use crate::service::ServiceError;
 use crate::store::Tx;
 use crate::store::ids::ExceptionReportId;
-
-/// Fact that contains the signatures.
-const SIGNATURES: &str = "signatures";
-
-/// Result that contains the roles that still have to sign.
-const MISSING: &str = "missingSignatures";
 
 /// A new signature.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -101,7 +97,7 @@ pub(crate) async fn judge(
     let known = child.facts(policy.dictionary(), report.as_of)?;
     let own = own_facts(&report.signatures);
     let mut sheet = FactSheet::default();
-    for (name, value) in known.iter().filter(|(name, _)| *name != SIGNATURES) {
+    for (name, value) in known.iter().filter(|(name, _)| *name != fact::SIGNATURES) {
         sheet.set(name.as_str(), Some(value.clone()));
     }
     for (name, value) in own {
@@ -111,17 +107,20 @@ pub(crate) async fn judge(
     let ours = |cited: &[ClauseId]| cited.iter().any(|id| clauses.contains(id));
     let mut because = answer.because.clone();
     because.retain(|_, cited| ours(cited));
-    let missing = listed_codes(&answer, MISSING).filter(|_| because.contains_key(MISSING));
+    let missing = match ours(&Output::MissingSignatures.clauses(policy, &answer)) {
+        true => Output::MissingSignatures.codes(policy, &answer),
+        false => Reading::NoRule,
+    };
     let made = match &missing {
-        None => ExceptionReportMove::Waive,
-        Some(roles) if roles.is_empty() => ExceptionReportMove::SignOff,
-        Some(_) => ExceptionReportMove::Sign,
+        Reading::NoRule => ExceptionReportMove::Waive,
+        Reading::Known(roles) if roles.is_empty() => ExceptionReportMove::SignOff,
+        Reading::Known(_) | Reading::Unknown | Reading::Conflicting => ExceptionReportMove::Sign,
     };
     report.status = report.status.after(made).ok_or_else(signed_off)?;
     let mut results = answer.results;
     results.retain(|name, _| because.contains_key(name));
     report.sign_off = SignOff {
-        missing: missing.unwrap_or_default(),
+        missing: missing.known().unwrap_or_default(),
         results,
         clauses: clauses.into_iter().collect(),
     };
@@ -162,10 +161,10 @@ fn own_facts(signatures: &[Signature]) -> Vec<(FactName, FactValue)> {
     let entry = |one: &&Signature| {
         let at = local(one.signed_at);
         record([
-            ("role", Some(FactValue::Code(one.role.clone()))),
-            ("signed_on", at.as_date().map(FactValue::Date)),
-            ("signed_at", Some(at)),
-            ("name", one.name.clone().map(FactValue::Text)),
+            (fact::ROLE, Some(FactValue::Code(one.role.clone()))),
+            (fact::SIGNED_ON, at.as_date().map(FactValue::Date)),
+            (fact::SIGNED_AT, Some(at)),
+            (fact::NAME, one.name.clone().map(FactValue::Text)),
         ])
     };
     let mut facts = Vec::new();
@@ -175,13 +174,14 @@ fn own_facts(signatures: &[Signature]) -> Vec<(FactName, FactValue)> {
         }
     };
     let list = last.iter().map(entry).collect();
-    add(SIGNATURES.to_owned(), FactValue::List(list));
+    add(fact::SIGNATURES.to_owned(), FactValue::List(list));
     for one in last {
         let at = local(one.signed_at);
+        let [signed_on, signed_at] = fact::signed_by(&one.role);
         if let Some(day) = at.as_date() {
-            add(format!("{}_signed_on", one.role), FactValue::Date(day));
+            add(signed_on, FactValue::Date(day));
         }
-        add(format!("{}_signed_at", one.role), at);
+        add(signed_at, at);
     }
     facts
 }

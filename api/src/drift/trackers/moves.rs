@@ -1,6 +1,8 @@
 //! Moving a child on a tracker: to another section, to another lead, or off the tracker. The policy can forbid a move.
 
 use chrono::NaiveDate;
+use permanence_core::contract::code;
+use permanence_core::contract::fact;
 use permanence_core::mechanism::Mechanism;
 use permanence_core::rulebook::{Policy, TrackerSection};
 use permanence_core::{Answer, Capability, Code, Effect, Finding};
@@ -84,16 +86,16 @@ pub async fn transfer(
     let (section, lead) = destination(policy, &entry, &transfer.to)?;
     let sent = read_sent("/facts", &transfer.facts, policy.dictionary())?;
     let outcome = match transfer.to {
-        Destination::Off => "archived",
-        Destination::Section { .. } => "transferred",
+        Destination::Off => code::ARCHIVED,
+        Destination::Section { .. } => code::TRANSFERRED,
     };
     let mut sheet = child_facts(&child, &entry.content, policy, moved_on)?;
     sheet
-        .text("section", entry.section.as_ref().map(Code::as_str))
-        .text("to_section", section.as_ref().map(Code::as_str))
-        .code("outcome", Code::new(outcome).ok().as_ref())
-        .day("tracker_meeting", transfer.meeting_on)
-        .text("tracker_meeting_id", transfer.meeting_ref.as_deref());
+        .text(fact::SECTION, entry.section.as_ref().map(Code::as_str))
+        .text(fact::TO_SECTION, section.as_ref().map(Code::as_str))
+        .code(fact::OUTCOME, Code::new(outcome).ok().as_ref())
+        .day(fact::TRACKER_MEETING, transfer.meeting_on)
+        .text(fact::TRACKER_MEETING_ID, transfer.meeting_ref.as_deref());
     for (name, value) in sent.iter() {
         sheet.set(name.as_str(), Some(value.clone()));
     }

@@ -1,6 +1,7 @@
 //! Tracker entries: adding children to trackers, updating the content, and recording feedback.
 
 use chrono::NaiveDate;
+use permanence_core::contract::fact;
 use permanence_core::rulebook::{Policy, Tracker};
 use permanence_core::{Code, CouncilCode};
 use serde_json::{Map, Value};
@@ -92,8 +93,8 @@ async fn plan(context: &CouncilContext, new: NewEntry) -> Result<TrackerEntry, S
     fits(context, policy, What::Tracker, &tracker.code, &new.content)?;
     let mut sheet = child_facts(&child, &new.content, policy, joined_on)?;
     sheet
-        .text("section", new.section.as_ref().map(Code::as_str))
-        .code("added_by", new.added_by.as_ref());
+        .text(fact::SECTION, new.section.as_ref().map(Code::as_str))
+        .code(fact::ADDED_BY, new.added_by.as_ref());
     let tracking = permanence_core::Capability::Tracking;
     let answer = context.ask(tracking, joined_on, sheet.into_facts()).await?;
     refuse_blocked([&answer], "/section")?;
@@ -258,15 +259,15 @@ pub(crate) fn child_facts(
     as_of: NaiveDate,
 ) -> Result<FactSheet, ServiceError> {
     const SAID_HERE: [&str; 9] = [
-        "section",
-        "from",
-        "to",
-        "to_section",
-        "outcome",
-        "added_by",
-        "tracker_meeting",
-        "tracker_meeting_id",
-        "last_feedback_on",
+        fact::SECTION,
+        fact::FROM,
+        fact::TO,
+        fact::TO_SECTION,
+        fact::OUTCOME,
+        fact::ADDED_BY,
+        fact::TRACKER_MEETING,
+        fact::TRACKER_MEETING_ID,
+        fact::LAST_FEEDBACK_ON,
     ];
     let mut known = FactSheet::from(child.facts(policy.dictionary(), as_of)?);
     known.read(content, policy.dictionary());

@@ -5,6 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
+use permanence_core::code::snake;
+use permanence_core::contract::fact;
 use permanence_core::facts::Dictionary;
 use permanence_core::weekly::{Assessment, Basis, Rank, Reason, Situation, Window};
 use permanence_core::{ClauseId, Code, Finding};
@@ -182,22 +184,22 @@ impl<'a> Row<'a> {
 impl MissingFact {
     fn new(name: &str, dictionary: &Dictionary) -> Self {
         let means = dictionary.by_wire_name(name).map(|(_, fact)| fact.means.as_str());
-        let (description, remedy) = match name {
-            Finding::NEWER_DATA => {
+        let (description, remedy) = match snake(name).as_str() {
+            _ if name == Finding::NEWER_DATA => {
                 (Some("What has happened since the last day of the data."), "Import newer files.")
             }
-            "lookedAfter" => (
+            fact::LOOKED_AFTER => (
                 Some("Whether the child is still in care."),
                 "Import or record the current episode, or the end of care with its reason.",
             ),
-            "reviews" | "firstStatutoryReviewOn" | "secondStatutoryReviewOn" => (
+            fact::REVIEWS | fact::FIRST_STATUTORY_REVIEW_ON | fact::SECOND_STATUTORY_REVIEW_ON => (
                 means,
                 "Import Annex A list 8 or the reviews of earlier returns, or record the review.",
             ),
-            "permanencePlanOn" | "hasPermanencePlan" | "option" => {
+            fact::PERMANENCE_PLAN_ON | fact::HAS_PERMANENCE_PLAN | fact::OPTION => {
                 (means, "Import Annex A list 8 with its permanence plans, or record the plan.")
             }
-            "matchedOn" | "shobpaDecisionOn" => {
+            fact::MATCHED_ON | fact::SHOBPA_DECISION_ON => {
                 (means, "Import Annex A list 10, or record the day on the case.")
             }
             _ => (means, "Record it on the case, or record that there is none."),

@@ -4,6 +4,7 @@
 
 use chrono::{Months, NaiveDate};
 use permanence_core::care::{ADULT_AGE, EndReason, Episode, EpisodeStart, LegalStatus, Teller};
+use permanence_core::contract::fact;
 use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule};
 use permanence_returns::{Behind, left_care_on};
@@ -60,11 +61,11 @@ impl Update<'_> {
     /// The standing according to a list.
     pub(super) fn by_list(&self, list: &ListedFacts, behind: &Behind) -> Option<Standing> {
         let fact = |name: &str| list.facts.iter().find(|fact| fact.name == name);
-        let looked_after = fact("looked_after")?;
+        let looked_after = fact(fact::LOOKED_AFTER)?;
         let since = looked_after.holds_from?;
         // A child who has short breaks is not counted as looked after, but has not left.
         let has_left = looked_after.value == false
-            && fact("short_breaks_started_on").is_none_or(|it| it.value.is_null());
+            && fact(fact::SHORT_BREAKS_STARTED_ON).is_none_or(|it| it.value.is_null());
         Some(Standing {
             since: Some(since),
             left_on: has_left.then_some(since),

@@ -5,6 +5,7 @@ use std::collections::HashMap;
 
 use permanence_core::CouncilCode;
 use permanence_core::care::{CareHistory, Coverage, Teller};
+use permanence_core::contract::fact;
 use permanence_returns::Identity;
 use serde_json::Value;
 
@@ -73,7 +74,7 @@ impl Stored {
         }
         for list in &self.lists {
             let care = list.facts.iter().filter(|fact| {
-                ["looked_after", "became_looked_after_on"].contains(&fact.name.as_ref())
+                [fact::LOOKED_AFTER, fact::BECAME_LOOKED_AFTER_ON].contains(&fact.name.as_ref())
             });
             identity.days.extend(care.filter_map(|fact| Some((list.source, fact.holds_from?))));
         }

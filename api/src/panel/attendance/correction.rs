@@ -1,10 +1,10 @@
 //! A corrected attendance list can change whether the panel was quorate for a decision that is already recorded.
 
-use std::collections::BTreeSet;
-
 use chrono::{DateTime, Utc};
-use permanence_core::{Answer, ClauseId, Code, Effect};
-use serde_json::{Map, Value};
+use permanence_core::contract::Quorum;
+use permanence_core::contract::code::PANEL_CHAIR;
+use permanence_core::{Answer, Code};
+use serde_json::Map;
 
 use super::quorum::{quorum, quorum_of_items};
 use super::record::Attendance;
@@ -25,9 +25,6 @@ use crate::store::{Conn, StoreError, Tx};
 
 /// Code of the action to confirm or withdraw a decision that was made without a quorum.
 const CONFIRM: &str = "confirm_decision";
-
-/// Role responsible for that action.
-const CHAIR: &str = "panel_chair";
 
 /// Number of decisions at one sitting that are checked.
 const MOST: i64 = 1_000;
@@ -65,12 +62,12 @@ pub(super) async fn corrected(
     for decision in decisions {
         let item = items.iter().find(|item| Some(item.booking_id) == decision.booking_id);
         let Some(item) = item else { continue };
-        let now = item.answer.results.get("quorate");
-        if decision.quorum.pointer("/results/quorate") == now {
+        let now = Quorum::of(&item.answer);
+        if Quorum::of_stored(&decision.quorum) == now {
             continue;
         }
         let policy = context.policy(decision.decided_on)?;
-        let is_void = now == Some(&Value::Bool(false)) && !postpones(policy, &decision.outcome);
+        let is_void = !now.allows_decisions() && !postpones(policy, &decision.outcome);
         all.push(Corrected { decision, answer: item.answer.clone(), is_void });
     }
     Ok(all)
@@ -100,9 +97,9 @@ pub(super) async fn correct_in_txn(
     let draft = Draft {
         kind: FollowUpKind::Action,
         code: code(CONFIRM)?,
-        responsible_role: Some(code(CHAIR)?),
+        responsible_role: Some(code(PANEL_CHAIR)?),
         due_on: None,
-        clauses: reasons(&answer),
+        clauses: Quorum::clauses(&answer),
         details: Map::new(),
     };
     let origin = Origin {
@@ -114,15 +111,4 @@ pub(super) async fn correct_in_txn(
     let action = draft.into_follow_up(origin, now);
     follow_up_create_in_txn(tx, &caller.council, std::slice::from_ref(&action)).await?;
     caller.record(tx, now, &action, None)
-}
-
-/// The clauses because of which the panel is not quorate.
-fn reasons(answer: &Answer) -> Vec<ClauseId> {
-    let findings = answer.findings.iter().filter(|finding| finding.effect == Effect::Reason);
-    let cited: BTreeSet<ClauseId> =
-        findings.flat_map(|finding| finding.clauses.iter().cloned()).collect();
-    match cited.is_empty() {
-        true => answer.because.get("quorate").cloned().unwrap_or_default(),
-        false => cited.into_iter().collect(),
-    }
 }

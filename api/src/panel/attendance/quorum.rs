@@ -2,9 +2,10 @@
 
 use std::collections::HashMap;
 
+use permanence_core::contract::Quorum;
+use permanence_core::contract::fact;
 use permanence_core::facts::FactValue;
 use permanence_core::{Answer, Capability, Code};
-use serde_json::Value;
 
 use super::record::Attendance;
 use super::service::is_heard;
@@ -77,7 +78,6 @@ pub(super) async fn quorum_of_items(
     bookings: &[Booking],
     sessions: &[(Option<Code>, Answer)],
 ) -> Result<Vec<ItemQuorum>, ServiceError> {
-    let is_quorate = |answer: &Answer| answer.results.get("quorate").and_then(Value::as_bool);
     let as_of = sitting.held_on.min(context.services.today());
     let mut items = Vec::new();
     for booking in bookings.iter().filter(|booking| is_heard(booking)) {
@@ -89,13 +89,14 @@ pub(super) async fn quorum_of_items(
             whole.clone()
         } else {
             let mut facts = quorum_facts(sitting, session.as_ref(), &there);
-            facts.code("request_type", Some(&booking.request_type));
+            facts.code(fact::REQUEST_TYPE, Some(&booking.request_type));
             context.ask(Capability::Quorum, as_of, facts.into_facts()).await?
         };
         items.push(ItemQuorum {
             booking_id: booking.id,
             session: session.clone(),
-            is_lost: is_quorate(whole) == Some(true) && is_quorate(&answer) == Some(false),
+            is_lost: Quorum::of(whole).allows_decisions()
+                && !Quorum::of(&answer).allows_decisions(),
             answer,
         });
     }
@@ -137,11 +138,11 @@ pub fn quorum_facts(sitting: &Sitting, session: Option<&Code>, there: &[&Attenda
     let present = FactValue::List(there.iter().map(|entry| present(entry)).collect());
     let mut sheet = FactSheet::default();
     sheet
-        .code("panel", Some(&sitting.panel))
-        .day("panel_date", Some(sitting.held_on))
-        .code("session", session)
-        .code("chair", chaired_by(sitting, session).as_ref())
-        .set("present", Some(present.clone()))
-        .set("attended", Some(present));
+        .code(fact::PANEL, Some(&sitting.panel))
+        .day(fact::PANEL_DATE, Some(sitting.held_on))
+        .code(fact::SESSION, session)
+        .code(fact::CHAIR, chaired_by(sitting, session).as_ref())
+        .set(fact::PRESENT, Some(present.clone()))
+        .set(fact::ATTENDED, Some(present));
     sheet
 }

@@ -2,6 +2,8 @@
 
 use std::collections::HashMap;
 
+use permanence_core::contract::Quorum;
+use permanence_core::contract::fact;
 use permanence_core::{Answer, Capability, Code, Facts};
 use serde_json::{Map, Value, json};
 
@@ -128,7 +130,10 @@ pub async fn record(
     // Rejects substitutes whom the policy does not allow.
     let there: Vec<&Attendance> = attendance.iter().collect();
     let asked = quorum_facts(&after, None, &there).into_facts();
-    let answer = context.ask(Capability::Quorum, after.held_on.min(today), asked).await?;
+    let as_of = after.held_on.min(today);
+    let mut answer = context.ask(Capability::Quorum, as_of, asked).await?;
+    let policy = context.policy(as_of)?;
+    answer.findings.retain(|finding| Quorum::forbids_attendance(policy, finding));
     refuse_blocked([&answer], "/present")?;
     after.updated_at = now;
     if after.held_on <= today {
@@ -253,7 +258,7 @@ fn check(
                 continue;
             }
             let entry = json!([{ "role": one.role, (name): grade }]);
-            let asked = Map::from_iter([("present".to_owned(), entry)]);
+            let asked = Map::from_iter([(fact::PRESENT.to_owned(), entry)]);
             if Facts::read(&asked, policy.dictionary()).is_err() {
                 return Err(ServiceError::invalid(
                     format!("/present/{index}/{name}"),

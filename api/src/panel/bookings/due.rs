@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::Code;
+use permanence_core::contract::Output;
 use permanence_core::evaluation::FollowUp as Asked;
 use permanence_core::life_cycle::BookingMove;
 use serde_json::{Map, json};
@@ -28,6 +29,9 @@ use crate::store::Tx;
 
 /// The reason for the status of an item that was removed from the list.
 const PAPERS_MISSING: &str = "papers_missing";
+
+/// Member of the notice about a removal that lists the missing papers.
+const MISSING: &str = Output::MissingPapers.name();
 
 /// What is due for an item.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -101,10 +105,9 @@ fn removal_notices(item: &Item, judgement: &Judgement, one: &Asked) -> Vec<Draft
     if one.to.is_empty() {
         return Vec::new();
     }
-    let missing = judgement.paperwork.results.get("missingDocuments").cloned();
     let mut one = one.clone();
     one.details = Map::from_iter([
-        ("missingDocuments".to_owned(), missing.unwrap_or_default()),
+        (MISSING.to_owned(), json!(judgement.missing_papers)),
         ("heldOn".to_owned(), json!(item.sitting.held_on)),
     ]);
     let first = judgement.papers_due_on.and_then(|day| day.succ_opt());
@@ -194,9 +197,8 @@ pub(crate) async fn carry_out_in_txn(
         return Ok((booking, new));
     };
     if wanted == BookingMove::Restore {
-        let about_removal = |one: &FollowUp| {
-            one.kind == FollowUpKind::Notice && one.details.get("missingDocuments").is_some()
-        };
+        let about_removal =
+            |one: &FollowUp| one.kind == FollowUpKind::Notice && one.details.get(MISSING).is_some();
         let outdated = known.into_iter().filter(about_removal);
         cancel_in_txn(tx, caller, outdated, "papers_in_time", now).await?;
         free_slot_in_txn(tx, caller, &mut booking).await?;

@@ -1,6 +1,8 @@
 //! An agenda item: a booking with all records that policy questions about it need.
 
 use chrono::NaiveDate;
+use permanence_core::contract::code;
+use permanence_core::contract::fact;
 use permanence_core::facts::FactValue;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};
@@ -146,41 +148,41 @@ impl Item {
         let mut sheet = FactSheet::from(self.child.facts(policy.dictionary(), as_of)?);
         sheet.read(&booking.facts, policy.dictionary());
         let status = match booking.status {
-            BookingStatus::RemovedFromList => "removed_from_list",
-            _ => "listed",
+            BookingStatus::RemovedFromList => code::REMOVED_FROM_LIST,
+            _ => code::LISTED,
         };
         sheet
-            .code("request_type", Some(&booking.request_type))
-            .code("session", booking.session.as_ref())
-            .code("panel", Some(&sitting.panel))
-            .day("panel_date", Some(sitting.held_on))
-            .time("starts_at", booking.slot_starts_at.or(sitting.starts_at))
-            .time("slot_starts_at", booking.slot_starts_at)
-            .time("slot_ends_at", booking.slot_ends_at)
-            .day("booked_on", Some(booking.booked_on))
-            .code("requested_by", Code::new(booking.booked_by.clone()).ok().as_ref())
-            .code("item_status", Code::new(status).ok().as_ref())
-            .answer("maintained_by_chair", Some(booking.maintained_by_chair))
-            .set("documents", Some(FactValue::List(self.papers.iter().map(document).collect())))
-            .set("taken_slots", Some(FactValue::List(self.taken_slots().collect())));
+            .code(fact::REQUEST_TYPE, Some(&booking.request_type))
+            .code(fact::SESSION, booking.session.as_ref())
+            .code(fact::PANEL, Some(&sitting.panel))
+            .day(fact::PANEL_DATE, Some(sitting.held_on))
+            .time(fact::STARTS_AT, booking.slot_starts_at.or(sitting.starts_at))
+            .time(fact::SLOT_STARTS_AT, booking.slot_starts_at)
+            .time(fact::SLOT_ENDS_AT, booking.slot_ends_at)
+            .day(fact::BOOKED_ON, Some(booking.booked_on))
+            .code(fact::REQUESTED_BY, Code::new(booking.booked_by.clone()).ok().as_ref())
+            .code(fact::ITEM_STATUS, Code::new(status).ok().as_ref())
+            .answer(fact::MAINTAINED_BY_CHAIR, Some(booking.maintained_by_chair))
+            .set(fact::DOCUMENTS, Some(FactValue::List(self.papers.iter().map(document).collect())))
+            .set(fact::TAKEN_SLOTS, Some(FactValue::List(self.taken_slots().collect())));
         let contents: Vec<Code> =
             self.papers.iter().flat_map(|paper| paper.contents.clone()).collect();
         if !contents.is_empty() {
-            sheet.set("contents", Some(code_list(&contents)));
+            sheet.set(fact::CONTENTS, Some(code_list(&contents)));
         }
         if !self.attendance.is_empty() {
             let present = FactValue::List(self.attended().map(present).collect());
-            sheet.set("present", Some(present.clone())).set("attended", Some(present));
-            sheet.code("chair", self.chaired_by().as_ref());
+            sheet.set(fact::PRESENT, Some(present.clone())).set(fact::ATTENDED, Some(present));
+            sheet.code(fact::CHAIR, self.chaired_by().as_ref());
         }
         if let Some(advice) = self.advice.last() {
             let how = &advice.details;
             sheet
-                .code("legal_advice", how.kind.as_ref())
-                .code("given_by", Some(&advice.given_by))
-                .day("given_on", Some(advice.given_on))
-                .text("exceptional_reason", how.exceptional_reason.as_deref())
-                .day("legal_advice_confirmed_on", how.confirmed_on);
+                .code(fact::LEGAL_ADVICE, how.kind.as_ref())
+                .code(fact::GIVEN_BY, Some(&advice.given_by))
+                .day(fact::GIVEN_ON, Some(advice.given_on))
+                .text(fact::EXCEPTIONAL_REASON, how.exceptional_reason.as_deref())
+                .day(fact::LEGAL_ADVICE_CONFIRMED_ON, how.confirmed_on);
         }
         Ok(sheet)
     }
@@ -197,8 +199,8 @@ impl Item {
             .filter_map(|booking| {
                 let start = booking.slot_starts_at?;
                 Some(record([
-                    ("starts_at", Some(FactValue::Time(start))),
-                    ("ends_at", booking.slot_ends_at.map(FactValue::Time)),
+                    (fact::STARTS_AT, Some(FactValue::Time(start))),
+                    (fact::ENDS_AT, booking.slot_ends_at.map(FactValue::Time)),
                 ]))
             })
     }
@@ -216,11 +218,11 @@ pub fn chaired_by(sitting: &Sitting, session: Option<&Code>) -> Option<Code> {
 fn document(paper: &Paper) -> FactValue {
     let at = local(paper.received_at);
     record([
-        ("document", Some(FactValue::Code(paper.document.clone()))),
-        ("received_on", at.as_date().map(FactValue::Date)),
-        ("received_at", Some(at)),
-        ("approved_by", Some(code_list(&paper.approvals))),
-        ("contents", Some(code_list(&paper.contents))),
+        (fact::DOCUMENT, Some(FactValue::Code(paper.document.clone()))),
+        (fact::RECEIVED_ON, at.as_date().map(FactValue::Date)),
+        (fact::RECEIVED_AT, Some(at)),
+        (fact::APPROVED_BY, Some(code_list(&paper.approvals))),
+        (fact::CONTENTS, Some(code_list(&paper.contents))),
     ])
 }
 
@@ -235,12 +237,12 @@ pub fn present(entry: &Attendance) -> FactValue {
     let member = entry.member_id().map(|id| id.to_string());
     let person = member.or_else(|| entry.person_ref.clone());
     record([
-        ("role", Some(FactValue::Code(entry.role.clone()))),
-        ("name", person.map(FactValue::Text)),
-        ("attendance_type", Code::new(entry.capacity.as_str()).ok().map(FactValue::Code)),
-        ("substitute_for", entry.substitute_for.clone().map(FactValue::Code)),
-        ("mode", entry.mode.clone().map(FactValue::Code)),
-        ("grade", grade("grade")),
-        ("member_grade", grade("memberGrade")),
+        (fact::ROLE, Some(FactValue::Code(entry.role.clone()))),
+        (fact::NAME, person.map(FactValue::Text)),
+        (fact::ATTENDANCE_TYPE, Code::new(entry.capacity.as_str()).ok().map(FactValue::Code)),
+        (fact::SUBSTITUTE_FOR, entry.substitute_for.clone().map(FactValue::Code)),
+        (fact::MODE, entry.mode.clone().map(FactValue::Code)),
+        (fact::GRADE, grade("grade")),
+        (fact::MEMBER_GRADE, grade("memberGrade")),
     ])
 }

@@ -1,15 +1,13 @@
 //! The policy's assessment of an item: its checklist of papers, its dates, and its status.
 
-use std::collections::BTreeSet;
-
 use chrono::{DateTime, NaiveDate, Utc};
+use permanence_core::contract::fact;
+use permanence_core::contract::{NamedDay, Output, Papers};
 use permanence_core::evaluation::{FollowUp, FollowUpKind};
 use permanence_core::{Answer, Capability, Code, Finding};
 
 use super::item::Item;
-use crate::panel::days::{NamedDay, is_late, named_days, papers_due};
 use crate::policy::ask::CouncilContext;
-use crate::policy::codes::{given_code, listed_codes};
 use crate::service::ServiceError;
 
 /// The policy's assessment of an item as of a day.
@@ -23,6 +21,8 @@ pub struct Judgement {
     pub checklist: Vec<ChecklistEntry>,
     /// Whether all required papers were received.
     pub papers_complete: bool,
+    /// The required papers that have not arrived, if the policy says so.
+    pub missing_papers: Option<Vec<Code>>,
     /// The last day on which papers are in time.
     pub papers_due_on: Option<NaiveDate>,
     /// All dates of the item.
@@ -94,17 +94,18 @@ impl Item {
         as_of: NaiveDate,
         capabilities: [Capability; N],
     ) -> Result<[Answer; N], ServiceError> {
-        let mut facts = self.facts(context.policy(as_of)?, as_of)?;
+        let policy = context.policy(as_of)?;
+        let mut facts = self.facts(policy, as_of)?;
         let Some(last) = self.papers.iter().map(|paper| paper.received_at).max() else {
             return context.ask_several(capabilities, as_of, facts.into_facts()).await;
         };
         let known = facts.clone().into_facts();
         let answers = context.ask_several(capabilities, as_of, known).await?;
-        if !answers.first().is_some_and(papers_complete) {
+        if !answers.first().is_some_and(|answer| Papers::of(policy, answer).is_complete()) {
             return Ok(answers);
         }
         // `submitted_at` is the time of the last paper, and is known only once the papers are complete.
-        facts.moment("submitted_at", Some(last));
+        facts.moment(fact::SUBMITTED_AT, Some(last));
         context.ask_several(capabilities, as_of, facts.into_facts()).await
     }
 
@@ -117,15 +118,16 @@ impl Item {
         let policy = context.policy(as_of)?;
         let panel = policy.panel(Some(self.sitting.panel.as_str()));
         let mut dates: Vec<NamedDay> = Vec::new();
-        let own = panel.and_then(|panel| papers_due(panel, self.sitting.held_on));
+        let own = panel.and_then(|panel| panel.papers_due(self.sitting.held_on));
         let papers_due_on = own.as_ref().map(|day| day.on);
-        for day in [&paperwork, &booking, &after].into_iter().flat_map(named_days).chain(own) {
+        let days = [&paperwork, &booking, &after].map(|answer| NamedDay::all(policy, answer));
+        for day in days.into_iter().flatten().chain(own) {
             if !dates.iter().any(|known| known.name == day.name && known.on == day.on) {
                 dates.push(day);
             }
         }
         dates.sort_by(|one, other| (one.on, &one.name).cmp(&(other.on, &other.name)));
-        let late = |at| panel.is_some_and(|panel| is_late(panel, self.sitting.held_on, at));
+        let late = |at| panel.is_some_and(|panel| panel.is_late(self.sitting.held_on, at));
         let mut silent: Vec<String> = Vec::new();
         for topic in paperwork.silent.iter().chain(&booking.silent) {
             if !silent.contains(topic) {
@@ -135,14 +137,16 @@ impl Item {
         let answers = [&paperwork, &booking, &after].into_iter();
         let asked = answers.flat_map(|answer| &answer.follow_ups);
         let notices = asked.filter(|one| one.kind == FollowUpKind::Notice).cloned().collect();
+        let papers = Papers::of(policy, &paperwork);
         Ok(Judgement {
             as_of,
             edition: paperwork.edition.clone(),
-            checklist: self.checklist(&paperwork, late),
-            papers_complete: papers_complete(&paperwork),
+            checklist: self.checklist(&papers, late),
+            papers_complete: papers.is_complete(),
+            missing_papers: papers.missing.known(),
             papers_due_on,
             dates,
-            item_status: given_code(&paperwork, "itemStatus"),
+            item_status: Output::ItemStatus.code(policy, &paperwork).known(),
             findings: paperwork.findings.iter().chain(&booking.findings).cloned().collect(),
             silent,
             notices,
@@ -153,46 +157,21 @@ impl Item {
 
     fn checklist(
         &self,
-        answer: &Answer,
+        papers: &Papers,
         late: impl Fn(DateTime<Utc>) -> bool,
     ) -> Vec<ChecklistEntry> {
-        let missing = listed_codes(answer, "missingDocuments").unwrap_or_default();
-        let optional = listed_codes(answer, "optionalMissing").unwrap_or_default();
-        let required = listed_codes(answer, "requiredDocuments").unwrap_or_default();
-        let mut documents: Vec<Code> = Vec::new();
-        let mut seen = BTreeSet::new();
-        let received = self.papers.iter().map(|paper| &paper.document);
-        let asked = || required.iter().chain(&missing);
-        // A paper that is one of an entry's alternatives belongs to that entry and gets none of its own.
-        let received = received.filter(|paper| !asked().any(|entry| serves(paper, entry)));
-        for code in asked().chain(received).chain(&optional) {
-            if seen.insert(code.clone()) {
-                documents.push(code.clone());
+        let entry = |(document, required): (Code, bool)| {
+            let paper =
+                self.papers.iter().rfind(|paper| Papers::serves(&paper.document, &document));
+            ChecklistEntry {
+                required,
+                received_at: paper.map(|paper| paper.received_at),
+                late: paper.is_some_and(|paper| late(paper.received_at)),
+                approvals: paper.map(|paper| paper.approvals.clone()).unwrap_or_default(),
+                document,
             }
-        }
-        documents
-            .into_iter()
-            .map(|document| {
-                let paper =
-                    self.papers.iter().rev().find(|paper| serves(&paper.document, &document));
-                ChecklistEntry {
-                    required: required.contains(&document) || missing.contains(&document),
-                    received_at: paper.map(|paper| paper.received_at),
-                    late: paper.is_some_and(|paper| late(paper.received_at)),
-                    approvals: paper.map(|paper| paper.approvals.clone()).unwrap_or_default(),
-                    document,
-                }
-            })
-            .collect()
+        };
+        let received = self.papers.iter().map(|paper| &paper.document);
+        papers.checklist(received).into_iter().map(entry).collect()
     }
-}
-
-/// Whether a paper matches an entry of the checklist, or one of its alternatives.
-fn serves(paper: &Code, entry: &Code) -> bool {
-    entry.as_str().split('|').any(|one| one == paper.as_str())
-}
-
-/// Whether all required papers were received. An answer without a list of missing papers does not count as complete.
-fn papers_complete(answer: &Answer) -> bool {
-    listed_codes(answer, "missingDocuments").is_some_and(|missing| missing.is_empty())
 }

@@ -3,10 +3,13 @@
 use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
+use permanence_core::contract::Output;
+use permanence_core::contract::fact;
 use permanence_core::facts::FactValue;
 use permanence_core::life_cycle::BookingMove;
+use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Capability};
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use super::continuation::Carried;
 use super::item::Item;
@@ -107,12 +110,12 @@ pub(crate) async fn target(
         (!days.is_empty()).then_some(FactValue::List(days))
     };
     let mut without = item.facts(policy, today)?;
-    without.set("panel_dates", days(false)).set("full_sittings", days(true));
+    without.set(fact::PANEL_DATES, days(false)).set(fact::FULL_SITTINGS, days(true));
     let mut with = without.clone();
-    with.day("deferred_on", Some(item.sitting.held_on));
+    with.day(fact::DEFERRED_ON, Some(item.sitting.held_on));
     let facts = vec![without.into_facts(), with.into_facts()];
     let answers = context.ask_each(Capability::Booking, today, facts).await?;
-    let said = said_of_deferral(&answers).filter(|day| *day > item.sitting.held_on);
+    let said = said_of_deferral(policy, &answers).filter(|day| *day > item.sitting.held_on);
     let fits = |sitting: &Sitting| said.is_none_or(|day| sitting.held_on == day);
     let free = rooms.iter().find(|(sitting, free)| *free && fits(sitting));
     Ok(match (free, said) {
@@ -126,17 +129,10 @@ pub(crate) async fn target(
 
 /// The target date that the policy gives because of the deferral. Dates that it also gives without the deferral do not
 /// count.
-fn said_of_deferral(answers: &[Answer]) -> Option<NaiveDate> {
-    let [without, with] = answers else {
-        return None;
-    };
-    let before = without.results_by_clause();
-    let target = |results: &Map<String, Value>| results.get("targetPanelOn").cloned();
-    let mut changed = with.results_by_clause().into_iter().filter_map(|(clause, results)| {
-        let now = target(&results)?;
-        (before.get(&clause).and_then(target).as_ref() != Some(&now)).then_some(now)
-    });
-    changed.find_map(|day| day.as_str()?.parse().ok())
+fn said_of_deferral(policy: &Policy, answers: &[Answer]) -> Option<NaiveDate> {
+    let [without, with] = answers else { return None };
+    let [before, now] = [without, with].map(|it| Output::TargetSitting.by_clause(policy, it));
+    now.iter().filter(|one| !before.contains(one)).find_map(|(_, day)| day.as_str()?.parse().ok())
 }
 
 /// Moves an item to another sitting, or to another slot of the same sitting.

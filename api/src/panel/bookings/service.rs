@@ -1,7 +1,8 @@
 //! Creating and reading bookings.
 
 use chrono::NaiveDate;
-use permanence_core::rulebook::Panel;
+use permanence_core::contract::Output;
+use permanence_core::rulebook::{Panel, Policy};
 use permanence_core::{Answer, Code};
 use serde_json::{Map, Value, json};
 
@@ -199,17 +200,23 @@ pub(crate) async fn admit(
     let (judgement, routing) = item.judge_with_route(context, today).await?;
     refuse_blocked([&routing, &judgement.booking], "/requestType")?;
     if let Some(panel) = policy.panel(Some(item.sitting.panel.as_str())) {
-        panel_takes(panel, &item.booking.request_type, &routing)?;
+        panel_takes(policy, panel, &item.booking.request_type, &routing)?;
     }
     Ok(Judged { item, judgement })
 }
 
 /// The rulebook lists all request types that a panel hears.
-fn panel_takes(panel: &Panel, kind: &Code, routing: &Answer) -> Result<(), ServiceError> {
+fn panel_takes(
+    policy: &Policy,
+    panel: &Panel,
+    kind: &Code,
+    routing: &Answer,
+) -> Result<(), ServiceError> {
     if panel.request_types.is_empty() || panel.request_types.contains(kind) {
         return Ok(());
     }
-    let clauses = routing.because.get("inRemit").unwrap_or(&panel.clauses).clone();
+    let cited = Output::InRemit.clauses(policy, routing);
+    let clauses = if cited.is_empty() { panel.clauses.clone() } else { cited };
     let message = "The panel does not hear this type of request.";
     let fault =
         Fault::new("/requestType", "request_type_not_panel_business", message).citing(clauses);

@@ -16,7 +16,6 @@ use super::store::{Placed, booking_get, booking_list_placed};
 use crate::cases::record::CaseScope;
 use crate::drift::exceptions::board::Mark;
 use crate::drift::exceptions::store::changes_since;
-use crate::panel::days::papers_due;
 use crate::panel::follow_ups::overdue::notify;
 use crate::panel::follow_ups::record::FollowUpFilter;
 use crate::panel::sittings::store::sitting_lock_in_txn;
@@ -308,7 +307,7 @@ fn may_be_due(
     if !booking.is_active() {
         return false;
     }
-    let papers = policy.panel(Some(panel)).and_then(|panel| papers_due(panel, held_on));
+    let papers = policy.panel(Some(panel)).and_then(|panel| panel.papers_due(held_on));
     let past = papers.is_none_or(|due| due.on <= as_of);
     let removed = removes(policy) && !booking.maintained_by_chair && (past || !booking.is_listed());
     removed || (work == Work::All && notifies(policy))

@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use chrono::{DateTime, Days, Months, NaiveDate, NaiveTime, TimeDelta, Utc};
 use icalendar::{Calendar, Class, Component as _, Event, EventLike as _, EventStatus, Property};
 use permanence_core::calendar::london;
+use permanence_core::contract::NamedDay;
 use permanence_core::{Code, CouncilCode};
 
 use super::record::CalendarOf;
@@ -12,7 +13,6 @@ use crate::cases::access::service::hidden_cases;
 use crate::cases::record::CaseScope;
 use crate::panel::bookings::record::{Booking, BookingFilter, BookingStatus};
 use crate::panel::bookings::store::booking_list;
-use crate::panel::days::NamedDay;
 use crate::panel::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
 use crate::panel::follow_ups::store::follow_up_list;
 use crate::panel::members::record::{MemberFilter, PanelMember};

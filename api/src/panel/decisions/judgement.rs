@@ -2,6 +2,9 @@
 //! prepares the decision record and its follow-ups.
 
 use chrono::NaiveDate;
+use permanence_core::contract::code::PANEL_CHAIR;
+use permanence_core::contract::fact;
+use permanence_core::contract::{Output, Quorum};
 use permanence_core::facts::FactValue;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::rulebook::Policy;
@@ -36,11 +39,11 @@ const REVIEW: &str = "review_decision";
 
 /// The facts that members of a decision set.
 pub(crate) const MEMBERS: [Member; 5] = [
-    ("outcome", "/outcome"),
-    ("decided_by", "/decidedBy"),
-    ("rationale", "/rationale"),
-    ("action_plan_timescale", "/timescale"),
-    ("chair_decision", "/chairDecision"),
+    (fact::OUTCOME, "/outcome"),
+    (fact::DECIDED_BY, "/decidedBy"),
+    (fact::RATIONALE, "/rationale"),
+    (fact::ACTION_PLAN_TIMESCALE, "/timescale"),
+    (fact::CHAIR_DECISION, "/chairDecision"),
 ];
 
 /// What is to be stored for a decision: the item as assessed, the decision, and its follow-ups.
@@ -156,25 +159,21 @@ pub(super) async fn quorum(
 ) -> Result<Judged, ServiceError> {
     let there: Vec<&Attendance> = item.attended().collect();
     let mut facts = quorum_facts(&item.sitting, item.booking.session.as_ref(), &there);
-    facts.code("request_type", Some(&item.booking.request_type));
+    facts.code(fact::REQUEST_TYPE, Some(&item.booking.request_type));
     ask(context, Capability::Quorum, as_of, facts.into_facts()).await
 }
 
-/// Rejects the decision if the policy answers that the panel is not quorate. A policy without a quorum rule gives no
-/// answer, and the decision is accepted.
+/// Rejects the decision unless the panel is quorate, or the policy has no quorum.
 pub(super) fn refuse_without_quorum(answer: &Answer) -> Result<(), ServiceError> {
-    if answer.results.get("quorate").is_none_or(|quorate| *quorate == Value::Bool(true)) {
+    if Quorum::of(answer).allows_decisions() {
         return Ok(());
     }
-    let cited = answer.because.get("quorate").cloned().unwrap_or_default();
-    let mut faults: Vec<Fault> = answer
-        .findings
-        .iter()
-        .filter(|finding| finding.effect == permanence_core::Effect::Reason)
-        .map(|finding| fault(finding, ""))
-        .collect();
+    let mut faults: Vec<Fault> = Quorum::reasons(answer).map(|it| fault(it, "")).collect();
     if faults.is_empty() {
-        faults.push(Fault::new("", "not_quorate", "The panel is not quorate.").citing(cited));
+        faults.push(
+            Fault::new("", "not_quorate", "The panel is not quorate.")
+                .citing(Quorum::clauses(answer)),
+        );
     }
     Err(ServiceError::Refused(faults))
 }
@@ -188,27 +187,27 @@ pub(crate) fn add_decision(
 ) {
     let views = new.member_views.iter().map(|view| {
         record([
-            ("role", Some(FactValue::Code(view.role.clone()))),
-            ("view", view.view.clone().map(FactValue::Text)),
-            ("dissents", Some(FactValue::Boolean(view.dissents))),
+            (fact::ROLE, Some(FactValue::Code(view.role.clone()))),
+            (fact::VIEW, view.view.clone().map(FactValue::Text)),
+            (fact::DISSENTS, Some(FactValue::Boolean(view.dissents))),
         ])
     });
     let conditions = new.conditions.iter().cloned().map(FactValue::Text).collect();
     let dissent = new.member_views.iter().any(|view| view.dissents);
     sheet
         .read(&new.facts, policy.dictionary())
-        .code("outcome", Some(&new.outcome))
-        .day("decided_on", Some(decided_on))
-        .text("rationale", Some(&new.rationale))
-        .set("action_plan_timescale", new.timescale.as_deref().and_then(timescale))
-        .answer("consensus", if dissent { Some(false) } else { new.consensus })
-        .code("chair_decision", new.chair_decision.as_ref())
-        .code("decided_by", new.decided_by.as_ref())
-        .set("conditions", Some(FactValue::List(conditions)));
+        .code(fact::OUTCOME, Some(&new.outcome))
+        .day(fact::DECIDED_ON, Some(decided_on))
+        .text(fact::RATIONALE, Some(&new.rationale))
+        .set(fact::ACTION_PLAN_TIMESCALE, new.timescale.as_deref().and_then(timescale))
+        .answer(fact::CONSENSUS, if dissent { Some(false) } else { new.consensus })
+        .code(fact::CHAIR_DECISION, new.chair_decision.as_ref())
+        .code(fact::DECIDED_BY, new.decided_by.as_ref())
+        .set(fact::CONDITIONS, Some(FactValue::List(conditions)));
     if !new.member_views.is_empty() {
         sheet
-            .set("member_views", Some(FactValue::List(views.collect())))
-            .answer("views_recorded", Some(true));
+            .set(fact::MEMBER_VIEWS, Some(FactValue::List(views.collect())))
+            .answer(fact::VIEWS_RECORDED, Some(true));
     }
 }
 
@@ -227,7 +226,7 @@ async fn judge(
     decided_on: NaiveDate,
 ) -> Result<Judged, ServiceError> {
     let mut sheet = item.facts(policy, decided_on)?;
-    sheet.code("forum", Some(&item.sitting.panel));
+    sheet.code(fact::FORUM, Some(&item.sitting.panel));
     add_decision(&mut sheet, new, decided_on, policy);
     ask(context, Capability::Decision, decided_on, sheet.into_facts()).await
 }
@@ -261,7 +260,7 @@ async fn prepare(
     let drafts = arising(context, decided_on, without, judged.facts.clone(), &actions).await?;
     let findings: Vec<&Finding> = judged.answer.findings.iter().chain(&quorum.findings).collect();
     let findings = serde_json::to_value(findings).map_err(StoreError::from)?;
-    let said = judged.answer.results.get("decidedBy").and_then(Value::as_str).map(str::to_owned);
+    let said = Output::DecidedBy.code(policy, &judged.answer).known().map(String::from);
     let by_chair = said.as_deref().is_some_and(|role| is_chair(policy, item, role));
     let decided_by =
         new.decided_by.as_ref().map(Code::to_string).or(said).unwrap_or_else(|| PANEL.to_owned());
@@ -311,7 +310,7 @@ async fn previous(
 fn is_chair(policy: &Policy, item: &Item, role: &str) -> bool {
     let panel = policy.panel(Some(item.sitting.panel.as_str()));
     let named = panel.is_some_and(|panel| panel.chair.iter().any(|chair| *chair == *role));
-    role == "panel_chair" || named || item.chair_role().is_some_and(|chair| *chair == *role)
+    role == PANEL_CHAIR || named || item.chair_role().is_some_and(|chair| *chair == *role)
 }
 
 /// Builds the decision record, including the edition and the plugin that assessed it.

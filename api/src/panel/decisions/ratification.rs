@@ -5,6 +5,8 @@
 //! it ratifies or refuses the urgent decision. A decision that only defers the booking leaves the ratification open.
 
 use chrono::{DateTime, NaiveDate, Utc};
+pub use permanence_core::contract::code::RATIFY;
+use permanence_core::contract::code::is_favourable;
 use permanence_core::life_cycle::{DecisionMove, FollowUpMove};
 use permanence_core::{Answer, ClauseId};
 use serde::{Deserialize, Serialize};
@@ -21,13 +23,10 @@ use crate::panel::follow_ups::service::Draft;
 use crate::panel::follow_ups::store::{follow_up_list_of_decision, follow_up_update_in_txn};
 use crate::panel::sittings::service::Admits;
 use crate::policy::ask::CouncilContext;
-use crate::policy::codes::{group_of, postpones};
+use crate::policy::codes::postpones;
 use crate::service::{Caller, Creation, Idempotent, ServiceError};
 use crate::store::ids::{BookingId, DecisionId};
 use crate::store::{Conn, Tx};
-
-/// Code of the action for a required ratification.
-pub const RATIFY: &str = "ratify_urgent_decision";
 
 /// Member of a decision's details that stores its ratification.
 const PLACE: &str = "ratification";
@@ -165,9 +164,7 @@ async fn plan(
     }
     let policy = context.policy(decision.decided_on)?;
     if !postpones(policy, &decision.outcome) {
-        let is_favourable = group_of(policy, "outcomes", &decision.outcome)
-            .is_some_and(|group| *group == *"favourable");
-        if is_favourable {
+        if is_favourable(policy.dictionary(), &decision.outcome) {
             ratification.state = RatificationState::Ratified;
             urgent.ratified_on = Some(decision.decided_on);
             urgent.ratified_by = Some(decision.decided_by.clone());

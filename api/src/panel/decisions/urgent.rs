@@ -2,6 +2,7 @@
 //! reasons.
 
 use chrono::NaiveDate;
+use permanence_core::contract::fact;
 use permanence_core::facts::FactValue;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Capability, Code};
@@ -102,18 +103,18 @@ async fn plan(
     read_sent("/facts", &new.decision.facts, policy.dictionary())?;
     let mut without = FactSheet::from(child.facts(policy.dictionary(), decided_on)?);
     without
-        .code("request_type", Some(&new.request_type))
-        .answer("decided_outside_panel", Some(true))
-        .set("panel_dates", sittings_after(context, policy, decided_on).await?)
-        .text("reason", new.reason.as_deref().filter(|reason| !reason.trim().is_empty()));
+        .code(fact::REQUEST_TYPE, Some(&new.request_type))
+        .answer(fact::DECIDED_OUTSIDE_PANEL, Some(true))
+        .set(fact::PANEL_DATES, sittings_after(context, policy, decided_on).await?)
+        .text(fact::REASON, new.reason.as_deref().filter(|reason| !reason.trim().is_empty()));
     let mut with = without.clone();
     add_decision(&mut with, &new.decision, decided_on, policy);
-    with.code("decided_by", Some(&new.decided_by));
+    with.code(fact::DECIDED_BY, Some(&new.decided_by));
     let with = with.into_facts();
     let judged = ask(context, Capability::UrgentDecision, decided_on, with.clone()).await?;
     let outcomes = context.ask(Capability::Decision, decided_on, with.clone()).await?;
     let mut members = MEMBERS.to_vec();
-    members.extend([("request_type", "/requestType"), ("reason", "/reason")]);
+    members.extend([(fact::REQUEST_TYPE, "/requestType"), (fact::REASON, "/reason")]);
     refuse(policy, &[&judged.answer, &outcomes], &members, "/outcome")?;
     let actions = &new.decision.actions;
     let ratification = Ratification::asked_for([&judged.answer, &outcomes]);

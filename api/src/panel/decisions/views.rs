@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
+use permanence_core::contract::Quorum;
 use permanence_core::life_cycle::DecisionMove;
 use permanence_core::{CouncilCode, Finding};
 use serde_json::Value;
@@ -294,7 +295,7 @@ impl DecisionView {
             decided_on: decision.decided_on,
             quorum: match &decision.quorum {
                 Value::Null => None,
-                answer => Some(QuorumState::of(answer.pointer("/results/quorate"))),
+                answer => Some(Quorum::of_stored(answer).into()),
             },
             findings: serde_json::from_value(decision.findings.clone()).unwrap_or_default(),
             judged_by: JudgedBy {

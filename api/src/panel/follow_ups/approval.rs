@@ -3,12 +3,14 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::Capability;
+use permanence_core::contract::code::MINUTES;
+use permanence_core::contract::fact;
 use permanence_core::evaluation::FollowUp as Asked;
 use permanence_core::facts::FactValue;
 use serde_json::{Map, json};
 
 use super::completion::add_details;
-use super::judgement::{APPROVAL, APPROVED_ON, Known, insert, is_approved, known, load};
+use super::judgement::{APPROVED_ON, Known, insert, is_approved, known, load};
 use super::record::{FollowUp, FollowUpKind, FollowUpState};
 use super::service::{Draft, Origin};
 use super::store::{follow_up_create_in_txn, follow_up_get, follow_up_update_in_txn};
@@ -17,9 +19,6 @@ use crate::policy::ask::CouncilContext;
 use crate::service::{Caller, ServiceError};
 use crate::store::Tx;
 use crate::store::ids::FollowUpId;
-
-/// Code of the records that the chair approves.
-pub(crate) const MINUTES: &str = "minutes";
 
 /// Records the chair's approval of minutes, and creates the follow-ups that the policy requires after it.
 ///
@@ -120,7 +119,7 @@ async fn arising(
         return Err(fault("out_of_order", "The date must not be before the date of the decision."));
     }
     let mut with = without.clone();
-    insert(&mut with, APPROVAL, FactValue::Date(on));
+    insert(&mut with, fact::APPROVED_BY_CHAIR_ON, FactValue::Date(on));
     let answers = context.ask_each(Capability::FollowUp, on, vec![without, with]).await?;
     let [without, with] = answers.as_slice() else {
         return Err(ServiceError::PluginFailed("an answer is missing".into()));

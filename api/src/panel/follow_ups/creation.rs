@@ -1,17 +1,19 @@
 //! Creating the follow-ups that the answers of the council's policy list, after a decision or with a booking.
 
 use chrono::NaiveDate;
+use permanence_core::contract::code::RATIFY;
+use permanence_core::contract::fact;
+use permanence_core::contract::{Output, Reading};
 use permanence_core::evaluation::{FollowUp, FollowUpKind as PolicyKind};
 use permanence_core::facts::FactValue;
+use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Capability, Effect, FactName, Facts};
 use serde_json::{Map, Value, json};
 
 use super::record::FollowUpKind;
 use super::service::{Draft, notices};
-use crate::panel::decisions::ratification::RATIFY;
 use crate::panel::decisions::service::NewAction;
 use crate::policy::ask::CouncilContext;
-use crate::policy::codes::given_code;
 use crate::service::ServiceError;
 
 /// Asks the policy for the follow-ups of a decision: those that it requires with the decision but not without it, and
@@ -29,9 +31,9 @@ pub async fn arising(
     let mut with = with;
     // The decision always requires a letter, and the chair has not approved the minutes yet.
     for (name, value) in [
-        ("letter_requested", FactValue::Boolean(true)),
-        ("decision_date", FactValue::Date(as_of)),
-        ("approved_by_chair_on", FactValue::None),
+        (fact::LETTER_REQUESTED, FactValue::Boolean(true)),
+        (fact::DECISION_DATE, FactValue::Date(as_of)),
+        (fact::APPROVED_BY_CHAIR_ON, FactValue::None),
     ] {
         if let Ok(name) = FactName::new(name) {
             with.insert(name, value);
@@ -43,23 +45,26 @@ pub async fn arising(
         return Err(ServiceError::PluginFailed("an answer is missing".into()));
     };
     let mut drafts = drafts(&without, &with);
-    drafts.extend(set.iter().map(|action| set_by_panel(action, &with)));
+    let policy = context.policy(as_of)?;
+    drafts.extend(set.iter().map(|action| set_by_panel(action, policy, &with)));
     Ok(drafts)
 }
 
 /// An action set by the panel. If it names no responsible role, the policy's general role for actions is used.
-fn set_by_panel(action: &NewAction, answer: &Answer) -> Draft {
-    let said = given_code(answer, "responsible");
-    let clauses =
-        answer.because.get("responsible").filter(|_| said.is_some()).cloned().unwrap_or_default();
+fn set_by_panel(action: &NewAction, policy: &Policy, answer: &Answer) -> Draft {
+    let said = Output::Responsible.code(policy, answer).known();
+    let clauses = said.iter().flat_map(|_| Output::Responsible.clauses(policy, answer)).collect();
     let mut details = Map::new();
     details.insert("setByPanel".into(), Value::Bool(true));
     details.insert("description".into(), json!(action.description));
     details.insert("assignedTo".into(), json!(action.assigned_to));
-    for name in ["reportedTo", "reportedAt"] {
-        if let Some(value) = answer.results.get(name) {
-            details.insert(name.into(), value.clone());
-        }
+    for output in [Output::ReportedTo, Output::ReportedAt] {
+        let value = match output.value(policy, answer) {
+            Reading::Known(value) => value,
+            Reading::Unknown => Value::Null,
+            Reading::Conflicting | Reading::NoRule => continue,
+        };
+        details.insert(output.name().into(), value);
     }
     Draft {
         kind: FollowUpKind::Action,

@@ -2,6 +2,7 @@
 //! from it.
 
 use chrono::NaiveDate;
+use permanence_core::contract::fact;
 use permanence_core::facts::FactValue;
 use permanence_core::{Answer, Capability, FactName, Facts};
 use serde_json::Value;
@@ -19,9 +20,6 @@ use crate::store::{Conn, StoreError};
 
 /// Member of a record's details that stores the date on which the chair approved it.
 pub(crate) const APPROVED_ON: &str = "approvedByChairOn";
-
-/// The fact with the date on which the chair approved the minutes.
-pub(crate) const APPROVAL: &str = "approved_by_chair_on";
 
 /// The decision that requires a follow-up, with what is known about it.
 pub(crate) struct Known {
@@ -75,9 +73,13 @@ pub(crate) async fn known(
     let mut facts = FactSheet::default().read(&members, dictionary).clone().into_facts();
     let approved = follow_ups.iter().find_map(|one| one.details.get(APPROVED_ON)?.as_str());
     let approved = approved.and_then(|day| day.parse().ok());
-    insert(&mut facts, "letter_requested", FactValue::Boolean(true));
-    insert(&mut facts, "decision_date", FactValue::Date(decision.decided_on));
-    insert(&mut facts, APPROVAL, approved.map_or(FactValue::None, FactValue::Date));
+    insert(&mut facts, fact::LETTER_REQUESTED, FactValue::Boolean(true));
+    insert(&mut facts, fact::DECISION_DATE, FactValue::Date(decision.decided_on));
+    insert(
+        &mut facts,
+        fact::APPROVED_BY_CHAIR_ON,
+        approved.map_or(FactValue::None, FactValue::Date),
+    );
     Ok(Some(Known { decision, follow_ups, facts }))
 }
 
@@ -103,7 +105,7 @@ pub(crate) async fn refuse_forbidden(
         return Ok(());
     };
     if follow_up.kind == FollowUpKind::Distribution {
-        insert(&mut facts, "distributed_on", FactValue::Date(on));
+        insert(&mut facts, fact::DISTRIBUTED_ON, FactValue::Date(on));
     }
     let mut answer = context.ask(Capability::FollowUp, on, facts).await?;
     only_about(follow_up, &mut answer);

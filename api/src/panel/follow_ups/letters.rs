@@ -2,6 +2,7 @@
 //!
 //! The council's policy determines the required content; the edition that assessed the decision applies.
 
+use permanence_core::contract::Output;
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_core::{Answer, Capability, Code};
 use serde_json::{Map, Value, json};
@@ -44,12 +45,13 @@ pub async fn draft(
 ) -> Result<FollowUp, ServiceError> {
     let letter = load(context, (FollowUpKind::Letter, id)).await?;
     let answer = ask(context, &letter, &draft.facts).await?;
+    let missing = answer.as_ref().map(|answer| missing(context, &letter, answer)).transpose()?;
     let kept = json!({
         "facts": draft.facts,
         "text": draft.text,
         "draftedOn": context.services.today(),
         "draftedBy": context.caller.actor.id,
-        "missing": answer.as_ref().map(|answer| missing(&letter, answer)).unwrap_or_default(),
+        "missing": missing.unwrap_or_default(),
     });
     let letter = (FollowUpKind::Letter, id);
     change(context, letter, admits, FollowUpMove::Edit, move |letter, _| {
@@ -118,15 +120,12 @@ async fn ask(
 }
 
 /// The content that the letter's clauses still require.
-fn missing(letter: &FollowUp, answer: &Answer) -> Vec<Value> {
-    answer
-        .results_by_clause()
-        .into_iter()
-        .filter(|(clause, _)| letter.clauses.contains(clause))
-        .filter_map(|(_, mut results)| match results.remove("missingFields") {
-            Some(Value::Array(fields)) => Some(fields),
-            _ => None,
-        })
-        .flatten()
-        .collect()
+fn missing(
+    context: &CouncilContext,
+    letter: &FollowUp,
+    answer: &Answer,
+) -> Result<Vec<Value>, ServiceError> {
+    let all = Output::MissingContent.by_clause(context.policy(answer.as_of)?, answer);
+    let own = all.iter().filter(|(clause, _)| letter.clauses.contains(clause));
+    Ok(own.filter_map(|(_, list)| list.as_array()).flatten().cloned().collect())
 }

@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::Code;
+use permanence_core::contract::code::RATIFY;
 use permanence_core::life_cycle::FollowUpMove;
 use serde_json::{Map, Value, json};
 
@@ -11,7 +12,6 @@ use super::judgement::load;
 use super::record::{FollowUp, FollowUpKind};
 use super::service::{Origin, notice};
 use super::store::{NO_DAY, follow_up_create_in_txn, follow_up_get};
-use crate::panel::decisions::ratification::RATIFY;
 use crate::panel::people::service::{Named, find};
 use crate::panel::sittings::service::Admits;
 use crate::policy::ask::CouncilContext;

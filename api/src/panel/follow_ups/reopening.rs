@@ -1,11 +1,11 @@
 //! Opening a follow-up again that was completed by mistake. The completion stays in the history, with the reason.
 
+use permanence_core::contract::code::RATIFY;
 use permanence_core::life_cycle::FollowUpMove;
 use serde_json::Value;
 
 use super::completion::{change_in_txn, load_in_txn};
 use super::record::FollowUp;
-use crate::panel::decisions::ratification::RATIFY;
 use crate::panel::sittings::service::Admits;
 use crate::policy::ask::CouncilContext;
 use crate::service::ServiceError;

@@ -11,12 +11,10 @@ use crate::audit::store::audit_councils;
 use crate::panel::bookings::store::booking_get;
 use crate::service::{Caller, ServiceError};
 use crate::store::{Conn, Store, StoreError, Tx};
+use permanence_core::contract::code::REMOVED_FROM_LIST;
 
 /// The note that the migration leaves on each of them.
 const NOTE: &str = "It is not on record whether this notice was sent.";
-
-/// The code of the notice that a booking came off the list.
-const REMOVED: &str = "removed_from_list";
 
 /// Number of notices in one transaction.
 const PAGE: i64 = 200;
@@ -69,7 +67,7 @@ async fn record_in_txn(
         return Ok(());
     };
     caller.record(tx, now, &notice, Some(NOTE.to_owned()))?;
-    let is_removal = notice.code == *REMOVED && notice.status == FollowUpState::Open;
+    let is_removal = notice.code == *REMOVED_FROM_LIST && notice.status == FollowUpState::Open;
     if let Some(id) = notice.booking_id.filter(|_| is_removal)
         && booking_get(tx, &caller.council, id).await?.is_some_and(|booking| booking.is_listed())
     {

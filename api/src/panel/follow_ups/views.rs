@@ -2,11 +2,11 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
+use permanence_core::contract::code::{MINUTES, RATIFY};
 use permanence_core::life_cycle::FollowUpMove;
 use serde_json::Value;
 use uuid::Uuid;
 
-use super::approval::MINUTES;
 use super::judgement::is_approved;
 use super::management::is_cancellable;
 use super::record::{FollowUp, FollowUpKind, FollowUpState};
@@ -15,7 +15,6 @@ use crate::auth::Right;
 use crate::cases::record::Case;
 use crate::cases::views::ChildName;
 use crate::http::{ETag, Operations};
-use crate::panel::decisions::ratification::RATIFY;
 use crate::panel::people::names::Names;
 use crate::panel::views::texts;
 

@@ -3,6 +3,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::Code;
+use permanence_core::contract::code::MINUTES;
 use permanence_core::life_cycle::{FollowUpMove, MinutesMove};
 
 use super::record::{Minutes, MinutesStatus};
@@ -10,7 +11,7 @@ use super::service::{Shown, shown};
 use super::store::{minutes_get, minutes_list_of_sitting, minutes_update_in_txn};
 use crate::auth::Right;
 use crate::cases::record::CaseScope;
-use crate::panel::follow_ups::approval::{Approval, MINUTES};
+use crate::panel::follow_ups::approval::Approval;
 use crate::panel::follow_ups::completion::{Completion, change_in_txn};
 use crate::panel::follow_ups::judgement::{is_approved, refuse_forbidden};
 use crate::panel::follow_ups::record::{

@@ -2,6 +2,7 @@
 //! papers.
 
 use chrono::{DateTime, Utc};
+use permanence_core::contract::fact;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::{Capability, Code};
 use serde_json::json;
@@ -25,8 +26,11 @@ use crate::store::Tx;
 use crate::store::ids::{BookingId, PaperworkId};
 
 /// The facts that members of a request to keep an item on the agenda set.
-const MEMBERS: [Member; 3] =
-    [("requested_by", "/requestedBy"), ("decided_by", "/decidedBy"), ("reason", "/reason")];
+const MEMBERS: [Member; 3] = [
+    (fact::REQUESTED_BY, "/requestedBy"),
+    (fact::DECIDED_BY, "/decidedBy"),
+    (fact::REASON, "/reason"),
+];
 
 /// A submitted paper.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -184,11 +188,11 @@ pub async fn keep_on_list(
     known_code(policy, "roles", "/decidedBy", &keeping.decided_by)?;
     let mut facts = item.facts(policy, today)?;
     facts
-        .code("requested_by", Some(&keeping.requested_by))
-        .code("decided_by", Some(&keeping.decided_by))
-        .answer("agreed", Some(true))
-        .code("chair", item.chair_role())
-        .text("reason", Some(&keeping.reason));
+        .code(fact::REQUESTED_BY, Some(&keeping.requested_by))
+        .code(fact::DECIDED_BY, Some(&keeping.decided_by))
+        .answer(fact::AGREED, Some(true))
+        .code(fact::CHAIR, item.chair_role())
+        .text(fact::REASON, Some(&keeping.reason));
     let answer = context.ask(Capability::Paperwork, today, facts.into_facts()).await?;
     refuse(policy, &[&answer], &MEMBERS, "/decidedBy")?;
     let maintained = json!({

@@ -2,6 +2,7 @@
 
 use chrono::{NaiveDate, NaiveTime};
 use permanence_core::calendar::{Pattern, Period};
+use permanence_core::contract::fact;
 use permanence_core::rulebook::Panel;
 use permanence_core::{Capability, Code};
 use serde_json::json;
@@ -129,10 +130,10 @@ async fn plan(
     if let (Days::ByPattern(period), Some(anchor)) = (new.days, new.anchor) {
         let mut sheet = FactSheet::default();
         sheet
-            .code("panel", Some(&panel.code))
-            .day("from", Some(period.from))
-            .day("to", Some(period.to))
-            .day("anchor_date", Some(anchor));
+            .code(fact::PANEL, Some(&panel.code))
+            .day(fact::FROM, Some(period.from))
+            .day(fact::TO, Some(period.to))
+            .day(fact::ANCHOR_DATE, Some(anchor));
         let answer = context.ask(Capability::Sittings, today, sheet.into_facts()).await?;
         refuse_blocked([&answer], "/anchorOn")?;
     }

@@ -1,13 +1,14 @@
 //! The policy's deadlines and findings for a planned sitting, and whether it fits the panel's pattern.
 
 use chrono::{NaiveDate, NaiveTime};
+use permanence_core::contract::NamedDay;
+use permanence_core::contract::fact;
 use permanence_core::facts::FactValue;
 use permanence_core::rulebook::Panel;
 use permanence_core::{Capability, Facts};
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::panel::days::{NamedDay, named_days, papers_due};
 use crate::policy::ask::CouncilContext;
 use crate::policy::fact_sheet::FactSheet;
 use crate::service::ServiceError;
@@ -54,7 +55,7 @@ pub(crate) async fn judge(
     for capability in [Capability::Sittings, Capability::Paperwork, Capability::FollowUp] {
         let answers = context.ask_each(capability, today, facts.clone()).await?;
         for (deadlines, answer) in all.iter_mut().zip(answers) {
-            for day in named_days(&answer) {
+            for day in NamedDay::all(context.policy(today)?, &answer) {
                 if !deadlines.dates.iter().any(|known| known.name == day.name && known.on == day.on)
                 {
                     deadlines.dates.push(day);
@@ -68,7 +69,7 @@ pub(crate) async fn judge(
         }
     }
     for (deadlines, draft) in all.iter_mut().zip(drafts) {
-        let own = papers_due(panel, draft.held_on);
+        let own = panel.papers_due(draft.held_on);
         deadlines
             .dates
             .extend(own.filter(|own| !deadlines.dates.iter().any(|known| known.name == own.name)));
@@ -81,11 +82,11 @@ fn sitting_facts(panel: &Panel, draft: &Draft) -> Facts {
     let mut sheet = FactSheet::default();
     let day = Some(draft.held_on);
     sheet
-        .code("panel", Some(&panel.code))
-        .day("panel_date", day)
-        .day("from", day)
-        .day("to", day)
-        .day("anchor_date", draft.anchor)
-        .set("starts_at", draft.starts_at.map(FactValue::Time));
+        .code(fact::PANEL, Some(&panel.code))
+        .day(fact::PANEL_DATE, day)
+        .day(fact::FROM, day)
+        .day(fact::TO, day)
+        .day(fact::ANCHOR_DATE, draft.anchor)
+        .set(fact::STARTS_AT, draft.starts_at.map(FactValue::Time));
     sheet.into_facts()
 }

@@ -3,6 +3,7 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_core::Finding;
+use permanence_core::contract::NamedDay;
 use serde_json::Value;
 use uuid::Uuid;
 
@@ -17,7 +18,6 @@ use crate::panel::attendance::routes::{ApologyRecord, AttendanceView};
 use crate::panel::attendance::service as attendance;
 use crate::panel::bookings::lists::AgendaItem;
 use crate::panel::bookings::views::operations as booking_operations;
-use crate::panel::days::NamedDay;
 use crate::panel::views::{NamedDayView, QuorumView, texts, time_text};
 
 /// A sitting of a panel.

@@ -7,13 +7,13 @@ use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_core::compare::{self, Change, Comparison};
+use permanence_core::contract::NamedDay;
 use permanence_core::evaluation::Question;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Capability, Code, FactError, Facts, Finding};
 use serde_json::{Map, Value};
 
 use crate::drift::exceptions::service::caseload;
-use crate::panel::days::{NamedDay, named_days};
 use crate::plugins::{Asked, Council, EvaluateError};
 use crate::policy::evaluations::service as evaluations;
 use crate::policy::fact_sheet::sentence;
@@ -157,7 +157,7 @@ pub async fn facts(two: &Two, members: &Map<String, Value>) -> Result<FactsCompa
     let other = one_by_one(&two.other, two.as_of, &two.capabilities, other).await?;
     Ok(FactsCompared {
         findings: compared(two, &own, &other)?,
-        days: days(&own, &other),
+        days: days(&by_name(&two.own, &own), &by_name(&two.other, &other)),
         unread_by_own: names(own_faults),
         unread_by_other: names(other_faults),
     })
@@ -290,9 +290,10 @@ async fn many(
     Ok(answers)
 }
 
+type DaysByName = BTreeMap<String, Vec<NamedDay>>;
+
 /// Date results that differ between the answers.
-fn days(own: &[Answer], other: &[Answer]) -> Vec<DayDiffers> {
-    let (own, other) = (by_name(own), by_name(other));
+fn days(own: &DaysByName, other: &DaysByName) -> Vec<DayDiffers> {
     let all: BTreeSet<&String> = own.keys().chain(other.keys()).collect();
     let mut differing = Vec::new();
     for name in all {
@@ -319,9 +320,10 @@ fn days(own: &[Answer], other: &[Answer]) -> Vec<DayDiffers> {
     differing
 }
 
-fn by_name(answers: &[Answer]) -> BTreeMap<String, Vec<NamedDay>> {
-    let mut named: BTreeMap<String, Vec<NamedDay>> = BTreeMap::new();
-    for day in answers.iter().flat_map(named_days) {
+fn by_name(side: &Side, answers: &[Answer]) -> DaysByName {
+    let mut named = DaysByName::new();
+    let Some(policy) = side.council.policy().edition(&side.edition) else { return named };
+    for day in answers.iter().flat_map(|answer| NamedDay::all(policy, answer)) {
         let days = named.entry(day.name.clone()).or_default();
         if !days.contains(&day) {
             days.push(day);

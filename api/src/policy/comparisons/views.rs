@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_core::compare::{Change, Difference};
+use permanence_core::contract::NamedDay;
 use permanence_core::{Capability, Code, Finding};
 use uuid::Uuid;
 
 use super::service::{
     CaseCompared, CaseloadCompared, DayDiffers, FactsCompared, Side, Two, Unread,
 };
-use crate::panel::days::NamedDay;
 
 /// How a finding differs under the other policy.
 #[dto(code)]

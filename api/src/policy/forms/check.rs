@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
+use permanence_core::contract::fact;
 use permanence_core::rulebook::{Form, Policy};
 use permanence_core::{Answer, Capability, ClauseId, Code, Effect, FactName, Facts, Finding};
 use serde_json::{Map, Value};
@@ -63,8 +64,8 @@ pub(crate) async fn check(
             sheet.set(name.as_str(), Some(value.clone()));
         }
     }
-    if let Some(booking) = booking.filter(|_| !fields.contains("request_type")) {
-        sheet.code("request_type", Some(&booking.request_type));
+    if let Some(booking) = booking.filter(|_| !fields.contains(fact::REQUEST_TYPE)) {
+        sheet.code(fact::REQUEST_TYPE, Some(&booking.request_type));
     }
     sheet.read(&submission.content, policy.dictionary());
     let answer = ask(context, as_of, sheet.into_facts()).await?;

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 
 use permanence_core::calendar::Period;
+use permanence_core::code::camel;
+use permanence_core::contract::fact;
 use permanence_core::rulebook::Policy;
 use serde_json::Value;
 
@@ -96,7 +98,7 @@ fn by_outcome(policy: &Policy, records: &Records) -> Group {
 
 fn by_request(policy: &Policy, records: &Records) -> Group {
     let asked = |decision: &Decision| {
-        let facts = decision.facts.get("requestType").and_then(Value::as_str);
+        let facts = decision.facts.get(camel(fact::REQUEST_TYPE)).and_then(Value::as_str);
         facts.unwrap_or("other").to_owned()
     };
     let decisions = of_panels(records).map(|decision| (decision, asked(decision)));

@@ -7,9 +7,12 @@ use std::collections::{BTreeMap, HashMap};
 
 use chrono::NaiveDate;
 use permanence_core::calendar::Period;
+use permanence_core::code::camel;
+use permanence_core::contract::code::{is_favourable, is_median};
+use permanence_core::contract::fact;
 use permanence_core::facts::FactValue;
 use permanence_core::rulebook::{Policy, Report};
-use permanence_core::{Answer, Capability, ClauseId, Code, FactName, Facts, Finding};
+use permanence_core::{Answer, Capability, ClauseId, FactName, Facts, Finding};
 use serde_json::{Map, Value, json};
 
 use super::figures::{Figure, Group};
@@ -17,7 +20,7 @@ use super::records::{Records, placements};
 use crate::cases::child::Child;
 use crate::cases::facts::stated::Stated;
 use crate::policy::ask::CouncilContext;
-use crate::policy::codes::{group_of, label};
+use crate::policy::codes::label;
 use crate::policy::fact_sheet::FactSheet;
 use crate::service::ServiceError;
 use crate::store::ids::CaseId;
@@ -26,7 +29,7 @@ use crate::store::ids::CaseId;
 const AT_A_TIME: usize = 200;
 
 /// Lists that are complete only for all children together.
-const JOINED: [&str; 1] = ["panel_decisions"];
+const JOINED: [&str; 1] = [fact::PANEL_DECISIONS];
 
 /// Placements that are recorded as long-term foster care in the statutory return.
 const LONG_TERM: [&str; 2] = ["U1", "U4"];
@@ -73,11 +76,11 @@ pub async fn groups(
         admitted.extend(own.admission);
     }
     let whole = Map::from_iter([
-        ("from".to_owned(), json!(period.from)),
-        ("to".to_owned(), json!(period.to)),
-        ("children".to_owned(), Value::Array(rows)),
-        ("admissions".to_owned(), Value::Array(admitted)),
-        ("reports".to_owned(), json!(forms)),
+        (camel(fact::FROM), json!(period.from)),
+        (camel(fact::TO), json!(period.to)),
+        (camel(fact::CHILDREN), Value::Array(rows)),
+        (camel(fact::ADMISSIONS), Value::Array(admitted)),
+        (camel(fact::REPORTS), json!(forms)),
     ]);
     let mut sheet = FactSheet::default();
     sheet.read(&whole, policy.dictionary());
@@ -123,23 +126,26 @@ impl Own {
         let current = all.last().filter(|last| last.ended_on.is_none());
         let row = current.map(|current| {
             let mut row = Map::new();
-            row.insert("child".into(), json!(reference));
-            row.insert("inLongTermCare".into(), LONG_TERM.contains(&current.code.as_str()).into());
+            row.insert(camel(fact::CHILD), json!(reference));
+            row.insert(
+                camel(fact::IN_LONG_TERM_CARE),
+                LONG_TERM.contains(&current.code.as_str()).into(),
+            );
             let decided = decided_on(policy, child, period.to);
             let decided = decided.map_or(Value::Bool(false), |day| json!(day));
-            row.insert("permanenceDecision".into(), decided);
+            row.insert(camel(fact::PERMANENCE_DECISION), decided);
             if let Some(reason) = records.reasons.get(&child.case.id) {
-                row.insert("reason".into(), json!(reason));
+                row.insert(camel(fact::REASON), json!(reason));
             }
             Value::Object(row)
         });
         let began = all.iter().rfind(|one| one.is_first && period.contains(one.started_on));
         let admission =
-            began.map(|one| json!({ "child": reference, "becameLookedAfterOn": one.started_on }));
+            began.map(|one| json!({ fact::CHILD: reference, camel(fact::BECAME_LOOKED_AFTER_ON): one.started_on }));
         let spells = all.iter().map(|one| {
             let mut spell = Map::new();
-            spell.insert("startedOn".into(), json!(one.started_on));
-            spell.extend(one.ended_on.map(|end| ("endedOn".to_owned(), json!(end))));
+            spell.insert(camel(fact::STARTED_ON), json!(one.started_on));
+            spell.extend(one.ended_on.map(|end| (camel(fact::ENDED_ON), json!(end))));
             Value::Object(spell)
         });
         Self { row, admission, placements: Value::Array(spells.collect()) }
@@ -149,11 +155,11 @@ impl Own {
     fn alone(&self, period: Period) -> Map<String, Value> {
         let list = |one: &Option<Value>| Value::Array(one.iter().cloned().collect());
         Map::from_iter([
-            ("from".to_owned(), json!(period.from)),
-            ("to".to_owned(), json!(period.to)),
-            ("children".to_owned(), list(&self.row)),
-            ("admissions".to_owned(), list(&self.admission)),
-            ("placements".to_owned(), self.placements.clone()),
+            (camel(fact::FROM), json!(period.from)),
+            (camel(fact::TO), json!(period.to)),
+            (camel(fact::CHILDREN), list(&self.row)),
+            (camel(fact::ADMISSIONS), list(&self.admission)),
+            (camel(fact::PLACEMENTS), self.placements.clone()),
         ])
     }
 }
@@ -164,11 +170,10 @@ fn decided_on(policy: &Policy, child: &Child, until: NaiveDate) -> Option<NaiveD
         Stated::Decision(decision) => Some(decision),
         _ => None,
     });
-    let is_favourable = |outcome: &Code| {
-        group_of(policy, "outcomes", outcome).is_some_and(|group| *group == *"favourable")
-    };
     decisions
-        .filter(|decision| decision.decided_on <= until && is_favourable(&decision.outcome))
+        .filter(|decision| {
+            decision.decided_on <= until && is_favourable(policy.dictionary(), &decision.outcome)
+        })
         .map(|decision| decision.decided_on)
         .max()
 }
@@ -194,8 +199,9 @@ fn leaves(
                 }
             }
             Value::Array(entries) => {
-                let named =
-                    |entry: &Value| entry.get("child").unwrap_or(entry).as_str().map(str::to_owned);
+                let named = |entry: &Value| {
+                    entry.get(fact::CHILD).unwrap_or(entry).as_str().map(str::to_owned)
+                };
                 let Some(texts) = entries.iter().map(named).collect::<Option<Vec<String>>>() else {
                     return;
                 };
@@ -261,7 +267,7 @@ fn figures(
     for (place, mut counts) in within {
         let label = titled(policy, report, place);
         counts.sort_unstable();
-        let (count, label) = if place.starts_with("days") {
+        let (count, label) = if is_median(place) {
             let middle = counts.get(counts.len() / 2).copied().unwrap_or_default();
             (middle, format!("{label} (median)"))
         } else {

@@ -163,9 +163,9 @@ fn a_rulebook_must_exist_and_be_consistent() {
     assert_eq!(
         messages,
         [
-            "its rulebook: edition 1, clause ANY-GOOD-01: this id stands twice",
-            "its rulebook: edition 1, rule 2 (ANY-GARBAGE-01): it cites ANY-GARBAGE-01, which is no clause of this edition",
-            "its rulebook: edition 1, rule 5 (ANY-HUGE-01): it cites ANY-HUGE-01, which is no clause of this edition",
+            "its rulebook: edition 1, clause ANY-GOOD-01: duplicate id",
+            "its rulebook: edition 1, rule 2 (ANY-GARBAGE-01): it cites ANY-GARBAGE-01, which is not a clause of this edition",
+            "its rulebook: edition 1, rule 5 (ANY-HUGE-01): it cites ANY-HUGE-01, which is not a clause of this edition",
         ]
     );
     assert!(problems.iter().all(|problem| problem.code == LoadCode::RulebookContradiction));

@@ -1,0 +1,205 @@
+//! The facts that the server supplies to the rules, in snake case. Their types and meanings are in the dictionary; the server
+//! leaves out those that a council's dictionary does not define.
+
+use std::fmt::Display;
+
+macro_rules! names {
+    ($($(#[$doc:meta])* $group:ident: $($constant:ident = $name:literal,)*;)*) => {$(
+        $(#[doc = concat!("`", $name, "`")] pub const $constant: &str = $name;)*
+        $(#[$doc])*
+        pub const $group: &[&str] = &[$($constant),*];
+    )*};
+}
+
+names! {
+    /// Facts about a child that the server derives from its records, or reads itself.
+    OF_CHILD:
+        DATE_OF_BIRTH = "date_of_birth",
+        SERVICE = "service",
+        LOOKED_AFTER = "looked_after",
+        BECAME_LOOKED_AFTER_ON = "became_looked_after_on",
+        SHORT_BREAKS_STARTED_ON = "short_breaks_started_on",
+        REVIEWS = "reviews",
+        FIRST_STATUTORY_REVIEW_ON = "first_statutory_review_on",
+        SECOND_STATUTORY_REVIEW_ON = "second_statutory_review_on",
+        RECORDS_KNOWN_TO = "records_known_to",
+        FACTS_KNOWN_TO = "facts_known_to",
+        LOWER_BOUNDS = "lower_bounds",
+        SHOBPA_DECISION_ON = "shobpa_decision_on",
+        PLACEMENT_ORDER_ON = "placement_order_on",
+        MATCHED_ON = "matched_on",
+        PLACED_FOR_ADOPTION_ON = "placed_for_adoption_on",
+        ADOPTION_ORDER_ON = "adoption_order_on",
+        SPECIAL_GUARDIANSHIP_ORDER_ON = "special_guardianship_order_on",
+        CHILD_ARRANGEMENTS_ORDER_ON = "child_arrangements_order_on",
+        HAS_PERMANENCE_PLAN = "has_permanence_plan",
+        PERMANENCE_PLAN_ON = "permanence_plan_on",
+        PERMANENCE_PLAN_UPDATED_ON = "permanence_plan_updated_on",
+        OPTION = "option",
+        LEGAL_ORDERS = "legal_orders",
+        CONTINGENCY_PLAN_ON = "contingency_plan_on",
+        FIRST_PLANNING_MEETING_ON = "first_planning_meeting_on",
+        LAST_PLANNING_MEETING_ON = "last_planning_meeting_on",
+        PLANNING_MEETING_ON = "planning_meeting_on",
+        ASSESSMENT_COMPLETED_ON = "assessment_completed_on",
+        PRESENTED_AT_PANEL_ON = "presented_at_panel_on",
+        PANEL_HEARINGS = "panel_hearings",
+        PANEL_DECISIONS = "panel_decisions",
+    ;
+    /// Facts of a sitting and its attendance.
+    OF_SITTING:
+        PANEL = "panel",
+        PANEL_DATE = "panel_date",
+        PANEL_DATES = "panel_dates",
+        ANCHOR_DATE = "anchor_date",
+        FROM = "from",
+        TO = "to",
+        STARTS_AT = "starts_at",
+        SESSION = "session",
+        CHAIR = "chair",
+        PRESENT = "present",
+        ATTENDED = "attended",
+    ;
+    /// Facts of a booking, with its papers and legal advice.
+    OF_BOOKING:
+        REQUEST_TYPE = "request_type",
+        REQUESTED_BY = "requested_by",
+        BOOKED_ON = "booked_on",
+        SLOT_STARTS_AT = "slot_starts_at",
+        SLOT_ENDS_AT = "slot_ends_at",
+        TAKEN_SLOTS = "taken_slots",
+        ITEM_STATUS = "item_status",
+        MAINTAINED_BY_CHAIR = "maintained_by_chair",
+        AGREED = "agreed",
+        DEFERRED_ON = "deferred_on",
+        FULL_SITTINGS = "full_sittings",
+        DOCUMENTS = "documents",
+        CONTENTS = "contents",
+        SUBMITTED_AT = "submitted_at",
+        LEGAL_ADVICE = "legal_advice",
+        GIVEN_BY = "given_by",
+        GIVEN_ON = "given_on",
+        EXCEPTIONAL_REASON = "exceptional_reason",
+        LEGAL_ADVICE_CONFIRMED_ON = "legal_advice_confirmed_on",
+    ;
+    /// Facts of a decision and its follow-ups.
+    OF_DECISION:
+        FORUM = "forum",
+        OUTCOME = "outcome",
+        DECIDED_ON = "decided_on",
+        DECIDED_BY = "decided_by",
+        DECIDED_OUTSIDE_PANEL = "decided_outside_panel",
+        REASON = "reason",
+        RATIONALE = "rationale",
+        CONDITIONS = "conditions",
+        ACTION_PLAN_TIMESCALE = "action_plan_timescale",
+        CONSENSUS = "consensus",
+        CHAIR_DECISION = "chair_decision",
+        MEMBER_VIEWS = "member_views",
+        VIEWS_RECORDED = "views_recorded",
+        DECISION_DATE = "decision_date",
+        LETTER_REQUESTED = "letter_requested",
+        APPROVED_BY_CHAIR_ON = "approved_by_chair_on",
+        DISTRIBUTED_ON = "distributed_on",
+    ;
+    /// Facts of tracker entries and exception reports.
+    OF_DRIFT:
+        SECTION = "section",
+        TO_SECTION = "to_section",
+        ADDED_BY = "added_by",
+        TRACKER_MEETING = "tracker_meeting",
+        TRACKER_MEETING_ID = "tracker_meeting_id",
+        LAST_FEEDBACK_ON = "last_feedback_on",
+        SIGNATURES = "signatures",
+    ;
+    /// Facts of reports.
+    OF_REPORT:
+        CHILDREN = "children",
+        ADMISSIONS = "admissions",
+        PLACEMENTS = "placements",
+        REPORTS = "reports",
+    ;
+    /// Members of the entries of lists, where no fact has the same name.
+    MEMBERS:
+        ROLE = "role",
+        NAME = "name",
+        ATTENDANCE_TYPE = "attendance_type",
+        SUBSTITUTE_FOR = "substitute_for",
+        MODE = "mode",
+        GRADE = "grade",
+        MEMBER_GRADE = "member_grade",
+        DOCUMENT = "document",
+        RECEIVED_ON = "received_on",
+        RECEIVED_AT = "received_at",
+        APPROVED_BY = "approved_by",
+        ENDS_AT = "ends_at",
+        VIEW = "view",
+        DISSENTS = "dissents",
+        SIGNED_ON = "signed_on",
+        SIGNED_AT = "signed_at",
+        HEARD_ON = "heard_on",
+        CHILD = "child",
+        IN_LONG_TERM_CARE = "in_long_term_care",
+        PERMANENCE_DECISION = "permanence_decision",
+        STARTED_ON = "started_on",
+        ENDED_ON = "ended_on",
+        REVIEW_ON = "review_on",
+        KNOWN_TO = "known_to",
+        FACTS = "facts",
+    ;
+}
+
+/// Facts of a form that describe the occasion on which it was completed, not the child.
+pub const OF_THE_OCCASION: &[&str] = &[
+    ATTENDED,
+    CHAIR,
+    CHAIR_DECISION,
+    CONDITIONS,
+    CONSENSUS,
+    DECIDED_BY,
+    DECIDED_ON,
+    DECISION_DATE,
+    DOCUMENTS,
+    EXCEPTIONAL_REASON,
+    FROM,
+    "meeting_date",
+    "meeting_kind",
+    "meeting_on",
+    OUTCOME,
+    PANEL,
+    PANEL_DATE,
+    PRESENT,
+    RATIONALE,
+    REASON,
+    REQUEST_TYPE,
+    REQUESTED_BY,
+    "sent_to",
+    SESSION,
+    "signed",
+    SIGNED_ON,
+    TO,
+];
+
+/// The facts with the last day on which a panel heard a child.
+pub fn heard_by(panel: impl Display) -> [String; 3] {
+    [PRESENTED_AT_PANEL_ON.to_owned(), format!("{panel}_on"), format!("presented_to_{panel}_on")]
+}
+
+/// The facts with the day on which an assessment of this kind was completed.
+pub fn assessed_on(kind: &str) -> Vec<String> {
+    let mut names = vec![format!("{kind}_completed_on"), format!("{kind}_assessment_completed_on")];
+    if kind == "special_guardianship" {
+        names.push(ASSESSMENT_COMPLETED_ON.to_owned());
+    }
+    names
+}
+
+/// The fact with the outcome of an assessment of this kind.
+pub fn outcome_of(kind: &str) -> String {
+    format!("{kind}_outcome")
+}
+
+/// The facts with the day and the time at which a role signed an exception report.
+pub fn signed_by(role: impl Display) -> [String; 2] {
+    [format!("{role}_signed_on"), format!("{role}_signed_at")]
+}

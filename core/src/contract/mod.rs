@@ -1,0 +1,17 @@
+//! The contract between a council's rules and the server's records: the facts that the server supplies, and the results and
+//! codes that it acts on. The server uses no other name of a rulebook. `docs/contract.md` lists them for authors of rules.
+
+pub mod code;
+mod days;
+pub mod fact;
+mod output;
+mod papers;
+mod quorum;
+mod reading;
+
+pub use days::{NamedDay, named_days};
+pub use output::Output;
+pub(crate) use output::{Names, name_papers};
+pub use papers::Papers;
+pub use quorum::Quorum;
+pub use reading::Reading;
