@@ -34,9 +34,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         "" | "yes" => libraries(&build(&out)?)?,
         folder => libraries(Path::new(folder))?,
     };
-    let mut code = String::from(
-        "/// The libraries inside this program.\npub(super) static LIBRARIES: &[EmbeddedLibrary] = &[\n",
-    );
+    let mut code = String::from("&[\n");
     for library in libraries {
         let name =
             library.file_name().and_then(|name| name.to_str()).ok_or("a name is not text")?;
@@ -47,7 +45,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             "EmbeddedLibrary {{ name: {name:?}, packed: include_bytes!({packed:?}) }},"
         )?;
     }
-    code.push_str("];\n");
+    code.push_str("]\n");
     Ok(fs::write(out.join("embedded_libraries.rs"), code)?)
 }
 
@@ -94,7 +92,8 @@ fn libraries(folder: &Path) -> Result<Vec<PathBuf>, Box<dyn Error>> {
     for entry in fs::read_dir(folder).map_err(failed)? {
         let path = entry?.path();
         let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
-        if name.starts_with("libpermanence_council_") && name.ends_with(".so") {
+        let is_library = name.ends_with(".so") || name.ends_with(".dylib");
+        if name.starts_with("libpermanence_council_") && is_library {
             println!("cargo::rerun-if-changed={}", path.display());
             found.push(path);
         }

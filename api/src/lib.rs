@@ -3,7 +3,6 @@
 pub mod app;
 pub mod audit;
 pub mod auth;
-pub mod batch;
 pub mod cases;
 pub mod causes;
 pub mod cli;
@@ -19,7 +18,6 @@ pub mod external;
 pub mod http;
 pub mod imports;
 pub mod jobs;
-pub mod json_schema;
 pub mod metrics;
 pub mod openapi;
 mod outbound;
@@ -30,3 +28,5 @@ pub mod problem;
 pub mod routes;
 pub mod service;
 pub mod store;
+
+pub use permanence_host::{batch, json_schema};

@@ -1,47 +1,19 @@
-//! Council plugins: loading, evaluation and isolation of failures.
-//!
-//! [`load()`] builds the [`Councils`] from libraries, and the rest of the server uses [`Council`] to evaluate a policy.
-//! A faulty library is rejected before it is loaded here, because a child process runs the start-up check first.
-//! A failed call affects only its own request, which gets [`EvaluateError::PluginFailed`] and never a default answer.
-//! Nevertheless a plugin is native code with all permissions of this process, so load only trusted libraries.
+//! Council plugins: the loader of [`permanence_host`], with the libraries inside this program.
 
-mod breaker;
-pub mod check;
-mod coded;
-mod config;
-mod council;
-mod councils;
-pub mod digest;
-mod embedded;
-mod examine;
 pub mod export;
-mod failure;
-pub mod file;
-mod handle;
-mod host;
-mod library;
-mod list;
-mod load;
-mod manifest;
 mod memory;
-mod pool;
-pub mod probe;
-pub mod problem;
-mod schemas;
-mod source;
-pub mod template;
 
-pub use breaker::BreakerLimits;
-pub use config::{LibraryConfig, PluginsConfig, PluginsConfigError};
-pub use council::{Asked, Council, PluginIdentity, QuestionError};
-pub use councils::Councils;
-pub use digest::Digest;
-pub use examine::{CheckResult, Examination, examine};
-pub use failure::EvaluateError;
-pub use handle::PluginHealth;
-pub use load::{LoadSettings, Loaded, load};
 pub use memory::return_free_memory;
-pub use pool::PoolLimits;
-pub use problem::{LoadError, RefusedLibrary};
-pub use schemas::{Schemas, What};
-pub use source::{PinnedLibrary, Source, name_of};
+pub use permanence_host::plugins::*;
+
+/// Packed by `build.rs`. It is empty in a checkout, where the libraries lie beside the program.
+static EMBEDDED: &[EmbeddedLibrary] = include!(concat!(env!("OUT_DIR"), "/embedded_libraries.rs"));
+
+/// Loads all libraries. Blocks for up to the maximum duration of a check.
+///
+/// # Errors
+///
+/// All problems of all pinned libraries; for a folder only if it cannot be read.
+pub fn load(settings: &LoadSettings) -> Result<Loaded, LoadError> {
+    load_on(Platform::NATIVE, settings, EMBEDDED)
+}

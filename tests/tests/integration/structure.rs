@@ -7,6 +7,7 @@
 mod dependencies;
 mod documents;
 mod layers;
+mod loader;
 mod manifests;
 mod operations;
 mod tables;
@@ -14,6 +15,9 @@ mod unused;
 
 use std::fs;
 use std::path::{Path, PathBuf};
+
+/// The folders with the code of the server and of its loader.
+const SERVER: [&str; 2] = ["api/src/", "api/host/src/"];
 
 /// A text file of the repository: its path from the root, and what it holds.
 struct Source {
@@ -72,6 +76,11 @@ fn sources(folder: &str, extension: &str) -> Vec<Source> {
     }
     found.sort_by(|a, b| a.path.cmp(&b.path));
     found
+}
+
+/// The code of the server and of its loader.
+fn server_sources() -> Vec<Source> {
+    SERVER.iter().flat_map(|folder| sources(folder, "rs")).collect()
 }
 
 /// The councils that have a folder, by its name (`east-riding`).

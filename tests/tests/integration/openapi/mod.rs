@@ -163,8 +163,8 @@ fn every_problem_status_is_documented_for_an_operation() {
 /// A handler that is registered in another way would be served without being in the specification.
 #[test]
 fn every_handler_is_in_the_specification() {
-    let source = std::path::Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../api/src"));
-    let mut folders = vec![source.to_owned()];
+    let source = std::path::Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../api"));
+    let mut folders = vec![source.join("src"), source.join("host/src")];
     let mut found = BTreeSet::new();
     while let Some(folder) = folders.pop() {
         for entry in std::fs::read_dir(folder).expect("a folder") {
@@ -181,5 +181,5 @@ fn every_handler_is_in_the_specification() {
         }
     }
     // These serve the docs page and the metrics, which are not part of the API.
-    assert_eq!(found.into_iter().collect::<Vec<_>>(), ["http/docs.rs", "http/server.rs"]);
+    assert_eq!(found.into_iter().collect::<Vec<_>>(), ["src/http/docs.rs", "src/http/server.rs"]);
 }

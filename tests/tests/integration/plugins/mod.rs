@@ -6,5 +6,7 @@ mod commands;
 mod councils;
 mod in_calls;
 mod in_panic;
+mod logging;
+mod portable;
 mod trust;
 pub(crate) mod workshop;

@@ -1,5 +1,5 @@
 //! Dependencies between the crates: `core` and the ABI have none, the SDK depends on both, a council on `core` and the SDK,
-//! the server on `core` and the ABI, and no crate depends on a council.
+//! the loader on `core` and the ABI, and no crate depends on a council.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::process::Command;
@@ -30,6 +30,9 @@ const NOT_IN_CORE: &[&str] = &[
     "ureq",
 ];
 
+/// Crates that would bring HTTP or a database into the loader.
+const NOT_IN_HOST: &[&str] = &["actix", "diesel", "libsqlite3-sys", "postgres", "tokio-postgres"];
+
 /// Workspace crates by what they are, and the workspace crates that each may name in its manifest.
 fn allowed(name: &str) -> Option<&'static [&'static str]> {
     Some(match name {
@@ -37,11 +40,11 @@ fn allowed(name: &str) -> Option<&'static [&'static str]> {
         | "permanence-plugin-abi"
         | "permanence-api-macros"
         | "permanence-pages" => &[],
-        "permanence-plugin" => &["permanence-core", "permanence-plugin-abi"],
+        "permanence-plugin" | "permanence-host" => &["permanence-core", "permanence-plugin-abi"],
         "permanence-api" => &[
             "permanence-core",
-            "permanence-plugin-abi",
             "permanence-api-macros",
+            "permanence-host",
             "permanence-pages",
             "permanence-returns",
         ],
@@ -146,12 +149,16 @@ impl Tree {
     }
 
     fn wrong_in_core(&self) -> Vec<String> {
-        self.closure("permanence-core")
+        self.wrong_links("permanence-core", NOT_IN_CORE)
+    }
+
+    fn wrong_links(&self, member: &str, forbidden: &[&str]) -> Vec<String> {
+        self.closure(member)
             .into_iter()
             .filter(|name| {
-                NOT_IN_CORE.iter().any(|no| name == no || name.starts_with(&format!("{no}-")))
+                forbidden.iter().any(|no| name == no || name.starts_with(&format!("{no}-")))
             })
-            .map(|name| format!("permanence-core links {name}"))
+            .map(|name| format!("{member} links {name}"))
             .collect()
     }
 }
@@ -207,6 +214,13 @@ fn core_links_no_io() {
     let tree = Tree::read();
     assert!(tree.closure("permanence-core").contains("serde"), "the links of core were not read");
     assert_none(&tree.wrong_in_core());
+}
+
+#[test]
+fn the_loader_links_no_server_and_no_database() {
+    let tree = Tree::read();
+    assert!(tree.closure("permanence-host").contains("libloading"), "its links were not read");
+    assert_none(&tree.wrong_links("permanence-host", NOT_IN_HOST));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The layers of the server: each file keeps to its work, `core` computes only, and unsafe code stays at the boundary.
 
-use super::{Source, assert_finds, assert_none, councils, sources};
+use super::{SERVER, Source, assert_finds, assert_none, councils, server_sources, sources};
 
 /// The layer of a file, derived from its path.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -30,7 +30,7 @@ impl Layer {
         if path.starts_with("core/src/") {
             return Self::Core;
         }
-        let Some(inside) = path.strip_prefix("api/src/") else {
+        let Some(inside) = SERVER.iter().find_map(|folder| path.strip_prefix(folder)) else {
             return Self::Other;
         };
         let file = inside.rsplit('/').next().unwrap_or(inside);
@@ -102,8 +102,14 @@ const RULES: &[Rule] = &[
     },
 ];
 
-/// Folders that may contain unsafe code.
-const UNSAFE: &[&str] = &["plugins/abi/", "plugins/sdk/", "api/src/plugins/", "tests/"];
+/// Folders and files that may contain unsafe code.
+const UNSAFE: &[&str] = &[
+    "plugins/abi/",
+    "plugins/sdk/",
+    "api/host/src/plugins/",
+    "api/src/plugins/memory.rs",
+    "tests/",
+];
 
 /// Names that say nothing about what is inside.
 const VAGUE_NAMES: &[&str] =
@@ -225,7 +231,7 @@ fn unsafe_code_in_a_service_is_found() {
     let planted = [
         Source::planted("api/src/cases/service.rs", "#![allow(unsafe_code)]\n"),
         Source::planted(
-            "api/src/plugins/loader.rs",
+            "api/host/src/plugins/library.rs",
             "#![expect(unsafe_code, reason = \"dlopen\")]\n",
         ),
     ];
@@ -299,7 +305,7 @@ fn a_long_file_is_found() {
 fn names_twice(files: &[Source]) -> Vec<String> {
     let mut seen = std::collections::BTreeMap::new();
     let mut found = Vec::new();
-    for file in files.iter().filter(|file| file.path.starts_with("api/src/")) {
+    for file in files {
         let mut described = false;
         for (number, line) in file.code_lines() {
             described |= line.starts_with("#[dto");
@@ -321,7 +327,7 @@ fn names_twice(files: &[Source]) -> Vec<String> {
 
 #[test]
 fn each_schema_name_belongs_to_one_type() {
-    let files = sources("api/src", "rs");
+    let files = server_sources();
     let described = files.iter().filter(|file| file.text.contains("\n#[dto")).count();
     assert!(described > 30, "the types were not read");
     let outside_tests: Vec<Source> =

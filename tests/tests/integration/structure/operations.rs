@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use permanence_api::auth::Right;
 
-use super::{assert_none, sources};
+use super::{assert_none, server_sources};
 use crate::support::Spec;
 
 /// The names in the lists of operations of a source file, each with its permission if the list states one.
@@ -31,7 +31,7 @@ fn offered_operations_exist_with_their_permission() {
         Right::ALL.iter().map(|right| (format!("{right:?}"), right.as_str())).collect();
     let spec = Spec::of_this_build().operations();
     let (mut faults, mut count) = (Vec::new(), 0);
-    for source in sources("api/src", "rs") {
+    for source in server_sources() {
         for (name, right) in offered(&source.text) {
             count += 1;
             let Some(operation) = spec.iter().find(|operation| operation.id == name) else {

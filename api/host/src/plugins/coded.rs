@@ -11,6 +11,8 @@ use serde_json::Value;
 use super::council::Council;
 use super::failure::{CallFault, EvaluateError};
 
+const LOG_TARGET: &str = "permanence_api::plugins::coded";
+
 /// Calls the council's code for the evaluator, in batches.
 pub(super) struct Code<'a> {
     pub(super) council: &'a Council,
@@ -45,6 +47,7 @@ impl Code<'_> {
                 }
                 EvaluationError::Failed { rule, reason } => {
                     tracing::error!(
+                        target: LOG_TARGET,
                         plugin = self.council.plugin().id,
                         rule,
                         reason,
@@ -97,7 +100,7 @@ impl Code<'_> {
         };
         let request = serde_json::to_vec(&batch).map_err(|_| EvaluateError::ServerFault)?;
         if request.len() > BODY_LIMIT {
-            tracing::error!(rule = %coded.name, bytes = request.len(), "batch too large for the plugin interface");
+            tracing::error!(target: LOG_TARGET, rule = %coded.name, bytes = request.len(), "batch too large for the plugin interface");
             return Err(EvaluateError::ServerFault);
         }
         let expected = wanted.len();

@@ -12,14 +12,15 @@ use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
 use rustix::io::Errno;
-use rustix::process::{
-    Pid, Resource, Rlimit, Signal, WaitId, WaitIdOptions, kill_process_group, prlimit, waitid,
-};
+use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, kill_process_group, waitid};
 use serde::{Deserialize, Serialize};
 
 use super::check::Check;
 use super::library::Library;
+use super::platform::Platform;
 use super::problem::{LoadCode, LoadProblem};
+
+const LOG_TARGET: &str = "permanence_api::plugins::probe";
 
 /// Prefix of the marked line, because a library can print to the same stream.
 const MARK: &str = "permanence-probe-report: ";
@@ -68,10 +69,24 @@ impl<'a> Probe<'a> {
     ///
     /// The problems found by the child, or how the child ended.
     pub fn run(&self, library: &OwnedFd, name: &str) -> Result<Option<String>, Vec<LoadProblem>> {
+        self.run_on(Platform::NATIVE, library, name)
+    }
+
+    pub(super) fn run_on(
+        &self,
+        platform: Platform,
+        library: &OwnedFd,
+        name: &str,
+    ) -> Result<Option<String>, Vec<LoadProblem>> {
         let mut child = self.start(library, name).map_err(|error| {
             unavailable(format!("the process for the checks could not be started: {error}"))
         })?;
-        self.limit_processor_time(&child);
+        // If this fails, the duration still has a limit.
+        if let Some(process) = number_of(&child)
+            && let Err(error) = platform.limit_processor_time(process, self.processor_seconds)
+        {
+            tracing::debug!(target: LOG_TARGET, %error, "the processor time of a check has no limit");
+        }
         let output = child.stdout.take().map(|stream| drain(stream, MARK));
         let complaint = child.stderr.take().map(|stream| drain(stream, ""));
         let in_time = has_ended_within(&child, self.limit);
@@ -85,7 +100,6 @@ impl<'a> Probe<'a> {
             );
             return Err(LoadProblem::new(LoadCode::TimedOut, message).into());
         }
-        // The kernel sends SIGXCPU at the limit, and SIGKILL one second later.
         if status.signal() == Some(Signal::XCPU.as_raw()) {
             let message = format!(
                 "it did not finish within {} seconds of processor time; it has an endless loop",
@@ -101,17 +115,6 @@ impl<'a> Probe<'a> {
             }
             Some(report) if status.success() => Err(report.problems),
             _ => Err(crashed(status, complaint.and_then(last_line)).into()),
-        }
-    }
-
-    /// Sets the limit from outside, so that a library cannot miss it. If that fails, the duration still has a limit.
-    fn limit_processor_time(&self, child: &Child) {
-        let limit = Rlimit {
-            current: Some(self.processor_seconds),
-            maximum: Some(self.processor_seconds.saturating_add(1)),
-        };
-        if let Err(error) = prlimit(number_of(child), Resource::Cpu, limit) {
-            tracing::debug!(%error, "the processor time of a check has no limit");
         }
     }
 
@@ -132,7 +135,7 @@ impl<'a> Probe<'a> {
 /// Runs in the child: performs a check and writes the report.
 #[expect(clippy::print_stdout, reason = "the report is read by the parent process")]
 pub fn answer(library: OwnedFd, name: &str, check: Check) {
-    let report = match Library::map(library, name)
+    let report = match Library::map(Platform::NATIVE, library, name)
         .map_err(Vec::from)
         .and_then(|library| check.perform(library))
     {
@@ -142,7 +145,9 @@ pub fn answer(library: OwnedFd, name: &str, check: Check) {
     match serde_json::to_string(&report) {
         // The leading line break ends any incomplete line printed by the library.
         Ok(report) => println!("\n{MARK}{report}"),
-        Err(error) => tracing::error!(%error, "the report could not be written"),
+        Err(error) => {
+            tracing::error!(target: LOG_TARGET, %error, "the report could not be written")
+        }
     }
 }
 
@@ -210,14 +215,16 @@ fn crashed(status: ExitStatus, complaint: Option<String>) -> LoadProblem {
 }
 
 fn signal_name(signal: i32) -> String {
-    let name = match signal {
-        4 => "SIGILL: an instruction that this processor does not support",
-        6 => "SIGABRT: it aborted",
-        7 => "SIGBUS: the file is truncated or damaged",
-        8 => "SIGFPE: an invalid calculation",
-        9 => "SIGKILL: killed from outside, possibly because of insufficient memory",
-        11 => "SIGSEGV: an invalid memory access",
-        other => return format!("signal {other}"),
+    let name = match Signal::from_named_raw(signal) {
+        Some(Signal::ILL) => "SIGILL: an instruction that this processor does not support",
+        Some(Signal::ABORT) => "SIGABRT: it aborted",
+        Some(Signal::BUS) => "SIGBUS: the file is truncated or damaged",
+        Some(Signal::FPE) => "SIGFPE: an invalid calculation",
+        Some(Signal::KILL) => {
+            "SIGKILL: killed from outside, possibly because of insufficient memory"
+        }
+        Some(Signal::SEGV) => "SIGSEGV: an invalid memory access",
+        _ => return format!("signal {signal}"),
     };
     name.to_owned()
 }

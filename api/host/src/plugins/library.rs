@@ -7,9 +7,9 @@
     reason = "the compiler cannot check loading a library and calling its functions"
 )]
 
-use std::ffi::{c_int, c_void};
-use std::mem::{align_of, size_of};
-use std::os::fd::{AsRawFd as _, IntoRawFd as _, OwnedFd};
+use std::ffi::c_void;
+use std::mem::{ManuallyDrop, align_of, size_of};
+use std::os::fd::OwnedFd;
 
 use libloading::os::unix::{Library as Mapped, RTLD_LOCAL, RTLD_NOW, Symbol};
 use permanence_core::coded::Startup;
@@ -19,10 +19,8 @@ use permanence_plugin_abi::{
 };
 
 use super::host::{ReplyBuffer, ReplyFault, describe};
+use super::platform::Platform;
 use super::problem::{LoadCode, LoadProblem};
-
-/// `RTLD_NODELETE` of the Linux C libraries, which the loader crate does not define.
-const RTLD_NODELETE: c_int = 0x1000;
 
 /// Maximum length of a manifest in bytes.
 const MANIFEST_LIMIT: usize = 64 * 1024;
@@ -72,18 +70,23 @@ impl Library {
     /// # Errors
     ///
     /// The problem with the library.
-    pub fn map(descriptor: OwnedFd, name: &str) -> Result<&'static Self, LoadProblem> {
-        // Keep the file descriptor open permanently: the dynamic linker identifies libraries by the name used to open them,
-        // so a reused number would return the library that had it before.
-        let path = format!("/proc/self/fd/{}", descriptor.as_raw_fd());
-        let _ = descriptor.into_raw_fd();
+    pub fn map(
+        platform: Platform,
+        descriptor: OwnedFd,
+        name: &str,
+    ) -> Result<&'static Self, LoadProblem> {
+        let loadable = platform.loadable(descriptor).map_err(|error| {
+            let message = format!("it cannot be copied to a temporary folder: {error}");
+            LoadProblem::new(LoadCode::FileRefused, message)
+        })?;
+        let flags = RTLD_NOW | RTLD_LOCAL | loadable.flags;
         // SAFETY: this runs the constructors of the library. They are trusted as far as any native library can be:
         // owner, mode and digest were checked, and a child process has run the same steps before.
-        let mapped =
-            unsafe { Mapped::open(Some(path.as_str()), RTLD_NOW | RTLD_LOCAL | RTLD_NODELETE) }
-                .map_err(|error| {
-                    LoadProblem::new(LoadCode::NotALibrary, not_loadable(&error, &path))
-                })?;
+        let mapped = unsafe { Mapped::open(Some(loadable.path.as_os_str()), flags) };
+        let mapped = ManuallyDrop::new(mapped.map_err(|error| {
+            let path = loadable.path.to_string_lossy();
+            LoadProblem::new(LoadCode::NotALibrary, not_loadable(&error, &path))
+        })?);
         // SAFETY: the header declares this symbol with this type.
         let entry: Symbol<EntryFn> = unsafe { mapped.get(ENTRY_SYMBOL_V1) }.map_err(|_| {
             LoadProblem::new(
@@ -93,7 +96,6 @@ impl Library {
         })?;
         // SAFETY: as above; the function has no parameters.
         let plugin = unsafe { entry() };
-        std::mem::forget(mapped);
         let library = Self::read(plugin, describe(name))?;
         Ok(Box::leak(Box::new(library)))
     }

@@ -18,6 +18,8 @@ use super::file::Trust;
 use super::problem::{LoadCode, LoadProblem, RefusedLibrary};
 use super::source::PinnedLibrary;
 
+const LOG_TARGET: &str = "permanence_api::plugins::list";
+
 /// A list of libraries. The tables have the same names as in the configuration.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -73,7 +75,7 @@ pub(super) fn read(
 fn listed(list: &Path, trust: Trust) -> Result<Vec<Listed>, Vec<LoadProblem>> {
     let opened = file::open(list, trust, None)?;
     for warning in &opened.warnings {
-        tracing::warn!(list = %list.display(), "{warning}");
+        tracing::warn!(target: LOG_TARGET, list = %list.display(), "{warning}");
     }
     let mut file = File::from(opened.descriptor);
     let mut text = String::new();

@@ -7,6 +7,8 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use permanence_plugin_abi::{ABI_MAJOR, ABI_MINOR, Bytes, HostV1, Sink};
 use tracing::level_filters::LevelFilter;
 
+const LOG_TARGET: &str = "permanence_api::plugins::host";
+
 /// Maximum length of a plugin's log line in bytes.
 const LOG_LINE_LIMIT: usize = 4 * 1024;
 
@@ -131,11 +133,11 @@ unsafe extern "C-unwind" fn log(ctx: *const c_void, level: u32, target: Bytes, m
 
 fn emit(plugin: &str, level: u32, module: &str, message: &str) {
     match level {
-        0 | 1 => tracing::error!(plugin, module, "{message}"),
-        2 => tracing::warn!(plugin, module, "{message}"),
-        3 => tracing::info!(plugin, module, "{message}"),
-        4 => tracing::debug!(plugin, module, "{message}"),
-        _ => tracing::trace!(plugin, module, "{message}"),
+        0 | 1 => tracing::error!(target: LOG_TARGET, plugin, module, "{message}"),
+        2 => tracing::warn!(target: LOG_TARGET, plugin, module, "{message}"),
+        3 => tracing::info!(target: LOG_TARGET, plugin, module, "{message}"),
+        4 => tracing::debug!(target: LOG_TARGET, plugin, module, "{message}"),
+        _ => tracing::trace!(target: LOG_TARGET, plugin, module, "{message}"),
     }
 }
 

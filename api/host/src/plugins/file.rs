@@ -11,6 +11,7 @@ use std::path::Path;
 use rustix::fs::{CWD, FileType, Mode, OFlags, Stat, fstat, openat};
 
 use super::digest::Digest;
+use super::platform::Platform;
 use super::problem::{LoadCode, LoadProblem};
 
 /// Maximum size of a library in bytes.
@@ -57,7 +58,16 @@ pub fn open(
     trust: Trust,
     pin: Option<Digest>,
 ) -> Result<CheckedFile, Vec<LoadProblem>> {
-    let (folder, file) = open_without_links(path)?;
+    open_on(Platform::NATIVE, path, trust, pin)
+}
+
+pub(super) fn open_on(
+    platform: Platform,
+    path: &Path,
+    trust: Trust,
+    pin: Option<Digest>,
+) -> Result<CheckedFile, Vec<LoadProblem>> {
+    let (folder, file) = open_without_links(platform, path)?;
     let shape = stat(&file)?;
     if FileType::from_raw_mode(shape.st_mode) != FileType::RegularFile {
         return Err(refused("it is not a regular file").into());
@@ -71,7 +81,7 @@ pub fn open(
 
     let mut unprotected = Vec::new();
     check_owner_and_mode(&shape, "the file", trust, &mut unprotected);
-    check_folders(folder, trust, &mut unprotected)?;
+    check_folders(platform, folder, trust, &mut unprotected)?;
 
     let mut problems = if trust.only_warn { Vec::new() } else { std::mem::take(&mut unprotected) };
     let mut file = File::from(file);
@@ -91,13 +101,13 @@ pub fn open(
 }
 
 /// Opens the folder and then the file in it, without following symbolic links.
-fn open_without_links(path: &Path) -> Result<(OwnedFd, OwnedFd), LoadProblem> {
+fn open_without_links(platform: Platform, path: &Path) -> Result<(OwnedFd, OwnedFd), LoadProblem> {
     let name = path.file_name().ok_or_else(|| refused("the path does not name a file"))?;
     let parent = match path.parent() {
         Some(parent) if !parent.as_os_str().is_empty() => parent,
         _ => Path::new("."),
     };
-    let folder = open_folder(parent).map_err(|errno| cannot_open("its folder", errno))?;
+    let folder = open_folder(platform, parent).map_err(|errno| cannot_open("its folder", errno))?;
     // Without NONBLOCK, opening a named pipe would block until there is a writer.
     let flags = OFlags::RDONLY | OFlags::NONBLOCK | OFlags::NOFOLLOW | OFlags::CLOEXEC;
     let file = openat(&folder, name, flags, Mode::empty())
@@ -108,9 +118,8 @@ fn open_without_links(path: &Path) -> Result<(OwnedFd, OwnedFd), LoadProblem> {
 /// Opens one part of the path after the other, and fails with `LOOP` at a symbolic link.
 ///
 /// `openat2` does this in one call, but systemd's `RestrictSUIDSGID`, some containers and older kernels do not allow it.
-fn open_folder(path: &Path) -> rustix::io::Result<OwnedFd> {
-    // With these flags a link is opened itself.
-    let flags = OFlags::PATH | OFlags::NOFOLLOW | OFlags::CLOEXEC;
+fn open_folder(platform: Platform, path: &Path) -> rustix::io::Result<OwnedFd> {
+    let flags = platform.folder_flags() | OFlags::NOFOLLOW | OFlags::CLOEXEC;
     let mut folder: Option<OwnedFd> = None;
     for part in path {
         let next = openat(folder.as_ref().map_or(CWD, AsFd::as_fd), part, flags, Mode::empty())?;
@@ -125,6 +134,7 @@ fn open_folder(path: &Path) -> rustix::io::Result<OwnedFd> {
 
 /// Checks the folder and every folder above it, starting from the open file descriptor.
 fn check_folders(
+    platform: Platform,
     folder: OwnedFd,
     trust: Trust,
     unprotected: &mut Vec<LoadProblem>,
@@ -138,7 +148,7 @@ fn check_folders(
             height => format!("the folder {height} level(s) above its folder"),
         };
         check_owner_and_mode(&shape, &what, trust, unprotected);
-        let flags = OFlags::PATH | OFlags::DIRECTORY | OFlags::CLOEXEC;
+        let flags = platform.folder_flags() | OFlags::DIRECTORY | OFlags::CLOEXEC;
         let above = openat(&current, "..", flags, Mode::empty())
             .map_err(|errno| cannot_open("a folder above it", errno))?;
         let above_shape = stat(&above)?;
@@ -209,12 +219,14 @@ mod tests {
         for (target, link) in [("a", "link"), ("b", "a/link"), ("c", "a/b/link")] {
             std::os::unix::fs::symlink(target, home.join(link)).unwrap();
         }
-        for path in ["link/b/c", "a/link/c", "a/b/link", "link/../a/b/c"] {
-            let problem = open_without_links(&home.join(path)).unwrap_err();
-            assert!(problem.message.contains("symbolic link"), "{path}: {problem}");
-        }
-        for path in [home.join("a/../a/./b/c"), "Cargo.toml".into(), "src/lib.rs".into()] {
-            assert!(open_without_links(&path).is_ok(), "{}", path.display());
+        for platform in [Platform::NATIVE, Platform::Portable] {
+            for path in ["link/b/c", "a/link/c", "a/b/link", "link/../a/b/c"] {
+                let problem = open_without_links(platform, &home.join(path)).unwrap_err();
+                assert!(problem.message.contains("symbolic link"), "{path}: {problem}");
+            }
+            for path in [home.join("a/../a/./b/c"), "Cargo.toml".into(), "src/lib.rs".into()] {
+                assert!(open_without_links(platform, &path).is_ok(), "{}", path.display());
+            }
         }
     }
 }

@@ -10,6 +10,8 @@ use serde_json::{Map, Value};
 use super::problem::{LoadCode, LoadProblem};
 use crate::json_schema::{Schema, SchemaFault};
 
+const LOG_TARGET: &str = "permanence_api::plugins::schemas";
+
 /// The schemas of all editions of a policy. Each is compiled when it is first used, because a compiled schema takes many times the
 /// memory of its text, and most are for forms of older editions.
 pub struct Schemas {
@@ -53,7 +55,7 @@ impl Schemas {
                 None => {
                     let schema = Schema::compile(Value::Object(document.clone()), false);
                     let schema = Arc::new(schema.inspect_err(|error| {
-                        tracing::error!(edition, %code, error, "a schema that passed its check is invalid");
+                        tracing::error!(target: LOG_TARGET, edition, %code, error, "a schema that passed its check is invalid");
                     }).ok()?);
                     Arc::clone(compiled.entry(key).or_insert(schema))
                 }

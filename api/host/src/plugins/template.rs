@@ -8,24 +8,24 @@ use permanence_core::CouncilCode;
 
 /// The files of the template, by their path in the new crate. Words in double braces are replaced.
 const FILES: [(&str, &str); 12] = [
-    ("Cargo.toml", include_str!("../../../plugins/sdk/template/Cargo.toml.txt")),
-    ("README.md", include_str!("../../../plugins/sdk/template/README.md.txt")),
-    ("build.rs", include_str!("../../../plugins/sdk/template/build.rs.txt")),
-    ("src/lib.rs", include_str!("../../../plugins/sdk/template/lib.rs.txt")),
+    ("Cargo.toml", include_str!("../../../../plugins/sdk/template/Cargo.toml.txt")),
+    ("README.md", include_str!("../../../../plugins/sdk/template/README.md.txt")),
+    ("build.rs", include_str!("../../../../plugins/sdk/template/build.rs.txt")),
+    ("src/lib.rs", include_str!("../../../../plugins/sdk/template/lib.rs.txt")),
     (
         "src/rules/quarter_of_year.rs",
-        include_str!("../../../plugins/sdk/template/quarter_of_year.rs.txt"),
+        include_str!("../../../../plugins/sdk/template/quarter_of_year.rs.txt"),
     ),
-    ("rulebook/council.yaml", include_str!("../../../plugins/sdk/template/council.yaml.txt")),
-    ("rulebook/clauses.yaml", include_str!("../../../plugins/sdk/template/clauses.yaml.txt")),
+    ("rulebook/council.yaml", include_str!("../../../../plugins/sdk/template/council.yaml.txt")),
+    ("rulebook/clauses.yaml", include_str!("../../../../plugins/sdk/template/clauses.yaml.txt")),
     (
         "rulebook/checkpoints.yaml",
-        include_str!("../../../plugins/sdk/template/checkpoints.yaml.txt"),
+        include_str!("../../../../plugins/sdk/template/checkpoints.yaml.txt"),
     ),
-    ("register.csv", include_str!("../../../plugins/sdk/template/register.csv.txt")),
-    ("cases/clauses.yaml", include_str!("../../../plugins/sdk/template/cases.yaml.txt")),
-    ("tests/register.rs", include_str!("../../../plugins/sdk/template/register.rs.txt")),
-    ("POLICY.md", include_str!("../../../plugins/sdk/template/POLICY.md.txt")),
+    ("register.csv", include_str!("../../../../plugins/sdk/template/register.csv.txt")),
+    ("cases/clauses.yaml", include_str!("../../../../plugins/sdk/template/cases.yaml.txt")),
+    ("tests/register.rs", include_str!("../../../../plugins/sdk/template/register.rs.txt")),
+    ("POLICY.md", include_str!("../../../../plugins/sdk/template/POLICY.md.txt")),
 ];
 
 /// Creates a plugin for a council in a new folder.
@@ -71,7 +71,7 @@ fn capitalised(word: &str) -> String {
 
 /// The SDK in the checkout that this program was built from.
 fn sdk_of_this_checkout() -> io::Result<PathBuf> {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../plugins/sdk").canonicalize().map_err(|_| {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../plugins/sdk").canonicalize().map_err(|_| {
         io::Error::other("the SDK was not found next to this program's source code; give the path of the crate permanence-plugin with --sdk")
     })
 }

@@ -1,19 +1,17 @@
 //! Where libraries come from: files named in the configuration, a folder, or this program itself.
 
+use std::env::consts::DLL_EXTENSION;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
 use permanence_core::CouncilCode;
 
 use super::digest::Digest;
-use super::embedded;
 use super::embedded::EmbeddedLibrary;
 use super::file;
 use super::file::{CheckedFile, Trust};
+use super::platform::Platform;
 use super::problem::{LoadCode, LoadError, LoadProblem, RefusedLibrary};
-
-/// File extension of libraries.
-const LIBRARY_EXTENSION: &str = "so";
 
 /// File name prefix of council plugins; other libraries in a folder are ignored.
 const LIBRARY_PREFIX: &str = "libpermanence_council_";
@@ -51,18 +49,15 @@ impl Source {
     pub fn of_program(program: &Path) -> Self {
         let beside = program.parent().map(Path::to_owned).unwrap_or_default();
         let installed = beside.join("../lib/permanence");
-        let has_some = |folder: &Path| scan(folder).is_ok_and(|found| !found.is_empty());
-        if !has_some(&beside) && has_some(&installed) {
-            Self::Folder(installed)
-        } else if has_some(&beside) || embedded::LIBRARIES.is_empty() {
-            Self::Folder(beside)
-        } else {
-            Self::Embedded
-        }
+        let has_some = |folder: &PathBuf| scan(folder).is_ok_and(|found| !found.is_empty());
+        [beside, installed].into_iter().find(has_some).map_or(Self::Embedded, Self::Folder)
     }
 
     /// All libraries, sorted by name unless the configuration gives an order.
-    pub(super) fn candidates(&self) -> Result<Vec<Candidate>, LoadError> {
+    pub(super) fn candidates(
+        &self,
+        embedded: &'static [EmbeddedLibrary],
+    ) -> Result<Vec<Candidate>, LoadError> {
         let unpinned = |path| Candidate::File { path, pin: None };
         match self {
             Self::Pinned(pinned) => Ok(pinned
@@ -78,7 +73,7 @@ impl Source {
                     Err(LoadError { refused: vec![RefusedLibrary { file, problems }] })
                 }
             },
-            Self::Embedded => Ok(embedded::LIBRARIES.iter().map(Candidate::Embedded).collect()),
+            Self::Embedded => Ok(embedded.iter().map(Candidate::Embedded).collect()),
         }
     }
 }
@@ -93,10 +88,10 @@ impl Candidate {
     }
 
     /// Opens and hashes the library.
-    pub fn open(&self, trust: Trust) -> Result<CheckedFile, Vec<LoadProblem>> {
+    pub fn open(&self, platform: Platform, trust: Trust) -> Result<CheckedFile, Vec<LoadProblem>> {
         match self {
-            Self::File { path, pin } => file::open(path, trust, *pin),
-            Self::Embedded(library) => library.open().map_err(|error| {
+            Self::File { path, pin } => file::open_on(platform, path, trust, *pin),
+            Self::Embedded(library) => library.open(platform).map_err(|error| {
                 let message =
                     format!("this library inside the program cannot be unpacked: {error}");
                 LoadProblem::new(LoadCode::FileRefused, message).into()
@@ -115,7 +110,7 @@ fn scan(folder: &Path) -> std::io::Result<Vec<PathBuf>> {
             .file_name()
             .and_then(OsStr::to_str)
             .is_some_and(|name| name.starts_with(LIBRARY_PREFIX));
-        if is_council && path.extension().is_some_and(|extension| extension == LIBRARY_EXTENSION) {
+        if is_council && path.extension().is_some_and(|extension| extension == DLL_EXTENSION) {
             files.push(path);
         }
     }
@@ -132,4 +127,25 @@ pub(super) fn council_of(file: &str) -> Option<CouncilCode> {
 /// The name of a library in the log.
 pub fn name_of(path: &Path) -> String {
     path.file_stem().map_or_else(|| "plugin".into(), |name| name.to_string_lossy().into_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn libraries_beside_a_program_come_first_and_those_inside_it_last() {
+        let root = tempfile::tempdir().unwrap();
+        let beside = root.path().join("bin");
+        let installed = beside.join("../lib/permanence");
+        std::fs::create_dir(&beside).unwrap();
+        std::fs::create_dir_all(&installed).unwrap();
+        let program = beside.join("permanence");
+        assert_eq!(Source::of_program(&program), Source::Embedded);
+        for folder in [installed, beside] {
+            let library = folder.join(format!("{LIBRARY_PREFIX}anytown.{DLL_EXTENSION}"));
+            std::fs::write(library, "").unwrap();
+            assert_eq!(Source::of_program(&program), Source::Folder(folder));
+        }
+    }
 }

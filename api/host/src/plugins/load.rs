@@ -12,14 +12,18 @@ use permanence_plugin_abi::operation;
 use super::breaker::BreakerLimits;
 use super::council::{Council, PluginIdentity};
 use super::councils::Councils;
+use super::embedded::EmbeddedLibrary;
 use super::file::{CheckedFile, Trust};
 use super::handle::Handle;
 use super::library::{CallFailure, Instance, Library};
 use super::manifest::Manifest;
+use super::platform::Platform;
 use super::pool::PoolLimits;
 use super::probe::Probe;
 use super::problem::{LoadCode, LoadError, LoadProblem, RefusedLibrary};
 use super::source::{Candidate, Source, name_of};
+
+const LOG_TARGET: &str = "permanence_api::plugins::load";
 
 /// The libraries to load, with the limits.
 #[derive(Debug, Clone)]
@@ -74,16 +78,20 @@ impl LoadSettings {
     }
 }
 
-/// Loads all libraries. Blocks for up to the maximum duration of a check.
+/// Loads all libraries; `embedded` are those of [`Source::Embedded`]. Blocks for up to the maximum duration of a check.
 ///
 /// # Errors
 ///
 /// All problems of all pinned libraries; for a folder only if it cannot be read.
-pub fn load(settings: &LoadSettings) -> Result<Loaded, LoadError> {
-    let candidates = settings.source.candidates()?;
+pub fn load_on(
+    platform: Platform,
+    settings: &LoadSettings,
+    embedded: &'static [EmbeddedLibrary],
+) -> Result<Loaded, LoadError> {
+    let candidates = settings.source.candidates(embedded)?;
     let mut refused = Vec::new();
     let mut councils: BTreeMap<CouncilCode, (String, Arc<Council>)> = BTreeMap::new();
-    for (path, outcome) in entered(&candidates, settings) {
+    for (path, outcome) in entered(platform, &candidates, settings) {
         let file = path.display().to_string();
         let council = match outcome {
             Ok(council) => council,
@@ -104,7 +112,7 @@ pub fn load(settings: &LoadSettings) -> Result<Loaded, LoadError> {
         councils.insert(code, (file, Arc::new(council)));
     }
     for library in &refused {
-        tracing::error!(file = library.file, problems = ?library.problems, "plugin rejected");
+        tracing::error!(target: LOG_TARGET, file = library.file, problems = ?library.problems, "plugin rejected");
     }
     if matches!(settings.source, Source::Pinned(_)) && !refused.is_empty() {
         return Err(LoadError { refused });
@@ -115,6 +123,7 @@ pub fn load(settings: &LoadSettings) -> Result<Loaded, LoadError> {
 
 /// Checks and loads all libraries in parallel, because a check mostly waits for its process.
 fn entered<'a>(
+    platform: Platform,
     candidates: &'a [Candidate],
     settings: &LoadSettings,
 ) -> Vec<(&'a Path, Result<Council, Vec<LoadProblem>>)> {
@@ -124,12 +133,16 @@ fn entered<'a>(
             .map(|candidate| {
                 let handle = scope.spawn(move || {
                     let path = candidate.path();
-                    let file = candidate.open(settings.trust)?;
+                    platform.check_trust(settings.trust)?;
+                    let file = candidate.open(platform, settings.trust)?;
                     let (program, seconds) =
                         (&settings.probe_program, settings.probe_processor_seconds);
-                    Probe::first_steps(program, settings.probe_limit, seconds)
-                        .run(&file.descriptor, &name_of(path))?;
-                    enter(file, path, settings)
+                    Probe::first_steps(program, settings.probe_limit, seconds).run_on(
+                        platform,
+                        &file.descriptor,
+                        &name_of(path),
+                    )?;
+                    enter(platform, file, path, settings)
                 });
                 (candidate.path(), handle)
             })
@@ -152,20 +165,22 @@ fn entered<'a>(
 
 /// Loads a checked library into this process and builds the council from it.
 fn enter(
+    platform: Platform,
     file: CheckedFile,
     path: &Path,
     settings: &LoadSettings,
 ) -> Result<Council, Vec<LoadProblem>> {
     let name = name_of(path);
     for warning in &file.warnings {
-        tracing::warn!(plugin = name, "{warning}");
+        tracing::warn!(target: LOG_TARGET, plugin = name, "{warning}");
     }
     let digest = file.digest;
     let Inspected { library, instance, manifest, policy } =
-        inspect(Library::map(file.descriptor, &name)?)?;
+        inspect(Library::map(platform, file.descriptor, &name)?)?;
     let identity =
         PluginIdentity { id: manifest.id.clone(), version: manifest.version.clone(), digest };
     tracing::info!(
+        target: LOG_TARGET,
         plugin = identity.id,
         version = identity.version,
         sha256 = %digest,

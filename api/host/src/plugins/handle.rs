@@ -8,6 +8,8 @@ use super::failure::{CallFault, EvaluateError};
 use super::library::{Instance, Library};
 use super::pool::{Pool, PoolLimits};
 
+const LOG_TARGET: &str = "permanence_api::plugins::handle";
+
 /// A loaded plugin.
 #[derive(Debug)]
 pub(super) struct Handle {
@@ -104,23 +106,24 @@ impl Handle {
             Err(CallFault::Plugin(reason)) => {
                 if self.breaker.failed(Instant::now()) {
                     tracing::error!(
+                        target: LOG_TARGET,
                         plugin,
                         reason,
                         "plugin out of service after repeated failures; it will be restarted"
                     );
                 } else {
-                    tracing::warn!(plugin, reason, "plugin call failed");
+                    tracing::warn!(target: LOG_TARGET, plugin, reason, "plugin call failed");
                 }
                 Err(EvaluateError::PluginFailed)
             }
             Err(CallFault::NotCalled(reason)) => {
                 self.breaker.not_called();
-                tracing::warn!(plugin, reason, "plugin not called");
+                tracing::warn!(target: LOG_TARGET, plugin, reason, "plugin not called");
                 Err(EvaluateError::PluginFailed)
             }
             Err(CallFault::Server(reason)) => {
                 self.breaker.not_called();
-                tracing::error!(plugin, reason, "plugin rejected a request of this server");
+                tracing::error!(target: LOG_TARGET, plugin, reason, "plugin rejected a request of this server");
                 Err(EvaluateError::ServerFault)
             }
         }

@@ -21,6 +21,8 @@ use super::failure::EvaluateError;
 use super::handle::{Handle, PluginHealth};
 use super::schemas::Schemas;
 
+const LOG_TARGET: &str = "permanence_api::plugins::council";
+
 /// Up to this many questions without coded rules are evaluated on the current thread; larger batches run on a separate thread.
 const AT_ONCE: usize = 8;
 
@@ -87,12 +89,12 @@ impl Council {
     }
 
     /// Sets the day from which the council's own process steps are tracked in stored cases. The first call counts.
-    pub(crate) fn track_steps_from(&self, day: NaiveDate) {
+    pub fn track_steps_from(&self, day: NaiveDate) {
         self.steps_tracked_from.get_or_init(|| day);
     }
 
     /// Whether that day is set.
-    pub(crate) fn has_tracking_day(&self) -> bool {
+    pub fn has_tracking_day(&self) -> bool {
         self.steps_tracked_from.get().is_some()
     }
 
@@ -328,7 +330,7 @@ async fn off_the_async_threads<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, EvaluateError> + Send + 'static,
 ) -> Result<T, EvaluateError> {
     tokio::task::spawn_blocking(work).await.unwrap_or_else(|error| {
-        tracing::error!(%error, "evaluation aborted");
+        tracing::error!(target: LOG_TARGET, %error, "evaluation aborted");
         Err(EvaluateError::ServerFault)
     })
 }

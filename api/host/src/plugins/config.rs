@@ -157,9 +157,9 @@ mod tests {
     }
 
     #[test]
-    fn development_mode_defaults_to_the_folder_of_the_program() {
-        let beside = std::env::current_exe().unwrap().parent().unwrap().to_owned();
-        assert_eq!(section("").settings(true).unwrap().source, Source::Folder(beside));
+    fn development_mode_defaults_to_the_libraries_of_the_program() {
+        let program = std::env::current_exe().unwrap();
+        assert_eq!(section("").settings(true).unwrap().source, Source::of_program(&program));
         assert_eq!(section("").settings(false).unwrap().source, Source::Pinned(Vec::new()));
     }
 
