@@ -4,17 +4,16 @@ use jsonschema::error::{TypeKind, ValidationErrorKind as Kind};
 use jsonschema::{JsonType, PatternOptions, ValidationError, Validator};
 use serde_json::Value;
 
-/// Maximum number of allowed values that a message lists.
-const MOST_NAMED: usize = 30;
+const MAX_LISTED_VALUES: usize = 30;
 
 /// A schema violation. It never contains the submitted value.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SchemaFault {
     /// Location of the violation, as a JSON Pointer.
     pub pointer: String,
-    /// Code of the violation.
+    /// Stable, such as `missing_member`.
     pub code: &'static str,
-    /// Description of the violation.
+    /// A sentence for people.
     pub message: String,
 }
 
@@ -27,10 +26,6 @@ pub struct Schema {
 
 impl Schema {
     /// Compiles a schema. Unknown formats are either ignored or an error.
-    ///
-    /// # Errors
-    ///
-    /// What is wrong with the schema.
     pub fn compile(document: Value, ignore_unknown_formats: bool) -> Result<Self, String> {
         let validator = jsonschema::options()
             .with_draft(jsonschema::Draft::Draft202012)
@@ -46,11 +41,11 @@ impl Schema {
     /// All violations in a value.
     #[must_use]
     pub fn faults(&self, value: &Value) -> Vec<SchemaFault> {
-        self.validator.iter_errors(value).flat_map(|error| self.told(&error)).collect()
+        self.validator.iter_errors(value).flat_map(|error| self.faults_of(&error)).collect()
     }
 
     /// One entry for each missing or unknown member; otherwise one for the location.
-    fn told(&self, error: &ValidationError<'_>) -> Vec<SchemaFault> {
+    fn faults_of(&self, error: &ValidationError<'_>) -> Vec<SchemaFault> {
         let at = error.instance_path().as_str();
         let one = |pointer: String, code, message: String| SchemaFault { pointer, code, message };
         let below = |name: &str| format!("{at}/{}", name.replace('~', "~0").replace('/', "~1"));
@@ -84,7 +79,7 @@ impl Schema {
         let mut alternatives: Vec<Vec<SchemaFault>> = context
             .iter()
             .filter(|errors| !errors.iter().any(expects_null))
-            .map(|errors| errors.iter().flat_map(|error| self.told(error)).collect())
+            .map(|errors| errors.iter().flat_map(|error| self.faults_of(error)).collect())
             .collect();
         if alternatives.len() == 1 {
             return alternatives.pop();
@@ -144,7 +139,9 @@ fn allowed(options: &Value) -> String {
         .collect();
     match names.as_slice() {
         [only] => format!("Expected {only}."),
-        [.., _] if names.len() <= MOST_NAMED => format!("Expected one of {}.", names.join(", ")),
+        [.., _] if names.len() <= MAX_LISTED_VALUES => {
+            format!("Expected one of {}.", names.join(", "))
+        }
         _ => "This is not one of the allowed values.".into(),
     }
 }

@@ -15,14 +15,12 @@ pub use line::{Child, Judged};
 
 use crate::plugins::Councils;
 
-/// Number of lines in a batch.
-const BATCH: usize = 200;
+const MAX_BATCH_LINES: usize = 200;
 /// Number of batches that can wait before and after each worker.
-const WAITING: usize = 2;
-/// Maximum length of a line in bytes.
-const LONGEST_LINE: u64 = 1 << 20;
+const MAX_QUEUED_BATCHES: usize = 2;
+const MAX_LINE_BYTES: u64 = 1 << 20;
 
-/// Settings of the evaluation.
+/// Options of [`judge`].
 #[derive(Debug, Clone)]
 pub struct Settings {
     /// Date for lines without `asOf`.
@@ -33,7 +31,7 @@ pub struct Settings {
     pub write: bool,
 }
 
-/// Totals of the evaluation.
+/// Counts over all lines of the input.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Totals {
     /// Number of children evaluated.
@@ -72,15 +70,15 @@ pub fn judge(
     output: &mut (impl Write + Send),
 ) -> std::io::Result<Totals> {
     thread::scope(|scope| {
-        let mut ways_in: Vec<SyncSender<Batch>> = Vec::new();
-        let mut ways_out: Vec<(Receiver<Done>, SyncSender<Vec<u8>>)> = Vec::new();
+        let mut inputs: Vec<SyncSender<Batch>> = Vec::new();
+        let mut outputs: Vec<(Receiver<Done>, SyncSender<Vec<u8>>)> = Vec::new();
         for _ in 0..settings.workers.max(1) {
-            let (way_in, batches) = sync_channel::<Batch>(WAITING);
-            let (done, way_out) = sync_channel::<Done>(WAITING);
+            let (sender, batches) = sync_channel::<Batch>(MAX_QUEUED_BATCHES);
+            let (done, receiver) = sync_channel::<Done>(MAX_QUEUED_BATCHES);
             // Buffers are returned and reused, because allocating new memory takes longer than filling it.
-            let (way_back, spare) = sync_channel::<Vec<u8>>(WAITING);
-            ways_in.push(way_in);
-            ways_out.push((way_out, way_back));
+            let (recycle, spare) = sync_channel::<Vec<u8>>(MAX_QUEUED_BATCHES);
+            inputs.push(sender);
+            outputs.push((receiver, recycle));
             scope.spawn(move || {
                 for batch in batches {
                     let text = spare.try_recv().unwrap_or_default();
@@ -93,32 +91,32 @@ pub fn judge(
         // Batches are distributed to the workers in turn and collected in the same order, which preserves the order of the lines.
         let writer = scope.spawn(move || {
             let mut totals = Totals::default();
-            for (way_out, way_back) in ways_out.iter().cycle() {
-                let Ok(Done { mut text, totals: more }) = way_out.recv() else {
+            for (receiver, recycle) in outputs.iter().cycle() {
+                let Ok(Done { mut text, totals: more }) = receiver.recv() else {
                     break;
                 };
                 output.write_all(&text)?;
                 totals.add(more);
                 text.clear();
                 // The buffer is freed if the worker has ended or has enough buffers.
-                let _ = way_back.try_send(text);
+                let _ = recycle.try_send(text);
             }
             output.flush()?;
             Ok(totals)
         });
-        let read = send_all(input, &ways_in);
-        drop(ways_in);
+        let read = send_all(input, &inputs);
+        drop(inputs);
         let written =
             writer.join().unwrap_or_else(|_| Err(std::io::Error::other("the writer stopped")));
         read.and(written)
     })
 }
 
-fn send_all(input: &mut impl BufRead, ways_in: &[SyncSender<Batch>]) -> std::io::Result<()> {
+fn send_all(input: &mut impl BufRead, inputs: &[SyncSender<Batch>]) -> std::io::Result<()> {
     let mut number = 0;
-    for way_in in (0..ways_in.len()).cycle() {
-        let mut batch = Batch { lines: Vec::with_capacity(BATCH) };
-        while batch.lines.len() < BATCH {
+    for worker in (0..inputs.len()).cycle() {
+        let mut batch = Batch { lines: Vec::with_capacity(MAX_BATCH_LINES) };
+        while batch.lines.len() < MAX_BATCH_LINES {
             let Some(line) = next_line(input)? else {
                 break;
             };
@@ -127,8 +125,8 @@ fn send_all(input: &mut impl BufRead, ways_in: &[SyncSender<Batch>]) -> std::io:
                 batch.lines.push((number, line));
             }
         }
-        let last = batch.lines.len() < BATCH;
-        let sent = ways_in.get(way_in).map(|way_in| way_in.send(batch));
+        let last = batch.lines.len() < MAX_BATCH_LINES;
+        let sent = inputs.get(worker).map(|sender| sender.send(batch));
         // The channel is closed if the writer has failed; the writer returns the error.
         if last || !matches!(sent, Some(Ok(()))) {
             break;
@@ -139,12 +137,12 @@ fn send_all(input: &mut impl BufRead, ways_in: &[SyncSender<Batch>]) -> std::io:
 
 fn next_line(input: &mut impl BufRead) -> std::io::Result<Option<String>> {
     let mut line = String::new();
-    let read = std::io::Read::take(&mut *input, LONGEST_LINE).read_line(&mut line)?;
+    let read = std::io::Read::take(&mut *input, MAX_LINE_BYTES).read_line(&mut line)?;
     if read == 0 {
         return Ok(None);
     }
-    if !line.ends_with('\n') && u64::try_from(read).is_ok_and(|read| read >= LONGEST_LINE) {
-        return Err(std::io::Error::other(format!("a line is longer than {LONGEST_LINE} bytes")));
+    if !line.ends_with('\n') && u64::try_from(read).is_ok_and(|read| read >= MAX_LINE_BYTES) {
+        return Err(std::io::Error::other(format!("a line is longer than {MAX_LINE_BYTES} bytes")));
     }
     Ok(Some(line))
 }

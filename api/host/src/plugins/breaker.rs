@@ -19,14 +19,11 @@ pub struct Breaker {
     state: Mutex<State>,
 }
 
-/// Whether a call is allowed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Admission {
-    /// Make the call.
     Call,
     /// Create a new instance, then make the call. The waiting time is over, and the result of this call decides.
     Restart,
-    /// Do not make the call.
     Refuse,
 }
 
@@ -44,12 +41,10 @@ impl Default for BreakerLimits {
 }
 
 impl Breaker {
-    /// Creates a closed breaker.
     pub fn new(limits: BreakerLimits) -> Self {
         Self { limits, state: Mutex::default() }
     }
 
-    /// Decides whether a call is allowed.
     pub fn admit(&self, now: Instant) -> Admission {
         let mut state = self.lock();
         match state.rests_until {
@@ -62,7 +57,6 @@ impl Breaker {
         }
     }
 
-    /// Records a successful call.
     pub fn succeeded(&self) {
         *self.lock() = State::default();
     }

@@ -18,10 +18,9 @@ use super::load::{Inspected, inspect};
 use super::problem::{LoadCode, LoadProblem};
 use super::schemas;
 
-/// Maximum duration of a full batch.
-const BATCH_BUDGET: Duration = Duration::from_secs(2);
+const MAX_BATCH_DURATION: Duration = Duration::from_secs(2);
 
-/// A check.
+/// A requirement of the plugin interface that a child process can verify.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
 #[value(rename_all = "snake_case")]
 pub enum Check {
@@ -75,7 +74,7 @@ impl Check {
         Self::Elsewhere,
     ];
 
-    /// Name of the check.
+    /// Its stable name in reports and on the command line of the child process.
     pub fn name(self) -> &'static str {
         match self {
             Self::Loads => "loads",
@@ -242,8 +241,8 @@ fn full_batch(instance: &Instance, policy: &CouncilPolicy) -> Outcome {
         let started = Instant::now();
         ask(instance, &coded, &days(BATCH_LIMIT))?;
         let taken = started.elapsed();
-        if taken > BATCH_BUDGET {
-            let (taken, limit) = (taken.as_millis(), BATCH_BUDGET.as_millis());
+        if taken > MAX_BATCH_DURATION {
+            let (taken, limit) = (taken.as_millis(), MAX_BATCH_DURATION.as_millis());
             return Err(misbehaves(format!(
                 "the rule {} took {taken} ms for a full batch; the limit is {limit} ms",
                 coded.name

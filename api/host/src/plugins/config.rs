@@ -30,14 +30,14 @@ pub struct PluginsConfig {
     #[serde(default)]
     pub folder: PathBuf,
     /// Maximum duration of a plugin call in milliseconds.
-    #[serde(default = "usual_budget")]
+    #[serde(default = "default_call_budget_ms")]
     pub call_budget_ms: u64,
     /// Program that checks a library before it is loaded; empty for the running program.
     #[serde(default)]
     pub probe_program: PathBuf,
 }
 
-/// A library.
+/// An entry of `plugins.libraries`.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LibraryConfig {
@@ -85,7 +85,7 @@ impl Default for PluginsConfig {
             list: PathBuf::new(),
             councils: Vec::new(),
             folder: PathBuf::new(),
-            call_budget_ms: usual_budget(),
+            call_budget_ms: default_call_budget_ms(),
             probe_program: PathBuf::new(),
         }
     }
@@ -136,7 +136,7 @@ impl PluginsConfig {
     }
 }
 
-fn usual_budget() -> u64 {
+fn default_call_budget_ms() -> u64 {
     2_000
 }
 

@@ -24,7 +24,7 @@ use super::schemas::Schemas;
 const LOG_TARGET: &str = "permanence_api::plugins::council";
 
 /// Up to this many questions without coded rules are evaluated on the current thread; larger batches run on a separate thread.
-const AT_ONCE: usize = 8;
+const MAX_INLINE_QUESTIONS: usize = 8;
 
 /// A council with its policy and the plugin that provides it.
 pub struct Council {
@@ -39,9 +39,9 @@ pub struct Council {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct PluginIdentity {
-    /// Name of the plugin.
+    /// The `id` in its manifest.
     pub id: String,
-    /// Version of the plugin.
+    /// The `version` in its manifest.
     pub version: String,
     /// SHA-256 of the library.
     pub digest: Digest,
@@ -52,7 +52,7 @@ pub struct PluginIdentity {
 pub struct Asked {
     /// Id of the edition.
     pub edition: String,
-    /// The question.
+    /// The date and the facts.
     pub question: Question,
 }
 
@@ -98,7 +98,7 @@ impl Council {
         self.steps_tracked_from.get().is_some()
     }
 
-    /// Code of the council.
+    /// The code by which paths and tokens name the council.
     pub fn code(&self) -> &CouncilCode {
         &self.policy.council.code
     }
@@ -123,17 +123,13 @@ impl Council {
         self.handle.as_ref()
     }
 
-    /// Health of the plugin.
+    /// A plugin without coded rules is never called, and so is always in service.
     pub fn health(&self) -> PluginHealth {
         let idle = PluginHealth { serving: true, faults_in_a_row: 0, lost_threads: 0 };
         self.handle.as_ref().map_or(idle, Handle::health)
     }
 
     /// Selects the edition for a request and validates its facts; `today` is used if the request has no date.
-    ///
-    /// # Errors
-    ///
-    /// The reason why the request is invalid for this council.
     pub fn read(&self, request: &Request, today: NaiveDate) -> Result<Asked, QuestionError> {
         let as_of = request.as_of.unwrap_or(today);
         let policy = match &request.edition {
@@ -165,10 +161,6 @@ impl Council {
     }
 
     /// Evaluates a capability for one question.
-    ///
-    /// # Errors
-    ///
-    /// The reason why there is no answer.
     pub async fn evaluate(
         self: &Arc<Self>,
         capability: Capability,
@@ -179,10 +171,6 @@ impl Council {
     }
 
     /// Evaluates several capabilities for one question and returns the answers in order.
-    ///
-    /// # Errors
-    ///
-    /// The reason why one of them has no answer.
     pub async fn evaluate_several<const N: usize>(
         self: &Arc<Self>,
         capabilities: [Capability; N],
@@ -194,10 +182,6 @@ impl Council {
     }
 
     /// Evaluates a capability for many questions and returns the answers in order. If one fails, there are no answers.
-    ///
-    /// # Errors
-    ///
-    /// The reason why there are no answers.
     pub async fn evaluate_batch(
         self: &Arc<Self>,
         capability: Capability,
@@ -209,10 +193,6 @@ impl Council {
     }
 
     /// Evaluates a capability for many questions and returns only the edition and the findings of each answer, in order.
-    ///
-    /// # Errors
-    ///
-    /// The reason why there are no answers.
     pub async fn findings_of_batch(
         self: &Arc<Self>,
         capability: Capability,
@@ -234,7 +214,7 @@ impl Council {
             let mut capabilities = wanted.iter();
             capabilities.any(|(capability, _)| policy.needs_code(*capability))
         };
-        let quick = asked.len() <= AT_ONCE
+        let quick = asked.len() <= MAX_INLINE_QUESTIONS
             && asked.iter().all(|asked| {
                 let policy = self.policy.edition(&asked.edition);
                 policy.is_some_and(|policy| !needs_code(policy))
@@ -247,10 +227,6 @@ impl Council {
     }
 
     /// Evaluates a single clause.
-    ///
-    /// # Errors
-    ///
-    /// The reason why there is no answer.
     pub async fn evaluate_clause(
         self: &Arc<Self>,
         clause: &ClauseId,
@@ -274,10 +250,6 @@ impl Council {
     }
 
     /// Evaluates many questions on the current thread. It blocks on coded rules, so do not call it on threads that serve requests.
-    ///
-    /// # Errors
-    ///
-    /// The reason why there are no answers.
     pub fn evaluate_here(
         &self,
         capability: Capability,
@@ -289,10 +261,6 @@ impl Council {
 
     /// Evaluates several capabilities for many questions on the current thread, and returns one answer for each capability and
     /// question.
-    ///
-    /// # Errors
-    ///
-    /// The reason why there are no answers.
     pub fn evaluate_several_here<const N: usize>(
         &self,
         wanted: [(Capability, Extent); N],

@@ -16,10 +16,10 @@ use super::problem::{LoadCode, LoadProblem};
 use super::source::name_of;
 
 /// Maximum duration of a check, with time to spare for a busy machine.
-const LIMIT: Duration = Duration::from_secs(60);
+const CHECK_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Maximum processor time of a check in seconds, of all its threads together.
-const PROCESSOR_SECONDS: u64 = 20;
+const MAX_PROCESSOR_SECONDS: u64 = 20;
 
 /// Result of all checks of a library.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -39,13 +39,13 @@ pub struct Examination {
 /// Result of a check.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct CheckResult {
-    /// Name of the check.
+    /// As [`Check::name`], or `opens` for the file itself.
     pub check: &'static str,
     /// The requirement that the check verifies.
     pub sentence: &'static str,
     /// Whether the library passed.
     pub passed: bool,
-    /// The problems found.
+    /// Empty if the library passed.
     pub problems: Vec<LoadProblem>,
 }
 
@@ -93,7 +93,7 @@ pub fn examine(path: &Path, program: &Path) -> Examination {
 }
 
 fn problems_of(check: Check, program: &Path, library: &OwnedFd, name: &str) -> Vec<LoadProblem> {
-    let here = Probe { check, ..Probe::first_steps(program, LIMIT, PROCESSOR_SECONDS) };
+    let here = Probe { check, ..Probe::first_steps(program, CHECK_TIMEOUT, MAX_PROCESSOR_SECONDS) };
     let result = match check {
         Check::Elsewhere => same_elsewhere(&here, library, name),
         _ => here.run(library, name).map(|_| ()),

@@ -14,8 +14,11 @@ use super::digest::Digest;
 use super::platform::Platform;
 use super::problem::{LoadCode, LoadProblem};
 
-/// Maximum size of a library in bytes.
-pub const LIBRARY_LIMIT: u64 = 64 * 1024 * 1024;
+/// A larger file is rejected before it is read.
+pub const MAX_LIBRARY_BYTES: u64 = 64 * 1024 * 1024;
+
+/// The earlier name of [`MAX_LIBRARY_BYTES`].
+pub const LIBRARY_LIMIT: u64 = MAX_LIBRARY_BYTES;
 
 /// Trusted owners of a library and the folders above it, and the reaction to missing protection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -68,24 +71,25 @@ pub(super) fn open_on(
     pin: Option<Digest>,
 ) -> Result<CheckedFile, Vec<LoadProblem>> {
     let (folder, file) = open_without_links(platform, path)?;
-    let shape = stat(&file)?;
-    if FileType::from_raw_mode(shape.st_mode) != FileType::RegularFile {
+    let status = stat(&file)?;
+    if FileType::from_raw_mode(status.st_mode) != FileType::RegularFile {
         return Err(refused("it is not a regular file").into());
     }
-    let size = u64::try_from(shape.st_size).unwrap_or(u64::MAX);
-    if size > LIBRARY_LIMIT {
-        return Err(
-            refused(format!("the file has {size} bytes; the maximum is {LIBRARY_LIMIT}")).into()
-        );
+    let size = u64::try_from(status.st_size).unwrap_or(u64::MAX);
+    if size > MAX_LIBRARY_BYTES {
+        return Err(refused(format!(
+            "the file has {size} bytes; the maximum is {MAX_LIBRARY_BYTES}"
+        ))
+        .into());
     }
 
     let mut unprotected = Vec::new();
-    check_owner_and_mode(&shape, "the file", trust, &mut unprotected);
+    check_owner_and_mode(&status, "the file", trust, &mut unprotected);
     check_folders(platform, folder, trust, &mut unprotected)?;
 
     let mut problems = if trust.only_warn { Vec::new() } else { std::mem::take(&mut unprotected) };
     let mut file = File::from(file);
-    let digest = Digest::of_all(&mut file.by_ref().take(LIBRARY_LIMIT + 1))
+    let digest = Digest::of_all(&mut file.by_ref().take(MAX_LIBRARY_BYTES + 1))
         .map_err(|error| refused(format!("the file cannot be read: {error}")))?;
     if let Some(pin) = pin.filter(|pin| *pin != digest) {
         problems.push(LoadProblem::new(
@@ -140,33 +144,33 @@ fn check_folders(
     unprotected: &mut Vec<LoadProblem>,
 ) -> Result<(), LoadProblem> {
     let mut current = folder;
-    let mut shape = stat(&current)?;
+    let mut status = stat(&current)?;
     let mut height = 0_usize;
     loop {
         let what = match height {
             0 => "its folder".to_owned(),
             height => format!("the folder {height} level(s) above its folder"),
         };
-        check_owner_and_mode(&shape, &what, trust, unprotected);
+        check_owner_and_mode(&status, &what, trust, unprotected);
         let flags = platform.folder_flags() | OFlags::DIRECTORY | OFlags::CLOEXEC;
         let above = openat(&current, "..", flags, Mode::empty())
             .map_err(|errno| cannot_open("a folder above it", errno))?;
-        let above_shape = stat(&above)?;
-        if (above_shape.st_dev, above_shape.st_ino) == (shape.st_dev, shape.st_ino) {
+        let above_status = stat(&above)?;
+        if (above_status.st_dev, above_status.st_ino) == (status.st_dev, status.st_ino) {
             return Ok(());
         }
-        (current, shape, height) = (above, above_shape, height + 1);
+        (current, status, height) = (above, above_status, height + 1);
     }
 }
 
 /// Reports users other than the trusted owners who can change this file or folder.
 fn check_owner_and_mode(
-    shape: &Stat,
+    status: &Stat,
     what: &str,
     trust: Trust,
     unprotected: &mut Vec<LoadProblem>,
 ) {
-    let owner = shape.st_uid;
+    let owner = status.st_uid;
     if owner != 0 && Some(owner) != trust.owner {
         unprotected.push(LoadProblem::new(
             LoadCode::NotProtected,
@@ -174,9 +178,9 @@ fn check_owner_and_mode(
         ));
     }
     // In a sticky folder such as /tmp, other users can add files but not replace this one.
-    let is_folder = FileType::from_raw_mode(shape.st_mode) == FileType::Directory;
-    let sticky = is_folder && shape.st_mode & 0o1000 != 0;
-    let mode = shape.st_mode & 0o777;
+    let is_folder = FileType::from_raw_mode(status.st_mode) == FileType::Directory;
+    let sticky = is_folder && status.st_mode & 0o1000 != 0;
+    let mode = status.st_mode & 0o777;
     if mode & 0o022 != 0 && !sticky {
         unprotected.push(LoadProblem::new(
             LoadCode::NotProtected,

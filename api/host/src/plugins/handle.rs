@@ -10,7 +10,6 @@ use super::pool::{Pool, PoolLimits};
 
 const LOG_TARGET: &str = "permanence_api::plugins::handle";
 
-/// A loaded plugin.
 #[derive(Debug)]
 pub(super) struct Handle {
     name: String,
@@ -20,7 +19,7 @@ pub(super) struct Handle {
     breaker: Breaker,
 }
 
-/// Health of a plugin.
+/// What the health check and the metrics show of a plugin.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PluginHealth {
     /// Whether the plugin is called; false while it is out of service after repeated failures, and for good if too many of its

@@ -9,8 +9,7 @@ use tracing::level_filters::LevelFilter;
 
 const LOG_TARGET: &str = "permanence_api::plugins::host";
 
-/// Maximum length of a plugin's log line in bytes.
-const LOG_LINE_LIMIT: usize = 4 * 1024;
+const MAX_LOG_LINE_BYTES: usize = 4 * 1024;
 
 /// Receives a response. The server copies what the plugin writes, up to a limit.
 #[derive(Debug)]
@@ -35,7 +34,6 @@ struct LogContext {
 }
 
 impl ReplyBuffer {
-    /// Creates an empty buffer for at most `limit` bytes.
     pub fn new(limit: usize) -> Self {
         Self { bytes: Vec::new(), limit, fault: None }
     }
@@ -143,7 +141,7 @@ fn emit(plugin: &str, level: u32, module: &str, message: &str) {
 
 /// Prepares text for the log: truncates it, and removes line breaks so that a plugin cannot forge log entries.
 fn readable(bytes: &[u8]) -> String {
-    let shown = bytes.get(..LOG_LINE_LIMIT).unwrap_or(bytes);
+    let shown = bytes.get(..MAX_LOG_LINE_BYTES).unwrap_or(bytes);
     String::from_utf8_lossy(shown).chars().map(|c| if c.is_control() { ' ' } else { c }).collect()
 }
 
@@ -185,6 +183,6 @@ mod tests {
     #[test]
     fn a_log_message_stays_on_one_line() {
         assert_eq!(readable(b"one\ntwo\x1b[31m\xff"), "one two [31m\u{fffd}");
-        assert_eq!(readable(&[b'x'; 2 * LOG_LINE_LIMIT]).len(), LOG_LINE_LIMIT);
+        assert_eq!(readable(&[b'x'; 2 * MAX_LOG_LINE_BYTES]).len(), MAX_LOG_LINE_BYTES);
     }
 }

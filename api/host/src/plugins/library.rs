@@ -22,11 +22,10 @@ use super::host::{ReplyBuffer, ReplyFault, describe};
 use super::platform::Platform;
 use super::problem::{LoadCode, LoadProblem};
 
-/// Maximum length of a manifest in bytes.
-const MANIFEST_LIMIT: usize = 64 * 1024;
+const MAX_MANIFEST_BYTES: usize = 64 * 1024;
 
 /// Maximum length of the reason returned by a failed `create`, in bytes.
-const REASON_LIMIT: usize = 4 * 1024;
+const MAX_REASON_BYTES: usize = 4 * 1024;
 
 /// A loaded plugin. It is leaked and exists as long as the process.
 #[derive(Debug)]
@@ -46,7 +45,6 @@ pub struct Instance {
     handle: Handle,
 }
 
-/// Result of a failed plugin call.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum CallFailure {
     /// A negative status and the response body.
@@ -66,10 +64,6 @@ unsafe impl Sync for Handle {}
 
 impl Library {
     /// Loads an opened library and reads its descriptor. This runs code of the library for the first time.
-    ///
-    /// # Errors
-    ///
-    /// The problem with the library.
     pub fn map(
         platform: Platform,
         descriptor: OwnedFd,
@@ -100,7 +94,6 @@ impl Library {
         Ok(Box::leak(Box::new(library)))
     }
 
-    /// The manifest as bytes.
     pub fn manifest(&self) -> &[u8] {
         &self.manifest
     }
@@ -111,13 +104,9 @@ impl Library {
     }
 
     /// Creates an instance and passes it the settings that apply to the whole process.
-    ///
-    /// # Errors
-    ///
-    /// The reason given by the plugin.
     pub fn create(&'static self) -> Result<Instance, LoadProblem> {
         let config = serde_json::to_vec(&Startup::of_this_process()).unwrap_or_default();
-        let mut reason = ReplyBuffer::new(REASON_LIMIT);
+        let mut reason = ReplyBuffer::new(MAX_REASON_BYTES);
         let sink = reason.sink();
         let mut handle = std::ptr::null_mut();
         // SAFETY: every pointer is valid for the duration of the call, and `host` for the lifetime of the process.
@@ -183,11 +172,11 @@ impl Library {
         if plugin.manifest.ptr.is_null() {
             return Err(LoadProblem::new(LoadCode::BadManifest, "its manifest is null"));
         }
-        if plugin.manifest.len > MANIFEST_LIMIT {
+        if plugin.manifest.len > MAX_MANIFEST_BYTES {
             let len = plugin.manifest.len;
             return Err(LoadProblem::new(
                 LoadCode::BadManifest,
-                format!("its manifest has {len} bytes; the maximum is {MANIFEST_LIMIT}"),
+                format!("its manifest has {len} bytes; the maximum is {MAX_MANIFEST_BYTES}"),
             ));
         }
         // SAFETY: the pointer is not null, the length is limited, and the header guarantees static data.
@@ -198,10 +187,6 @@ impl Library {
 
 impl Instance {
     /// Calls an operation. The plugin determines the duration, so call it on a thread that can be abandoned.
-    ///
-    /// # Errors
-    ///
-    /// The status with its response body, or the error in the response.
     pub fn call(&self, operation: u32, request: &[u8]) -> Result<Vec<u8>, CallFailure> {
         let (status, reply) = self.call_into(operation, request, BODY_LIMIT);
         let bytes = reply.map_err(CallFailure::Reply)?;

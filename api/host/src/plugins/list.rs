@@ -41,7 +41,6 @@ pub(super) struct Listed {
     pub council: CouncilCode,
     /// Path of the library, relative to the list.
     pub file: PathBuf,
-    /// Required SHA-256.
     pub sha256: Digest,
 }
 
@@ -88,7 +87,6 @@ fn listed(list: &Path, trust: Trust) -> Result<Vec<Listed>, Vec<LoadProblem>> {
     Ok(read.plugins.libraries)
 }
 
-/// The text of a list.
 pub(super) fn text(libraries: &[Listed]) -> String {
     let mut text = String::from(
         "# The libraries in this folder. To load them, set `plugins.list` to the path of this file.\n\

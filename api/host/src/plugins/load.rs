@@ -28,7 +28,7 @@ const LOG_TARGET: &str = "permanence_api::plugins::load";
 /// The libraries to load, with the limits.
 #[derive(Debug, Clone)]
 pub struct LoadSettings {
-    /// Source of the libraries.
+    /// Where the libraries are; it also decides whether a faulty one prevents the start.
     pub source: Source,
     /// Trusted owners of the files.
     pub trust: Trust,
@@ -40,7 +40,7 @@ pub struct LoadSettings {
     pub probe_processor_seconds: u64,
     /// Thread limits for each plugin.
     pub pool: PoolLimits,
-    /// Settings of the circuit breaker.
+    /// When a failing plugin is taken out of service, and for how long.
     pub breaker: BreakerLimits,
 }
 
@@ -91,7 +91,7 @@ pub fn load_on(
     let candidates = settings.source.candidates(embedded)?;
     let mut refused = Vec::new();
     let mut councils: BTreeMap<CouncilCode, (String, Arc<Council>)> = BTreeMap::new();
-    for (path, outcome) in entered(platform, &candidates, settings) {
+    for (path, outcome) in load_all(platform, &candidates, settings) {
         let file = path.display().to_string();
         let council = match outcome {
             Ok(council) => council,
@@ -122,13 +122,13 @@ pub fn load_on(
 }
 
 /// Checks and loads all libraries in parallel, because a check mostly waits for its process.
-fn entered<'a>(
+fn load_all<'a>(
     platform: Platform,
     candidates: &'a [Candidate],
     settings: &LoadSettings,
 ) -> Vec<(&'a Path, Result<Council, Vec<LoadProblem>>)> {
     std::thread::scope(|scope| {
-        let entering: Vec<_> = candidates
+        let threads: Vec<_> = candidates
             .iter()
             .map(|candidate| {
                 let handle = scope.spawn(move || {
@@ -142,12 +142,12 @@ fn entered<'a>(
                         &file.descriptor,
                         &name_of(path),
                     )?;
-                    enter(platform, file, path, settings)
+                    load_checked(platform, file, path, settings)
                 });
                 (candidate.path(), handle)
             })
             .collect();
-        entering
+        threads
             .into_iter()
             .map(|(path, council)| {
                 let failed = || {
@@ -164,7 +164,7 @@ fn entered<'a>(
 }
 
 /// Loads a checked library into this process and builds the council from it.
-fn enter(
+fn load_checked(
     platform: Platform,
     file: CheckedFile,
     path: &Path,

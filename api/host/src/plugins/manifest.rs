@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::problem::{LoadCode, LoadProblem};
 
 /// The supported version of the JSON documents.
-const WIRE: u32 = 1;
+const WIRE_VERSION: u32 = 1;
 
 /// The operations that this server calls, with their versions.
 const OPERATIONS: [(&str, u32); 2] = [("rulebook", 1), ("coded", 1)];
@@ -15,9 +15,7 @@ const OPERATIONS: [(&str, u32); 2] = [("rulebook", 1), ("coded", 1)];
 /// The manifest of a plugin. Unknown members are ignored.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Manifest {
-    /// Name of the plugin.
     pub id: String,
-    /// Version of the plugin.
     pub version: String,
     /// Version of the JSON documents that it uses.
     pub wire: u32,
@@ -54,9 +52,9 @@ impl Manifest {
                 problems.push(problem(format!("its manifest has no valid {what}")));
             }
         }
-        if self.wire != WIRE {
+        if self.wire != WIRE_VERSION {
             problems.push(problem(format!(
-                "it uses version {} of the documents; this server supports version {WIRE}",
+                "it uses version {} of the documents; this server supports version {WIRE_VERSION}",
                 self.wire
             )));
         }

@@ -48,7 +48,7 @@ struct Shared {
     name: String,
     limits: PoolLimits,
     state: Mutex<State>,
-    work_came: Condvar,
+    work_available: Condvar,
 }
 
 #[derive(Default)]
@@ -76,17 +76,13 @@ impl Default for PoolLimits {
 impl Pool {
     /// Creates a pool that starts its threads on demand.
     pub fn new(name: impl Into<String>, limits: PoolLimits) -> Self {
-        let (state, work_came) = (Mutex::default(), Condvar::new());
-        Self { shared: Arc::new(Shared { name: name.into(), limits, state, work_came }) }
+        let (state, work_available) = (Mutex::default(), Condvar::new());
+        Self { shared: Arc::new(Shared { name: name.into(), limits, state, work_available }) }
     }
 
     /// Runs the work on a thread of the pool, and waits for at most the time budget.
     ///
     /// It blocks, so do not call it on a thread that serves requests.
-    ///
-    /// # Errors
-    ///
-    /// The reason why there is no result.
     pub fn run<T: Send + 'static>(
         &self,
         work: impl FnOnce() -> T + Send + 'static,
@@ -146,7 +142,7 @@ impl Pool {
             return Err(PoolError::Failed);
         }
         drop(state);
-        self.shared.work_came.notify_one();
+        self.shared.work_available.notify_one();
         Ok(())
     }
 }
@@ -157,7 +153,7 @@ impl Drop for Pool {
         state.closed = true;
         state.queue.clear();
         drop(state);
-        self.shared.work_came.notify_all();
+        self.shared.work_available.notify_all();
     }
 }
 
@@ -212,7 +208,7 @@ impl Shared {
             } else if state.closed {
                 return;
             } else {
-                state = self.work_came.wait(state).unwrap_or_else(PoisonError::into_inner);
+                state = self.work_available.wait(state).unwrap_or_else(PoisonError::into_inner);
             }
         }
     }

@@ -23,13 +23,12 @@ use super::problem::{LoadCode, LoadProblem};
 const LOG_TARGET: &str = "permanence_api::plugins::probe";
 
 /// Prefix of the marked line, because a library can print to the same stream.
-const MARK: &str = "permanence-probe-report: ";
+const REPORT_PREFIX: &str = "permanence-probe-report: ";
 
-/// Maximum number of bytes read from a stream of the child.
-const STREAM_LIMIT: u64 = 1024 * 1024;
+const MAX_STREAM_BYTES: u64 = 1024 * 1024;
 
 /// Time between two looks at whether the child has ended. The start of the server waits for it.
-const LOOK_EVERY: Duration = Duration::from_millis(2);
+const POLL_INTERVAL: Duration = Duration::from_millis(2);
 
 /// A run of the child process.
 #[derive(Debug, Clone, Copy)]
@@ -48,7 +47,6 @@ pub struct Probe<'a> {
     pub folder: &'a str,
 }
 
-/// Report of the child.
 #[derive(Debug, Serialize, Deserialize)]
 struct Report {
     problems: Vec<LoadProblem>,
@@ -82,13 +80,13 @@ impl<'a> Probe<'a> {
             unavailable(format!("the process for the checks could not be started: {error}"))
         })?;
         // If this fails, the duration still has a limit.
-        if let Some(process) = number_of(&child)
+        if let Some(process) = pid_of(&child)
             && let Err(error) = platform.limit_processor_time(process, self.processor_seconds)
         {
             tracing::debug!(target: LOG_TARGET, %error, "the processor time of a check has no limit");
         }
-        let output = child.stdout.take().map(|stream| drain(stream, MARK));
-        let complaint = child.stderr.take().map(|stream| drain(stream, ""));
+        let output = child.stdout.take().map(|stream| drain(stream, REPORT_PREFIX));
+        let stderr = child.stderr.take().map(|stream| drain(stream, ""));
         let in_time = has_ended_within(&child, self.limit);
         let status = end(&mut child).map_err(|error| {
             unavailable(format!("the process for the checks could not be monitored: {error}"))
@@ -114,7 +112,7 @@ impl<'a> Probe<'a> {
                 Ok(report.fingerprint)
             }
             Some(report) if status.success() => Err(report.problems),
-            _ => Err(crashed(status, complaint.and_then(last_line)).into()),
+            _ => Err(crashed(status, stderr.and_then(last_line)).into()),
         }
     }
 
@@ -144,7 +142,7 @@ pub fn answer(library: OwnedFd, name: &str, check: Check) {
     };
     match serde_json::to_string(&report) {
         // The leading line break ends any incomplete line printed by the library.
-        Ok(report) => println!("\n{MARK}{report}"),
+        Ok(report) => println!("\n{REPORT_PREFIX}{report}"),
         Err(error) => {
             tracing::error!(target: LOG_TARGET, %error, "the report could not be written")
         }
@@ -153,7 +151,7 @@ pub fn answer(library: OwnedFd, name: &str, check: Check) {
 
 /// Whether the child ends before the limit. It is not reaped yet, so that its process id still identifies its group.
 fn has_ended_within(child: &Child, limit: Duration) -> bool {
-    let Some(number) = number_of(child) else {
+    let Some(number) = pid_of(child) else {
         return false;
     };
     let deadline = Instant::now() + limit;
@@ -167,19 +165,19 @@ fn has_ended_within(child: &Child, limit: Duration) -> bool {
         if Instant::now() >= deadline {
             return false;
         }
-        std::thread::sleep(LOOK_EVERY);
+        std::thread::sleep(POLL_INTERVAL);
     }
 }
 
 /// Kills the child and all processes started by the library, which would otherwise keep the streams open.
 fn end(child: &mut Child) -> std::io::Result<ExitStatus> {
-    if let Some(group) = number_of(child) {
+    if let Some(group) = pid_of(child) {
         let _ = kill_process_group(group, Signal::KILL);
     }
     child.wait()
 }
 
-fn number_of(child: &Child) -> Option<Pid> {
+fn pid_of(child: &Child) -> Option<Pid> {
     i32::try_from(child.id()).ok().and_then(Pid::from_raw)
 }
 
@@ -187,7 +185,8 @@ fn number_of(child: &Child) -> Option<Pid> {
 fn drain(stream: impl Read + Send + 'static, mark: &'static str) -> JoinHandle<Option<String>> {
     std::thread::spawn(move || {
         let mut last = None;
-        for line in BufReader::new(stream.take(STREAM_LIMIT)).split(b'\n').map_while(Result::ok) {
+        for line in BufReader::new(stream.take(MAX_STREAM_BYTES)).split(b'\n').map_while(Result::ok)
+        {
             let line = String::from_utf8_lossy(&line).into_owned();
             if let Some(rest) = line.strip_prefix(mark).filter(|rest| !rest.trim().is_empty()) {
                 last = Some(rest.to_owned());
@@ -201,7 +200,7 @@ fn last_line(reader: JoinHandle<Option<String>>) -> Option<String> {
     reader.join().ok().flatten()
 }
 
-fn crashed(status: ExitStatus, complaint: Option<String>) -> LoadProblem {
+fn crashed(status: ExitStatus, stderr: Option<String>) -> LoadProblem {
     let how = match (status.signal(), status.code()) {
         (Some(signal), _) => format!("it crashed while loading ({})", signal_name(signal)),
         (None, Some(code)) => {
@@ -209,7 +208,7 @@ fn crashed(status: ExitStatus, complaint: Option<String>) -> LoadProblem {
         }
         (None, None) => "it ended the process while loading".to_owned(),
     };
-    let said = complaint
+    let said = stderr
         .map(|line| format!("; its last message: {}", line.chars().take(200).collect::<String>()));
     LoadProblem::new(LoadCode::Crashed, how + &said.unwrap_or_default())
 }

@@ -68,7 +68,7 @@ pub struct LoadError {
 }
 
 impl LoadProblem {
-    /// Creates a problem.
+    /// The message calls the library "it", because it is shown below the name of the file.
     pub fn new(code: LoadCode, message: impl Into<String>) -> Self {
         Self { code, message: message.into() }
     }

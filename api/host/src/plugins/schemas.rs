@@ -22,7 +22,7 @@ pub struct Schemas {
 /// Type of record that a schema describes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum What {
-    /// A form.
+    /// A submission of a form.
     Form,
     /// An entry of a tracker.
     Tracker,

@@ -16,7 +16,7 @@ use super::problem::{LoadCode, LoadError, LoadProblem, RefusedLibrary};
 /// File name prefix of council plugins; other libraries in a folder are ignored.
 const LIBRARY_PREFIX: &str = "libpermanence_council_";
 
-/// Source of the libraries.
+/// Where the libraries are, and whether a faulty one prevents the start.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Source {
     /// Libraries listed in the configuration with their digests. If one fails, the server does not start.
