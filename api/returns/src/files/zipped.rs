@@ -148,7 +148,9 @@ fn read_files(
         match io::copy(&mut entry, &mut unpacked) {
             Ok(_) => read_any(&path, &mut unpacked, intake, false)?,
             Err(error) if is_of_the_archive(&error) => {
-                intake.refuse_file(&path, Rule::ArchiveUnreadable);
+                let is_unknown = error.kind() == io::ErrorKind::Unsupported;
+                let rule = if is_unknown { Rule::FileCompressed } else { Rule::ArchiveUnreadable };
+                intake.refuse_file(&path, rule);
             }
             Err(error) => return Err(error),
         }
@@ -162,12 +164,57 @@ fn is_of_a_system(path: &str) -> bool {
     path.starts_with("__MACOSX/") || name.starts_with('.') || super::is_of_a_program(name)
 }
 
+/// Only the operating system reports a failure of the disk. It calls a position from a damaged archive invalid input.
 fn is_of_the_archive(error: &io::Error) -> bool {
-    matches!(
-        error.kind(),
-        io::ErrorKind::InvalidData
-            | io::ErrorKind::InvalidInput
-            | io::ErrorKind::UnexpectedEof
-            | io::ErrorKind::Other
-    )
+    error.raw_os_error().is_none() || error.kind() == io::ErrorKind::InvalidInput
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
+    use std::io::{Cursor, Write as _};
+
+    use super::*;
+    use crate::{Reading, SourceFile};
+
+    fn archive(files: &[(&str, &str)]) -> Vec<u8> {
+        let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
+        for (name, text) in files {
+            zip.start_file(*name, zip::write::SimpleFileOptions::default()).unwrap();
+            zip.write_all(text.as_bytes()).unwrap();
+        }
+        zip.finish().unwrap().into_inner()
+    }
+
+    fn reading(bytes: &[u8]) -> io::Result<Reading> {
+        let file = SourceFile { name: "a.zip", content: bytes.into(), year: None };
+        crate::read(&[file], "2026-03-31".parse().unwrap())
+    }
+
+    #[test]
+    fn a_file_with_another_compression_is_rejected_and_the_others_are_read() {
+        let header = "CHILD,SEX,DOB\n55,F,17/03/2020";
+        // Deflate64, bzip2 and LZMA.
+        for method in [9, 12, 14] {
+            let mut bytes = archive(&[("one.csv", header), ("two.csv", header)]);
+            let listed = bytes.windows(4).position(|it| it == b"PK\x01\x02").unwrap();
+            (bytes[8], bytes[listed + 10]) = (method, method);
+            let reading = reading(&bytes).unwrap();
+            let rejected = reading.issues.iter().find(|it| it.file == "a.zip/one.csv");
+            assert_eq!(rejected.map(|issue| issue.rule), Some(Rule::FileCompressed));
+            assert!(reading.children.contains_key("55"));
+        }
+    }
+
+    #[test]
+    fn no_damaged_byte_is_taken_for_a_failure_of_the_disk() {
+        let whole = archive(&[("one.json", "[]")]);
+        for place in 0..whole.len() {
+            for bits in [1, 0xff] {
+                let mut bytes = whole.clone();
+                bytes[place] ^= bits;
+                assert!(reading(&bytes).is_ok(), "byte {place}");
+            }
+        }
+    }
 }
