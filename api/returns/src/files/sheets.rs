@@ -49,7 +49,8 @@ pub(super) enum Line {
 pub(super) struct Lines<'f> {
     out: BufWriter<&'f File>,
     line: Vec<u8>,
-    written: usize,
+    /// How many more bytes may be written.
+    room: usize,
 }
 
 /// From now on this program converts workbooks through `isolation`. Without it, their memory is not limited.
@@ -61,8 +62,12 @@ pub fn isolate_workbooks(isolation: Isolation) {
 ///
 /// # Errors
 /// If the disk of this machine fails. Faults in the workbook are written to `rows`.
-pub fn convert_workbook(mut workbook: File, mut rows: File) -> io::Result<()> {
-    let mut lines = Lines { out: BufWriter::new(&rows), line: Vec::new(), written: 0 };
+pub fn convert_workbook(workbook: File, rows: File) -> io::Result<()> {
+    convert_within(MAX_TEXT_BYTES, workbook, rows)
+}
+
+fn convert_within(room: usize, mut workbook: File, mut rows: File) -> io::Result<()> {
+    let mut lines = Lines { out: BufWriter::new(&rows), line: Vec::new(), room };
     // The library indexes by numbers from the file.
     let converted = catch_unwind(AssertUnwindSafe(|| workbook::convert(&mut workbook, &mut lines)));
     lines.out.flush()?;
@@ -83,10 +88,8 @@ impl Lines<'_> {
         self.line.clear();
         serde_json::to_writer(&mut self.line, line)?;
         self.line.push(b'\n');
-        self.written += self.line.len();
-        if self.written > MAX_TEXT_BYTES {
-            return Err(exceeded(Rule::WorkbookTooLarge, None));
-        }
+        let room = self.room.checked_sub(self.line.len());
+        self.room = room.ok_or_else(|| exceeded(Rule::WorkbookTooLarge, None))?;
         self.out.write_all(&self.line)
     }
 }
@@ -142,5 +145,53 @@ fn read_sheet(
             }
             _ => return Err(io::ErrorKind::InvalidData.into()),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use super::*;
+
+    /// A workbook in which each row has the same shared text of 1,000 bytes.
+    fn repeating(rows: usize) -> File {
+        let text = format!("<sst><si><t>{}</t></si></sst>", "x".repeat(1_000));
+        let rows = r#"<row><c t="s"><v>0</v></c></row>"#.repeat(rows);
+        let mut zip = zip::ZipWriter::new(tempfile::tempfile().unwrap());
+        for (name, xml) in [
+            (
+                "_rels/.rels",
+                r#"<Relationships><Relationship Id="w" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/officeDocument" Target="xl/workbook.xml"/></Relationships>"#,
+            ),
+            (
+                "xl/workbook.xml",
+                r#"<workbook><sheets><sheet name="a" r:id="a"/></sheets></workbook>"#,
+            ),
+            (
+                "xl/_rels/workbook.xml.rels",
+                r#"<Relationships><Relationship Id="a" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/worksheet" Target="worksheets/a.xml"/></Relationships>"#,
+            ),
+            ("xl/sharedStrings.xml", &text),
+            (
+                "xl/worksheets/a.xml",
+                &format!("<worksheet><sheetData>{rows}</sheetData></worksheet>"),
+            ),
+        ] {
+            zip.start_file(name, zip::write::SimpleFileOptions::default()).unwrap();
+            zip.write_all(xml.as_bytes()).unwrap();
+        }
+        zip.finish().unwrap()
+    }
+
+    #[test]
+    fn a_shared_text_counts_for_the_limit_each_time_it_is_used() {
+        let converted = |uses| {
+            let mut rows = tempfile::tempfile().unwrap();
+            convert_within(100_000, repeating(uses), rows.try_clone().unwrap()).unwrap();
+            rows.rewind().unwrap();
+            io::read_to_string(rows).unwrap()
+        };
+        assert_eq!(converted(95).matches("Row").count(), 95);
+        assert_eq!(converted(100), r#"{"Refused":["workbook_too_large",null]}"#);
     }
 }
