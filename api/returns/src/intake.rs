@@ -199,9 +199,8 @@ impl<'a> Intake<'a> {
             .map_or("", |(_, text)| cells::reference(text));
         if let Some(linked) = &mut self.linked {
             if table.source() == Teller::Ssd {
-                self.budget.link(&draft.file, cells)?;
-                linked.hold((section, number), table, cells, column);
-                return Ok(());
+                let room = (&mut self.budget, self.scratch);
+                return linked.hold((section, number), table, cells, column, room);
             } else if table.opens_case() {
                 let born = cells
                     .iter()

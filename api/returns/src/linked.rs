@@ -1,36 +1,43 @@
 //! Holds back the rows of an SSD extract until all files are read. A row names a period of care or one of a child's two
 //! ids, and other tables show which reference that means.
+//!
+//! The rows wait in a temporary file; only the ids that link them are in memory.
 
 use std::borrow::Cow;
-use std::collections::HashMap;
+use std::collections::{HashMap, VecDeque};
+use std::io;
+use std::path::Path;
 
 use super::cells::{self, reference_key};
 use super::dates;
+use super::files::Budget;
 use super::format::Table;
 use super::intake::Column;
+use super::spool::{Queue, StoredRow};
 use super::ssd::{Id, Ids};
 
 /// Columns that name a period of care.
 const PERIODS: [&str; 4] = ["CLAE_CLA_ID", "CLAP_CLA_ID", "CLAR_CLA_ID", "PERM_CLA_ID"];
 
 /// The rows that are held back, and the links between their ids.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub(super) struct Linked {
     pub(super) ids: Ids,
-    waiting: Vec<Waiting>,
+    /// The key of a row is the id of its child, and its last cell is its period of care. Both can be empty.
+    waiting: Queue,
+    /// The person id for each period of care.
+    periods: HashMap<String, String>,
+    /// The child and the period of each row of `ssd_permanence`, which can have either id.
+    permanence: Vec<(String, String)>,
 }
 
-/// A row that waits for its child's reference.
-#[derive(Debug)]
-pub(super) struct Waiting {
-    pub(super) section: usize,
-    pub(super) number: u32,
-    /// The cells, without the child.
-    pub(super) cells: Vec<(usize, Cow<'static, str>)>,
-    /// Empty if the row names no child; `None` if its id does not show which child it means.
-    pub(super) child: Option<String>,
-    table: Table,
-    period: Option<String>,
+/// The complete links, which show the child of each row that was held back.
+pub(super) struct Links {
+    ids: Ids,
+    reference: Id,
+    periods: HashMap<String, String>,
+    /// The person ids for the remaining rows of `ssd_permanence`.
+    permanence: VecDeque<Option<String>>,
 }
 
 impl Linked {
@@ -40,7 +47,8 @@ impl Linked {
         table: Table,
         cells: &[(usize, Cow<'_, str>)],
         column: impl Fn(&usize) -> Option<Column>,
-    ) {
+        (budget, scratch): (&mut Budget, &Path),
+    ) -> io::Result<()> {
         let text = |names: &[&str]| {
             let cell = cells
                 .iter()
@@ -48,52 +56,66 @@ impl Linked {
             cell.map_or("", |(_, text)| cells::reference(text))
         };
         let (child, period) = (text(&["CHILD"]), text(&PERIODS));
+        let period = if cells::is_broken(period) { "" } else { period };
         if table == Table::SsdPerson && cells::is_reference(child) {
-            self.ids.add_person(child, text(&["PERS_LEGACY_ID"]), dates::written(text(&["DOB"])));
+            let legacy = text(&["PERS_LEGACY_ID"]);
+            // A person is found by either id.
+            budget.link(child, legacy)?;
+            budget.link(legacy, child)?;
+            self.ids.add_person(child, legacy, dates::written(text(&["DOB"])));
+        }
+        if table == Table::SsdPermanence {
+            budget.link(period, child)?;
+        } else if !period.is_empty()
+            && !child.is_empty()
+            && self.periods.get(period).is_none_or(|known| known != child)
+        {
+            budget.link(period, child)?;
+            self.periods.insert(period.to_owned(), child.to_owned());
         }
         let is_read =
             |place: &usize| column(place).is_some_and(|it| it.is_read() && it.name != "CHILD");
         let read = cells.iter().filter(|(place, _)| is_read(place));
-        self.waiting.push(Waiting {
-            section,
-            number,
-            cells: read.map(|(place, text)| (*place, Cow::Owned(text.to_string()))).collect(),
-            child: Some(child.to_owned()),
-            table,
-            period: (!period.is_empty() && !cells::is_broken(period)).then(|| period.to_owned()),
-        });
+        let cells = read.map(|(place, text)| (*place, &**text)).chain([(0, period)]).collect();
+        let size = self.waiting.add(&StoredRow { key: child, section, number, cells }, scratch)?;
+        if table == Table::SsdPermanence {
+            self.permanence.push((child.to_owned(), period.to_owned()));
+        }
+        budget.wait(size)
     }
 
-    /// The rows, each with this id of its child.
-    pub(super) fn found(self, reference: Id) -> Vec<Waiting> {
-        let Self { ids, mut waiting } = self;
-        let is_permanence = |row: &Waiting| row.table == Table::SsdPermanence;
-        let link =
-            |row: &Waiting| row.period.clone().zip(row.child.clone().filter(|id| !id.is_empty()));
-        let mut periods: HashMap<String, String> =
-            waiting.iter().filter(|row| !is_permanence(row)).filter_map(link).collect();
-        let values =
-            waiting.iter().filter(|row| is_permanence(row)).filter_map(|row| row.child.as_deref());
-        let usual = ids.used_in(values);
-        for row in waiting.iter_mut().filter(|row| is_permanence(row)) {
-            let of_period = row.period.as_ref().and_then(|period| periods.get(period));
-            row.child = row.child.take().and_then(|id| person_id(&ids, id, of_period, usual));
-            if let Some((period, child)) = link(row) {
-                periods.entry(period).or_insert(child);
+    /// The rows, and the links that give each of them this id of its child.
+    pub(super) fn finish(self, reference: Id) -> (Queue, Links) {
+        let Self { ids, waiting, mut periods, permanence } = self;
+        let usual = ids.used_in(permanence.iter().map(|(child, _)| child.as_str()));
+        let settle = |(value, period): (String, String)| {
+            let child = person_id(&ids, value, periods.get(&period), usual)?;
+            if !period.is_empty() && !child.is_empty() {
+                periods.entry(period).or_insert_with(|| child.clone());
             }
+            Some(child)
+        };
+        let permanence = permanence.into_iter().map(settle).collect();
+        (waiting, Links { ids, reference, periods, permanence })
+    }
+}
+
+impl Links {
+    /// Takes the period from a row and returns its child: empty if the row names none, `None` if its id does not show
+    /// which child it means. Call it once for each row, in their order.
+    pub(super) fn child(&mut self, table: Table, row: &mut StoredRow<'_>) -> Option<String> {
+        let (_, period) = row.cells.pop()?;
+        let mut id = match table {
+            Table::SsdPermanence => self.permanence.pop_front()??,
+            _ => row.key.to_owned(),
+        };
+        if id.is_empty() {
+            id = self.periods.get(period).cloned().unwrap_or_default();
         }
-        for row in &mut waiting {
-            if row.child.as_deref() == Some("") {
-                let of_period = row.period.as_ref().and_then(|period| periods.get(period));
-                row.child = Some(of_period.cloned().unwrap_or_default());
-            }
-            if let Some(id) =
-                row.child.as_deref().filter(|id| reference == Id::Legacy && cells::is_reference(id))
-            {
-                row.child = ids.legacy(id).map(str::to_owned);
-            }
+        if self.reference == Id::Legacy && cells::is_reference(&id) {
+            return self.ids.legacy(&id).map(str::to_owned);
         }
-        waiting
+        Some(id)
     }
 }
 

@@ -216,7 +216,7 @@ rules! {
     TooManyTables = "too_many_tables", Error, "The import exceeds the limit of 10,000 tables. Check the column of the year, and for repeated headings.";
     TooManyChildren = "too_many_children", Error, "The import exceeds the limit of 500,000 references. Export only the children in care.";
     TooManyIssues = "too_many_issues", Error, "The import exceeds the limit of 200,000 unusable rows and columns. Check the heading and the column of the child.";
-    ImportTooLarge = "import_too_large", Error, "The rows that must be in memory together exceed the limit of 256 MiB for an SSD extract, or 128 MiB otherwise. Export only the children in care, as CSV.";
+    ImportTooLarge = "import_too_large", Error, "The import exceeds the limit of 128 MiB for the rows or ids that must be in memory together, or of 1 GiB for the values of an SSD extract. Export only the children in care, as CSV.";
     QuoteOpen = "quotation_mark_open", Error, "A quotation mark in this row is not closed, so the following rows cannot be separated.";
     OrderMixed = "date_order_mixed", Error, "Some dates have the day first and others the month. Write all dates in one way.";
     OrderUnknown = "date_order_not_known", Error, "The dates are valid with either the day or the month first, and the other files use different orders. Write the month as a word, or the year first.";

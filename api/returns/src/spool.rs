@@ -1,8 +1,9 @@
 //! Temporary storage for rows: they are written once in the order of the files, and read back child by child.
 //!
 //! All rows of one child are in the same part, and a part is read as a whole. The number of parts grows with the size
-//! of the files, so that memory use does not.
+//! of the files, so that memory use does not. Rows whose child is not known yet wait in a [`Queue`].
 
+use std::collections::VecDeque;
 use std::fs::File;
 use std::io::{self, Read as _, Seek as _, SeekFrom, Write as _};
 use std::path::{Path, PathBuf};
@@ -20,9 +21,20 @@ pub(super) struct Spool {
     line: Vec<u8>,
 }
 
+/// Rows that are read back in the order in which they were added, a block at a time.
+#[derive(Default)]
+pub(super) struct Queue {
+    part: Part,
+    line: Vec<u8>,
+    /// The position of the next block in the file.
+    next: u64,
+}
+
 #[derive(Default)]
 struct Part {
     file: Option<File>,
+    /// The sizes of the blocks in the file. Each contains whole rows.
+    blocks: VecDeque<usize>,
     gathered: Vec<u8>,
 }
 
@@ -34,6 +46,7 @@ impl Part {
                 None => self.file.insert(tempfile::tempfile_in(folder)?),
             };
             file.write_all(&self.gathered)?;
+            self.blocks.push_back(self.gathered.len());
             self.gathered.clear();
         }
         self.gathered.extend_from_slice(line);
@@ -88,21 +101,7 @@ impl Spool {
         let Some(part) = self.parts.get_mut(place) else {
             return Ok(());
         };
-        self.line.clear();
-        put(&mut self.line, key)?;
-        put_number(&mut self.line, section)?;
-        self.line.extend(number.to_le_bytes());
-        let count = self.line.len();
-        self.line.extend([0; 2]);
-        let mut cells_written = 0_u16;
-        for (column, text) in cells {
-            put_number(&mut self.line, column)?;
-            put(&mut self.line, text)?;
-            cells_written += 1;
-        }
-        if let Some(place) = self.line.get_mut(count..count + 2) {
-            place.copy_from_slice(&cells_written.to_le_bytes());
-        }
+        put_row(&mut self.line, key, section, number, cells)?;
         part.add(&self.line, &self.folder)
     }
 
@@ -118,7 +117,29 @@ impl Spool {
     }
 }
 
-/// Reads the rows of a part in the order in which they were added.
+impl Queue {
+    /// Adds a row, and returns its size in bytes. Rows that do not fit into memory are stored in `folder`.
+    pub(super) fn add(&mut self, row: &StoredRow<'_>, folder: &Path) -> io::Result<usize> {
+        put_row(&mut self.line, row.key, row.section, row.number, row.cells.iter().copied())?;
+        self.part.add(&self.line, folder)?;
+        Ok(self.line.len())
+    }
+
+    /// The bytes of the next block, for [`rows`]. Call it after all rows are added.
+    pub(super) fn next_block(&mut self) -> io::Result<Option<Vec<u8>>> {
+        let (Some(file), Some(size)) = (&mut self.part.file, self.part.blocks.pop_front()) else {
+            let last = std::mem::take(&mut self.part.gathered);
+            return Ok((!last.is_empty()).then_some(last));
+        };
+        let mut bytes = vec![0; size];
+        file.seek(SeekFrom::Start(self.next))?;
+        file.read_exact(&mut bytes)?;
+        self.next = file.stream_position()?;
+        Ok(Some(bytes))
+    }
+}
+
+/// Reads the rows of a part or a block in the order in which they were added.
 pub(super) fn rows(mut bytes: &[u8]) -> io::Result<Vec<StoredRow<'_>>> {
     let mut rows = Vec::new();
     while !bytes.is_empty() {
@@ -145,6 +166,32 @@ pub(super) fn hash(key: &str) -> u64 {
     key.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
         (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
     })
+}
+
+/// Replaces the content of `line` with a row.
+fn put_row<'a>(
+    line: &mut Vec<u8>,
+    key: &str,
+    section: usize,
+    number: u32,
+    cells: impl Iterator<Item = (usize, &'a str)>,
+) -> io::Result<()> {
+    line.clear();
+    put(line, key)?;
+    put_number(line, section)?;
+    line.extend(number.to_le_bytes());
+    let count = line.len();
+    line.extend([0; 2]);
+    let mut cells_written = 0_u16;
+    for (column, text) in cells {
+        put_number(line, column)?;
+        put(line, text)?;
+        cells_written += 1;
+    }
+    if let Some(place) = line.get_mut(count..count + 2) {
+        place.copy_from_slice(&cells_written.to_le_bytes());
+    }
+    Ok(())
 }
 
 fn put_number(line: &mut Vec<u8>, number: usize) -> io::Result<()> {
@@ -208,5 +255,21 @@ mod tests {
         seen.sort();
         seen.dedup();
         assert_eq!((seen.len(), count), (100, 1_998));
+    }
+
+    #[test]
+    fn a_queue_returns_its_rows_in_order_and_in_small_blocks() {
+        let (folder, text) = (tempfile::tempdir().unwrap(), "é".repeat(500));
+        let mut queue = Queue::default();
+        for number in 0..1_000 {
+            let row = StoredRow { key: "7", section: 1, number, cells: vec![(3, &text)] };
+            queue.add(&row, folder.path()).unwrap();
+        }
+        let mut numbers = Vec::new();
+        while let Some(block) = queue.next_block().unwrap() {
+            assert!(block.len() <= IN_MEMORY);
+            numbers.extend(rows(&block).unwrap().iter().map(|row| row.number));
+        }
+        assert!(numbers.into_iter().eq(0..1_000));
     }
 }

@@ -2,7 +2,6 @@
 //!
 //! Sizes in memory are estimates from above. They include the name of the file, because each issue has a copy.
 
-use std::borrow::Cow;
 use std::collections::HashMap;
 use std::io;
 
@@ -18,14 +17,14 @@ pub(super) const MAX_TABLES: usize = 10_000;
 const MAX_ISSUES: usize = 200_000;
 const MAX_CHILDREN: usize = 500_000;
 const MAX_ROWS_OF_CHILD: u32 = 10_000;
-/// Maximum memory for the rows that wait for other tables.
-const MAX_LINKED_BYTES: usize = 256 << 20;
+/// Maximum memory for the ids that link the tables of an SSD extract.
+const MAX_LINKED_BYTES: usize = 128 << 20;
+/// Maximum size of the temporary file for the rows that wait for those links.
+const MAX_WAITING_BYTES: usize = 1 << 30;
 /// Maximum memory for one part of the spool, if each of its cells has an issue.
 const MAX_PART_BYTES: usize = 128 << 20;
-/// The memory of a row or an issue, without its texts.
+/// The memory of a row, an issue or a link, without its texts.
 const RECORD_BYTES: usize = 128;
-/// The memory of a cell, without its text.
-const CELL_BYTES: usize = 48;
 
 /// What an import has used so far.
 #[derive(Debug, Default)]
@@ -34,6 +33,7 @@ pub(crate) struct Budget {
     tables: Tally,
     issues: Tally,
     linked: usize,
+    waiting: usize,
     /// The number of rows, by the hash of the child's reference.
     children: HashMap<u64, u32>,
     /// The memory for each part of the spool.
@@ -71,11 +71,16 @@ impl Budget {
         Ok(())
     }
 
-    /// Reserves memory for a row that waits for other tables.
-    pub(crate) fn link(&mut self, file: &str, cells: &[(usize, Cow<'_, str>)]) -> io::Result<()> {
-        let texts: usize = cells.iter().map(|(_, text)| CELL_BYTES + text.len()).sum();
-        self.linked += RECORD_BYTES + file.len() + texts;
+    /// Reserves memory for a link from one id to another.
+    pub(crate) fn link(&mut self, from: &str, to: &str) -> io::Result<()> {
+        self.linked = self.linked.saturating_add(RECORD_BYTES + from.len() + to.len());
         within(self.linked <= MAX_LINKED_BYTES, Rule::ImportTooLarge)
+    }
+
+    /// Counts the bytes of a row that waits for other tables.
+    pub(crate) fn wait(&mut self, bytes: usize) -> io::Result<()> {
+        self.waiting = self.waiting.saturating_add(bytes);
+        within(self.waiting <= MAX_WAITING_BYTES, Rule::ImportTooLarge)
     }
 
     /// Reserves memory for a row of the child with this hash, in this part of the spool.
@@ -176,8 +181,14 @@ mod tests {
         let (mut budget, text) = (Budget::default(), "x".repeat(1 << 20));
         let refused = until_refused(|child| budget.row("", (child, 3), std::iter::once(&*text)));
         assert_eq!(refused, Some((127, Rule::ImportTooLarge)));
-        let refused = until_refused(|_| budget.link("", &[(0, Cow::Borrowed(&text))]));
-        assert_eq!(refused, Some((255, Rule::ImportTooLarge)));
+    }
+
+    #[test]
+    fn the_links_and_the_waiting_rows_of_an_extract_are_limited() {
+        let mut budget = Budget::default();
+        let refused = until_refused(|_| budget.link("12345678", "87654321"));
+        assert_eq!(refused, Some((932_067, Rule::ImportTooLarge)));
+        assert_eq!(until_refused(|_| budget.wait(1 << 20)), Some((1_024, Rule::ImportTooLarge)));
     }
 
     #[test]

@@ -158,3 +158,48 @@ fn an_id_that_fits_two_children_is_settled_by_other_rows_or_reported() {
         );
     }
 }
+
+#[test]
+fn rows_that_wait_on_the_disk_find_their_children() {
+    let heading = |table: &str| format!("{}\n", table.lines().next().unwrap());
+    let [mut reviews, mut permanence, mut episodes, mut people] =
+        [REVIEWS, PERMANENCE, EPISODES, PEOPLE].map(heading);
+    let day = |child: u32| format!("2024-09-{:02}", 1 + child % 28);
+    for child in 1_000..2_000 {
+        reviews += &format!("r,c{child},,{},N,PN1\n", day(child));
+        permanence += &format!("9{child},,{},,\n", day(child));
+        episodes += &format!("e,{child},p,2024-01-10,S,N1,,,c{child}\n");
+        people += &format!("{child},9{child},F,2020-03-17\n");
+    }
+    // The rows of a rejected table have waited too, and must not be taken for those of the next one.
+    let rejected = format!("{PERMANENCE}91500,,2024-10-01,,\n\"1\n2,3,4,5\",,,,\n");
+
+    let reading = reading(&[
+        ("r.csv", &reviews),
+        ("rejected.csv", &rejected),
+        ("a.csv", &permanence),
+        ("e.csv", &episodes),
+        ("p.csv", &people),
+    ]);
+
+    let used: Vec<u32> = reading.sections.iter().map(|section| section.used).collect();
+    assert_eq!(used, [1_000, 0, 1_000, 1_000, 1_000]);
+    for child in 1_000..2_000 {
+        let found = history(&reading, &child.to_string());
+        let reviews = serde_json::to_string(&found.reviews).unwrap();
+        let decisions = serde_json::to_string(&found.adoption_decisions).unwrap();
+        assert!(reviews.contains(&day(child)) && decisions.contains(&day(child)), "{child}");
+    }
+}
+
+#[test]
+fn rows_that_cannot_be_linked_count_for_the_limit_of_issues() {
+    let rows = format!("{PERMANENCE}{}", "7001,,2024-09-02,,\n".repeat(1_001));
+    let is_refused = |name: &str| {
+        let reading = reading(&[("p.csv", PEOPLE), (name, &rows)]);
+        reading.issues.iter().any(|issue| issue.rule == Rule::TooManyIssues)
+    };
+    assert!(!is_refused("a.csv"));
+    // An issue with so long a name counts 200 times.
+    assert!(is_refused(&"a".repeat(51_000)));
+}
