@@ -5,6 +5,7 @@ mod accepted_forms;
 mod calendar_rules;
 mod clocks;
 mod conditions;
+mod contract;
 mod counts;
 mod deadlines;
 mod editions;

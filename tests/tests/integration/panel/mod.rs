@@ -4,6 +4,7 @@ mod agenda;
 mod board;
 mod closed_cases;
 mod completions;
+mod contract;
 mod corrections;
 mod decision_days;
 mod decisions_listed;

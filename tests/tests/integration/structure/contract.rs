@@ -1,0 +1,60 @@
+//! The server takes the names of facts and results from the contract in `core`, and the manual lists them all.
+
+use permanence_core::code::snake;
+use permanence_core::contract::{Output, fact};
+
+use super::{Source, assert_finds, assert_none, root, sources};
+
+/// Calls that take the name of a fact or of a result.
+const BY_NAME: [&str; 12] = [
+    ".code(\"",
+    ".day(\"",
+    ".time(\"",
+    ".moment(\"",
+    ".answer(\"",
+    ".is_absent(\"",
+    "FactName::new(\"",
+    "by_wire_name(\"",
+    "results.get(\"",
+    "because.get(\"",
+    "listed_codes(",
+    "given_code(",
+];
+
+fn named(source: &Source) -> Vec<String> {
+    let names =
+        |line: &str| !line.contains("fn ") && BY_NAME.iter().any(|call| line.contains(call));
+    let lines = source.code_lines().filter(|(_, line)| names(line));
+    lines
+        .map(|(at, _)| format!("{}:{at}: take the name from core::contract", source.path))
+        .collect()
+}
+
+#[test]
+fn the_server_names_no_fact_and_no_result_by_a_string() {
+    assert_none(&sources("api/src", "rs").iter().flat_map(named).collect::<Vec<_>>());
+}
+
+#[test]
+fn a_name_as_a_string_is_found() {
+    let source =
+        Source::planted("api/src/x.rs", "let quorate = answer.results.get(\"quorate\");\n");
+    assert_finds(&named(&source), "api/src/x.rs:1");
+}
+
+#[test]
+fn the_manual_lists_every_fact_and_result_of_the_contract() {
+    let page = std::fs::read_to_string(root().join("docs/contract.md")).expect("the page");
+    let facts = [
+        fact::OF_CHILD,
+        fact::OF_SITTING,
+        fact::OF_BOOKING,
+        fact::OF_DECISION,
+        fact::OF_DRIFT,
+        fact::OF_REPORT,
+        fact::MEMBERS,
+    ];
+    let facts = facts.into_iter().flatten().map(|name| (*name).to_owned());
+    let names = facts.chain(Output::ALL.map(|output| snake(output.name())));
+    assert_none(&names.filter(|name| !page.contains(&format!("`{name}`"))).collect::<Vec<_>>());
+}
