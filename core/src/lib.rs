@@ -2,8 +2,10 @@
 
 pub mod calendar;
 pub mod care;
+pub mod case;
 pub mod code;
 pub mod coded;
+mod codes;
 pub mod compare;
 pub mod condition;
 pub mod contract;
@@ -11,8 +13,11 @@ pub mod coverage;
 pub mod evaluation;
 pub mod evaluator;
 pub mod facts;
+pub mod ids;
 pub mod life_cycle;
 pub mod mechanism;
+pub mod panel;
+pub mod rejection;
 pub mod rulebook;
 pub mod statute;
 pub mod unused;

@@ -1,80 +1,15 @@
 //! The case record, and the filters, sort orders and scope of its queries.
 
 use chrono::{DateTime, NaiveDate, Utc};
-use permanence_api_macros::dto;
+use permanence_core::case;
+pub use permanence_core::case::CaseStatus;
 use serde::{Deserialize, Serialize};
 
 use super::store::folded;
-use crate::external::record::{ExternalRef, refs_in};
-use crate::store::ids::CaseId;
+use crate::store::ids::{CaseId, RecordIds};
 
-/// Status of a case.
-#[dto(code)]
-pub enum CaseStatus {
-    /// The case is active.
-    Open,
-    /// The case is closed; no more work is done on it.
-    Closed,
-}
-
-/// A child's case. The audit log stores its JSON form.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Case {
-    /// Unique id.
-    pub id: CaseId,
-    /// The council's reference for the case.
-    pub reference: String,
-    /// Given names.
-    pub given_name: Option<String>,
-    /// Family name.
-    pub family_name: Option<String>,
-    /// Date of birth.
-    pub date_of_birth: Option<NaiveDate>,
-    /// Sex as recorded by the council, a code.
-    pub sex: Option<String>,
-    /// Social worker, by the council's id.
-    pub social_worker: Option<String>,
-    /// Team, a code.
-    pub team: Option<String>,
-    /// Service, a code.
-    pub service: Option<String>,
-    /// Status.
-    pub status: CaseStatus,
-    /// Date of closure.
-    pub closed_on: Option<NaiveDate>,
-    /// Reason for closure.
-    pub closed_reason: Option<String>,
-    /// Where the case was first recorded: `api` or an import.
-    pub source: String,
-    /// Further details.
-    pub details: serde_json::Value,
-    /// Version, starting at 1; each change increments it.
-    pub version: i64,
-    /// Time of creation.
-    pub created_at: DateTime<Utc>,
-    /// Time of the last change.
-    pub updated_at: DateTime<Utc>,
-    /// Whether it is hidden from everyone without access to it.
-    #[serde(default)]
-    pub restricted: bool,
-}
-
-impl Case {
-    /// Its ids in other systems.
-    #[must_use]
-    pub fn external_refs(&self) -> Vec<ExternalRef> {
-        refs_in(&self.details)
-    }
-
-    /// The child's names, or a note that they are not recorded.
-    #[must_use]
-    pub fn full_name(&self) -> String {
-        let names = [&self.given_name, &self.family_name];
-        let names: Vec<&str> = names.into_iter().flatten().map(String::as_str).collect();
-        if names.is_empty() { "(name not recorded)".to_owned() } else { names.join(" ") }
-    }
-}
+/// A child's case.
+pub type Case = case::Case<RecordIds>;
 
 /// The cases that a caller may see; every list and look-up starts from it. The members add up, without the hidden cases.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

@@ -1,13 +1,11 @@
 //! An id in another system, and where records keep theirs.
 
 use permanence_api_macros::dto;
+use permanence_core::case::EXTERNAL_REFS;
 use serde_json::{Value, json};
 
 /// The version of a record that does not exist, for the condition of a request that creates or updates it.
 pub const ABSENT: i64 = -1;
-
-/// Member of a record's further details.
-const MEMBER: &str = "externalRefs";
 
 /// The id of a record in another system.
 #[dto(both)]
@@ -52,7 +50,7 @@ impl ReferredKind {
 /// The ids in the further details of a record.
 #[must_use]
 pub fn refs_in(details: &Value) -> Vec<ExternalRef> {
-    let refs = details.get(MEMBER).cloned();
+    let refs = details.get(EXTERNAL_REFS).cloned();
     refs.and_then(|refs| serde_json::from_value(refs).ok()).unwrap_or_default()
 }
 
@@ -63,8 +61,8 @@ pub fn set_refs(details: &mut Value, refs: Vec<ExternalRef>) {
     }
     if let Value::Object(members) = details {
         match refs.is_empty() {
-            true => members.remove(MEMBER),
-            false => members.insert(MEMBER.to_owned(), json!(distinct(refs))),
+            true => members.remove(EXTERNAL_REFS),
+            false => members.insert(EXTERNAL_REFS.to_owned(), json!(distinct(refs))),
         };
     }
 }

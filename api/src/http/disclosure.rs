@@ -7,7 +7,12 @@ use std::collections::BTreeSet;
 
 use actix_web::{HttpMessage as _, HttpRequest, HttpResponse, Responder};
 use chrono::{DateTime, NaiveDate, Utc};
+use permanence_core::case::CaseStatus;
 use permanence_core::coverage::By;
+use permanence_core::panel::{
+    BookingStatus, Capacity, DecisionKind, DecisionStatus, FollowUpKind, FollowUpState,
+    FollowUpStatus, SittingStatus,
+};
 use permanence_core::weekly::Basis;
 use permanence_core::{Answer, Capability, Certainty, Finding};
 use serde_json::{Map, Value};
@@ -109,6 +114,8 @@ pub(crate) use names_no_case;
 
 names_no_case!(bool, u8, u16, u32, u64, i32, i64, String, Uuid, NaiveDate, DateTime<Utc>);
 names_no_case!(Value, Map<String, Value>, Patch<String>, Operations, FieldError, NoContent);
+names_no_case!(BookingStatus, Capacity, CaseStatus, DecisionKind, DecisionStatus);
+names_no_case!(FollowUpKind, FollowUpState, FollowUpStatus, SittingStatus);
 names_no_case!(Answer, Basis, By, Capability, Certainty, Finding);
 
 impl<T: Discloses> Discloses for Option<T> {

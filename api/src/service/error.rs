@@ -1,45 +1,10 @@
 //! Errors of the services.
 
-use permanence_core::ClauseId;
+pub use permanence_core::rejection::Fault;
+use permanence_core::rejection::Rejection;
 
 use crate::store::StoreError;
 use crate::store::ids::AnyId;
-
-/// An error in the request. It never contains the submitted value.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Fault {
-    /// Location in the body, as a JSON Pointer.
-    pub pointer: String,
-    /// Code of the error.
-    pub code: String,
-    /// Description of the error.
-    pub message: String,
-    /// Clauses of the council's policy, if one of its rules caused the error.
-    pub clauses: Vec<ClauseId>,
-}
-
-impl Fault {
-    /// An error at this location.
-    pub fn new(
-        pointer: impl Into<String>,
-        code: impl Into<String>,
-        message: impl Into<String>,
-    ) -> Self {
-        Self {
-            pointer: pointer.into(),
-            code: code.into(),
-            message: message.into(),
-            clauses: Vec::new(),
-        }
-    }
-
-    /// Adds the clauses that caused the error.
-    #[must_use]
-    pub fn citing(mut self, clauses: impl IntoIterator<Item = ClauseId>) -> Self {
-        self.clauses.extend(clauses);
-        self
-    }
-}
 
 /// Reason why a service call failed.
 #[derive(Debug, Clone, thiserror::Error)]
@@ -119,6 +84,16 @@ impl ServiceError {
         message: impl Into<String>,
     ) -> Self {
         Self::Invalid(vec![Fault::new(pointer, code, message)])
+    }
+}
+
+impl From<Rejection> for ServiceError {
+    fn from(rejection: Rejection) -> Self {
+        match rejection {
+            Rejection::Invalid(faults) => Self::Invalid(faults),
+            Rejection::Conflict(reason) => Self::Conflict(reason.into()),
+            Rejection::ConflictAt(fault) => Self::ConflictAt(fault),
+        }
     }
 }
 

@@ -7,6 +7,7 @@ use std::str::FromStr;
 use chrono::{DateTime, Utc};
 use diesel::deserialize::FromSqlRow;
 use diesel::expression::AsExpression;
+use permanence_core::ids::Ids;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use uuid::Uuid;
 
@@ -91,6 +92,23 @@ impl<'de, K> Deserialize<'de> for Id<K> {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         Uuid::deserialize(from).map(Self::from)
     }
+}
+
+/// The ids of the records that `core` defines.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum RecordIds {}
+
+impl Ids for RecordIds {
+    type Case = CaseId;
+    type Sitting = SittingId;
+    type Booking = BookingId;
+    type Item = ItemId;
+    type Attendance = AttendanceId;
+    type Member = PanelMemberId;
+    type Person = PersonId;
+    type Decision = DecisionId;
+    type FollowUp = FollowUpId;
+    type External = crate::external::record::ExternalRef;
 }
 
 macro_rules! kinds {

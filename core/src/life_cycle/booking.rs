@@ -2,20 +2,7 @@
 
 use super::{LifeCycle, Row};
 
-/// State of a booking.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum BookingState {
-    /// On the list of its sitting.
-    Listed,
-    /// Off the list because required papers were missing.
-    RemovedFromList,
-    /// Put off; without a place until it is moved to a sitting.
-    Deferred,
-    /// Withdrawn for good.
-    Withdrawn,
-    /// Decided.
-    Decided,
-}
+pub use crate::panel::BookingStatus as BookingState;
 
 /// What can happen to a booking.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]

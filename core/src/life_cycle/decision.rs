@@ -2,14 +2,7 @@
 
 use super::{LifeCycle, Row};
 
-/// State of a decision.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum DecisionState {
-    /// It applies.
-    InForce,
-    /// It was recorded by mistake, and no longer applies.
-    Withdrawn,
-}
+pub use crate::panel::DecisionStatus as DecisionState;
 
 /// What can happen to a decision.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]

@@ -2,16 +2,7 @@
 
 use super::{LifeCycle, Row};
 
-/// State of a follow-up.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum FollowUpState {
-    /// Not completed.
-    Open,
-    /// Completed.
-    Completed,
-    /// No longer needed.
-    Cancelled,
-}
+pub use crate::panel::FollowUpState;
 
 /// What can happen to a follow-up.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]

@@ -8,8 +8,7 @@ use permanence_core::facts::FactValue;
 use permanence_core::{Answer, Capability, Code};
 
 use super::record::Attendance;
-use super::service::is_heard;
-use crate::panel::bookings::item::{chaired_by, present};
+use crate::panel::bookings::item::present;
 use crate::panel::bookings::record::Booking;
 use crate::panel::members::store::panel_member_get;
 use crate::panel::people::names::Names;
@@ -45,7 +44,7 @@ pub(super) async fn quorum(
         return Ok(Vec::new());
     }
     let mut sessions: Vec<Option<Code>> = Vec::new();
-    for booking in bookings.iter().filter(|booking| is_heard(booking)) {
+    for booking in bookings.iter().filter(|booking| booking.holds_place()) {
         if !sessions.contains(&booking.session) {
             sessions.push(booking.session.clone());
         }
@@ -80,7 +79,7 @@ pub(super) async fn quorum_of_items(
 ) -> Result<Vec<ItemQuorum>, ServiceError> {
     let as_of = sitting.held_on.min(context.services.today());
     let mut items = Vec::new();
-    for booking in bookings.iter().filter(|booking| is_heard(booking)) {
+    for booking in bookings.iter().filter(|booking| booking.holds_place()) {
         let whole = sessions.iter().find(|(session, _)| *session == booking.session);
         let Some((session, whole)) = whole else { continue };
         let there: Vec<&Attendance> =
@@ -141,7 +140,7 @@ pub fn quorum_facts(sitting: &Sitting, session: Option<&Code>, there: &[&Attenda
         .code(fact::PANEL, Some(&sitting.panel))
         .day(fact::PANEL_DATE, Some(sitting.held_on))
         .code(fact::SESSION, session)
-        .code(fact::CHAIR, chaired_by(sitting, session).as_ref())
+        .code(fact::CHAIR, sitting.chaired_by(session).as_ref())
         .set(fact::PRESENT, Some(present.clone()))
         .set(fact::ATTENDED, Some(present));
     sheet

@@ -13,7 +13,7 @@ use super::record::{Apology, Attendance, Capacity, Interest};
 use super::scope::Visible;
 use super::store::{attendance_list_of_sitting, attendance_replace_in_txn};
 use crate::cases::service::Admits;
-use crate::panel::bookings::record::{Booking, BookingFilter, BookingStatus};
+use crate::panel::bookings::record::{Booking, BookingFilter};
 use crate::panel::bookings::settle::{Work, settle};
 use crate::panel::bookings::store::booking_list_of_sitting;
 use crate::panel::members::store::panel_member_get;
@@ -162,7 +162,7 @@ pub async fn record(
         attendance_replace_in_txn(tx, &caller.council, id, &attendance).await?;
         caller.record(tx, now, &changed, why.clone())?;
         let named: Vec<BookingId> = attendance.iter().flat_map(Attendance::bookings).collect();
-        for booking in bookings.iter().filter(|one| is_heard(one) || named.contains(&one.id)) {
+        for booking in bookings.iter().filter(|one| one.holds_place() || named.contains(&one.id)) {
             let document = of_booking(booking, &attendance);
             let subject = Subject {
                 kind: "attendance",
@@ -236,10 +236,6 @@ async fn members(
 
 fn on_sitting(id: SittingId) -> BookingFilter {
     BookingFilter { sitting_id: Some(id), ..BookingFilter::default() }
-}
-
-pub(super) fn is_heard(booking: &Booking) -> bool {
-    matches!(booking.status, BookingStatus::Listed | BookingStatus::Decided)
 }
 
 fn check(

@@ -5,7 +5,7 @@ use permanence_core::life_cycle::BookingMove;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::moves::{after, change, target};
+use super::moves::{change, target};
 use super::record::Booking;
 use super::service::{Judged, judged, load};
 use crate::panel::sittings::service::Admits;
@@ -59,7 +59,7 @@ pub async fn adjourn(
     let (on, sitting_id) = (item.sitting.held_on, item.sitting.id);
     let entry = Adjournment { on, sitting_id, reason: reason.clone(), heard };
     let item = change(context, item, admits, reason, move |booking| {
-        booking.status = after(booking, BookingMove::Adjourn)?;
+        booking.status = booking.after(BookingMove::Adjourn)?;
         let mut all = adjournments(booking);
         all.push(entry);
         booking.note(ADJOURNMENTS, json!(all));

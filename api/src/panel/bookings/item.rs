@@ -131,7 +131,7 @@ impl Item {
     /// The role that chaired the item, from the attendance record.
     #[must_use]
     pub fn chaired_by(&self) -> Option<Code> {
-        chaired_by(&self.sitting, self.booking.session.as_ref())
+        self.sitting.chaired_by(self.booking.session.as_ref())
     }
 
     /// The people who attended for the item.
@@ -209,10 +209,7 @@ impl Item {
 /// The role that chaired a sitting, or one of its sessions.
 #[must_use]
 pub fn chaired_by(sitting: &Sitting, session: Option<&Code>) -> Option<Code> {
-    let chairs = sitting.details.get("chairs");
-    let own = session.and_then(|session| chairs?.get(session.as_str())?.as_str());
-    let all = sitting.details.get("chair").and_then(Value::as_str);
-    own.or(all).and_then(|text| Code::new(text).ok())
+    sitting.chaired_by(session)
 }
 
 fn document(paper: &Paper) -> FactValue {

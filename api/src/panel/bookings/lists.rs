@@ -16,7 +16,6 @@ use crate::panel::attendance::store::attendance_list_of_sitting;
 use crate::panel::decisions::store_list::decision_ids_of_bookings;
 use crate::panel::papers::store::paper_list_of_booking;
 use crate::panel::people::names::Names;
-use crate::panel::sittings::places::holds_place;
 use crate::panel::sittings::record::{Sitting, SittingSession};
 use crate::panel::sittings::store::sitting_get;
 use crate::policy::ask::CouncilContext;
@@ -120,7 +119,7 @@ pub async fn agenda(
             Ok::<_, ServiceError>((sitting, entries, attendance))
         })
         .await?;
-    entries.retain(|item| holds_place(&item.listed.booking));
+    entries.retain(|item| item.listed.booking.holds_place());
     entries.sort_by_key(|item| running_order(&sitting, &item.listed.booking));
     let names = names(context, &attendance).await?;
     let workers = entries.iter().filter_map(|item| item.case.social_worker.clone());

@@ -7,6 +7,7 @@ use permanence_core::contract::Output;
 use permanence_core::contract::fact;
 use permanence_core::facts::FactValue;
 use permanence_core::life_cycle::BookingMove;
+use permanence_core::panel::places::place;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Capability};
 use serde_json::{Value, json};
@@ -20,17 +21,17 @@ use super::store::{booking_get, booking_update_in_txn};
 use crate::panel::follow_ups::cancellation::cancel_notices_in_txn;
 use crate::panel::sittings::free::{Wanted, rooms_after};
 use crate::panel::sittings::places::{
-    MOST_TRIES, Place, check_place_in_txn, check_return_in_txn, join_in_txn, lost_slot, place,
-    places, taken,
+    MOST_TRIES, Place, check_place_in_txn, check_return_in_txn, join_in_txn, lost_slot, places,
+    taken,
 };
 use crate::panel::sittings::record::Sitting;
 use crate::panel::sittings::service::Admits;
 use crate::panel::sittings::store::sitting_lock_in_txn;
-use crate::panel::sittings::waiting::{fill_places_in_txn, is_waiting};
+use crate::panel::sittings::waiting::fill_places_in_txn;
 use crate::policy::ask::CouncilContext;
 use crate::service::ServiceError;
 use crate::store::Tx;
-use crate::store::ids::{BookingId, SittingId};
+use crate::store::ids::{BookingId, ItemId, SittingId};
 
 /// The sitting to which a deferred booking should move.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -54,9 +55,9 @@ pub async fn withdraw(
 ) -> Result<Judged, ServiceError> {
     let item = load(context, id).await?;
     let item = change(context, item, admits, reason, |booking| {
-        let is_waiting = is_waiting(booking);
+        let is_waiting = booking.is_waiting();
         let wanted = if is_waiting { BookingMove::StopWaiting } else { BookingMove::Withdraw };
-        booking.status = after(booking, wanted)?;
+        booking.status = booking.after(wanted)?;
         Ok(())
     })
     .await?;
@@ -80,7 +81,7 @@ pub async fn defer(
     let noted =
         target.as_ref().map(|target| json!({ "on": target.on, "sittingId": target.sitting_id }));
     let item = change(context, item, admits, reason, move |booking| {
-        booking.status = after(booking, BookingMove::Defer)?;
+        booking.status = booking.after(BookingMove::Defer)?;
         booking.note("target", json!(noted));
         Ok(())
     })
@@ -167,7 +168,7 @@ async fn move_once(
     if !admits(item.booking.version) {
         return Err(ServiceError::Stale);
     }
-    let status = after(&item.booking, BookingMove::Relocate)?;
+    let status = item.booking.after(BookingMove::Relocate)?;
     let on_sitting = BookingFilter { sitting_id: Some(to.sitting_id), ..BookingFilter::default() };
     settle(context, &on_sitting, context.services.today(), Work::Status).await?;
     let (child, sitting, mut others) = places(context, item.booking.case_id, to.sitting_id).await?;
@@ -182,7 +183,14 @@ async fn move_once(
     // The chair keeps a case on the list of one sitting; another slot of that sitting changes nothing.
     moved.maintained_by_chair &= before.sitting_id == sitting.id;
     moved.note("target", Value::Null);
-    place(&mut moved, &to, &child, &sitting, &mut others)?;
+    place(
+        &mut moved,
+        &to,
+        child.case.service.as_deref(),
+        &sitting,
+        &mut others,
+        ItemId::generate(),
+    )?;
     let carried = Carried { papers: item.papers, advice: item.advice };
     let admitted = admit(context, moved, (child, sitting, others), carried).await?;
     let (goal, seen) = (admitted.item.booking.clone(), admitted.item.sitting.clone());
@@ -212,25 +220,6 @@ async fn move_once(
     };
     context.services.store.write(work).await?;
     judged(context, load(context, id).await?, None).await
-}
-
-/// The status after a move, or the reason why it is not possible.
-pub(crate) fn after(booking: &Booking, wanted: BookingMove) -> Result<BookingStatus, ServiceError> {
-    booking.status.after(wanted).ok_or_else(|| {
-        let reason = match (wanted, booking.status) {
-            (BookingMove::Decide, BookingStatus::Decided) => "The booking is already decided.",
-            (BookingMove::Decide, BookingStatus::RemovedFromList) => {
-                "The booking was removed from the agenda because required papers were missing."
-            }
-            (BookingMove::Decide, _) => "The booking is not on the agenda of its sitting.",
-            (BookingMove::Keep, _) => {
-                "The booking was not removed from the agenda because of missing papers."
-            }
-            (BookingMove::Relocate, _) => "The booking is decided or withdrawn. Create a new one.",
-            _ => "The booking is no longer on its sitting.",
-        };
-        ServiceError::Conflict(reason.into())
-    })
 }
 
 /// Changes a booking, records the audit event, and returns the updated item.

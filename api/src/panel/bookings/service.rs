@@ -2,12 +2,14 @@
 
 use chrono::NaiveDate;
 use permanence_core::contract::Output;
+use permanence_core::panel::Due;
+use permanence_core::panel::places::place;
 use permanence_core::rulebook::{Panel, Policy};
 use permanence_core::{Answer, Code};
 use serde_json::{Map, Value, json};
 
 use super::continuation::{Carried, carried_over, carry_over_in_txn};
-use super::due::{Due, complete_in_txn};
+use super::due::{complete_in_txn, due};
 use super::item::{Item, item_load};
 use super::judgement::Judgement;
 use super::record::{Booking, BookingFilter, BookingStatus};
@@ -22,14 +24,14 @@ use crate::panel::follow_ups::record::FollowUp;
 use crate::panel::follow_ups::service::Origin;
 use crate::panel::follow_ups::store::follow_up_create_in_txn;
 use crate::panel::sittings::places::{
-    MOST_TRIES, Place, check_place_in_txn, join_in_txn, lost_slot, place, places, taken,
+    MOST_TRIES, Place, check_place_in_txn, join_in_txn, lost_slot, places, taken,
 };
 use crate::panel::sittings::record::Sitting;
 use crate::policy::ask::{CouncilContext, refuse_blocked};
 use crate::policy::codes::known_code;
 use crate::policy::fact_sheet::read_sent;
 use crate::service::{Audited, Creation, Fault, Idempotent, ServiceError, Subject};
-use crate::store::ids::{BookingId, CaseId};
+use crate::store::ids::{BookingId, CaseId, ItemId};
 use crate::store::{Conn, Tx};
 
 /// A new booking.
@@ -167,13 +169,20 @@ async fn plan(context: &CouncilContext, new: NewBooking) -> Result<(Judged, Due)
         item_id: None,
         continues_id: new.continues,
     };
-    place(&mut booking, &new.place, &child, &sitting, &mut others)?;
+    place(
+        &mut booking,
+        &new.place,
+        child.case.service.as_deref(),
+        &sitting,
+        &mut others,
+        ItemId::generate(),
+    )?;
     let carried = match new.continues {
         Some(earlier) => carried_over(context, earlier, &booking).await?,
         None => Carried::default(),
     };
     let judged = admit(context, booking, (child, sitting, others), carried).await?;
-    let due = Due::of(&judged.item, &judged.judgement);
+    let due = due(&judged.item, &judged.judgement);
     Ok((judged, due))
 }
 

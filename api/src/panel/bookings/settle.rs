@@ -6,9 +6,10 @@ use std::sync::{Mutex, PoisonError};
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::Code;
 use permanence_core::evaluation::FollowUpKind;
+use permanence_core::panel::Due;
 use permanence_core::rulebook::Policy;
 
-use super::due::{Due, assess, carry_out_in_txn};
+use super::due::{assess, carry_out_in_txn};
 use super::item::{Item, item_load};
 use super::judgement::Judgement;
 use super::record::{Booking, BookingFilter};

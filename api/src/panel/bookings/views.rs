@@ -18,7 +18,6 @@ use crate::external::record::{ExternalRef, refs_in};
 use crate::http::{Created, Operations, Tagged};
 use crate::panel::follow_ups::views::FollowUpView;
 use crate::panel::papers::views::PaperView;
-use crate::panel::sittings::waiting::is_waiting;
 use crate::panel::views::{NamedDayView, texts, time_text};
 use crate::store::ids::DecisionId;
 
@@ -235,7 +234,7 @@ pub(crate) fn operations(booking: &Booking) -> Operations {
         ("submitPaperwork", Right::PanelBook, is_open),
         ("recordLegalAdvice", Right::LegalAdvice, !is_withdrawn),
         ("moveBooking", Right::PanelManage, can(BookingMove::Relocate)),
-        ("withdrawBooking", Right::PanelBook, can(BookingMove::Withdraw) || is_waiting(booking)),
+        ("withdrawBooking", Right::PanelBook, can(BookingMove::Withdraw) || booking.is_waiting()),
         ("deferBooking", Right::PanelDecide, can(BookingMove::Defer)),
         ("adjournBooking", Right::PanelRecord, can(BookingMove::Adjourn)),
         ("overridePaperworkRemoval", Right::PanelDecide, can(BookingMove::Keep)),

@@ -20,7 +20,6 @@ use super::store_list::decision_ids_of_bookings;
 use crate::panel::attendance::quorum::quorum_facts;
 use crate::panel::attendance::record::Attendance;
 use crate::panel::bookings::item::Item;
-use crate::panel::bookings::moves::after;
 use crate::panel::follow_ups::creation::arising;
 use crate::panel::follow_ups::service::Draft;
 use crate::panel::refusal::{Member, refuse};
@@ -67,7 +66,7 @@ pub(crate) async fn judge_item(
     not_before_sitting(decided_on, item.sitting.held_on, today)?;
     check(context, new, decided_on, today)?;
     reviewed_later(new, decided_on)?;
-    after(&item.booking, BookingMove::Decide)?;
+    item.booking.after(BookingMove::Decide)?;
     let policy = context.policy(decided_on)?;
     let quorum = quorum(context, &item, decided_on).await?.answer;
     // Without a quorum the panel can still defer an item.

@@ -11,7 +11,6 @@ use super::service::{Decided, NewDecision, decided_by_whom, held_in_txn, keep};
 use super::store::decision_create_in_txn;
 use crate::panel::bookings::additions::touched_in_txn;
 use crate::panel::bookings::item::Item;
-use crate::panel::bookings::moves::after;
 use crate::panel::bookings::record::{Booking, BookingStatus};
 use crate::panel::bookings::service::load;
 use crate::panel::bookings::store::booking_get;
@@ -86,7 +85,7 @@ async fn plan(
     let on = new.decided_on.unwrap_or(item.sitting.held_on);
     not_before_sitting(on, item.sitting.held_on, today)?;
     check(context, new, on, today)?;
-    after(&item.booking, BookingMove::Decide)?;
+    item.booking.after(BookingMove::Decide)?;
     let judged = quorum(context, &item, on).await?;
     refuse_without_quorum(&judged.answer)?;
     let kind = DecisionKind::Recommendation;

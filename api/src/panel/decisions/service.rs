@@ -15,7 +15,6 @@ use crate::cases::record::Case;
 use crate::cases::store::case_get;
 use crate::panel::attendance::record::Attendance;
 use crate::panel::attendance::store::attendance_list_of_sitting;
-use crate::panel::bookings::moves::after;
 use crate::panel::bookings::record::Booking;
 use crate::panel::bookings::service::load;
 use crate::panel::bookings::store::{booking_get, booking_update_in_txn};
@@ -143,7 +142,7 @@ pub(crate) async fn write_in_txn(
         &attendance_list_of_sitting(tx, &caller.council, sitting_id).await?,
     )?;
     decision_create_in_txn(tx, &caller.council, &decision).await.map_err(decided_already)?;
-    booking.status = after(&booking, BookingMove::Decide)?;
+    booking.status = booking.after(BookingMove::Decide)?;
     booking.status_reason = Some(decision.outcome.to_string());
     booking.updated_at = now;
     let booking =

@@ -12,7 +12,6 @@ use super::recommendation::forget;
 use super::record::{Decision, DecisionKind};
 use super::service::{Decided, NewDecision, get, write_in_txn};
 use super::store::{decision_get, decision_update_in_txn};
-use crate::panel::bookings::moves::after;
 use crate::panel::bookings::service::load;
 use crate::panel::bookings::store::{booking_get, booking_update_in_txn};
 use crate::panel::follow_ups::cancellation::cancel_in_txn;
@@ -66,10 +65,9 @@ pub async fn withdraw(
 ) -> Result<Decided, ServiceError> {
     let decision = load_withdrawable(context, id, &admits).await?;
     let (now, caller) = (context.services.now(), context.caller.clone());
-    let today = context.services.today();
+    let decision = Decision { withdrawn_on: Some(context.services.today()), ..decision };
     let work = async move |tx: &mut Tx| {
         let withdrawal = Withdrawal { reason, corrected_by: None };
-        let decision = Decision { withdrawn_on: Some(today), ..decision };
         withdraw_in_txn(tx, &caller, decision, withdrawal, now).await
     };
     context.services.store.write(work).await?;
@@ -103,7 +101,7 @@ pub async fn correct(
         };
         alone(&new).map_err(|error| error.below("/decision"))?;
         let mut item = load(context, booking_id).await?;
-        item.booking.status = after(&item.booking, BookingMove::Reopen)?;
+        item.booking.status = item.booking.after(BookingMove::Reopen)?;
         // The withdrawal, which comes first, changes the booking once.
         item.booking.version += 1;
         let (item, mut corrected, drafts) =
@@ -186,7 +184,7 @@ async fn withdraw_in_txn(
         if decision.kind == DecisionKind::Recommendation {
             forget(&mut booking)?;
         } else {
-            booking.status = after(&booking, BookingMove::Reopen)?;
+            booking.status = booking.after(BookingMove::Reopen)?;
             booking.status_reason = Some("decision_withdrawn".into());
         }
         booking.updated_at = now;

@@ -1,6 +1,7 @@
 //! Follow-ups: required actions, letters, records and distribution, with responsible roles and due dates, and notices.
 
 use chrono::NaiveDate;
+use permanence_core::panel::Notice;
 use permanence_core::{ClauseId, Code, evaluation};
 use serde_json::{Map, Value, json};
 
@@ -156,16 +157,10 @@ pub(crate) async fn visible(
     if seen { Ok(()) } else { Err(ServiceError::NotFound) }
 }
 
-/// The status of a follow-up as of a day. The same rule applies to all councils: completion on the due date is on time.
+/// The status of a follow-up as of a day.
 #[must_use]
 pub fn standing(follow_up: &FollowUp, as_of: NaiveDate) -> &'static str {
-    match (follow_up.status, follow_up.due_on, follow_up.completed_on) {
-        (FollowUpState::Cancelled, ..) => "cancelled",
-        (FollowUpState::Completed, Some(due), Some(done)) if done > due => "completed_late",
-        (FollowUpState::Completed, ..) => "completed_on_time",
-        (FollowUpState::Open, Some(due), _) if as_of > due => "overdue",
-        (FollowUpState::Open, ..) => "open",
-    }
+    follow_up.status_on(as_of).as_str()
 }
 
 impl Audited for FollowUp {
@@ -182,12 +177,13 @@ impl Audited for FollowUp {
 /// Builds the notices for a follow-up of that kind, one for each role that receives it.
 #[must_use]
 pub(crate) fn notices(one: &evaluation::FollowUp, due_on: Option<NaiveDate>) -> Vec<Draft> {
-    let about = || Value::Object(one.details.clone());
-    let draft = |to| notice(one.code.clone(), to, due_on, one.clauses.clone(), about());
-    if one.to.is_empty() {
-        return vec![draft(None)];
+    Notice::all(one, due_on).into_iter().map(Draft::from).collect()
+}
+
+impl From<Notice> for Draft {
+    fn from(one: Notice) -> Self {
+        notice(one.code, one.to, one.due_on, one.clauses, Value::Object(one.details))
     }
-    one.to.iter().cloned().map(|role| draft(Some(role))).collect()
 }
 
 /// Builds a notice about an item.

@@ -4,34 +4,19 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_core::contract::code::{MINUTES, RATIFY};
 use permanence_core::life_cycle::FollowUpMove;
+pub use permanence_core::panel::FollowUpStatus;
 use serde_json::Value;
 use uuid::Uuid;
 
 use super::judgement::is_approved;
 use super::management::is_cancellable;
 use super::record::{FollowUp, FollowUpKind, FollowUpState};
-use super::service::standing;
 use crate::auth::Right;
 use crate::cases::record::Case;
 use crate::cases::views::ChildName;
 use crate::http::{ETag, Operations};
 use crate::panel::people::names::Names;
 use crate::panel::views::texts;
-
-/// Status of a follow-up as of a day. Completion on the due date is on time.
-#[dto(code)]
-pub enum FollowUpStatus {
-    /// Not completed; not past the due date.
-    Open,
-    /// Not completed; past the due date.
-    Overdue,
-    /// Completed on time, or without a due date.
-    CompletedOnTime,
-    /// Completed after the due date.
-    CompletedLate,
-    /// Cancelled.
-    Cancelled,
-}
 
 /// A follow-up of a decision, or a notice.
 #[dto]
@@ -116,13 +101,7 @@ impl FollowUpView {
             decision_id: follow_up.decision_id.map(Uuid::from),
             responsible_role: follow_up.responsible_role.as_ref().map(ToString::to_string),
             due_on: follow_up.due_on,
-            status: match standing(follow_up, today) {
-                "overdue" => FollowUpStatus::Overdue,
-                "completed_on_time" => FollowUpStatus::CompletedOnTime,
-                "completed_late" => FollowUpStatus::CompletedLate,
-                "cancelled" => FollowUpStatus::Cancelled,
-                _ => FollowUpStatus::Open,
-            },
+            status: follow_up.status_on(today),
             completed_on: follow_up.completed_on,
             completed_by: follow_up.completed_by.clone(),
             clauses: texts(&follow_up.clauses),

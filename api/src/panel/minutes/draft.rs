@@ -10,7 +10,6 @@ use crate::cases::record::Case;
 use crate::cases::store_list::case_list_by_ids;
 use crate::panel::attendance::service::{Attended, of_sitting};
 use crate::panel::bookings::adjournment::adjournments;
-use crate::panel::bookings::item::chaired_by;
 use crate::panel::bookings::lists::{decisions_of, running_order};
 use crate::panel::bookings::record::{Booking, BookingStatus};
 use crate::panel::bookings::store::booking_list_of_sitting;
@@ -20,7 +19,7 @@ use crate::panel::decisions::store::decision_get;
 use crate::panel::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::panel::follow_ups::store::follow_up_list_of_decision;
 use crate::panel::people::names::Names;
-use crate::panel::sittings::record::{Sitting, apologies};
+use crate::panel::sittings::record::Sitting;
 use crate::policy::ask::CouncilContext;
 use crate::policy::codes::label;
 use crate::service::ServiceError;
@@ -56,12 +55,13 @@ pub(super) async fn drafted(
             role: entry.role.clone(),
             name: attended.names.get(&entry.id).cloned(),
         });
-    let references = apologies(sitting).into_iter().filter_map(|one| one.person_ref);
+    let references = sitting.apologies().into_iter().filter_map(|one| one.person_ref);
     let away = Names::load(context, [], [], references).await?;
     let content = MinutesContent {
-        chair: chaired_by(sitting, None).or_else(|| sitting.chair_role.clone()),
+        chair: sitting.chaired_by(None).or_else(|| sitting.chair_role.clone()),
         present: present.collect(),
-        apologies: apologies(sitting)
+        apologies: sitting
+            .apologies()
             .into_iter()
             .map(|one| MinutesPerson {
                 name: one.person_ref.and_then(|who| away.by_reference(&who).map(str::to_owned)),

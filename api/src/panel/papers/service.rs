@@ -4,6 +4,7 @@
 use chrono::{DateTime, Utc};
 use permanence_core::contract::fact;
 use permanence_core::life_cycle::BookingMove;
+use permanence_core::panel::Due;
 use permanence_core::{Capability, Code};
 use serde_json::json;
 
@@ -12,8 +13,8 @@ use super::store::paper_create_in_txn;
 use crate::external::record::{ExternalRef, ReferredKind, refs_in, set_refs};
 use crate::external::service::claim_in_txn;
 use crate::panel::bookings::additions::{added_in_txn, current_in_txn};
-use crate::panel::bookings::due::{Due, assess, complete_in_txn};
-use crate::panel::bookings::moves::{after, change};
+use crate::panel::bookings::due::{assess, complete_in_txn};
+use crate::panel::bookings::moves::change;
 use crate::panel::bookings::record::{Booking, BookingStatus};
 use crate::panel::bookings::service::{Judged, judged, load, load_as_stored};
 use crate::panel::refusal::{Member, refuse};
@@ -181,7 +182,7 @@ pub async fn keep_on_list(
     if !admits(item.booking.version) {
         return Err(ServiceError::Stale);
     }
-    after(&item.booking, BookingMove::Keep)?;
+    item.booking.after(BookingMove::Keep)?;
     let today = context.services.today();
     let policy = context.policy(today)?;
     known_code(policy, "roles", "/requestedBy", &keeping.requested_by)?;
@@ -202,7 +203,7 @@ pub async fn keep_on_list(
         "edition": answer.edition,
     });
     let item = change(context, item, admits, keeping.reason, move |booking| {
-        booking.status = after(booking, BookingMove::Keep)?;
+        booking.status = booking.after(BookingMove::Keep)?;
         booking.maintained_by_chair = true;
         booking.note("maintained", maintained);
         Ok(())

@@ -8,7 +8,6 @@ use super::deadlines::{Draft, is_off_pattern, judge};
 use super::dependents::{
     cancel_old_notices_in_txn, due_days, keep_due_days_in_txn, shift_slots_in_txn,
 };
-use super::hours::SessionSettings;
 use super::ratifications::follow_calendar_in_txn;
 use super::record::{Sitting, SittingStatus};
 use super::reinstatement::defer_in_txn;
@@ -21,6 +20,7 @@ use crate::policy::codes::known_code;
 use crate::service::ServiceError;
 use crate::store::ids::SittingId;
 use crate::store::{StoreError, Tx};
+use permanence_core::panel::SessionSettings;
 
 /// Changes to a sitting: `None` keeps a member, `Some(None)` clears it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

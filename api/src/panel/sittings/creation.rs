@@ -3,13 +3,13 @@
 use chrono::{NaiveDate, NaiveTime};
 use permanence_core::calendar::{Pattern, Period};
 use permanence_core::contract::fact;
+use permanence_core::panel::{SessionSettings, sessions_of};
 use permanence_core::rulebook::Panel;
 use permanence_core::{Capability, Code};
 use serde_json::json;
 
 use super::calendar::{Unknown, clash_in_txn, known_days};
 use super::deadlines::{Draft, is_off_pattern, judge};
-use super::hours::{SessionSettings, sessions_of};
 use super::record::{Sitting, SittingStatus};
 use super::store::sitting_create_in_txn;
 use super::store_days::{sitting_day_add_in_txn, sitting_days_lock_in_txn};

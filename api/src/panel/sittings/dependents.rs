@@ -1,12 +1,11 @@
 //! What moves with a sitting: the due dates of open follow-ups, and the slots of its bookings.
 
 use chrono::{DateTime, NaiveDate, Utc};
+use permanence_core::panel::Hours;
 
-use super::hours::Hours;
 use super::record::Sitting;
 use crate::cases::record::CaseScope;
 use crate::panel::bookings::item::item_load;
-use crate::panel::bookings::record::{Booking, BookingStatus};
 use crate::panel::bookings::store::{booking_list_of_sitting, booking_update_in_txn};
 use crate::panel::follow_ups::cancellation::cancel_notices_in_txn;
 use crate::panel::follow_ups::creation::asked_for;
@@ -41,7 +40,7 @@ pub(crate) async fn due_days(
             for booking in booking_list_of_sitting(conn, &council, id).await? {
                 let mut open = follow_up_list_of_booking(conn, &council, booking.id).await?;
                 open.retain(is_open_since_booking);
-                if !is_standing(&booking) || open.is_empty() {
+                if !booking.is_active() || open.is_empty() {
                     continue;
                 }
                 if let Some(item) = item_load(conn, &council, &scope, booking.id).await? {
@@ -99,7 +98,7 @@ pub(crate) async fn cancel_old_notices_in_txn(
     moved: &Sitting,
 ) -> Result<(), ServiceError> {
     for booking in booking_list_of_sitting(tx, &caller.council, moved.id).await? {
-        if is_standing(&booking) {
+        if booking.is_active() {
             let (because, now) = ("sitting_moved", moved.updated_at);
             cancel_notices_in_txn(tx, caller, &booking, because, now).await?;
         }
@@ -121,7 +120,7 @@ pub(crate) async fn shift_slots_in_txn(
     let mut shifted = Vec::new();
     let mut outside = 0;
     for mut booking in booking_list_of_sitting(tx, &caller.council, after.id).await? {
-        let Some(start) = booking.slot_starts_at.filter(|_| is_standing(&booking)) else {
+        let Some(start) = booking.slot_starts_at.filter(|_| booking.is_active()) else {
             continue;
         };
         let hours =
@@ -156,11 +155,6 @@ pub(crate) async fn shift_slots_in_txn(
         caller.record(tx, now, &kept.ok_or(ServiceError::Stale)?, why.clone())?;
     }
     Ok(())
-}
-
-/// Whether a booking is still on its sitting and not decided.
-pub(crate) fn is_standing(booking: &Booking) -> bool {
-    matches!(booking.status, BookingStatus::Listed | BookingStatus::RemovedFromList)
 }
 
 /// The due dates of follow-ups of a decision depend on the decision, not on the sitting.

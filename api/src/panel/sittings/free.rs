@@ -2,10 +2,10 @@
 
 use chrono::{NaiveDate, NaiveTime};
 use permanence_core::Code;
+use permanence_core::panel::Hours;
+use permanence_core::panel::places::{free_slots, places_left};
 use permanence_core::rulebook::{Panel, Policy};
 
-use super::hours::Hours;
-use super::places::{free_slots, places_left, right_session};
 use super::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use super::store::sitting_list;
 use crate::panel::bookings::record::Booking;
@@ -66,7 +66,7 @@ impl Wanted {
         policy: &Policy,
     ) -> Option<FreeSitting> {
         sitting.know_parts_of_day(policy);
-        let session = right_session(&sitting, &self.request_type, self.service.as_deref());
+        let session = sitting.session_for(&self.request_type, self.service.as_deref());
         if session.is_none() && !sitting.sessions.is_empty() {
             return None;
         }

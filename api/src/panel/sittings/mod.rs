@@ -6,7 +6,6 @@ pub mod creation;
 pub mod deadlines;
 pub(crate) mod dependents;
 pub mod free;
-pub(crate) mod hours;
 pub mod page;
 pub mod places;
 pub(crate) mod ratifications;

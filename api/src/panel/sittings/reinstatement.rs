@@ -3,7 +3,6 @@
 use permanence_core::life_cycle::BookingMove;
 
 use super::calendar::{Unknown, clash_in_txn};
-use super::dependents::is_standing;
 use super::ratifications::follow_calendar_in_txn;
 use super::record::{Sitting, SittingStatus};
 use super::service::{Admits, get};
@@ -11,7 +10,6 @@ use super::store::{sitting_lock_in_txn, sitting_update_in_txn};
 use super::waiting::fill_places_in_txn;
 use crate::cases::record::{CaseScope, CaseStatus};
 use crate::cases::store::case_get;
-use crate::panel::bookings::moves::after;
 use crate::panel::bookings::record::{Booking, BookingFilter, BookingStatus};
 use crate::panel::bookings::store::{booking_list, booking_list_of_sitting, booking_update_in_txn};
 use crate::panel::follow_ups::cancellation::cancel_notices_in_txn;
@@ -86,8 +84,8 @@ pub(crate) async fn defer_in_txn(
 ) -> Result<(), ServiceError> {
     let now = cancelled.updated_at;
     let bookings = booking_list_of_sitting(tx, &caller.council, cancelled.id).await?;
-    for mut booking in bookings.into_iter().filter(is_standing) {
-        booking.status = after(&booking, BookingMove::Defer)?;
+    for mut booking in bookings.into_iter().filter(Booking::is_active) {
+        booking.status = booking.after(BookingMove::Defer)?;
         booking.status_reason = Some(CANCELLED.into());
         booking.updated_at = now;
         let kept = booking_update_in_txn(tx, &caller.council, booking).await?;
@@ -121,7 +119,7 @@ async fn put_back(
         return Ok(None);
     }
     // If papers are missing, the due work takes it off the list again.
-    booking.status = after(&booking, BookingMove::Relocate)?;
+    booking.status = booking.after(BookingMove::Relocate)?;
     booking.status_reason = None;
     Ok(Some(booking))
 }

@@ -8,7 +8,7 @@ use serde_json::Value;
 use uuid::Uuid;
 
 use super::creation::SittingsMade;
-use super::record::{Sitting, SittingStatus, apologies};
+use super::record::{Sitting, SittingStatus};
 use super::views_sessions::SessionView;
 use crate::auth::Right;
 use crate::http::{About, Operations, Tagged};
@@ -311,7 +311,7 @@ impl SittingDetail {
                 .map(|entry| AttendanceView::new(&entry, attended.names.get(&entry.id)))
                 .collect(),
             booking_quorum: items.map(BookingQuorumView::from).collect(),
-            apologies: apologies(&attended.sitting).into_iter().map(Into::into).collect(),
+            apologies: attended.sitting.apologies().into_iter().map(Into::into).collect(),
             quorum: attended
                 .quorum
                 .iter()

@@ -2,10 +2,10 @@
 
 use permanence_api_macros::dto;
 
-use super::hours::SessionSettings;
 use super::record::SittingSession;
 use crate::http::Reply;
 use crate::panel::views::{code, texts, time, time_text};
+use permanence_core::panel::SessionSettings;
 
 /// A session of a sitting.
 #[dto]

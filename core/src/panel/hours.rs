@@ -1,11 +1,12 @@
 //! When a sitting and its sessions are open, how many items they hear, and how long a slot is.
 
 use chrono::{NaiveTime, TimeDelta};
-use permanence_core::Code;
-use permanence_core::rulebook::{Panel, Policy};
 
-use super::record::{Sitting, SittingSession};
-use crate::service::{Fault, ServiceError};
+use super::{Sitting, SittingSession};
+use crate::code::Code;
+use crate::ids::Ids;
+use crate::rejection::{Fault, Rejection};
+use crate::rulebook::{Panel, Policy, Session};
 
 /// Settings of one session. A member that is `None` has the value of the policy, or none.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -24,22 +25,22 @@ pub struct SessionSettings {
 
 /// The time of a sitting, or of one of its sessions, and the length of its slots.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Hours {
+pub struct Hours {
     /// The earliest slot that is filled automatically.
-    pub(crate) first: Option<NaiveTime>,
+    pub first: Option<NaiveTime>,
     /// Start of the sitting: no slot begins earlier.
     opens_at: Option<NaiveTime>,
     /// End of the sitting or session: no slot ends later.
-    pub(crate) closes_at: Option<NaiveTime>,
+    pub closes_at: Option<NaiveTime>,
     /// Slots that are filled automatically start before this time.
-    pub(crate) starts_before: Option<NaiveTime>,
+    pub starts_before: Option<NaiveTime>,
     /// Length of a slot.
-    pub(crate) slot: Option<TimeDelta>,
+    pub slot: Option<TimeDelta>,
 }
 
 impl Hours {
     /// The hours of a session; without one, those of the whole sitting.
-    pub(crate) fn of(sitting: &Sitting, session: Option<&SittingSession>) -> Self {
+    pub fn of<I: Ids>(sitting: &Sitting<I>, session: Option<&SittingSession>) -> Self {
         let own = session.and_then(|session| session.ends_at);
         let minutes = session.and_then(|session| session.slot_minutes).or(sitting.slot_minutes);
         Self {
@@ -52,14 +53,14 @@ impl Hours {
     }
 
     /// Rejects a slot outside these hours. `end_given` tells which member of the request is wrong.
-    pub(crate) fn check(
+    pub fn check(
         &self,
         start: NaiveTime,
         end: Option<NaiveTime>,
         end_given: bool,
-    ) -> Result<(), ServiceError> {
+    ) -> Result<(), Rejection> {
         let outside = |pointer: &str, message: String| {
-            Err(ServiceError::invalid(pointer, "outside_the_sitting", message))
+            Err(Rejection::invalid(pointer, "outside_the_sitting", message))
         };
         if let Some(opens_at) = self.opens_at.filter(|opens_at| start < *opens_at) {
             let message = format!("The sitting starts at {}.", opens_at.format("%H:%M"));
@@ -81,17 +82,17 @@ impl Hours {
     }
 
     /// Whether slots can be filled automatically: their start and length are known.
-    pub(crate) fn has_slots(&self) -> bool {
+    pub fn has_slots(&self) -> bool {
         self.first.is_some() && self.slot.is_some_and(|slot| slot > TimeDelta::zero())
     }
 
     /// Whether the last slot is known.
-    pub(crate) fn ends(&self) -> bool {
+    pub fn ends(&self) -> bool {
         self.closes_at.or(self.starts_before).is_some()
     }
 
     /// All slots from the first to the last. Without an end time there are slots until midnight.
-    pub(crate) fn slots(self) -> impl Iterator<Item = (NaiveTime, NaiveTime)> {
+    pub fn slots(self) -> impl Iterator<Item = (NaiveTime, NaiveTime)> {
         let mut next = self.first.zip(self.slot.filter(|slot| *slot > TimeDelta::zero()));
         std::iter::from_fn(move || {
             let (start, slot) = next?;
@@ -106,8 +107,8 @@ impl Hours {
 }
 
 /// The sessions of a panel as its policy describes them.
-pub(crate) fn sessions_of(panel: &Panel) -> Vec<SittingSession> {
-    let session = |session: &permanence_core::rulebook::Session| SittingSession {
+pub fn sessions_of(panel: &Panel) -> Vec<SittingSession> {
+    let session = |session: &Session| SittingSession {
         session: session.code.clone(),
         request_types: session.request_types.clone(),
         services: session.services.clone(),
@@ -122,20 +123,15 @@ pub(crate) fn sessions_of(panel: &Panel) -> Vec<SittingSession> {
     panel.sessions.iter().map(session).collect()
 }
 
-impl Sitting {
-    /// The session with this code.
-    pub(crate) fn session(&self, code: Option<&Code>) -> Option<&SittingSession> {
-        self.sessions.iter().find(|session| Some(&session.session) == code)
-    }
-
+impl<I: Ids> Sitting<I> {
     /// Adds the part of the day in which slots start to sessions that were stored without it.
-    pub(crate) fn know_parts_of_day(&mut self, policy: &Policy) {
+    pub fn know_parts_of_day(&mut self, policy: &Policy) {
         let usual = policy.panel(Some(self.panel.as_str())).map(sessions_of).unwrap_or_default();
         self.share_parts_of_day(&usual);
     }
 
     /// Takes the part of the day of each session from another list of them, where it is missing.
-    pub(crate) fn share_parts_of_day(&mut self, usual: &[SittingSession]) {
+    pub fn share_parts_of_day(&mut self, usual: &[SittingSession]) {
         for own in self.sessions.iter_mut().filter(|own| own.starts_before.is_none()) {
             let usual = usual.iter().find(|usual| usual.session == own.session);
             own.starts_before = usual.and_then(|usual| usual.starts_before);
@@ -145,12 +141,12 @@ impl Sitting {
     /// Applies the settings of sessions; a setting that is not given returns to the value of the policy.
     ///
     /// # Errors
-    /// [`ServiceError::Invalid`] with every unknown or repeated session, and the errors of [`Sitting::wrong_hours`].
-    pub(crate) fn set_sessions(
+    /// [`Rejection::Invalid`] with every unknown or repeated session, and every time that is out of order.
+    pub fn set_sessions(
         &mut self,
         settings: &[SessionSettings],
         panel: Option<&Panel>,
-    ) -> Result<(), ServiceError> {
+    ) -> Result<(), Rejection> {
         let usual = panel.map(sessions_of).unwrap_or_default();
         let mut faults = Vec::new();
         for (index, set) in settings.iter().enumerate() {
@@ -175,7 +171,7 @@ impl Sitting {
             own.slot_minutes = set.slot_minutes.or(usual.and_then(|usual| usual.slot_minutes));
         }
         faults.extend(self.wrong_hours(settings));
-        if faults.is_empty() { Ok(()) } else { Err(ServiceError::Invalid(faults)) }
+        if faults.is_empty() { Ok(()) } else { Err(Rejection::Invalid(faults)) }
     }
 
     /// A sitting or session that does not end after it starts, and sessions outside their sitting.

@@ -1,0 +1,122 @@
+//! The attendance of one person at a sitting.
+
+use chrono::{DateTime, Utc};
+use serde::{Deserialize, Serialize};
+
+use crate::code::Code;
+use crate::codes::codes;
+use crate::ids::Ids;
+
+codes! {
+    Capacity: "Capacity in which a person attends.";
+    Member = "member": "Member of the panel.",
+    Substitute = "substitute": "Substitute for a member.",
+    Presenter = "presenter": "Presents a case.",
+    Observer = "observer": "Observer.",
+}
+
+/// A person's attendance at a sitting. The audit log stores its JSON form.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", bound = "")]
+pub struct Attendance<I: Ids> {
+    /// Unique id.
+    pub id: I::Attendance,
+    /// Id of the sitting.
+    pub sitting_id: I::Sitting,
+    /// Id of the only booking that the person attends for; `None` for all.
+    pub booking_id: Option<I::Booking>,
+    /// Role of the person.
+    pub role: Code,
+    /// How the person takes part, for example remotely.
+    pub mode: Option<Code>,
+    /// Capacity.
+    pub capacity: Capacity,
+    /// The council's id for the person.
+    pub person_ref: Option<String>,
+    /// Role that the person substitutes for.
+    pub substitute_for: Option<Code>,
+    /// Further details.
+    pub details: serde_json::Value,
+    /// Version, starting at 1; each change increments it.
+    pub version: i64,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}
+
+/// An interest that a person declared in an item.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", bound = "")]
+pub struct Interest<I: Ids> {
+    /// Id of the booking.
+    pub booking_id: I::Booking,
+    /// The interest, in words.
+    pub interest: String,
+    /// Whether the person stands down for the item, so that they do not count for its quorum.
+    pub stands_down: bool,
+}
+
+/// The apologies of a person who does not attend.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Apology {
+    /// Role of the person.
+    pub role: Code,
+    /// The council's id for the person.
+    pub person_ref: Option<String>,
+    /// Reason.
+    pub reason: Option<String>,
+}
+
+impl<I: Ids> Attendance<I> {
+    /// Interests that the person declared.
+    pub fn interests(&self) -> Vec<Interest<I>> {
+        let all = self.details.get("interests").cloned().unwrap_or_default();
+        serde_json::from_value(all).unwrap_or_default()
+    }
+
+    /// Whether the person takes part in an item.
+    pub fn is_for(&self, booking: I::Booking) -> bool {
+        let stands_down = |one: &Interest<I>| one.booking_id == booking && one.stands_down;
+        !self.is_absent()
+            && self.booking_id.is_none_or(|id| id == booking)
+            && !self.interests().iter().any(stands_down)
+    }
+
+    /// Replaces the interests that the person declared.
+    pub fn set_interests(&mut self, interests: &[Interest<I>]) {
+        if let Some(details) = self.details.as_object_mut() {
+            details.insert("interests".to_owned(), serde_json::json!(interests));
+        }
+    }
+
+    /// The bookings that the entry names.
+    pub fn bookings(&self) -> impl Iterator<Item = I::Booking> + use<I> {
+        self.interests().into_iter().map(|interest| interest.booking_id).chain(self.booking_id)
+    }
+
+    /// The entry without its interests in other bookings than these; `None` if it is for another booking.
+    pub fn limited_to(&self, is_wanted: impl Fn(I::Booking) -> bool) -> Option<Self> {
+        let mut entry = self.booking_id.is_none_or(&is_wanted).then(|| self.clone())?;
+        let mut interests = self.interests();
+        interests.retain(|interest| is_wanted(interest.booking_id));
+        entry.set_interests(&interests);
+        Some(entry)
+    }
+
+    /// Whether the person was taken off the list, and the entry only keeps an interest.
+    pub fn is_absent(&self) -> bool {
+        self.details.get("absent").is_some()
+    }
+
+    /// The person's reference, also if they are absent.
+    pub fn person(&self) -> Option<&str> {
+        self.person_ref.as_deref().or_else(|| self.details.pointer("/absent/personRef")?.as_str())
+    }
+
+    /// Id of the panel member, if recorded.
+    pub fn member_id(&self) -> Option<I::Member> {
+        serde_json::from_value(self.details.get("memberId")?.clone()).ok()
+    }
+}

@@ -1,0 +1,119 @@
+//! What follows from a booking or a decision: an action, a letter, a record, a distribution or a notice.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use serde::{Deserialize, Serialize};
+
+use crate::code::{ClauseId, Code};
+use crate::codes::codes;
+use crate::evaluation;
+use crate::ids::Ids;
+use crate::life_cycle::{FollowUpMove, LifeCycle};
+
+codes! {
+    FollowUpKind: "Kind of follow-up.";
+    Action = "action": "An action to carry out.",
+    Letter = "letter": "A letter to send.",
+    Record = "record": "A record to create in the case management system.",
+    Distribution = "distribution": "A document to distribute.",
+    Notice = "notice": "A notice to send, such as a reminder.",
+}
+
+impl From<evaluation::FollowUpKind> for FollowUpKind {
+    fn from(kind: evaluation::FollowUpKind) -> Self {
+        match kind {
+            evaluation::FollowUpKind::Action => Self::Action,
+            evaluation::FollowUpKind::Letter => Self::Letter,
+            evaluation::FollowUpKind::Record => Self::Record,
+            evaluation::FollowUpKind::Distribution => Self::Distribution,
+            evaluation::FollowUpKind::Notice => Self::Notice,
+        }
+    }
+}
+
+codes! {
+    FollowUpState: "Status of a follow-up.";
+    Open = "open": "Not completed.",
+    Completed = "completed": "Completed.",
+    Cancelled = "cancelled": "Cancelled.",
+}
+
+impl FollowUpState {
+    /// The status after a move; `None` if the move is not possible.
+    pub fn after(self, wanted: FollowUpMove) -> Option<Self> {
+        LifeCycle::after(self, wanted)
+    }
+}
+
+codes! {
+    FollowUpStatus: "Status of a follow-up as of a day. Completion on the due date is on time.";
+    Open = "open": "Not completed; not past the due date.",
+    Overdue = "overdue": "Not completed; past the due date.",
+    CompletedOnTime = "completed_on_time": "Completed on time, or without a due date.",
+    CompletedLate = "completed_late": "Completed after the due date.",
+    Cancelled = "cancelled": "Cancelled.",
+}
+
+/// A follow-up. The audit log stores its JSON form.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", bound = "")]
+pub struct FollowUp<I: Ids> {
+    /// Unique id.
+    pub id: I::FollowUp,
+    /// Kind of follow-up.
+    pub kind: FollowUpKind,
+    /// What is required, a code.
+    pub code: Code,
+    /// Id of the case.
+    pub case_id: Option<I::Case>,
+    /// Id of the booking.
+    pub booking_id: Option<I::Booking>,
+    /// Id of the sitting.
+    pub sitting_id: Option<I::Sitting>,
+    /// Id of the decision that required the follow-up.
+    pub decision_id: Option<I::Decision>,
+    /// Role responsible for it.
+    pub responsible_role: Option<Code>,
+    /// Due date.
+    pub due_on: Option<NaiveDate>,
+    /// Due date for sorting; 31 December 9999 if there is none.
+    pub due_key: NaiveDate,
+    /// Id of the person who does it.
+    #[serde(default)]
+    pub assignee_id: Option<I::Person>,
+    /// Date on which that person or role is reminded.
+    #[serde(default)]
+    pub remind_on: Option<NaiveDate>,
+    /// Date of completion.
+    pub completed_on: Option<NaiveDate>,
+    /// User who completed it.
+    pub completed_by: Option<String>,
+    /// Status.
+    pub status: FollowUpState,
+    /// Clauses that require it.
+    pub clauses: Vec<ClauseId>,
+    /// Further details from the policy.
+    pub details: serde_json::Value,
+    /// Note added at completion.
+    pub note: Option<String>,
+    /// Version, starting at 1; each change increments it.
+    pub version: i64,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}
+
+impl<I: Ids> FollowUp<I> {
+    /// Its status as of a day. The same rule applies to all councils.
+    pub fn status_on(&self, day: NaiveDate) -> FollowUpStatus {
+        match (self.status, self.due_on, self.completed_on) {
+            (FollowUpState::Cancelled, ..) => FollowUpStatus::Cancelled,
+            (FollowUpState::Completed, Some(due), Some(done)) if done > due => {
+                FollowUpStatus::CompletedLate
+            }
+            (FollowUpState::Completed, ..) => FollowUpStatus::CompletedOnTime,
+            (FollowUpState::Open, Some(due), _) if day > due => FollowUpStatus::Overdue,
+            (FollowUpState::Open, ..) => FollowUpStatus::Open,
+        }
+    }
+}

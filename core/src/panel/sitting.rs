@@ -1,0 +1,135 @@
+//! A day of a panel, with its sessions.
+
+use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use super::Apology;
+use crate::code::Code;
+use crate::codes::codes;
+use crate::ids::Ids;
+use crate::rejection::Rejection;
+
+codes! {
+    SittingStatus: "Status of a sitting.";
+    Scheduled = "scheduled": "Planned.",
+    Cancelled = "cancelled": "Cancelled.",
+    Held = "held": "Took place.",
+    Skipped = "skipped": "Left out of the pattern because of a bank holiday.",
+}
+
+/// A session: a part of a sitting with its own types of request.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct SittingSession {
+    /// Code of the session.
+    pub session: Code,
+    /// Types of request that the session hears.
+    pub request_types: Vec<Code>,
+    /// Services whose cases the session hears; all if empty.
+    pub services: Vec<Code>,
+    /// Role that chairs the session.
+    pub chair_role: Option<Code>,
+    /// Whether the chair is assumed because the policy does not name one.
+    pub chair_assumed: bool,
+    /// Length of a slot, in minutes.
+    pub slot_minutes: Option<u16>,
+    /// Start time.
+    pub starts_at: Option<NaiveTime>,
+    /// End time.
+    #[serde(default)]
+    pub ends_at: Option<NaiveTime>,
+    /// Time before which slots start, if the policy gives a part of the day.
+    #[serde(default)]
+    pub starts_before: Option<NaiveTime>,
+    /// Maximum number of cases, if the council has set one.
+    pub capacity: Option<u16>,
+}
+
+/// A sitting of a panel. The audit log stores its JSON form.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", bound = "")]
+pub struct Sitting<I: Ids> {
+    /// Unique id.
+    pub id: I::Sitting,
+    /// Panel.
+    pub panel: Code,
+    /// Date.
+    pub held_on: NaiveDate,
+    /// Start time, in local time.
+    pub starts_at: Option<NaiveTime>,
+    /// End time, in local time.
+    pub ends_at: Option<NaiveTime>,
+    /// Sessions; empty if the panel has none.
+    pub sessions: Vec<SittingSession>,
+    /// Maximum number of cases, if the council has set one.
+    #[serde(default)]
+    pub capacity: Option<u16>,
+    /// Length of a slot in minutes where the session has none of its own.
+    #[serde(default)]
+    pub slot_minutes: Option<u16>,
+    /// Role that chairs sessions without a chair of their own.
+    pub chair_role: Option<Code>,
+    /// Venue.
+    pub location: Option<String>,
+    /// Status.
+    pub status: SittingStatus,
+    /// Whether the sitting does not fit the panel's pattern.
+    pub off_pattern: bool,
+    /// Reason for creating, moving or cancelling the sitting.
+    pub off_pattern_reason: Option<String>,
+    /// Previous date, if the sitting was moved.
+    pub moved_from: Option<NaiveDate>,
+    /// Deadlines and findings of the policy, computed when the sitting was created or last changed.
+    pub deadlines: serde_json::Value,
+    /// Further details.
+    pub details: serde_json::Value,
+    /// Version, starting at 1; each change increments it.
+    pub version: i64,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}
+
+impl<I: Ids> Sitting<I> {
+    /// The session with this code.
+    pub fn session(&self, code: Option<&Code>) -> Option<&SittingSession> {
+        self.sessions.iter().find(|session| Some(&session.session) == code)
+    }
+
+    /// The first session that hears this type of request from this service; otherwise the first that hears this type of
+    /// request.
+    pub fn session_for(&self, kind: &Code, service: Option<&str>) -> Option<&SittingSession> {
+        let hears = |session: &&SittingSession| session.request_types.contains(kind);
+        let of_service = |session: &&SittingSession| {
+            session.services.is_empty()
+                || service.is_some_and(|service| session.services.iter().any(|own| own == service))
+        };
+        let mut fitting = self.sessions.iter().filter(hears);
+        fitting.clone().find(of_service).or_else(|| fitting.next())
+    }
+
+    /// A sitting accepts bookings until the end of its day, also after its attendance was recorded.
+    pub fn takes_bookings(&self, today: NaiveDate) -> Result<(), Rejection> {
+        match self.status {
+            SittingStatus::Scheduled => Ok(()),
+            SittingStatus::Held if self.held_on == today => Ok(()),
+            _ => Err(Rejection::Conflict("The sitting is over or cancelled. Choose another one.")),
+        }
+    }
+
+    /// The role that chaired it, or one of its sessions.
+    pub fn chaired_by(&self, session: Option<&Code>) -> Option<Code> {
+        let chairs = self.details.get("chairs");
+        let own = session.and_then(|session| chairs?.get(session.as_str())?.as_str());
+        let all = self.details.get("chair").and_then(Value::as_str);
+        own.or(all).and_then(|text| Code::new(text).ok())
+    }
+
+    /// The people who sent their apologies.
+    pub fn apologies(&self) -> Vec<Apology> {
+        let all = self.details.get("apologies").cloned().unwrap_or_default();
+        serde_json::from_value(all).unwrap_or_default()
+    }
+}
