@@ -56,7 +56,8 @@ pub fn back_up(
     out: &mut impl Write,
 ) -> Result<(), Failure> {
     let database = file_of(config)?;
-    let folder = &options.folder;
+    // Without a slash at its end, which would put the unfinished backup inside the folder.
+    let folder = &options.folder.components().collect::<PathBuf>();
     if folder.exists() {
         return Err(format!("{} exists; a backup needs a new folder", folder.display()).into());
     }
@@ -65,6 +66,7 @@ pub fn back_up(
     if unfinished.exists() {
         fs::remove_dir_all(&unfinished)?;
     }
+    let _unfinished = copies::Unfinished(unfinished.clone());
     private_folder(&unfinished.join(READS))?;
     // The server can remove a journal whose lines are in the database. An open file stays complete.
     let before = journals(&config.database.reads_folder())?;

@@ -14,6 +14,17 @@ use diesel::{Connection as _, RunQueryDsl as _, SqliteConnection};
 use super::StoreError;
 use super::sqlite::{self, RESTORED, SqliteConn};
 
+/// A file or folder in which a copy is prepared. It is removed with this value, unless it has got its final name by then.
+pub(crate) struct Unfinished(pub(crate) PathBuf);
+
+impl Drop for Unfinished {
+    fn drop(&mut self) {
+        let path = &self.0;
+        // The command already fails with the first error, and its next run replaces what is left.
+        drop(if path.is_dir() { std::fs::remove_dir_all(path) } else { remove_file(path) });
+    }
+}
+
 /// Writes the state of the database at this moment to a new file. Neither readers nor writers wait.
 ///
 /// # Errors
@@ -54,9 +65,11 @@ pub fn check(copy: &Path) -> Result<(), StoreError> {
 ///
 /// # Errors
 ///
-/// [`StoreError::Busy`] if a program uses the database; file errors. After an error the former database is still in its place.
+/// [`StoreError::Busy`] if a program uses the database; file errors. After an error the former database is still in its place,
+/// and no further copy is left.
 pub fn put_back(copy: &Path, database: &Path, aside: &Path) -> Result<Option<PathBuf>, StoreError> {
     let fresh = beside(database, ".restoring");
+    let _unfinished = ["", "-wal", "-shm", "-journal"].map(|end| Unfinished(beside(&fresh, end)));
     std::fs::copy(copy, &fresh)?;
     finish(&fresh)?;
     let former = match database.exists() {

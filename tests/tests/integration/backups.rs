@@ -30,6 +30,14 @@ async fn fails(home: &Path, arguments: &[&str]) -> String {
     String::from_utf8_lossy(&output.stderr).into_owned()
 }
 
+/// The names in a folder that contain this text.
+fn names_with(folder: &Path, text: &str) -> Vec<String> {
+    let entries = std::fs::read_dir(folder).expect("a folder");
+    let names = entries.map(|entry| entry.expect("an entry").file_name());
+    let names = names.map(|name| name.to_string_lossy().into_owned());
+    names.filter(|name| name.contains(text)).collect()
+}
+
 #[tokio::test]
 async fn a_backup_of_a_busy_server_is_complete_and_can_be_restored() {
     let home = tempfile::tempdir().expect("a folder");
@@ -92,6 +100,7 @@ async fn a_restore_replaces_nothing_by_accident() {
     assert!(asked.contains("--replace"), "{asked}");
     let running = fails(home.path(), &["restore", &folder, "--replace"]).await;
     assert!(running.contains("stop the server first"), "{running}");
+    assert_eq!(names_with(&home.path().join("data"), "restoring"), [""; 0]);
     server.create_case("still here").await.expect(201);
     server.kill();
 
@@ -120,4 +129,20 @@ async fn a_damaged_backup_is_refused() {
     let refused = fails(other.path(), &["restore", &folder]).await;
     assert!(refused.contains("the backup cannot be used"), "{refused}");
     assert!(!other.path().join("data/permanence.db").exists());
+}
+
+#[tokio::test]
+async fn a_failed_backup_leaves_no_copy() {
+    let home = tempfile::tempdir().expect("a folder");
+    Process::start(home.path(), &[]).kill();
+    // Journals are copied after the database, and this one cannot be read.
+    let journal = home.path().join("data/permanence.db.reads/folder.reads");
+    std::fs::create_dir_all(&journal).expect("a folder");
+    fails(home.path(), &["backup", "monday"]).await;
+    assert_eq!(names_with(home.path(), "monday"), [""; 0]);
+
+    std::fs::remove_dir(journal).expect("it is empty");
+    succeeds(home.path(), &["backup", "monday/"]).await;
+    assert_eq!(names_with(home.path(), "monday"), ["monday"]);
+    assert!(home.path().join("monday/permanence.db").is_file());
 }
