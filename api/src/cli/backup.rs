@@ -130,8 +130,17 @@ pub fn restore(
         file.sync_all()?;
     }
     writeln!(out, "Restored {} from {}.", database.display(), backup.display())?;
-    verify(config, out)
+    // The backup of another version is restored all the same.
+    verify(config, out).or_else(|failure| match failure.downcast::<OtherVersion>() {
+        Ok(other) => Ok(writeln!(out, "The audit trail was not verified: {}.", other.0)?),
+        Err(failure) => Err(failure),
+    })
 }
+
+/// The schema of the database is not that of this program.
+#[derive(Debug, thiserror::Error)]
+#[error("the audit trail was not verified: {0}")]
+struct OtherVersion(String);
 
 /// Lets every council's audit trail continue at positions that were never used.
 fn record_recovery(config: &Config, out: &mut impl Write) -> Result<(), Failure> {
@@ -148,15 +157,17 @@ fn record_recovery(config: &Config, out: &mut impl Write) -> Result<(), Failure>
 ///
 /// # Errors
 ///
-/// If events are missing or altered, or the database cannot be used.
+/// If events are missing or altered, or the database does not exist, has another version or cannot be used.
 pub fn verify(config: &Config, out: &mut impl Write) -> Result<(), Failure> {
+    if let Location::Sqlite(file) = Location::parse(&config.database.url)?
+        && !file.exists()
+    {
+        return Err(format!("there is no database at {}", file.display()).into());
+    }
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     runtime.block_on(async {
         let store = match Store::connect(&config.database.url).await {
-            Err(StoreError::SchemaBehind(why)) => {
-                writeln!(out, "The audit trail was not verified: {why}.")?;
-                return Ok(());
-            }
+            Err(StoreError::SchemaBehind(why)) => return Err(Failure::from(OtherVersion(why))),
             other => other.map_err(|cause| explain("database", &cause))?,
         };
         let all = async |conn: &mut Conn| audit_councils(conn).await;

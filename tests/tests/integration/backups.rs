@@ -146,3 +146,21 @@ async fn a_failed_backup_leaves_no_copy() {
     assert_eq!(names_with(home.path(), "monday"), ["monday"]);
     assert!(home.path().join("monday/permanence.db").is_file());
 }
+
+#[tokio::test]
+async fn verify_fails_unless_it_has_verified() {
+    let home = tempfile::tempdir().expect("a folder");
+    let missing = fails(home.path(), &["verify"]).await;
+    assert!(missing.contains("there is no database at"), "{missing}");
+
+    // An empty file is a database before its first migration.
+    std::fs::create_dir(home.path().join("older")).expect("a folder");
+    std::fs::write(home.path().join("older/permanence.db"), "").expect("a file");
+    let said = succeeds(home.path(), &["restore", "older"]).await;
+    assert!(said.contains("not verified") && said.contains("permanence migrate"), "{said}");
+    let behind = fails(home.path(), &["verify"]).await;
+    assert!(behind.contains("not verified") && behind.contains("permanence migrate"), "{behind}");
+
+    succeeds(home.path(), &["migrate"]).await;
+    succeeds(home.path(), &["verify"]).await;
+}
