@@ -2,19 +2,24 @@
 //!
 //! Its latest changes may then be lost, although other systems and the servers' caches have seen them. So no position in a chain
 //! is used again: each chain continues beyond every position that it can have had, with an event that says so. Anything that
-//! asks for the events after a position then gets this event and all later ones, and needs no check of its own.
+//! asks for the events after a position then gets this event and all later ones. Only a position that is kept outside the
+//! database needs a check, because it can come from a copy that lacked some of the earlier events.
 
+use permanence_core::CouncilCode;
 use serde::{Deserialize, Serialize};
 
 use super::record::{Actor, AuditEvent, Event};
-use super::store::{audit_councils, audit_record_in_txn};
+use super::store::{AuditFilter, audit_councils, audit_list, audit_record_in_txn};
 use super::store_chain::{advance_head, append_recorded_in_txn};
 use crate::clock::Clock;
 use crate::store::ids::AnyId;
-use crate::store::{StoreError, Tx};
+use crate::store::{Conn, StoreError, Tx};
 
 /// The type of record of these events. They are the only ones before which positions are left out.
 pub(crate) const RECOVERY: &str = "recovery";
+
+/// No copy is put back within this many microseconds after the recovery of another one.
+const BETWEEN_RECOVERIES: i64 = 100_000;
 
 /// The document of such an event.
 #[derive(Serialize, Deserialize)]
@@ -57,6 +62,39 @@ pub(crate) async fn recovery_record_in_txn(tx: &mut Tx) -> Result<(), StoreError
         audit_record_in_txn(tx, event);
     }
     append_recorded_in_txn(tx).await
+}
+
+/// Whether a position comes from a recovery that this chain does not have. That recovery can have lacked events that this chain
+/// has, and the position does not say which.
+///
+/// Such a position lies in the gap before a recovery, like those of the lost changes that followed the last kept event. But
+/// these count on from that event, far behind the clock, whereas a recovery begins at the time at which it happened.
+///
+/// # Errors
+///
+/// Database errors.
+pub(crate) async fn recovery_is_lost(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    position: i64,
+) -> Result<bool, StoreError> {
+    let after_gap = event_from(conn, council, position).await?.filter(|next| next.seq > position);
+    let Some(last_kept_seq) = after_gap.and_then(|next| next.last_kept_seq()) else {
+        return Ok(false);
+    };
+    let last_kept = event_from(conn, council, last_kept_seq).await?;
+    let kept_at = last_kept.map_or(0, |event| event.occurred_at.timestamp_micros());
+    Ok(position >= kept_at.max(last_kept_seq + BETWEEN_RECOVERIES))
+}
+
+/// The event at a position, or else the next one.
+async fn event_from(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    position: i64,
+) -> Result<Option<AuditEvent>, StoreError> {
+    let all = AuditFilter::default();
+    Ok(audit_list(conn, council, &all, Some(position - 1), false, 1).await?.pop())
 }
 
 impl AuditEvent {

@@ -3,7 +3,7 @@
 use permanence_api_macros::{dto, op};
 use uuid::Uuid;
 
-use super::service::has_reached;
+use super::service::can_continue;
 use super::views::EventView;
 use crate::app::State;
 use crate::audit::service;
@@ -50,7 +50,7 @@ async fn list_events(
     let after: Option<i64> = listing.after(&query.0)?;
     let filter = AuditFilter { case_id: query.case_id.map(Into::into), ..AuditFilter::default() };
     let (caller, after) = (who.caller(), after.unwrap_or(query.since));
-    if !has_reached(&state.services, &caller, after).await? {
+    if !can_continue(&state.services, &caller, after).await? {
         return Err(unknown_position());
     }
     let (events, next) =
@@ -59,8 +59,7 @@ async fn list_events(
 }
 
 fn unknown_position() -> Problem {
-    let cause =
-        "The feed has not reached this position: the database is an earlier copy, or another one.";
+    let cause = "The feed does not have this position: it comes from another copy of the database.";
     Problem::new(
         ProblemCode::BadQuery,
         "Start again with `since=0`, and read again the records that you keep.",

@@ -1,15 +1,32 @@
 //! Positions in the feed.
 
 use crate::audit::store::audit_head;
+use crate::audit::store_recovery::recovery_is_lost;
 use crate::service::{Caller, ServiceError, Services};
 use crate::store::{Conn, StoreError, Tx};
 
-/// Whether the feed has reached a position. If not, the caller has it from changes that are lost, or from another database.
+/// Whether the events after a position are all that its holder has not seen.
 ///
 /// # Errors
 ///
 /// Database errors; also on a standby, which may only be behind.
-pub(crate) async fn has_reached(
+pub(crate) async fn can_continue(
+    services: &Services,
+    caller: &Caller,
+    position: i64,
+) -> Result<bool, ServiceError> {
+    if position == 0 {
+        return Ok(true);
+    }
+    if !has_reached(services, caller, position).await? {
+        return Ok(false);
+    }
+    let is_lost = async |conn: &mut Conn| recovery_is_lost(conn, &caller.council, position).await;
+    Ok(!services.store.read::<_, StoreError, _>(is_lost).await?)
+}
+
+/// Whether the feed has reached a position. If not, the caller has it from changes that are lost, or from another database.
+async fn has_reached(
     services: &Services,
     caller: &Caller,
     position: i64,
@@ -19,7 +36,7 @@ pub(crate) async fn has_reached(
         let head = audit_head(conn, &council).await?;
         Ok::<_, StoreError>(position <= head.map_or(0, |head| head.seq))
     };
-    if position == 0 || services.store.read(reached.clone()).await? {
+    if services.store.read(reached.clone()).await? {
         return Ok(true);
     }
     // The first transaction after a restore or a failover moves the feed beyond all lost positions.

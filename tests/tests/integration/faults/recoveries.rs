@@ -52,25 +52,68 @@ async fn feed(server: &Process, since: i64) -> Vec<Value> {
     items(&asked.send().await.expect(200).json())
 }
 
+/// Ends the server, loses its disk, and starts it with a backup.
+fn restore(server: Process, home: &Path, backup: &str) -> Process {
+    server.kill();
+    std::fs::remove_dir_all(home.join("data")).expect("the disk is lost");
+    run(home, &["restore", backup]);
+    Process::start(home, &[])
+}
+
+async fn last_position(server: &Process) -> i64 {
+    sequence(feed(server, 0).await.last().expect("events"))
+}
+
 #[tokio::test]
-async fn a_follower_gets_every_change_after_each_restore_of_a_backup() {
+async fn a_follower_of_a_lost_recovery_is_told_to_start_again() {
     let home = tempfile::tempdir().expect("a folder");
-    let mut server = Process::start(home.path(), &[]);
+    let server = Process::start(home.path(), &[]);
+    let mut cases = create(&server, "monday", 1).await;
+    run(home.path(), &["backup", "monday"]);
+    cases.extend(create(&server, "friday", 2).await);
+    run(home.path(), &["backup", "friday"]);
+    let server = restore(server, home.path(), "monday");
+    create(&server, "lost", 1).await;
+    let seen = feed(&server, 1).await;
+    assert_eq!(seen[0]["type"], RECOVERY);
+
+    let server = restore(server, home.path(), "friday");
+    cases.extend(create(&server, "later", 1).await);
+    for position in seen.iter().map(sequence) {
+        let path = format!("/events?since={position}");
+        let refused = server.ask(Role::IntegrationClient, Method::GET, &path).send().await;
+        assert!(refused.problem(400, "bad_query")["detail"].to_string().contains("since=0"));
+        assert_eq!(refused.faults(), [("/since".to_owned(), "unknown_position".to_owned())]);
+    }
+    let all = feed(&server, 0).await;
+    let created = all.iter().filter(|event| event["type"] == "permanence.case.created");
+    assert_eq!(created.map(|event| event["subject"].clone()).collect::<Vec<_>>(), cases);
+
+    // A follower that is only ahead of a backup goes on, also with a position of 16 digits.
+    run(home.path(), &["backup", "sunday"]);
+    create(&server, "ahead", 1).await;
+    let position = last_position(&server).await;
+    let server = restore(server, home.path(), "sunday");
+    let last = create(&server, "last", 1).await;
+    let events = feed(&server, position).await;
+    assert_eq!(events[0]["type"], RECOVERY);
+    assert_eq!(events[1]["subject"], last[0]);
+}
+
+#[tokio::test]
+async fn a_follower_gets_every_change_after_the_restore_of_a_backup() {
+    let home = tempfile::tempdir().expect("a folder");
+    let server = Process::start(home.path(), &[]);
     create(&server, "kept", 2).await;
     run(home.path(), &["backup", "backup"]);
     create(&server, "lost", 3).await;
-    let mut position = sequence(feed(&server, 0).await.last().expect("events"));
-    for _ in 0..2 {
-        server.kill();
-        std::fs::remove_dir_all(home.path().join("data")).expect("the disk is lost");
-        run(home.path(), &["restore", "backup"]);
-        server = Process::start(home.path(), &[]);
-        assert_follows(&feed(&server, position).await, 2, &[]);
-        let cases = create(&server, "later", 5).await;
-        let events = feed(&server, position).await;
-        assert_follows(&events, 2, &cases);
-        position = sequence(events.last().expect("events"));
-    }
+    let position = last_position(&server).await;
+    let server = restore(server, home.path(), "backup");
+    assert_follows(&feed(&server, position).await, 2, &[]);
+    let cases = create(&server, "later", 5).await;
+    let events = feed(&server, position).await;
+    assert_follows(&events, 2, &cases);
+    let position = sequence(events.last().expect("events"));
     // An ordinary restart is not a recovery.
     server.kill();
     let server = Process::start(home.path(), &[]);
