@@ -26,6 +26,15 @@ const MOST_IDS: usize = 500;
 /// The body of a request, stored with it by the extractor that reads it.
 pub(super) struct SentBody(pub(super) Bytes);
 
+impl SentBody {
+    /// Only the ids in a body that is too large to keep.
+    pub(super) fn ids_of(body: &[u8]) -> Self {
+        let ids = ids_in(std::str::from_utf8(body).unwrap_or_default()).take(MOST_IDS);
+        let ids: Vec<String> = ids.map(|id| id.as_uuid().to_string()).collect();
+        Self(Bytes::from(ids.join(" ")))
+    }
+}
+
 /// Runs an operation. Its response is not sent unless what it discloses is recorded.
 pub(super) async fn audited(
     request: &HttpRequest,

@@ -12,6 +12,7 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 use serde_json::error::Category;
 use sha2::{Digest, Sha256};
+use tokio::time::{Instant, timeout_at};
 use utoipa::ToSchema;
 use validator::Validate;
 
@@ -72,65 +73,85 @@ pub(crate) async fn bytes(
     media_types: &[&str],
 ) -> Result<Bytes, Problem> {
     let limit = request.app_data::<BodyLimit>().copied().unwrap_or_default().0;
-    bytes_within(request, payload, media_types, limit, PATIENCE).await
-}
-
-/// Reads the whole body, if it has one of these media types, is within the size limit and arrives in time.
-pub(crate) async fn bytes_within(
-    request: &HttpRequest,
-    mut payload: Payload,
-    media_types: &[&str],
-    limit: usize,
-    patience: Duration,
-) -> Result<Bytes, Problem> {
-    let given = request
-        .headers()
-        .get(CONTENT_TYPE)
-        .and_then(|value| value.to_str().ok())
-        .unwrap_or_default();
-    let essence = given.split(';').next().unwrap_or_default().trim();
-    if !media_types.iter().any(|media_type| essence.eq_ignore_ascii_case(media_type)) {
-        return Err(Problem::new(
-            ProblemCode::UnsupportedMediaType,
-            format!("The content type must be {}.", media_types.join(" or ")),
-        ));
+    let mut incoming = Incoming::accept(request, payload, media_types, limit, PATIENCE)?;
+    // A buffer that grows needs up to three times its content.
+    let mut body = BytesMut::with_capacity(announced(request).unwrap_or(0));
+    while let Some(chunk) = incoming.chunk().await? {
+        body.extend_from_slice(&chunk);
     }
-    // A compressed body could expand to any size, and without decompression it would be reported as malformed JSON.
-    if request.headers().get(CONTENT_ENCODING).is_some_and(|coding| coding != "identity") {
-        return Err(Problem::new(
-            ProblemCode::UnsupportedMediaType,
-            "The body must not have a content encoding.",
-        ));
-    }
-    let too_large = || {
-        Problem::new(
-            ProblemCode::PayloadTooLarge,
-            format!("The body must not be larger than {limit} bytes."),
-        )
-    };
-    let announced =
-        request.headers().get("content-length").and_then(|value| value.to_str().ok()?.parse().ok());
-    if announced.is_some_and(|length: usize| length > limit) {
-        return Err(too_large());
-    }
-    let whole = async {
-        // A buffer that grows needs up to three times its content.
-        let mut body = BytesMut::with_capacity(announced.unwrap_or(0));
-        while let Some(chunk) = payload.next().await {
-            let chunk = chunk
-                .map_err(|_| Problem::new(ProblemCode::BadRequest, "The body is incomplete."))?;
-            if body.len().saturating_add(chunk.len()) > limit {
-                return Err(too_large());
-            }
-            body.extend_from_slice(&chunk);
-        }
-        Ok(body.freeze())
-    };
-    let late = || Problem::new(ProblemCode::RequestTimeout, "The body did not arrive in time.");
-    let body = tokio::time::timeout(patience, whole).await.map_err(|_| late())??;
+    let body = body.freeze();
     request.extensions_mut().insert(BodyDigest(Sha256::digest(&body).into()));
     request.extensions_mut().insert(SentBody(body.clone()));
     Ok(body)
+}
+
+/// A body that is still being received.
+pub(super) struct Incoming {
+    payload: Payload,
+    limit: usize,
+    arrived: usize,
+    deadline: Instant,
+}
+
+impl Incoming {
+    /// Accepts a body that has one of these media types and does not announce more than the limit.
+    pub(super) fn accept(
+        request: &HttpRequest,
+        payload: Payload,
+        media_types: &[&str],
+        limit: usize,
+        patience: Duration,
+    ) -> Result<Self, Problem> {
+        let given = request
+            .headers()
+            .get(CONTENT_TYPE)
+            .and_then(|value| value.to_str().ok())
+            .unwrap_or_default();
+        let essence = given.split(';').next().unwrap_or_default().trim();
+        if !media_types.iter().any(|media_type| essence.eq_ignore_ascii_case(media_type)) {
+            return Err(Problem::new(
+                ProblemCode::UnsupportedMediaType,
+                format!("The content type must be {}.", media_types.join(" or ")),
+            ));
+        }
+        // A compressed body could expand to any size, and without decompression it would be reported as malformed JSON.
+        if request.headers().get(CONTENT_ENCODING).is_some_and(|coding| coding != "identity") {
+            return Err(Problem::new(
+                ProblemCode::UnsupportedMediaType,
+                "The body must not have a content encoding.",
+            ));
+        }
+        if announced(request).is_some_and(|length| length > limit) {
+            return Err(too_large(limit));
+        }
+        Ok(Self { payload, limit, arrived: 0, deadline: Instant::now() + patience })
+    }
+
+    /// The next bytes, if they are within the limit and arrive in time; `None` at the end.
+    pub(super) async fn chunk(&mut self) -> Result<Option<Bytes>, Problem> {
+        let late =
+            |_| Problem::new(ProblemCode::RequestTimeout, "The body did not arrive in time.");
+        let chunk = timeout_at(self.deadline, self.payload.next()).await.map_err(late)?;
+        let chunk = chunk
+            .transpose()
+            .map_err(|_| Problem::new(ProblemCode::BadRequest, "The body is incomplete."))?;
+        self.arrived = self.arrived.saturating_add(chunk.as_ref().map_or(0, Bytes::len));
+        if self.arrived > self.limit {
+            return Err(too_large(self.limit));
+        }
+        Ok(chunk)
+    }
+}
+
+fn announced(request: &HttpRequest) -> Option<usize> {
+    request.headers().get("content-length")?.to_str().ok()?.parse().ok()
+}
+
+fn too_large(limit: usize) -> Problem {
+    Problem::new(
+        ProblemCode::PayloadTooLarge,
+        format!("The body must not be larger than {limit} bytes."),
+    )
 }
 
 /// Parses and validates a JSON object.

@@ -162,7 +162,7 @@ fn too_large(limit: u64) -> Problem {
     )
 }
 
-impl<T: DeserializeOwned + Validate + ToSchema + 'static> FromRequest for JsonOrForm<T> {
+impl<T: DeserializeOwned + Validate + ToSchema + Send + 'static> FromRequest for JsonOrForm<T> {
     type Error = Problem;
     type Future = LocalBoxFuture<'static, Result<Self, Problem>>;
 

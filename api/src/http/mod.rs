@@ -57,4 +57,5 @@ pub use patch::Patch;
 pub use printed::{Printed, Spreadsheet};
 pub use request_id::RequestId;
 pub use router::Matched;
+pub(crate) use upload::off_worker;
 pub use upload::{Upload, UploadLimit, UploadRoom};

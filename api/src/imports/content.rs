@@ -99,10 +99,9 @@ impl Arriving {
     ///
     /// Database errors.
     pub async fn write(&mut self, mut bytes: &[u8]) -> Result<(), ServiceError> {
-        let Some(open) = &mut self.open else {
+        if self.open.is_none() {
             return Ok(());
-        };
-        open.hash.update(bytes);
+        }
         if let Some(file) = self.files.last_mut() {
             file.bytes += u64::try_from(bytes.len()).unwrap_or_default();
         }
@@ -136,6 +135,14 @@ impl Arriving {
         let (council, id, seq) = (self.council.clone(), self.id, open.pieces);
         let piece = std::mem::take(&mut open.piece);
         open.pieces += 1;
+        // This thread also serves other requests.
+        let mut hash = open.hash.clone();
+        let hashed = tokio::task::spawn_blocking(move || {
+            hash.update(&piece);
+            (hash, piece)
+        });
+        let (hash, piece) = hashed.await.map_err(|_| StoreError::Abandoned)?;
+        open.hash = hash;
         self.services
             .store
             .write_once(async move |tx: &mut Tx| {

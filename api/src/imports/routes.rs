@@ -15,7 +15,7 @@ use crate::app::State;
 use crate::auth::{Authz, scope};
 use crate::http::{
     Accepted, Idempotency, JsonOrForm, Listing, Page, Path, Query, Reply, Routes, StoredAnswer,
-    Tagged,
+    Tagged, off_worker,
 };
 use crate::problem::{FieldError, Problem};
 use crate::service::{Caller, Creation, Idempotent, ServiceError};
@@ -144,8 +144,8 @@ async fn create_import(
     let made = match body {
         JsonOrForm::Json(body) => {
             let (confirm, once) = (body.confirm, once(&key, &caller));
-            service::create_confirmed(&state.services, &caller, new_import(body)?, confirm, once)
-                .await?
+            let new = off_worker(move || new_import(body)).await??;
+            service::create_confirmed(&state.services, &caller, new, confirm, once).await?
         }
         JsonOrForm::Form(mut form) => {
             let Received { arriving, hash, dry_run } =

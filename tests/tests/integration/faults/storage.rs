@@ -205,7 +205,7 @@ async fn a_lock_of_another_program_passes_without_a_restart() {
 }
 
 #[tokio::test]
-async fn uploads_that_do_not_fit_into_memory_are_refused_for_now() {
+async fn uploads_that_do_not_arrive_hold_up_no_other() {
     let home = tempfile::tempdir().expect("a folder");
     let server = Process::start(home.path(), &[("PERMANENCE__SERVER__UPLOAD_LIMIT", "100000")]);
     let body =
@@ -217,12 +217,6 @@ async fn uploads_that_do_not_fit_into_memory_are_refused_for_now() {
     for _ in 0..2 {
         slow.push(server.announce_upload(100_000).await);
     }
-    let refused = upload().await;
-    refused.problem(503, "unavailable");
-    assert!(!refused.header("retry-after").is_empty());
+    upload().await.expect(202);
     drop(slow);
-    let since = Instant::now();
-    while upload().await.status == 503 {
-        assert!(since.elapsed() < Duration::from_secs(5));
-    }
 }

@@ -228,3 +228,35 @@ async fn an_invalid_body_needs_little_memory() {
         assert!(answer.text.len() < 2_000, "{} bytes", answer.text.len());
     }
 }
+
+#[tokio::test]
+async fn large_json_uploads_at_once_are_stored_whole() {
+    let home = tempfile::tempdir().expect("a folder");
+    let server = Process::start(home.path(), &[("PERMANENCE__SERVER__UPLOAD_LIMIT", "3000000")]);
+    // Each needs a temporary file, and only one fits into memory.
+    let content = format!("{HEADING}{}", ",".repeat(5 * MIB / 2));
+    let ask = || server.ask(Role::IntegrationClient, Method::POST, "/imports");
+    let upload = |key: &str, content: &str| {
+        let files = serde_json::json!([
+            { "name": "a.csv", "content": content },
+            { "name": "header.csv", "content": GOOD },
+        ]);
+        ask().key(key).json(&serde_json::json!({ "kind": "ssda903", "files": files })).send()
+    };
+    let uploads = ["one", "two", "three"].map(|key| upload(key, &content));
+    let answers = futures_util::future::join_all(uploads).await;
+    let ids: Vec<Value> =
+        answers.into_iter().map(|answer| answer.expect(202).json()["id"].clone()).collect();
+
+    // The key covers the part in the file and the part in memory.
+    assert_eq!(upload("one", &content).await.expect(202).json()["id"], ids[0]);
+    for other in [content.replacen("CHILD", "child", 1), format!("{content},")] {
+        assert_eq!(upload("one", &other).await.status, 422);
+    }
+    // The same content in a form is the same import.
+    let file = Part::text(content).file_name("a.csv");
+    let form = Form::new().text("kind", "ssda903").part("files", file);
+    let form = form.part("files", Part::text(GOOD).file_name("header.csv"));
+    let again = ask().raw(|it| it.multipart(form)).send().await.expect(202).json();
+    assert!(ids.contains(&again["id"]), "{again}");
+}

@@ -162,7 +162,6 @@ impl Process {
             self.token(Role::IntegrationClient)
         );
         stream.write_all(request.as_bytes()).await.expect("it is sent");
-        // The server asks for the body once it has room for it.
         let mut answer = [0; 12];
         stream.read_exact(&mut answer).await.expect("an answer");
         assert_eq!(&answer, b"HTTP/1.1 100", "{}", String::from_utf8_lossy(&answer));
