@@ -162,8 +162,9 @@ fn configuration(options: &Options, file: Option<&Path>, folder: &Path) -> Resul
         ("JOBS__RUN_EVERY_MINUTES", "0".to_owned()),
     ]
     .map(|(name, value)| (format!("PERMANENCE__{name}"), value));
-    // Do not log the thousands of requests made by the demo itself.
-    let quiet = [("PERMANENCE__LOG__FILTER".to_owned(), "warn".to_owned())];
+    // Do not log the thousands of requests made by the demo itself, or the delivery that it lets fail as an example.
+    let filter = "warn,permanence_api::events::webhooks::sender=error";
+    let quiet = [("PERMANENCE__LOG__FILTER".to_owned(), filter.to_owned())];
     let variables = quiet.into_iter().chain(std::env::vars()).chain(settings);
     Ok(super::configured(file, variables)?)
 }

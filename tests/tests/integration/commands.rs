@@ -46,6 +46,8 @@ async fn demo_creates_data_shows_the_drift_and_prints_how_to_use_it() {
     }
     assert!(said.contains("children need action") && said.contains("days overdue"), "{said}");
     assert!(said.contains("/docs") && said.contains("Bearer"), "{said}");
+    let log = text(&output.stderr);
+    assert!(!log.contains("webhook not delivered"), "{log}");
 }
 
 #[tokio::test]

@@ -44,7 +44,7 @@ impl Panel<'_> {
         Ok(made.map(|made| text(&made, "/webhook/id")))
     }
 
-    /// Waits for the first delivery to a webhook.
+    /// Waits for the first delivery to a webhook, which is the example of one, and then disables the webhook.
     pub(super) async fn delivery(&self, webhook: &str) -> Result<(), Failure> {
         for _ in 0..LOOKS.0 {
             if let Some(delivery) =
@@ -55,6 +55,8 @@ impl Panel<'_> {
             }
             tokio::time::sleep(LOOKS.1).await;
         }
+        let path = format!("{}/webhooks/{webhook}", self.base);
+        self.remote.attempt(Method::PATCH, &path, &json!({ "status": "disabled" })).await?;
         Ok(())
     }
 
