@@ -11,6 +11,7 @@ use crate::audit::record::AuditEvent;
 use crate::auth::Right;
 use crate::cases::record::CaseScope;
 use crate::cases::store::{case_get, case_is_visible};
+use crate::panel::sittings::texts::{ON_WHOLE_SITTINGS, reads_all_texts};
 use crate::service::{Caller, ServiceError, Services};
 use crate::store::ids::CaseId;
 use crate::store::{Conn, StoreError};
@@ -21,6 +22,8 @@ pub struct Readable {
     /// The case.
     pub case_id: CaseId,
     rights: BTreeSet<Right>,
+    /// Whether the caller may read what is typed about whole sittings.
+    sitting_texts: bool,
 }
 
 impl Readable {
@@ -34,6 +37,7 @@ impl Readable {
         case_id: CaseId,
         scope_of: impl Fn(Right) -> CaseScope,
     ) -> Result<Self, ServiceError> {
+        let sitting_texts = reads_all_texts(services, &scope_of(Right::PanelRead));
         let read = async |conn: &mut Conn| {
             let found = case_get(conn, &caller.council, &caller.scope, case_id).await?;
             let case = found.ok_or(ServiceError::NotFound)?;
@@ -43,7 +47,7 @@ impl Readable {
                     rights.insert(right);
                 }
             }
-            Ok(Self { case_id, rights })
+            Ok(Self { case_id, rights, sitting_texts })
         };
         services.store.read(read).await
     }
@@ -74,6 +78,9 @@ impl Readable {
             (event.document, event.why) = (None, None);
         }
         if event.operation == "setCaseRestriction" && !self.has(Right::AccessManage) {
+            event.why = None;
+        }
+        if !self.sitting_texts && ON_WHOLE_SITTINGS.contains(&event.operation.as_str()) {
             event.why = None;
         }
         event

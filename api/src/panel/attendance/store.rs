@@ -56,6 +56,25 @@ pub async fn attendance_list_of_sitting(
     rows.into_iter().map(Attendance::try_from).collect()
 }
 
+/// The sittings that a person attends as a whole.
+pub(crate) async fn attendance_whole_sittings(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    person: &str,
+) -> Result<Vec<SittingId>, StoreError> {
+    let ids: Vec<SittingId> = on!(
+        conn,
+        load(
+            attendance::table
+                .filter(attendance::council.eq(council.as_str()))
+                .filter(attendance::person_ref.eq(person))
+                .filter(attendance::booking_id.is_null())
+                .select(attendance::sitting_id)
+        )
+    )?;
+    Ok(ids)
+}
+
 /// The open cases for whose items a person attends without standing down.
 pub(crate) async fn attendance_cases_heard(
     conn: &mut Conn,

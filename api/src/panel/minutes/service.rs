@@ -16,6 +16,7 @@ use crate::panel::attendance::record::Attendance;
 use crate::panel::attendance::store::attendance_list_of_sitting;
 use crate::panel::sittings::service::{Admits, get as sitting};
 use crate::panel::sittings::store::sitting_lock_in_txn;
+use crate::panel::sittings::texts::SittingTexts;
 use crate::policy::ask::CouncilContext;
 use crate::service::replay::{case_of, require_all};
 use crate::service::{Audited, Caller, Creation, Idempotent, ServiceError, Subject};
@@ -192,19 +193,11 @@ pub async fn get(
     id: MinutesId,
     privileged: Option<CaseScope>,
 ) -> Result<Shown, ServiceError> {
-    let caller = &context.caller;
+    let (caller, texts) = (&context.caller, SittingTexts::of(context).await?);
     let read = async |conn: &mut Conn| {
         let found = minutes_get(conn, &caller.council, id).await?;
         let mut minutes = found.ok_or(ServiceError::NotFound)?;
-        if context.services.access.strict && !caller.scope.all {
-            // These texts can be about any child of the sitting.
-            let list =
-                attendance_list_of_sitting(conn, &caller.council, minutes.sitting_id).await?;
-            let is_own = |entry: &&Attendance| entry.person_ref.as_ref() == Some(&caller.actor.id);
-            if !list.iter().filter(is_own).any(|entry| entry.booking_id.is_none()) {
-                (minutes.content.opening, minutes.content.closing) = (None, None);
-            }
-        }
+        texts.limit_minutes(&mut minutes);
         Ok(shown(conn, caller, privileged.as_ref(), minutes).await?)
     };
     context.services.store.read(read).await
@@ -218,7 +211,10 @@ pub async fn list(context: &CouncilContext, id: SittingId) -> Result<Vec<Minutes
     sitting(context, id).await?;
     let council = &context.caller.council;
     let read = async |conn: &mut Conn| minutes_list_of_sitting(conn, council, id).await;
-    Ok(context.services.store.read(read).await?)
+    let mut all = context.services.store.read(read).await?;
+    let texts = SittingTexts::of(context).await?;
+    all.iter_mut().for_each(|minutes| texts.limit_minutes(minutes));
+    Ok(all)
 }
 
 /// Changes a draft.

@@ -17,6 +17,7 @@ pub(crate) mod routes_free;
 pub mod service;
 pub mod store;
 pub mod store_days;
+pub(crate) mod texts;
 pub(crate) mod views;
 pub(crate) mod views_sessions;
 pub mod waiting;

@@ -8,6 +8,7 @@ use uuid::Uuid;
 
 use super::creation::{Days, NewSittings, SittingsMade};
 use super::record::{SittingFilter, SittingStatus};
+use super::texts::SittingTexts;
 use super::views::{Agenda, AgendaEntry, SittingDetail, SittingView, SittingsMadeView};
 use super::views_sessions::{SessionInput, settings};
 use super::{creation, page, service};
@@ -184,7 +185,9 @@ async fn list_sittings(
     };
     named.check()?;
     let descending = query.sort.as_deref().is_some_and(|sort| sort.starts_with('-'));
-    let (found, next) = service::list(&context, filter, descending, after, query.limit).await?;
+    let (mut found, next) = service::list(&context, filter, descending, after, query.limit).await?;
+    let texts = SittingTexts::of(&context).await?;
+    found.iter_mut().for_each(|sitting| texts.limit_sitting(sitting));
     listing.page(found.iter().map(SittingView::from), next)
 }
 
@@ -242,7 +245,9 @@ async fn get_sitting(
     path: Path<SittingPath>,
     state: State,
 ) -> Reply<About<Tagged<SittingDetail>>> {
-    let attended = attendance::of_sitting(&context(&who, &state)?, path.sitting_id.into()).await?;
+    let context = context(&who, &state)?;
+    let mut attended = attendance::of_sitting(&context, path.sitting_id.into()).await?;
+    SittingTexts::of(&context).await?.limit_sitting(&mut attended.sitting);
     Ok(SittingDetail::tagged(&attended))
 }
 
@@ -256,7 +261,9 @@ async fn get_agenda(
     path: Path<SittingPath>,
     state: State,
 ) -> Reply<Tagged<Agenda>> {
-    let (sitting, entries) = lists::agenda(&context(&who, &state)?, path.sitting_id.into()).await?;
+    let context = context(&who, &state)?;
+    let (mut sitting, entries) = lists::agenda(&context, path.sitting_id.into()).await?;
+    SittingTexts::of(&context).await?.limit_sitting(&mut sitting);
     let agenda = Agenda {
         sitting: SittingView::from(&sitting),
         entries: entries.iter().map(AgendaEntry::new).collect(),

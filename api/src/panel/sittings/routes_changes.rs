@@ -5,6 +5,7 @@ use permanence_api_macros::{dto, op};
 
 use super::changes::SittingChanges;
 use super::routes::SittingPath;
+use super::texts::SittingTexts;
 use super::views::SittingView;
 use super::views_sessions::{SessionInput, settings};
 use super::{changes, reinstatement, service};
@@ -158,6 +159,9 @@ async fn list_sitting_changes(
     let sitting = service::get(&context, path.sitting_id.into()).await?;
     let subject = ("sitting", sitting.id.untyped());
     let (services, caller) = (&context.services, &context.caller);
-    let (changes, next) = changes_of_record(services, caller, subject, before, query.limit).await?;
+    let (mut changes, next) =
+        changes_of_record(services, caller, subject, before, query.limit).await?;
+    let texts = SittingTexts::of(&context).await?;
+    changes.iter_mut().for_each(|change| texts.limit_change(sitting.id, change));
     listing.page(changes.into_iter().map(CaseChangeView::from), next)
 }

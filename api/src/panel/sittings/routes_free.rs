@@ -4,6 +4,7 @@ use chrono::{NaiveDate, NaiveTime};
 use permanence_api_macros::{dto, op};
 
 use super::free::{FreeSitting, Wanted, next_free};
+use super::texts::SittingTexts;
 use super::views::SittingView;
 use crate::app::State;
 use crate::auth::{Authz, scope};
@@ -89,7 +90,11 @@ async fn get_next_free_sitting(
     if wanted.panels(context.policy(from)?).next().is_none() {
         return Err(not_heard());
     }
-    Ok(Json(FreeSittingView::from(next_free(&context, wanted).await?)))
+    let mut found = next_free(&context, wanted).await?;
+    if let Some(free) = &mut found {
+        SittingTexts::of(&context).await?.limit_sitting(&mut free.sitting);
+    }
+    Ok(Json(FreeSittingView::from(found)))
 }
 
 fn not_heard() -> Problem {

@@ -169,4 +169,39 @@ on_both_databases! {
             day.get(HEAD, &path).await.expect(200);
         }
     }
+
+    async fn with_strict_access_reasons_about_a_whole_sitting_follow_a_scope(database: &TestDatabase) {
+        let sitting = Sitting::with(database, STRICT).await;
+        let (day, path, case) = (&sitting.day, &sitting.path, format!("/cases/{}", sitting.cases[1]));
+        let why = |what: &str| format!("{what}, because of Wren.");
+        sitting.patch(HEAD, &case, json!({ "socialWorker": "test-social_worker" })).await.expect(200);
+        sitting.patch(HEAD, path, json!({ "status": "cancelled", "reason": why("Cancelled") })).await.expect(200);
+        day.change(HEAD, path, &format!("{path}/reinstatement"), &json!({ "reason": why("Reinstated") })).await.expect(200);
+        let list = json!({
+            "present": [{ "role": "iro_manager", "capacity": "member", "personRef": "test-panel_member" }],
+            "apologies": [{ "role": "court_consultant", "reason": why("Away") }],
+            "reason": why("Corrected"),
+        });
+        sitting.put(HEAD, &format!("{path}/attendance"), list).await.expect(200);
+        let revisions = format!("{path}/minutes");
+        let first = day.post(HEAD, &revisions, &json!({})).await.expect(201).json();
+        let first = format!("/minutes/{}", text(&first["minutes"]["id"]));
+        day.change(HEAD, &first, &format!("{first}/approval"), &json!({})).await.expect(200);
+        let second = day.post(HEAD, &revisions, &json!({ "reason": why("Redrafted") })).await.expect(201).json();
+        let second = format!("/minutes/{}", text(&second["minutes"]["id"]));
+
+        for (part, reader) in [
+            ("/sittings".to_owned(), MEMBER),
+            (path.clone(), MEMBER),
+            (format!("{path}/agenda"), MEMBER),
+            (format!("{path}/history"), MEMBER),
+            (revisions, MEMBER),
+            (second, MEMBER),
+            (format!("{case}/history?limit=200"), ADMINISTRATOR),
+        ] {
+            assert!(day.get(reader, &part).await.expect(200).text.contains("Wren"), "{part}");
+            let shown = day.get(Role::SocialWorker, &part).await.expect(200).text;
+            assert!(!shown.contains("Wren"), "{part}: {shown}");
+        }
+    }
 }
