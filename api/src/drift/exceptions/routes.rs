@@ -236,7 +236,7 @@ async fn get_exception_summary(
     let counts = service::count_exceptions(&state.services, council, &caller, as_of).await?;
     let lists = weekly(&context(&who, &state)?, WeeklyQuestion::on(as_of)).await?;
     let mut summary = summary(counts, OverdueSummary::from(&lists), as_of);
-    if !caller.rights.has(Right::ExceptionsRead) {
+    if !caller.rights.has(Right::ExceptionsRead) || who.needs_rounding(&state).await {
         summary.round(state.services.access.strict);
     }
     Ok(Json(summary))

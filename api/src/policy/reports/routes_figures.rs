@@ -12,7 +12,7 @@ use super::figures::Calculated;
 use super::page;
 use super::views::{Reader, ReportFigures};
 use crate::app::State;
-use crate::auth::{Authz, Right, scope};
+use crate::auth::{Authz, scope};
 use crate::cases::service::visible;
 use crate::http::{About, Path, Printed, Query, Reply, Routes, Spreadsheet, Tagged};
 use crate::panel::views::context;
@@ -86,7 +86,8 @@ fn quarters(from: Option<NaiveDate>, to: Option<NaiveDate>, today: NaiveDate) ->
         (_, false) => "/periodTo",
         (false, _) => "/periodFrom",
     };
-    let message = "Without access to cases, the period must consist of whole quarters of a year.";
+    let message =
+        "Without access to all cases, the period must consist of whole quarters of a year.";
     let fault = FieldError::at(Place::Query, pointer, "not_whole_quarters", message);
     Err(Problem::new(ProblemCode::BadQuery, message).with([fault]))
 }
@@ -100,7 +101,7 @@ async fn calculated(
     listed: bool,
 ) -> Reply<(Calculated, Reader)> {
     let context = context(who, state)?;
-    let rounded = context.services.access.strict && !context.caller.rights.has(Right::CasesRead);
+    let rounded = who.needs_rounding(state).await;
     let today = context.services.today();
     let period = if rounded { quarters(from, to, today)? } else { period(from, to, today)? };
     let report = calculate(&context, report, period).await?;

@@ -153,20 +153,22 @@ on_both_databases! {
         day.get(ADMINISTRATOR, &case).await.expect(404);
     }
 
-    async fn with_strict_access_figures_without_cases_are_for_whole_quarters_and_rounded(database: &TestDatabase) {
+    async fn with_strict_access_figures_without_all_cases_are_for_whole_quarters_and_rounded(database: &TestDatabase) {
         let Sitting { day, .. } = Sitting::with(database, STRICT).await;
         for number in 3..8 {
             day.post(HEAD, "/cases", &json!({ "reference": format!("CH-{number}") })).await.expect(201);
         }
-        let officer = Role::CouncilOfficer;
-        assert_eq!(day.get(officer, "/exceptions/summary").await.json()["cases"], 10);
         assert_eq!(day.get(HEAD, "/exceptions/summary").await.json()["cases"], 7);
-        let report = day.get(officer, "/reports/panel_activity").await.expect(200).json();
-        assert_eq!(json!([report["fromOn"], report["toOn"], report["rounded"]]), json!(["2025-01-01", "2025-12-31", true]));
-        for (query, pointer) in [("periodTo=2025-07-04", "/periodTo"), ("periodFrom=2025-07-05", "/periodFrom")] {
-            let path = format!("/reports/panel_activity?{query}");
-            assert_eq!(day.get(officer, &path).await.faults(), [(pointer.to_owned(), "not_whole_quarters".to_owned())]);
-            day.get(HEAD, &path).await.expect(200);
+        // They read no case, those of their sittings, and all but the restricted one.
+        for role in [Role::CouncilOfficer, Role::PanelChair, ADMINISTRATOR] {
+            assert_eq!(day.get(role, "/exceptions/summary").await.json()["cases"], 10, "{role:?}");
+            let report = day.get(role, "/reports/panel_activity").await.expect(200).json();
+            assert_eq!(json!([report["fromOn"], report["toOn"], report["rounded"]]), json!(["2025-01-01", "2025-12-31", true]));
+            for (query, pointer) in [("periodTo=2025-07-04", "/periodTo"), ("periodFrom=2025-07-05", "/periodFrom")] {
+                let path = format!("/reports/panel_activity?{query}");
+                assert_eq!(day.get(role, &path).await.faults(), [(pointer.to_owned(), "not_whole_quarters".to_owned())]);
+                day.get(HEAD, &path).await.expect(200);
+            }
         }
     }
 
