@@ -65,15 +65,15 @@ pub struct UndoResult {
 ///
 /// # Errors
 ///
-/// [`ServiceError::NotFound`] if the council has no import with this id, [`ServiceError::Conflict`] if it has not ended or there
-/// is nothing to undo, [`ServiceError::BuiltOn`] if later changes depend on it.
+/// [`ServiceError::NotFound`] if the council has no import with this id, [`ServiceError::Conflict`] if it has not ended, there
+/// is nothing to undo, or strict access hides one of its cases from the caller, [`ServiceError::BuiltOn`] if later changes depend on it.
 pub async fn undo(
     services: &Services,
     caller: &Caller,
     id: ImportId,
     reason: String,
 ) -> Result<Followed, ServiceError> {
-    let asking = caller.clone();
+    let (asking, strict) = (caller.clone(), services.access.strict);
     let (import, known) = services
         .store
         .list(async move |conn: &mut Conn| {
@@ -81,7 +81,7 @@ pub async fn undo(
             let import = without_content(import.ok_or(ServiceError::NotFound)?);
             let known = import_undo_get(conn, &asking.council, id).await?;
             if known.as_ref().is_none_or(|undo| undo.status == ImportStatus::Failed) {
-                may_be_undone(conn, &asking, &import).await?;
+                may_be_undone(conn, &asking, &import, strict).await?;
             }
             Ok::<_, ServiceError>((import, known))
         })
@@ -144,6 +144,7 @@ async fn may_be_undone(
     conn: &mut Conn,
     caller: &Caller,
     import: &Import,
+    strict: bool,
 ) -> Result<(), ServiceError> {
     let conflict = |text: &str| Err(ServiceError::Conflict(text.to_owned()));
     if import.dry_run {
@@ -151,6 +152,11 @@ async fn may_be_undone(
     }
     if [ImportStatus::Queued, ImportStatus::Running].contains(&import.status) {
         return conflict("This import has not ended yet. Undo it afterwards.");
+    }
+    if strict && changed_hidden_case(conn, caller, import.id).await? {
+        return conflict(
+            "This import changed a case that you may not read. Only a caller with access to all its cases can undo it. Ask someone with the permission access.manage.",
+        );
     }
     let council = &caller.council;
     if let Some(later) = later_import(conn, caller, import.id).await? {
@@ -187,6 +193,23 @@ async fn may_be_undone(
     }
     faults.truncate(NAMED);
     if faults.is_empty() { Ok(()) } else { Err(ServiceError::BuiltOn(faults)) }
+}
+
+/// Whether an import changed a case that is hidden from the caller.
+async fn changed_hidden_case(
+    conn: &mut Conn,
+    caller: &Caller,
+    id: ImportId,
+) -> Result<bool, ServiceError> {
+    let mut after = 0;
+    loop {
+        let cases = audit_cases_of_import(conn, &caller.council, id, after, STRIDE).await?;
+        if cases.iter().any(|(_, case_id)| caller.scope.hidden.contains(case_id)) {
+            return Ok(true);
+        }
+        let Some((last, _)) = cases.last() else { return Ok(false) };
+        after = *last;
+    }
 }
 
 /// The latest import after this one that changed data and has not been undone.

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::sitting::{ADMINISTRATOR, HEAD, Sitting, text};
 use crate::on_both_databases;
 use crate::panel_journey::Day;
-use crate::support::NOW;
+use crate::support::{NOW, TestApp, councils};
 
 const STRICT: &[(&str, &str)] = &[("PERMANENCE__ACCESS__STRICT", "true")];
 const MEMBER: Role = Role::PanelMember;
@@ -205,5 +205,24 @@ on_both_databases! {
             let shown = day.get(Role::SocialWorker, &part).await.expect(200).text;
             assert!(!shown.contains("Wren"), "{part}: {shown}");
         }
+    }
+
+    async fn with_strict_access_an_undo_needs_access_to_each_case_of_the_import(database: &TestDatabase) {
+        let day = Day { app: TestApp::with(database.clone(), councils(), NOW, STRICT).await, council: "derby" };
+        let case = day.import().await;
+        let restrict = day.app.put(&day.path(&format!("/cases/{case}/restriction"))).token(&day.token(HEAD));
+        restrict.if_match("*").json(&json!({ "restricted": true, "reason": "A colleague's niece." })).send().await.expect(200);
+        let episodes = "CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC,REASON_PLACE_CHANGE,HOME_POST,PL_POST,URN\n\
+            0031415,15/01/2025,L,E1,N1,U4,PR1,01/07/2025,X1,CARPL,,,SC1\n\
+            0031415,01/07/2025,P,E1,N1,U6,PR1,,,,,,SC2\n";
+        let later = json!({ "kind": "ssda903", "files": [{ "name": "episodes.csv", "collectionYear": "2025-26", "content": episodes }] });
+        let import = day.follow(&day.post_keyed(CLIENT, "/imports", "return-2", &later).await.expect(202)).await;
+        assert_eq!(import["status"], "succeeded", "{import}");
+        let (undo, reason) = (format!("/imports/{}/undo", text(&import["id"])), json!({ "reason": "The wrong file." }));
+        let refused = day.post(CLIENT, &undo, &reason).await.expect(409).text;
+        assert!(refused.contains("access.manage") && !refused.contains(&case), "{refused}");
+        let access = json!({ "person": "test-integration_client", "reason": "To undo an import." });
+        day.post(HEAD, &format!("/cases/{case}/access"), &access).await.expect(201);
+        day.post(CLIENT, &undo, &reason).await.expect(202);
     }
 }
