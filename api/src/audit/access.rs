@@ -18,8 +18,8 @@ use crate::store::{Conn, StoreError};
 pub(crate) struct Named {
     /// Ids of any kind.
     pub(crate) ids: Vec<AnyId>,
-    /// An id of another system.
-    pub(crate) external: Option<(ReferredKind, ExternalRef)>,
+    /// Ids of other systems.
+    pub(crate) external: Vec<(ReferredKind, ExternalRef)>,
     /// The council's reference for a case.
     pub(crate) reference: Option<String>,
 }
@@ -51,7 +51,7 @@ pub(crate) async fn record_refusal(
 ) -> Result<BTreeSet<CaseId>, ServiceError> {
     let council = &caller.council;
     let read = async |conn: &mut Conn| {
-        if let Some((kind, key)) = &named.external {
+        for (kind, key) in &named.external {
             named.ids.extend(external_ref_find(conn, council, *kind, key).await?);
         }
         let mut ids = cases_of_records(conn, council, &named.ids).await?;

@@ -7,7 +7,7 @@ use actix_web::web::Bytes;
 use actix_web::{Error, HttpMessage as _, HttpRequest, HttpResponse};
 use futures_util::future::LocalBoxFuture;
 use permanence_core::CouncilCode;
-use serde::Deserialize;
+use serde_json::Value;
 
 use super::{Disclosure, Matched, RequestId};
 use crate::app::State;
@@ -15,13 +15,16 @@ use crate::audit::access::{Named, record_disclosure, record_refusal};
 use crate::audit::record::Actor;
 use crate::auth::{Principal, Rights};
 use crate::cases::record::CaseScope;
-use crate::external::record::{ExternalRef, ReferredKind};
+use crate::external::record::{ExternalRef, ReferredKind, refs_in};
 use crate::problem::Problem;
 use crate::service::Caller;
 use crate::store::ids::{AnyId, CaseId};
 
 /// The number of ids of a refused request that are looked up; more than a bulk request has entries.
 const MOST_IDS: usize = 500;
+
+/// The same for the ids of other systems in its body, each of which needs a query.
+const MOST_EXTERNAL_IDS: usize = 20;
 
 /// The body of a request, stored with it by the extractor that reads it.
 pub(super) struct SentBody(pub(super) Bytes);
@@ -52,8 +55,9 @@ pub(super) async fn audited(
         return answered;
     };
     let mut found = request.extensions_mut().remove::<Disclosure>().unwrap_or_default();
-    let filters_by_id = ids_in(request.query_string()).next().is_some();
-    let may_refuse = matches!(status, 404 | 409 | 422) || found.refuses_part || filters_by_id;
+    let names_record = ids_in(request.query_string()).next().is_some()
+        || sought_reference(request, caller.operation).is_some();
+    let may_refuse = matches!(status, 404 | 409 | 422) || found.refuses_part || names_record;
     if status == 403 || (may_refuse && !caller.scope.is_whole_council()) {
         match record_refusal(&state.services, &caller, named(request), status == 403).await {
             Ok(refused) => found.cases.retain(|id| !refused.contains(id)),
@@ -98,11 +102,6 @@ fn variable(request: &HttpRequest, name: &str) -> Option<String> {
 
 /// The records that a request names in its address and its body.
 fn named(request: &HttpRequest) -> Named {
-    #[derive(Deserialize)]
-    struct WithReference {
-        reference: String,
-    }
-
     let extensions = request.extensions();
     let body = extensions.get::<SentBody>().and_then(|body| std::str::from_utf8(&body.0).ok());
     let body = body.unwrap_or_default();
@@ -119,12 +118,33 @@ fn named(request: &HttpRequest) -> Named {
     let key = variable(request, "system").zip(variable(request, "externalId"));
     // Papers and people have references too.
     let is_of_case = operation.ends_with("Case") || operation == "takeEmergencyAccess";
-    let with = is_of_case.then(|| serde_json::from_str::<WithReference>(body).ok()).flatten();
+    let case: Option<Value> = is_of_case.then(|| serde_json::from_str(body).ok()).flatten();
+    let in_body = case.iter().flat_map(refs_in).take(MOST_EXTERNAL_IDS);
+    let in_address = kind.zip(key.map(|(system, id)| ExternalRef { system, id }));
+    let reference = case.as_ref().and_then(reference_in);
     Named {
         ids: ids.into_iter().collect(),
-        external: kind.zip(key.map(|(system, id)| ExternalRef { system, id })),
-        reference: with.map(|with| with.reference),
+        external: in_body.map(|key| (ReferredKind::Case, key)).chain(in_address).collect(),
+        reference: reference.or_else(|| sought_reference(request, operation)),
     }
+}
+
+/// The reference for which a list or a search of cases asks.
+fn sought_reference(request: &HttpRequest, operation: &str) -> Option<String> {
+    match operation {
+        "listCases" => form_urlencoded::parse(request.query_string().as_bytes())
+            .find(|(name, _)| name == "reference")
+            .map(|(_, value)| value.into_owned()),
+        "searchCases" => {
+            let body = request.extensions().get::<SentBody>()?.0.clone();
+            reference_in(&serde_json::from_slice::<Value>(&body).ok()?)
+        }
+        _ => None,
+    }
+}
+
+fn reference_in(body: &Value) -> Option<String> {
+    body.get("reference")?.as_str().map(str::to_owned)
 }
 
 fn ids_in(text: &str) -> impl Iterator<Item = AnyId> {

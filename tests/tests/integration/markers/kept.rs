@@ -111,6 +111,21 @@ on_both_databases! {
         }
         assert_eq!(kinds.last().map(String::as_str), Some("audit_log"));
     }
+
+    async fn a_hidden_case_named_by_its_reference_or_external_id_is_a_refused_attempt(database: &TestDatabase) {
+        let sitting = Sitting::held(database).await;
+        let (day, hidden) = (&sitting.day, &sitting.cases[0]);
+        let external = json!([{ "system": "case_system", "id": "4711" }]);
+        sitting.patch(HEAD, &format!("/cases/{hidden}"), json!({ "externalRefs": external })).await.expect(200);
+        for reference in ["CH-1", "CH-2", "CH-9"] {
+            day.get(ADMINISTRATOR, &format!("/cases?reference={reference}")).await.expect(200);
+            day.post(ADMINISTRATOR, "/cases/searches", &json!({ "reference": reference })).await.expect(200);
+        }
+        day.post(ADMINISTRATOR, "/cases", &json!({ "reference": "CH-3", "externalRefs": external })).await.expect(409);
+        let refused = day.get(Role::Auditor, "/audit-events?refusedOnly=true").await.json();
+        let refused = refused["items"].as_array().expect("items").iter().map(|one| json!([one["operation"], one["caseId"]]));
+        assert_eq!(refused.collect::<Value>(), json!([["listCases", hidden], ["searchCases", hidden], ["createCase", hidden]]));
+    }
 }
 
 /// Timelines and facts rely on the first two pairs; the response to a change relies on the others.
