@@ -1,6 +1,6 @@
 //! The entries of a calendar, in iCalendar format (RFC 5545). They name no child: a calendar is copied to phones and shared.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 
 use chrono::{DateTime, Days, Months, NaiveDate, NaiveTime, TimeDelta, Utc};
 use icalendar::{Calendar, Class, Component as _, Event, EventLike as _, EventStatus, Property};
@@ -11,6 +11,7 @@ use permanence_core::{Code, CouncilCode};
 use super::record::CalendarOf;
 use crate::cases::access::service::hidden_cases;
 use crate::cases::record::CaseScope;
+use crate::cases::store_list::case_list_by_ids;
 use crate::panel::bookings::record::{Booking, BookingFilter, BookingStatus};
 use crate::panel::bookings::store::booking_list;
 use crate::panel::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
@@ -24,7 +25,8 @@ use crate::panel::sittings::store::{sitting_get, sitting_list};
 use crate::policy::ask::CouncilContext;
 use crate::policy::codes::{label, words};
 use crate::service::ServiceError;
-use crate::store::ids::{PersonId, SittingId};
+use crate::service::pages::cases_of;
+use crate::store::ids::{CaseId, PersonId, SittingId};
 use crate::store::{Conn, StoreError};
 
 /// Maximum number of entries of each kind.
@@ -177,8 +179,7 @@ async fn of_person(
     let own = council.clone();
     let read = async |conn: &mut Conn| person_get(conn, &own, id).await;
     let found = context.services.store.read::<_, StoreError, _>(read).await?;
-    let is_active = |person: &Person| person.left_on.is_none_or(|last| last >= today);
-    let person = found.filter(is_active).ok_or(ServiceError::NotFound)?;
+    let person = found.filter(|person| !person.has_left(today)).ok_or(ServiceError::NotFound)?;
     let reference = person.reference.clone().unwrap_or_default();
     // The creator of the calendar knows its address, so it has only what both may see.
     let mut hidden = hidden_cases(&context.services, &council, &reference).await?;
@@ -206,15 +207,45 @@ async fn of_person(
             events.push(event);
         }
     }
-    for task in &tasks {
-        if let Some(due_on) = task.due_on {
+    events.extend(of_tasks(context, &person, &tasks).await?);
+    Ok((person.name, events))
+}
+
+/// The entries for a person's tasks. Without a token their roles are not known, and so the only cases certainly in their scope
+/// are those whose social worker they are. Tasks on other cases share one entry a day, which says nothing about them.
+async fn of_tasks(
+    context: &CouncilContext,
+    person: &Person,
+    tasks: &[FollowUp],
+) -> Result<Vec<Event>, ServiceError> {
+    let council = context.caller.council.clone();
+    let ids =
+        cases_of(tasks.iter().filter(|task| task.due_on.is_some()).filter_map(|task| task.case_id));
+    let read = async move |conn: &mut Conn| case_list_by_ids(conn, &council, &ids).await;
+    let mut cases = context.services.store.list(read).await?;
+    cases.retain(|case| case.social_worker.is_some() && case.social_worker == person.reference);
+    let own: BTreeSet<CaseId> = cases.iter().map(|case| case.id).collect();
+    context.services.record_read(&context.caller, own.iter().copied())?;
+    let mut events = Vec::new();
+    let mut others: BTreeSet<NaiveDate> = BTreeSet::new();
+    for task in tasks {
+        let Some(due_on) = task.due_on else { continue };
+        if task.case_id.is_none_or(|id| own.contains(&id)) {
             let summary = format!("Due: {}", text(context, &task.code));
             let mut event = entry(task.id, task.version, task.updated_at, &summary);
             on_day(&mut event, due_on);
             events.push(event);
+        } else {
+            others.insert(due_on);
         }
     }
-    Ok((person.name, events))
+    for day in others {
+        let id = format!("{}-{day}", person.id);
+        let mut event = entry(id, 1, person.created_at, "Due: see your tasks");
+        on_day(&mut event, day);
+        events.push(event);
+    }
+    Ok(events)
 }
 
 type Gathered = (Vec<PanelMember>, Vec<Booking>, HashMap<SittingId, Sitting>, Vec<FollowUp>);

@@ -230,7 +230,7 @@ impl Responder for ICalendar {
     }
 }
 
-// A calendar has dates without children, and programs read it every hour.
+// The request has no caller, so the service records the cases whose tasks a calendar names.
 crate::http::names_no_case!(ICalendar);
 
 impl Answers for ICalendar {

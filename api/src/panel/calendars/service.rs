@@ -16,6 +16,7 @@ use crate::auth::{Right, Rights};
 use crate::cases::record::CaseScope;
 use crate::cases::service::Admits;
 use crate::panel::people::service::{Named, find};
+use crate::panel::people::store::person_list_known;
 use crate::policy::ask::CouncilContext;
 use crate::service::pages::{one_more, page};
 use crate::service::{Audited, Caller, Creation, Idempotent, ServiceError, Services, Subject};
@@ -46,7 +47,7 @@ pub struct WithKey {
 ///
 /// # Errors
 /// [`ServiceError::Invalid`] if the panel or the person does not exist, or if the person is another one and the caller does not
-/// manage the panel.
+/// manage the panel; with strict access also if the person has left.
 pub async fn create(
     context: &CouncilContext,
     new: NewFeed,
@@ -93,6 +94,10 @@ async fn whose(context: &CouncilContext, new: &NewFeed) -> Result<CalendarOf, Se
     if !is_own && !context.caller.rights.has(Right::PanelManage) {
         let message = "Only those who manage panels can create calendars of others.";
         return Err(ServiceError::invalid("/personId", "not_yourself", message));
+    }
+    if context.services.access.strict && person.has_left(context.services.today()) {
+        let message = "This person has left, so their calendar would not work.";
+        return Err(ServiceError::invalid("/personId", "has_left", message));
     }
     Ok(CalendarOf::Person(person.id))
 }
@@ -152,7 +157,7 @@ pub async fn revoke(
 /// Writes the calendar with this key in its address.
 ///
 /// # Errors
-/// [`ServiceError::NotFound`] if there is none, its address was revoked, or its person has left.
+/// [`ServiceError::NotFound`] if there is none, its address was revoked, or its person or its creator has left.
 pub async fn read(
     services: &Services,
     council: &CouncilCode,
@@ -162,6 +167,12 @@ pub async fn read(
     let read = async |conn: &mut Conn| calendar_feed_find(conn, council, &key_hash).await;
     let feed = services.store.read::<_, StoreError, _>(read).await?;
     let feed = feed.filter(|feed| feed.revoked_at.is_none()).ok_or(ServiceError::NotFound)?;
+    let creator = [feed.created_by.clone()];
+    let read = async |conn: &mut Conn| person_list_known(conn, council, &[], &creator).await;
+    let known = services.store.read::<_, StoreError, _>(read).await?;
+    if known.iter().any(|person| person.has_left(services.today())) {
+        return Err(ServiceError::NotFound);
+    }
     let caller = Caller {
         council: council.clone(),
         actor: Actor { id: feed.created_by, role: None },

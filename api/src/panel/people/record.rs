@@ -54,6 +54,13 @@ pub struct Person {
     pub external_refs: Vec<ExternalRef>,
 }
 
+impl Person {
+    /// Whether the person's last day is over.
+    pub(crate) fn has_left(&self, today: NaiveDate) -> bool {
+        self.left_on.is_some_and(|last| last < today)
+    }
+}
+
 /// Filter for a list of people; an empty member does not restrict the list.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct PersonFilter {

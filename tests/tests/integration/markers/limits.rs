@@ -225,4 +225,27 @@ on_both_databases! {
         day.post(HEAD, &format!("/cases/{case}/access"), &access).await.expect(201);
         day.post(CLIENT, &undo, &reason).await.expect(202);
     }
+
+    async fn calendars_end_when_their_creator_leaves(database: &TestDatabase) {
+        let sitting = Sitting::with(database, STRICT).await;
+        let day = &sitting.day;
+        let mut people = Vec::new();
+        for (reference, name) in [("test-panel_administrator", "Rowan Ashdown"), ("colleague", "Sam Invented")] {
+            let person = json!({ "reference": reference, "name": name, "kind": "staff" });
+            people.push(text(&day.post(HEAD, "/people", &person).await.expect(201).json()["id"]));
+        }
+        let panel = day.get(HEAD, "/sittings").await.expect(200).json()["items"][0]["panel"].clone();
+        let mut addresses = Vec::new();
+        for feed in [json!({ "personId": people[1] }), json!({ "panel": panel })] {
+            addresses.push(text(&day.post(ADMINISTRATOR, "/calendar-feeds", &feed).await.expect(201).json()["path"]));
+        }
+        for (last_day, status) in [("2026-03-24", 200), ("2026-03-23", 404)] {
+            sitting.patch(HEAD, &format!("/people/{}", people[0]), json!({ "leftOn": last_day })).await.expect(200);
+            for address in &addresses {
+                day.app.get(address).send().await.expect(status);
+            }
+        }
+        let refused = day.post(HEAD, "/calendar-feeds", &json!({ "personId": people[0] })).await;
+        assert_eq!(refused.faults(), [("/personId".to_owned(), "has_left".to_owned())]);
+    }
 }

@@ -64,6 +64,47 @@ on_both_databases! {
         assert!(!list.text.contains("calendar.ics"), "the address is returned only once: {}", list.text);
     }
 
+    async fn a_calendar_names_a_task_only_while_the_case_is_its_persons_own(database: &TestDatabase) {
+        let (before, head) = (Day::at(database, "bradford", "2026-03-02T09:30:00Z").await, Role::HeadOfService);
+        let person = json!({ "reference": "test-social_worker", "name": "Rowan Ashdown", "kind": "staff" });
+        before.post(head, "/people", &person).await.expect(201);
+        let sitting = json!({ "heldOn": "2026-03-24", "startTime": "13:00", "reason": "An extra one." });
+        let sitting = before.post(head, "/sittings", &sitting).await.expect(201).json()["made"][0]["id"].clone();
+        let case = json!({ "reference": "CH-77", "dateOfBirth": "2017-05-04", "socialWorker": "test-social_worker" });
+        let case = before.post(head, "/cases", &case).await.expect(201).json();
+        let case = case["id"].as_str().expect("an id");
+        let booking = json!({ "caseId": case, "sittingId": sitting, "requestType": "permanent_fostering_match", "requestedBy": "social_worker" });
+        let booking = before.post(head, "/bookings", &booking).await.expect(201).json();
+        drop(before);
+
+        let day = Day::at(database, "bradford", "2026-03-24T15:00:00Z").await;
+        let patch = async |path: String, body: Value| {
+            let patch = day.app.patch(&day.path(&path)).token(&day.token(head)).if_match("*");
+            patch.merge_patch(&body).send().await.expect(200);
+        };
+        let present = ["head_of_service", "through_care_service_manager", "iro_manager"].map(|role| json!({ "role": role, "capacity": "member" }));
+        let attend = day.app.put(&day.path(&format!("/sittings/{}/attendance", sitting.as_str().expect("an id")))).token(&day.token(head));
+        attend.if_match("*").json(&json!({ "chair": "head_of_service", "present": present })).send().await.expect(200);
+        let decision = json!({ "outcome": "approved", "rationale": "It meets the child's needs.", "consensus": "reached",
+            "actions": [{ "action": "tell_the_child", "dueOn": "2026-04-01" }] });
+        let item = format!("/bookings/{}", booking["booking"]["id"].as_str().expect("an id"));
+        day.change(Role::PanelChair, &item, &format!("{item}/decision"), &decision).await.expect(201);
+        let tasks = day.get(head, "/tasks?limit=200").await.expect(200).json();
+        let task = tasks["items"].as_array().expect("tasks").iter().find(|task| task["followUp"]["code"] == "tell_the_child");
+        let task = task.and_then(|task| task["followUp"]["id"].as_str()).expect("the action");
+        patch(format!("/follow-ups/{task}"), json!({ "assigneeRef": "test-social_worker" })).await;
+        let feed = day.post(Role::SocialWorker, "/calendar-feeds", &json!({})).await.expect(201).json();
+        let named = entry(&calendar(&day, &feed).await, task);
+
+        patch(format!("/cases/{case}"), json!({ "socialWorker": "another" })).await;
+        let after = calendar(&day, &feed).await;
+        assert!(!after.contains(task) && !after.contains(&line(&named, "SUMMARY")), "{after}");
+        assert_eq!(line(&entry(&after, "Due: see your tasks"), "DTSTART"), line(&named, "DTSTART"));
+        let log = day.get(Role::Auditor, &format!("/audit-events?limit=200&caseId={case}")).await.expect(200).json();
+        let reads = log["items"].as_array().expect("events").iter().filter(|one| one["operation"] == "getCalendar");
+        assert_eq!(reads.count(), 1, "{log}");
+    }
+
     async fn a_personal_calendar_names_no_child(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let person = json!({ "reference": "test-social_worker", "name": "Rowan Ashdown", "kind": "staff" });
