@@ -145,8 +145,8 @@ pub struct ExceptionSummary {
     pub by_clause: Vec<ClauseCount>,
     /// The counts of `listOverdueChildren`, with the last day of the data.
     pub children: OverdueSummary,
-    /// True for callers without `exceptions.read`: numbers from 1 to 4 are given as 5. If the server has strict access, all
-    /// numbers are rounded up to a multiple of 5.
+    /// True for callers without `exceptions.read`: numbers from 1 to 4 are given as 5. If the server has strict access, it is
+    /// true for callers who may not read every case, and all numbers are rounded up to a multiple of 5.
     pub rounded: bool,
 }
 
