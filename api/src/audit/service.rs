@@ -31,10 +31,6 @@ pub struct ChainCheck {
 /// Lists events. The second value is the position of the next page, if there is one.
 ///
 /// Recorded reads are moved to the audit trail first.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn list(
     services: &Services,
     caller: &Caller,
@@ -63,10 +59,6 @@ pub async fn list(
 
 /// Lists changes after a position in the chain, oldest first, without those of cases that are hidden from the caller. The second
 /// value is the position of the next page, if there is one.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn changes(
     services: &Services,
     caller: &Caller,
@@ -94,19 +86,11 @@ pub fn is_shown(event: &AuditEvent, hidden: &[CaseId]) -> bool {
 }
 
 /// Verifies the chain of the caller's council from its first to its last event.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn verify(services: &Services, caller: &Caller) -> Result<ChainCheck, ServiceError> {
     Ok(verify_chain(&services.store, &caller.council).await?)
 }
 
 /// Verifies the chain of a council from its first to its last event.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn verify_chain(store: &Store, council: &CouncilCode) -> Result<ChainCheck, StoreError> {
     // Read the head first: events added in the meantime are beyond it and are ignored.
     let head = store.read(async |conn: &mut Conn| audit_head(conn, council).await).await?;

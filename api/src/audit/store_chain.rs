@@ -15,10 +15,6 @@ use crate::store::types::{Stamp, Uid};
 use crate::store::{Conn, Moment, StoreError, Tx};
 
 /// Appends the events collected by a transaction, in order. Other writers of these councils wait from here until the commit.
-///
-/// # Errors
-///
-/// Database errors.
 pub(crate) async fn append_recorded_in_txn(tx: &mut Tx) -> Result<(), StoreError> {
     let mut events = std::mem::take(&mut tx.recorded);
     // Always lock several councils in the same order, to avoid deadlocks.

@@ -44,10 +44,6 @@ pub(crate) async fn audit_cases_corrected(
 }
 
 /// The cases changed by an import, in order, with their positions in the chain.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn audit_cases_of_import(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -72,10 +68,6 @@ pub async fn audit_cases_of_import(
 }
 
 /// Every change to the records of these cases, oldest first.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn audit_changes_of_cases(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -104,10 +96,6 @@ pub async fn audit_changes_of_cases(
 /// Cases of an import that were changed by a user or another import after a position in the chain.
 ///
 /// The second value is the last position examined; `None` at the end of the chain.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn audit_cases_changed_after(
     conn: &mut Conn,
     council: &CouncilCode,

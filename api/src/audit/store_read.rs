@@ -18,10 +18,6 @@ use crate::store::schema::{audit_events, audit_heads, care_events};
 use crate::store::{Conn, Moment, StoreError};
 
 /// The head of a council's chain; `None` before its first event.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn audit_head(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -37,10 +33,6 @@ pub async fn audit_head(
 }
 
 /// The councils that have a chain, for the verification of a whole database.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn audit_councils(conn: &mut Conn) -> Result<Vec<CouncilCode>, StoreError> {
     let chains = audit_heads::table.select(audit_heads::council).order(audit_heads::council.asc());
     let codes: Vec<String> = on!(conn, load(chains))?;
@@ -52,10 +44,6 @@ pub async fn audit_councils(conn: &mut Conn) -> Result<Vec<CouncilCode>, StoreEr
 }
 
 /// Lists events after a position in the chain, oldest first; with `newest_first`, events before the position, newest first.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn audit_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -209,10 +197,6 @@ async fn case_of(
 }
 
 /// The last event of a record at or before a time; its document is the record's state at that time.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn audit_state_as_of(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -231,10 +215,6 @@ pub async fn audit_state_as_of(
 }
 
 /// The event before this one that left the same record in a different state; `None` if this one created the record.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn audit_state_before(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -255,10 +235,6 @@ pub async fn audit_state_before(
 }
 
 /// Verifies about `limit` events after a position with a known hash; start with `None`.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn audit_check(
     conn: &mut Conn,
     council: &CouncilCode,

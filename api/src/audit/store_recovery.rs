@@ -30,10 +30,6 @@ struct Recovery {
 }
 
 /// Appends the event to the chain of every council. It comes before anything else that the transaction records.
-///
-/// # Errors
-///
-/// Database errors.
 pub(crate) async fn recovery_record_in_txn(tx: &mut Tx) -> Result<(), StoreError> {
     let now = Clock::System.now();
     for council in audit_councils(tx).await? {
@@ -69,10 +65,6 @@ pub(crate) async fn recovery_record_in_txn(tx: &mut Tx) -> Result<(), StoreError
 ///
 /// Such a position lies in the gap before a recovery, like those of the lost changes that followed the last kept event. But
 /// these count on from that event, far behind the clock, whereas a recovery begins at the time at which it happened.
-///
-/// # Errors
-///
-/// Database errors.
 pub(crate) async fn recovery_is_lost(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -48,9 +48,6 @@ pub struct Child {
 }
 
 /// Loads the records of a child if the case is within the scope.
-///
-/// # Errors
-/// Any database error.
 pub async fn child_load(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -107,9 +104,6 @@ pub(crate) async fn with_child<R: Send + 'static>(
 }
 
 /// Loads the records of many cases, in the order of `cases`.
-///
-/// # Errors
-/// Any database error.
 pub async fn children_load(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -165,9 +165,6 @@ pub async fn get(services: &Services, caller: &Caller, id: CaseId) -> Result<Cas
 }
 
 /// Returns those of the given cases that are within the caller's scope, in no particular order.
-///
-/// # Errors
-/// Any store error.
 pub async fn visible(
     services: &Services,
     caller: &Caller,
@@ -189,9 +186,6 @@ pub async fn visible(
 }
 
 /// Lists cases. Also returns the cursor of the next page, if there is one.
-///
-/// # Errors
-/// Any store error.
 pub async fn list(
     services: &Services,
     caller: &Caller,

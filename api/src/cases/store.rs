@@ -64,9 +64,6 @@ pub async fn case_create_in_txn(
 }
 
 /// Returns the case with this id if it is within the scope.
-///
-/// # Errors
-/// Any database error.
 pub async fn case_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -82,9 +79,6 @@ pub async fn case_get(
 
 /// Returns the cases whose references match one of the keys, ignoring leading zeros and letter case, in no particular
 /// order. Each key is an [`index_key`].
-///
-/// # Errors
-/// Any database error.
 pub async fn case_list_by_index_keys(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -117,9 +111,6 @@ pub fn index_key(reference: &str) -> String {
 }
 
 /// Returns the case with this reference, if there is one.
-///
-/// # Errors
-/// Any database error.
 pub async fn case_find_by_reference(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -139,9 +130,6 @@ pub async fn case_find_by_reference(
 }
 
 /// Whether a case, in the state given here, is within the scope.
-///
-/// # Errors
-/// Any database error.
 pub async fn case_is_visible(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -193,9 +181,6 @@ pub async fn case_update_in_txn(
 /// Locks a case until the end of the transaction, so that it is not closed in the meantime. Returns its status.
 ///
 /// On PostgreSQL an update without changes locks the row; SQLite allows only one writer.
-///
-/// # Errors
-/// Any database error.
 pub async fn case_lock_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -238,9 +223,6 @@ pub async fn case_create_all_in_txn(
 
 /// Updates cases that already have their new versions. Returns whether every case replaced its previous version; if
 /// not, another request changed one first and the transaction must be rolled back.
-///
-/// # Errors
-/// Any database error.
 pub async fn case_update_all_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

@@ -19,9 +19,6 @@ use crate::store::schema::{audit_events, cases};
 use crate::store::{Conn, Moment, StoreError};
 
 /// Lists the cases within the scope.
-///
-/// # Errors
-/// Any database error.
 pub async fn case_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -144,9 +141,6 @@ pub async fn case_list(
 }
 
 /// Returns the cases with these ids, in no particular order. The caller checks that they are within the scope.
-///
-/// # Errors
-/// Any database error.
 pub async fn case_list_by_ids(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -13,9 +13,6 @@ use crate::store::{Conn, StoreError, Tx};
 const MOST_TRIES: usize = 3;
 
 /// Returns the record of this kind that has this id.
-///
-/// # Errors
-/// Any store error.
 pub(crate) async fn find(
     services: &Services,
     caller: &Caller,

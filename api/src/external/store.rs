@@ -34,9 +34,6 @@ pub async fn external_ref_create_in_txn(
 }
 
 /// Takes an id from the record that has it, if there is one.
-///
-/// # Errors
-/// Any database error.
 pub async fn external_ref_release_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -49,9 +46,6 @@ pub async fn external_ref_release_in_txn(
 }
 
 /// Takes all ids from a record.
-///
-/// # Errors
-/// Any database error.
 pub async fn external_ref_release_all_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -66,9 +60,6 @@ pub async fn external_ref_release_all_in_txn(
 }
 
 /// Returns the record that has an id.
-///
-/// # Errors
-/// Any database error.
 pub async fn external_ref_find(
     conn: &mut Conn,
     council: &CouncilCode,

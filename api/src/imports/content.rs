@@ -74,10 +74,6 @@ impl Arriving {
     }
 
     /// Completes the current file and starts the next one.
-    ///
-    /// # Errors
-    ///
-    /// Database errors.
     pub async fn file(
         &mut self,
         name: String,
@@ -94,10 +90,6 @@ impl Arriving {
     }
 
     /// Appends bytes to the current file.
-    ///
-    /// # Errors
-    ///
-    /// Database errors.
     pub async fn write(&mut self, mut bytes: &[u8]) -> Result<(), ServiceError> {
         if self.open.is_none() {
             return Ok(());
@@ -153,10 +145,6 @@ impl Arriving {
     }
 
     /// Completes the last file and returns a hash over the names, years and contents, independent of the order of the files.
-    ///
-    /// # Errors
-    ///
-    /// Database errors.
     pub async fn complete(&mut self) -> Result<String, ServiceError> {
         self.close().await?;
         let mut parts = self.hashes.clone();

@@ -227,10 +227,6 @@ pub async fn get(
 }
 
 /// Lists imports, latest first. The second value is the position of the next page, if there is one.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn list(
     services: &Services,
     caller: &Caller,

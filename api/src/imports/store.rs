@@ -39,10 +39,6 @@ struct ImportRow {
 }
 
 /// Inserts an import.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn import_create_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -54,10 +50,6 @@ pub async fn import_create_in_txn(
 }
 
 /// The import with this id.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn import_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -68,10 +60,6 @@ pub async fn import_get(
 }
 
 /// Lists imports, latest first; if statuses are given, only imports with one of them.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn import_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -102,10 +90,6 @@ pub async fn import_list(
 }
 
 /// The latest import of a council, without dry runs, failed imports and imports with a request to undo them.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn import_latest(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -138,10 +122,6 @@ fn is_not_undone() -> _ {
 }
 
 /// The combined coverage of the council's imports.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn import_coverage(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -164,10 +144,6 @@ pub async fn import_coverage(
 }
 
 /// The coverage as it was at an earlier time.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn import_coverage_at(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -207,10 +183,6 @@ fn coverage_in(result: Option<Document>) -> Result<Coverage, StoreError> {
 
 /// Updates an import if its `version` is still the stored one, and returns it with the next version; `None` if it was changed in
 /// the meantime.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn import_update_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

@@ -18,10 +18,6 @@ use crate::store::{Conn, StoreError, Tx};
 pub const CHUNK: usize = 1 << 20;
 
 /// Inserts a chunk of a file; files and chunks are numbered from 0.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn import_chunk_add_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -41,10 +37,6 @@ pub async fn import_chunk_add_in_txn(
 }
 
 /// A chunk of a file; `None` after the last one.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn import_chunk_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -65,10 +57,6 @@ pub async fn import_chunk_get(
 /// Removes the last chunks of an import and returns their number.
 ///
 /// The first chunk is removed last, because it shows that the import has chunks.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn import_chunks_remove_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -96,10 +84,6 @@ pub async fn import_chunks_remove_in_txn(
 
 /// An import whose chunks are no longer needed: it has ended, or it was never recorded and its upload started before
 /// `began_before`.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn import_chunks_left(
     conn: &mut Conn,
     began_before: DateTime<Utc>,

@@ -63,10 +63,6 @@ pub async fn import_issues_add_in_txn(
 }
 
 /// Removes the first issues of an import's report and returns their number.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn import_issues_remove_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -106,10 +102,6 @@ columns! {
 }
 
 /// Lists the issues of an import's report by position.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn import_issue_list(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -19,10 +19,6 @@ type Open = (String, ImportId, String, Moment, Moment);
 /// The next task that a worker can start or resume: the oldest one that is queued or has not been updated since `untouched_since`.
 ///
 /// A council has no next task while another of its imports is being processed or undone.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn import_next(
     conn: &mut Conn,
     untouched_since: DateTime<Utc>,
@@ -88,10 +84,6 @@ pub async fn import_next(
 }
 
 /// Stores the progress of an import without its files, and returns whether the worker still holds the import.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn import_touch_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

@@ -14,10 +14,6 @@ use crate::store::schema::job_runs;
 use crate::store::{Conn, Document, Moment, StoreError, Tx};
 
 /// Claims a run; returns false if it was already claimed.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn job_run_claim_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -42,10 +38,6 @@ pub async fn job_run_claim_in_txn(
 }
 
 /// Returns the runs of a job that are already claimed, by subject and due date.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn job_runs_claimed(
     conn: &mut Conn,
     council: &CouncilCode,

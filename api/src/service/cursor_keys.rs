@@ -65,10 +65,6 @@ impl CursorKey {
 }
 
 /// The key of a council. The first list of a council creates it.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn cursor_key(
     services: &Services,
     council: &CouncilCode,

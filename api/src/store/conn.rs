@@ -80,10 +80,6 @@ impl Conn {
     }
 
     /// Runs statements without parameters.
-    ///
-    /// # Errors
-    ///
-    /// Database errors.
     pub(crate) async fn batch(&mut self, sql: &str) -> diesel::QueryResult<()> {
         match self {
             Self::Pg(shared) => shared.batch(sql).await,

@@ -114,10 +114,6 @@ pub async fn idempotency_claim_in_txn(
 }
 
 /// Stores the response of a claimed key.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn idempotency_answer_in_txn(
     tx: &mut Tx,
     claim: &Claim,
@@ -141,10 +137,6 @@ pub async fn idempotency_answer_in_txn(
 }
 
 /// Removes expired keys of a council and returns their number.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn idempotency_forget_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

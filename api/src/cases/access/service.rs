@@ -204,9 +204,6 @@ pub async fn revoke(
 }
 
 /// Lists accesses, also those that ended. Also returns the cursor of the next page, if there is one.
-///
-/// # Errors
-/// Any store error.
 pub async fn list(
     services: &Services,
     caller: &Caller,

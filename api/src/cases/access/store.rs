@@ -48,9 +48,6 @@ macro_rules! current_of {
 }
 
 /// Returns the restricted cases to which a person has no access at this time, and the cases from which they are excluded.
-///
-/// # Errors
-/// Any database error.
 pub async fn hidden_case_ids(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -85,9 +82,6 @@ pub(crate) async fn hidden_case_ids_with(
 }
 
 /// Returns the cases from which a person is excluded at this time.
-///
-/// # Errors
-/// Any database error.
 pub async fn excluded_case_ids(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -100,9 +94,6 @@ pub async fn excluded_case_ids(
 }
 
 /// Inserts a new access.
-///
-/// # Errors
-/// Any database error.
 pub async fn case_access_create_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -114,9 +105,6 @@ pub async fn case_access_create_in_txn(
 }
 
 /// Returns the access with this id.
-///
-/// # Errors
-/// Any database error.
 pub async fn case_access_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -128,9 +116,6 @@ pub async fn case_access_get(
 
 /// Updates an access if its `version` is still the stored one. Returns it with its new version, or `None` if another
 /// request changed it first.
-///
-/// # Errors
-/// Any database error.
 pub async fn case_access_update_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -141,9 +126,6 @@ pub async fn case_access_update_in_txn(
 }
 
 /// Lists accesses, oldest first.
-///
-/// # Errors
-/// Any database error.
 pub async fn case_access_list(
     conn: &mut Conn,
     council: &CouncilCode,

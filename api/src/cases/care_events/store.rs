@@ -68,9 +68,6 @@ pub async fn care_event_create_in_txn(
 
 /// Updates events that already have their new versions. Returns whether every event replaced its previous version; if
 /// not, another request changed one first and the transaction must be rolled back.
-///
-/// # Errors
-/// Any database error.
 pub async fn care_event_update_all_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -120,9 +117,6 @@ columns! {
 }
 
 /// Returns the event with this id if it belongs to the case.
-///
-/// # Errors
-/// Any database error.
 pub async fn care_event_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -143,9 +137,6 @@ pub async fn care_event_get(
 }
 
 /// Lists the events of a case in the order in which they were recorded.
-///
-/// # Errors
-/// Any database error.
 pub async fn care_event_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -177,9 +168,6 @@ pub async fn care_event_list(
 }
 
 /// Lists the events of several cases that are not withdrawn, grouped by case.
-///
-/// # Errors
-/// Any database error.
 pub async fn care_event_list_for_cases(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -215,9 +203,6 @@ pub(crate) async fn care_event_list_with_withdrawn(
 
 /// Lists the events of several cases from one source, including withdrawn ones; imports compare their records with
 /// them.
-///
-/// # Errors
-/// Any database error.
 pub async fn care_event_list_of_source(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -240,9 +225,6 @@ pub async fn care_event_list_of_source(
 
 /// Updates an event if its `version` is still the stored one. Returns it with its new version, or `None` if another
 /// request changed it first.
-///
-/// # Errors
-/// Any database error.
 pub async fn care_event_update_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

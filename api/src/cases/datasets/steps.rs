@@ -47,9 +47,6 @@ pub struct Steps {
 }
 
 /// Lists the steps of all children within the caller's scope. A decision that was reversed has an entry of its own.
-///
-/// # Errors
-/// Any store error.
 pub async fn list(context: &CouncilContext) -> Result<Vec<Steps>, ServiceError> {
     let today = context.services.today();
     let dictionary = context.policy(today)?.dictionary();

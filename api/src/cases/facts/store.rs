@@ -30,9 +30,6 @@ struct CaseFactRow {
 }
 
 /// Returns the fact with this name if it was set, also if it was withdrawn since.
-///
-/// # Errors
-/// Any database error.
 pub async fn case_fact_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -52,9 +49,6 @@ pub async fn case_fact_get(
 }
 
 /// Lists the facts of a case, sorted by name.
-///
-/// # Errors
-/// Any database error.
 pub async fn case_fact_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -80,9 +74,6 @@ pub async fn case_fact_list(
 }
 
 /// Lists all facts of several cases, grouped by case.
-///
-/// # Errors
-/// Any database error.
 pub async fn case_fact_list_for_cases(
     conn: &mut Conn,
     council: &CouncilCode,

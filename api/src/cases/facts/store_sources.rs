@@ -32,9 +32,6 @@ struct ListedFactsRow {
 }
 
 /// Lists the facts from all lists for several cases, grouped by case.
-///
-/// # Errors
-/// Any database error.
 pub async fn source_facts_list_for_cases(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -18,9 +18,6 @@ use crate::store::{Conn, Document, Moment, StoreError};
 const CASES: usize = 1_000;
 
 /// Lists the records of several cases, each with its case.
-///
-/// # Errors
-/// Any database error.
 pub async fn stated_list_for_cases(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -102,9 +102,6 @@ pub(crate) async fn readable_changes(
 
 /// Lists the changes of a record that belongs to no case, newest first. Also returns the cursor of the next page, if there
 /// is one.
-///
-/// # Errors
-/// Any store error.
 pub async fn changes_of_record(
     services: &Services,
     caller: &Caller,

@@ -14,9 +14,6 @@ use crate::store::schema::{audit_events, bookings, care_events, decisions, follo
 use crate::store::{Conn, Moment, StoreError};
 
 /// Returns all timeline entries of a case, in date order.
-///
-/// # Errors
-/// Any database error.
 pub async fn case_timeline(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -128,9 +128,6 @@ pub async fn get(
 }
 
 /// Lists reports. Also returns the cursor of the next page, if there is one.
-///
-/// # Errors
-/// Any store error.
 pub async fn list(
     context: &CouncilContext,
     filter: ReportFilter,

@@ -48,9 +48,6 @@ struct ExceptionReportRow {
 }
 
 /// Inserts a new report.
-///
-/// # Errors
-/// Any database error.
 pub async fn exception_report_create_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -62,9 +59,6 @@ pub async fn exception_report_create_in_txn(
 }
 
 /// Returns the report with this id.
-///
-/// # Errors
-/// Any database error.
 pub async fn exception_report_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -76,9 +70,6 @@ pub async fn exception_report_get(
 
 /// Updates a report if its `version` is still the stored one. Returns it with its new version, or `None` if another
 /// request changed it first.
-///
-/// # Errors
-/// Any database error.
 pub async fn exception_report_update_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -89,9 +80,6 @@ pub async fn exception_report_update_in_txn(
 }
 
 /// Lists reports on cases within the scope, oldest first.
-///
-/// # Errors
-/// Any database error.
 pub async fn exception_report_list(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -210,9 +210,6 @@ pub async fn checkpoints(
 
 /// Returns the open cases within the caller's scope after a given one, oldest first, with the records from which their
 /// facts are derived.
-///
-/// # Errors
-/// Any store error.
 pub async fn caseload(
     services: &Services,
     caller: &Caller,

@@ -25,9 +25,6 @@ pub const APART: [&str; 5] =
 
 /// Returns the state of the council's records, with the cases that changed after a position in the audit trail. Records of
 /// the council concern all cases, except those of the kinds in `apart`.
-///
-/// # Errors
-/// Any database error.
 pub async fn changes_since(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -73,9 +70,6 @@ pub struct ReportOn {
 }
 
 /// The reports on some cases, the latest first.
-///
-/// # Errors
-/// Any database error.
 pub async fn reports_on(
     conn: &mut Conn,
     council: &CouncilCode,

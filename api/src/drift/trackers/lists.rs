@@ -31,9 +31,6 @@ pub struct SectionCount {
 }
 
 /// Lists entries. Also returns the cursor of the next page, if there is one.
-///
-/// # Errors
-/// Any store error.
 pub async fn list(
     context: &CouncilContext,
     filter: EntryFilter,
@@ -49,9 +46,6 @@ pub async fn list(
 
 /// Returns the sections of every tracker in the current policy, with their leads and the number of entries: of all
 /// cases within the caller's scope, or of one case.
-///
-/// # Errors
-/// Any store error.
 pub async fn sections(
     context: &CouncilContext,
     tracker: Option<&Code>,

@@ -61,9 +61,6 @@ pub async fn tracker_entry_create_in_txn(
 }
 
 /// Returns the entry with this id.
-///
-/// # Errors
-/// Any database error.
 pub async fn tracker_entry_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -75,9 +72,6 @@ pub async fn tracker_entry_get(
 
 /// Updates an entry if its `version` is still the stored one. Returns it with its new version, or `None` if another
 /// request changed it first.
-///
-/// # Errors
-/// Any database error.
 pub async fn tracker_entry_update_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -89,9 +83,6 @@ pub async fn tracker_entry_update_in_txn(
 }
 
 /// Lists entries for cases within the scope, oldest first.
-///
-/// # Errors
-/// Any database error.
 pub async fn tracker_entry_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -126,9 +117,6 @@ pub async fn tracker_entry_list(
 }
 
 /// Counts the entries in each section of each tracker, among the cases within the scope.
-///
-/// # Errors
-/// Any database error.
 pub async fn tracker_entry_counts(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -106,9 +106,6 @@ pub async fn get(
 }
 
 /// Lists webhooks. Also returns the cursor of the next page, if there is one.
-///
-/// # Errors
-/// Any store error.
 pub async fn list(
     services: &Services,
     caller: &Caller,

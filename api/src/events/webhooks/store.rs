@@ -47,9 +47,6 @@ struct StateRow {
 }
 
 /// Inserts a new webhook, which begins after this position of the audit trail.
-///
-/// # Errors
-/// Any database error.
 pub async fn webhook_create_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -65,9 +62,6 @@ pub async fn webhook_create_in_txn(
 }
 
 /// Returns the webhook with this id.
-///
-/// # Errors
-/// Any database error.
 pub async fn webhook_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -79,9 +73,6 @@ pub async fn webhook_get(
 
 /// Updates a webhook if its `version` is still the stored one. Returns it with its new version, or `None` if another request
 /// changed it first.
-///
-/// # Errors
-/// Any database error.
 pub async fn webhook_update_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -92,9 +83,6 @@ pub async fn webhook_update_in_txn(
 }
 
 /// Removes a webhook with its deliveries.
-///
-/// # Errors
-/// Any database error.
 pub async fn webhook_remove_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -105,9 +93,6 @@ pub async fn webhook_remove_in_txn(
 }
 
 /// Lists webhooks in the order of their creation.
-///
-/// # Errors
-/// Any database error.
 pub async fn webhook_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -120,9 +105,6 @@ pub async fn webhook_list(
 }
 
 /// Lists the active webhooks with their states.
-///
-/// # Errors
-/// Any database error.
 pub async fn webhook_list_active(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -146,9 +128,6 @@ pub async fn webhook_list_active(
 }
 
 /// The state of a webhook, if this server has claimed it.
-///
-/// # Errors
-/// Any database error.
 pub async fn webhook_state_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -169,9 +148,6 @@ pub async fn webhook_state_in_txn(
 }
 
 /// Claims a webhook for a server. Returns false if another one works for it.
-///
-/// # Errors
-/// Any database error.
 pub async fn webhook_claim_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -199,9 +175,6 @@ pub async fn webhook_claim_in_txn(
 }
 
 /// Replaces the state of a webhook.
-///
-/// # Errors
-/// Any database error.
 pub async fn webhook_state_update_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

@@ -35,9 +35,6 @@ struct DeliveryRow {
 }
 
 /// Inserts or replaces a delivery.
-///
-/// # Errors
-/// Any database error.
 pub async fn delivery_put_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -53,9 +50,6 @@ pub async fn delivery_put_in_txn(
 }
 
 /// Returns the delivery with this id.
-///
-/// # Errors
-/// Any database error.
 pub async fn delivery_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -66,9 +60,6 @@ pub async fn delivery_get(
 }
 
 /// Returns the delivery whose next attempt was due first; `None` if none is due.
-///
-/// # Errors
-/// Any database error.
 pub async fn delivery_next_due(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -92,9 +83,6 @@ pub async fn delivery_next_due(
 }
 
 /// Lists the deliveries of a webhook, latest first.
-///
-/// # Errors
-/// Any database error.
 pub async fn delivery_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -127,9 +115,6 @@ pub async fn delivery_list(
 }
 
 /// Deletes the deliveries that ended before a time.
-///
-/// # Errors
-/// Any database error.
 pub async fn delivery_forget_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

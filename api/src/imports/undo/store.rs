@@ -49,10 +49,6 @@ pub async fn import_undo_create_in_txn(
 }
 
 /// The requests for these imports, in no particular order.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn import_undo_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -71,10 +67,6 @@ pub async fn import_undo_list(
 }
 
 /// The request for this import, if there is one.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn import_undo_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -92,10 +84,6 @@ pub async fn import_undo_get(
 
 /// Updates a request if its `version` is still the stored one, and returns it with the next version; `None` if it was changed in
 /// the meantime.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn import_undo_update_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

@@ -35,9 +35,6 @@ struct AttendanceRow {
 }
 
 /// Lists the attendance at a sitting, in the order in which it was sent.
-///
-/// # Errors
-/// Any database error.
 pub async fn attendance_list_of_sitting(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -46,9 +46,6 @@ pub(crate) fn due(item: &Item, judgement: &Judgement) -> Due {
 ///
 /// An item that was removed from the list is assessed as if it was still on it: papers that were received in time may
 /// have been recorded later.
-///
-/// # Errors
-/// Any error of the policy.
 pub(crate) async fn assess(
     context: &CouncilContext,
     item: &Item,

@@ -53,9 +53,6 @@ pub struct Item {
 }
 
 /// Loads an item if its case is within the scope.
-///
-/// # Errors
-/// Any database error.
 pub async fn item_load(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -58,9 +58,6 @@ pub struct ChecklistEntry {
 
 impl Item {
     /// Assesses the item as of a day.
-    ///
-    /// # Errors
-    /// Any error of the policy.
     pub async fn judge(
         &self,
         context: &CouncilContext,
@@ -72,9 +69,6 @@ impl Item {
     }
 
     /// Assesses the item, and also returns the answer of the routing rules.
-    ///
-    /// # Errors
-    /// Any error of the policy.
     pub async fn judge_with_route(
         &self,
         context: &CouncilContext,

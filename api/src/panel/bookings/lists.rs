@@ -34,9 +34,6 @@ pub struct Listed {
 }
 
 /// Lists bookings, oldest first. Also returns the cursor of the next page, if there is one.
-///
-/// # Errors
-/// Any store error.
 pub async fn list(
     context: &CouncilContext,
     filter: BookingFilter,
@@ -148,9 +145,6 @@ pub(crate) fn running_order(
 
 /// Returns the decision on each booking. Only bookings with status `decided` are looked up, so that the status and the
 /// decision always match.
-///
-/// # Errors
-/// Any database error.
 pub async fn decisions_of(
     conn: &mut Conn,
     council: &CouncilCode,

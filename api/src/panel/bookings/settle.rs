@@ -59,9 +59,6 @@ pub(crate) struct Done {
 }
 
 /// Does the due work of one item. Returns its current state, with the policy's assessment if the item is active.
-///
-/// # Errors
-/// Any error of the policy or the store.
 pub(crate) async fn settled(
     context: &CouncilContext,
     item: Item,

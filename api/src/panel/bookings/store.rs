@@ -61,9 +61,6 @@ pub async fn booking_create_in_txn(
 }
 
 /// Returns the booking with this id.
-///
-/// # Errors
-/// Any database error.
 pub async fn booking_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -75,9 +72,6 @@ pub async fn booking_get(
 
 /// Updates a booking if its `version` is still the stored one. Returns it with its new version, or `None` if another
 /// request changed it first.
-///
-/// # Errors
-/// Any database error.
 pub async fn booking_update_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -88,9 +82,6 @@ pub async fn booking_update_in_txn(
 }
 
 /// Lists all bookings of a sitting, oldest first.
-///
-/// # Errors
-/// Any database error.
 pub async fn booking_list_of_sitting(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -110,9 +101,6 @@ pub async fn booking_list_of_sitting(
 }
 
 /// Lists bookings of cases within the scope, oldest first.
-///
-/// # Errors
-/// Any database error.
 pub async fn booking_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -167,9 +155,6 @@ pub struct Placed {
 
 /// Lists the active bookings (`listed` or `removed_from_list`) to which the case and the sitting of a filter apply, oldest
 /// first, with their sittings.
-///
-/// # Errors
-/// Any database error.
 pub async fn booking_list_placed(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -40,9 +40,6 @@ const TASKS: [FollowUpKind; 4] =
     [FollowUpKind::Action, FollowUpKind::Letter, FollowUpKind::Record, FollowUpKind::Distribution];
 
 /// Writes a calendar.
-///
-/// # Errors
-/// Any store error.
 pub(super) async fn write(
     context: &CouncilContext,
     of: &CalendarOf,

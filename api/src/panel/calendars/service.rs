@@ -107,9 +107,6 @@ fn hash(key: &str) -> Vec<u8> {
 }
 
 /// Lists calendar feeds: all for callers who manage panels, their own for others. Also returns the cursor of the next page.
-///
-/// # Errors
-/// Any store error.
 pub async fn list(
     context: &CouncilContext,
     after: Option<CalendarFeedId>,

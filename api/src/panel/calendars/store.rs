@@ -33,9 +33,6 @@ struct FeedRow {
 }
 
 /// Inserts a new feed.
-///
-/// # Errors
-/// Any database error.
 pub async fn calendar_feed_create_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -47,9 +44,6 @@ pub async fn calendar_feed_create_in_txn(
 }
 
 /// Returns the feed with this id.
-///
-/// # Errors
-/// Any database error.
 pub async fn calendar_feed_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -60,9 +54,6 @@ pub async fn calendar_feed_get(
 }
 
 /// Returns the feed whose address has the key with this hash.
-///
-/// # Errors
-/// Any database error.
 pub async fn calendar_feed_find(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -83,9 +74,6 @@ pub async fn calendar_feed_find(
 
 /// Updates a feed if its `version` is still the stored one. Returns it with its new version, or `None` if another request
 /// changed it first.
-///
-/// # Errors
-/// Any database error.
 pub async fn calendar_feed_update_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -96,9 +84,6 @@ pub async fn calendar_feed_update_in_txn(
 }
 
 /// Lists feeds in the order of their creation.
-///
-/// # Errors
-/// Any database error.
 pub async fn calendar_feed_list(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -29,9 +29,6 @@ impl Recorder {
 }
 
 /// The caller, with their name.
-///
-/// # Errors
-/// Any store error.
 pub(super) async fn recorder(context: &CouncilContext) -> Result<Recorder, ServiceError> {
     let actor = &context.caller.actor;
     let names = Names::load(context, [], [], [actor.id.clone()]).await?;

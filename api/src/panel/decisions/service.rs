@@ -305,9 +305,6 @@ pub async fn get(context: &CouncilContext, id: DecisionId) -> Result<Decided, Se
 }
 
 /// Lists decisions in date order. Also returns the cursor of the next page, if there is one.
-///
-/// # Errors
-/// Any store error.
 pub async fn list(
     context: &CouncilContext,
     filter: DecisionFilter,

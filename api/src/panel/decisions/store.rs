@@ -69,9 +69,6 @@ pub async fn decision_create_in_txn(
 }
 
 /// Returns the decision with this id.
-///
-/// # Errors
-/// Any database error.
 pub async fn decision_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -83,9 +80,6 @@ pub async fn decision_get(
 
 /// Updates a decision if its `version` is still the stored one. Returns it with its new version, or `None` if another
 /// request changed it first.
-///
-/// # Errors
-/// Any database error.
 pub async fn decision_update_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

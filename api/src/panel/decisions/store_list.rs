@@ -19,9 +19,6 @@ use crate::store::schema::decisions;
 use crate::store::{Conn, StoreError};
 
 /// Lists decisions on cases within the scope, in date order.
-///
-/// # Errors
-/// Any database error.
 pub async fn decision_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -87,9 +84,6 @@ pub async fn decision_list(
 }
 
 /// Returns the ids of the decisions on these bookings; undecided bookings and withdrawn decisions are left out.
-///
-/// # Errors
-/// Any database error.
 pub async fn decision_ids_of_bookings(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -18,9 +18,6 @@ use crate::service::ServiceError;
 
 /// Asks the policy for the follow-ups of a decision: those that it requires with the decision but not without it, and
 /// the actions set by the panel.
-///
-/// # Errors
-/// Any error of the policy.
 pub async fn arising(
     context: &CouncilContext,
     as_of: NaiveDate,

@@ -35,9 +35,6 @@ const KINDS: [FollowUpKind; 4] =
 const PAGE: i64 = 200;
 
 /// Creates the notices that are due for follow-ups of these cases, bookings, sittings and decisions. Returns their number.
-///
-/// # Errors
-/// Any store error.
 pub(crate) async fn notify(
     context: &CouncilContext,
     about: &FollowUpFilter,
@@ -115,9 +112,6 @@ async fn remind(
 }
 
 /// Creates the notices that are due for the follow-ups of a booking.
-///
-/// # Errors
-/// Any store error.
 pub(crate) async fn notify_of_booking(
     context: &CouncilContext,
     id: BookingId,

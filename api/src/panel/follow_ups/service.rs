@@ -103,9 +103,6 @@ impl Draft {
 /// Lists follow-ups of one kind, earliest due date first. Also returns the cursor of the next page, if there is one.
 ///
 /// Notices that have become due are created first.
-///
-/// # Errors
-/// Any store error.
 pub async fn list(
     context: &CouncilContext,
     kind: FollowUpKind,

@@ -54,9 +54,6 @@ struct FollowUpRow {
 }
 
 /// Inserts new follow-ups.
-///
-/// # Errors
-/// Any database error.
 pub async fn follow_up_create_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -73,9 +70,6 @@ pub async fn follow_up_create_in_txn(
 }
 
 /// Returns the follow-up with this id.
-///
-/// # Errors
-/// Any database error.
 pub async fn follow_up_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -87,9 +81,6 @@ pub async fn follow_up_get(
 
 /// Updates a follow-up if its `version` is still the stored one. Returns it with its new version, or `None` if another
 /// request changed it first.
-///
-/// # Errors
-/// Any database error.
 pub async fn follow_up_update_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -101,9 +92,6 @@ pub async fn follow_up_update_in_txn(
 }
 
 /// Lists the follow-ups of a decision, in the order in which they were created.
-///
-/// # Errors
-/// Any database error.
 pub async fn follow_up_list_of_decision(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -123,9 +111,6 @@ pub async fn follow_up_list_of_decision(
 }
 
 /// Lists the follow-ups of a booking, including notices, oldest first.
-///
-/// # Errors
-/// Any database error.
 pub async fn follow_up_list_of_booking(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -146,9 +131,6 @@ pub async fn follow_up_list_of_booking(
 
 /// Lists follow-ups of one kind within the scope, earliest due date first. Those without a case are only for callers
 /// who may see all cases or attend the sitting.
-///
-/// # Errors
-/// Any database error.
 pub async fn follow_up_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -246,9 +228,6 @@ pub async fn follow_up_list(
 }
 
 /// Lists open follow-ups whose reminder is due, to which the case, booking, sitting and decision of a filter apply.
-///
-/// # Errors
-/// Any database error.
 pub async fn follow_up_list_to_remind(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -282,9 +261,6 @@ pub async fn follow_up_list_to_remind(
 }
 
 /// Lists follow-ups with this note that are still in their first version.
-///
-/// # Errors
-/// Any database error.
 pub(crate) async fn follow_up_list_first_versions(
     conn: &mut Conn,
     council: &CouncilCode,

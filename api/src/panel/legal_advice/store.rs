@@ -32,9 +32,6 @@ struct LegalAdviceRow {
 }
 
 /// Inserts new legal advice.
-///
-/// # Errors
-/// Any database error.
 pub async fn legal_advice_create_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -46,9 +43,6 @@ pub async fn legal_advice_create_in_txn(
 }
 
 /// Lists all legal advice on a case, oldest first.
-///
-/// # Errors
-/// Any database error.
 pub async fn legal_advice_list_of_case(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -68,9 +62,6 @@ pub async fn legal_advice_list_of_case(
 }
 
 /// Lists all legal advice on a booking, oldest first.
-///
-/// # Errors
-/// Any database error.
 pub async fn legal_advice_list_of_booking(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -90,9 +81,6 @@ pub async fn legal_advice_list_of_booking(
 }
 
 /// Returns a page of the legal advice on a booking, oldest first.
-///
-/// # Errors
-/// Any database error.
 pub async fn legal_advice_page_of_booking(
     conn: &mut Conn,
     council: &CouncilCode,

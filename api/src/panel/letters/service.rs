@@ -18,9 +18,6 @@ use crate::store::ids::{CaseId, FollowUpId, TemplateId};
 use crate::store::{Conn, StoreError, Tx};
 
 /// Lists the council's own templates, and the default for each other letter of its policy, sorted by code.
-///
-/// # Errors
-/// Any store error.
 pub async fn list(context: &CouncilContext) -> Result<Vec<LetterTemplate>, ServiceError> {
     let council = &context.caller.council;
     let read = async |conn: &mut Conn| letter_template_list(conn, council).await;
@@ -48,9 +45,6 @@ fn letters(policy: &Policy) -> Vec<Code> {
 }
 
 /// Returns the template of a letter; without one of the council's own, the one that applies to all.
-///
-/// # Errors
-/// Any store error.
 pub async fn get(context: &CouncilContext, code: Code) -> Result<LetterTemplate, ServiceError> {
     let council = &context.caller.council;
     let read = async |conn: &mut Conn| letter_template_get(conn, council, &code).await;
@@ -104,9 +98,6 @@ pub async fn put(
 }
 
 /// The template of a letter filled with invented values.
-///
-/// # Errors
-/// Any store error.
 pub async fn example(context: &CouncilContext, code: Code) -> Result<Document, ServiceError> {
     text::sample(context, &get(context, code).await?.text)
 }

@@ -39,9 +39,6 @@ struct IssuedRow {
 }
 
 /// Returns the council's own template for a letter.
-///
-/// # Errors
-/// Any database error.
 pub async fn letter_template_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -54,9 +51,6 @@ pub async fn letter_template_get(
 }
 
 /// Lists the council's own templates, sorted by code.
-///
-/// # Errors
-/// Any database error.
 pub async fn letter_template_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -103,9 +97,6 @@ pub async fn letter_template_put_in_txn(
 }
 
 /// Stores a letter as it is issued.
-///
-/// # Errors
-/// Any database error.
 pub async fn issued_letter_create_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -123,9 +114,6 @@ pub async fn issued_letter_create_in_txn(
 }
 
 /// Returns the letter as it was last issued.
-///
-/// # Errors
-/// Any database error.
 pub async fn issued_letter_get_last(
     conn: &mut Conn,
     council: &CouncilCode,

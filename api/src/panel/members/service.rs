@@ -133,9 +133,6 @@ pub async fn get(context: &CouncilContext, id: PanelMemberId) -> Result<PanelMem
 }
 
 /// Lists members. Also returns the cursor of the next page, if there is one.
-///
-/// # Errors
-/// Any store error.
 pub async fn list(
     context: &CouncilContext,
     filter: MemberFilter,

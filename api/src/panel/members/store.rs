@@ -37,9 +37,6 @@ struct PanelMemberRow {
 }
 
 /// Inserts a new member.
-///
-/// # Errors
-/// Any database error.
 pub async fn panel_member_create_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -51,9 +48,6 @@ pub async fn panel_member_create_in_txn(
 }
 
 /// Returns the member with this id.
-///
-/// # Errors
-/// Any database error.
 pub async fn panel_member_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -65,9 +59,6 @@ pub async fn panel_member_get(
 
 /// Updates a member if its `version` is still the stored one. Returns it with its new version, or `None` if another
 /// request changed it first.
-///
-/// # Errors
-/// Any database error.
 pub async fn panel_member_update_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -79,9 +70,6 @@ pub async fn panel_member_update_in_txn(
 }
 
 /// Lists members in the order of their appointment.
-///
-/// # Errors
-/// Any database error.
 pub async fn panel_member_list(
     conn: &mut Conn,
     council: &CouncilCode,

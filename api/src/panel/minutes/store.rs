@@ -49,9 +49,6 @@ pub async fn minutes_create_in_txn(
 }
 
 /// Returns the minutes with this id.
-///
-/// # Errors
-/// Any database error.
 pub async fn minutes_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -62,9 +59,6 @@ pub async fn minutes_get(
 }
 
 /// Lists the minutes of a sitting, the first revision first.
-///
-/// # Errors
-/// Any database error.
 pub async fn minutes_list_of_sitting(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -85,9 +79,6 @@ pub async fn minutes_list_of_sitting(
 
 /// Updates minutes if their `version` is still the stored one. Returns them with their new version, or `None` if another
 /// request changed them first.
-///
-/// # Errors
-/// Any database error.
 pub async fn minutes_update_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

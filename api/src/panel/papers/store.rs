@@ -37,9 +37,6 @@ struct PaperRow {
 }
 
 /// Inserts a new paper.
-///
-/// # Errors
-/// Any database error.
 pub async fn paper_create_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -51,9 +48,6 @@ pub async fn paper_create_in_txn(
 }
 
 /// Returns the paper with this id, also if it was withdrawn.
-///
-/// # Errors
-/// Any database error.
 pub async fn paper_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -65,9 +59,6 @@ pub async fn paper_get(
 
 /// Updates a paper if its `version` is still the stored one. Returns it with its new version, or `None` if another request
 /// changed it first.
-///
-/// # Errors
-/// Any database error.
 pub async fn paper_update_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -78,9 +69,6 @@ pub async fn paper_update_in_txn(
 }
 
 /// Lists the papers of a booking that were not withdrawn, in the order in which they were recorded.
-///
-/// # Errors
-/// Any database error.
 pub async fn paper_list_of_booking(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -101,9 +89,6 @@ pub async fn paper_list_of_booking(
 }
 
 /// Lists all papers of several bookings, grouped by booking.
-///
-/// # Errors
-/// Any database error.
 pub async fn paper_list_for_bookings(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -22,9 +22,6 @@ pub struct Names {
 
 impl Names {
     /// Loads the names for these cases, people and references to people.
-    ///
-    /// # Errors
-    /// Any store error.
     pub(crate) async fn load(
         context: &CouncilContext,
         cases: impl IntoIterator<Item = CaseId>,

@@ -165,9 +165,6 @@ pub(crate) async fn find(
 }
 
 /// Lists people in the order of their names. Also returns the cursor of the next page, if there is one.
-///
-/// # Errors
-/// Any store error.
 pub async fn list(
     context: &CouncilContext,
     mut filter: PersonFilter,

@@ -55,9 +55,6 @@ pub async fn person_create_in_txn(
 }
 
 /// Returns the person with this id.
-///
-/// # Errors
-/// Any database error.
 pub async fn person_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -68,9 +65,6 @@ pub async fn person_get(
 }
 
 /// Returns the people with these ids or references, in no particular order.
-///
-/// # Errors
-/// Any database error.
 pub async fn person_list_known(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -107,9 +101,6 @@ pub async fn person_update_in_txn(
 }
 
 /// Lists people in the order of their names.
-///
-/// # Errors
-/// Any database error.
 pub async fn person_list(
     conn: &mut Conn,
     council: &CouncilCode,

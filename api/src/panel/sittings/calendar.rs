@@ -16,9 +16,6 @@ use crate::store::{Conn, Tx};
 const MOST_PER_DAY: i64 = 20;
 
 /// Returns what became of the sittings that were planned for these days. A day without an entry never had one.
-///
-/// # Errors
-/// Any database error.
 pub(crate) async fn known_days(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -55,9 +52,6 @@ pub(crate) enum Unknown {
 /// Locks the panel's calendar, and returns a sitting of the same day that would overlap this one.
 ///
 /// Two sittings fit into one day if both have a start time, and the first ends before the second starts.
-///
-/// # Errors
-/// Any database error.
 pub(crate) async fn clash_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

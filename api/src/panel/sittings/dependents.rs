@@ -22,9 +22,6 @@ use crate::store::{Conn, Tx};
 pub(crate) type DueDay = (FollowUpId, Option<NaiveDate>);
 
 /// Asks the policy for the due dates of the open follow-ups that the bookings of a sitting created, on its new date.
-///
-/// # Errors
-/// Any error of the policy.
 pub(crate) async fn due_days(
     context: &CouncilContext,
     moved: &Sitting,
@@ -66,9 +63,6 @@ pub(crate) async fn due_days(
 }
 
 /// Stores new due dates of follow-ups that are still open.
-///
-/// # Errors
-/// Any database error.
 pub(crate) async fn keep_due_days_in_txn(
     tx: &mut Tx,
     caller: &Caller,
@@ -89,9 +83,6 @@ pub(crate) async fn keep_due_days_in_txn(
 }
 
 /// Cancels the open notices about the bookings of a sitting that moved. The due work creates those of its new date.
-///
-/// # Errors
-/// Any database error.
 pub(crate) async fn cancel_old_notices_in_txn(
     tx: &mut Tx,
     caller: &Caller,

@@ -82,9 +82,6 @@ impl Wanted {
 }
 
 /// Returns the next scheduled sittings of a panel after a day, each with whether it has room for a booking.
-///
-/// # Errors
-/// Any store error.
 pub(crate) async fn rooms_after(
     context: &CouncilContext,
     wanted: Wanted,
@@ -113,9 +110,6 @@ pub(crate) async fn rooms_after(
 }
 
 /// Returns the next scheduled sitting with room for a booking; `None` if there is none.
-///
-/// # Errors
-/// Any store error.
 pub async fn next_free(
     context: &CouncilContext,
     wanted: Wanted,

@@ -18,9 +18,6 @@ const MOST: i64 = 500;
 
 /// Moves the due dates of open ratifications that were due at the panel's next sitting, after a sitting was moved,
 /// cancelled or reinstated.
-///
-/// # Errors
-/// Any database error.
 pub(crate) async fn follow_calendar_in_txn(
     tx: &mut Tx,
     caller: &Caller,

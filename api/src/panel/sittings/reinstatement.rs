@@ -73,9 +73,6 @@ pub async fn reinstate(
 }
 
 /// Defers the bookings of a cancelled sitting, each with its own audit event.
-///
-/// # Errors
-/// Any database error.
 pub(crate) async fn defer_in_txn(
     tx: &mut Tx,
     caller: &Caller,

@@ -31,9 +31,6 @@ pub async fn get(context: &CouncilContext, id: SittingId) -> Result<Sitting, Ser
 }
 
 /// Lists sittings in date order. Also returns the cursor of the next page, if there is one.
-///
-/// # Errors
-/// Any store error.
 pub async fn list(
     context: &CouncilContext,
     filter: SittingFilter,
@@ -60,9 +57,6 @@ impl Audited for Sitting {
 }
 
 /// Returns the dates of a panel's scheduled sittings after a day, at most 50.
-///
-/// # Errors
-/// Any store error.
 pub async fn days_after(
     context: &CouncilContext,
     panel: &Code,

@@ -44,9 +44,6 @@ struct SittingRow {
 }
 
 /// Inserts a new sitting.
-///
-/// # Errors
-/// Any database error.
 pub async fn sitting_create_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -58,9 +55,6 @@ pub async fn sitting_create_in_txn(
 }
 
 /// Returns the sitting with this id.
-///
-/// # Errors
-/// Any database error.
 pub async fn sitting_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -72,9 +66,6 @@ pub async fn sitting_get(
 
 /// Updates a sitting if its `version` is still the stored one. Returns it with its new version, or `None` if another
 /// request changed it first.
-///
-/// # Errors
-/// Any database error.
 pub async fn sitting_update_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -87,9 +78,6 @@ pub async fn sitting_update_in_txn(
 /// Locks a sitting until the end of the transaction. This serialises changes to its bookings, attendance and decisions.
 ///
 /// On PostgreSQL an update without changes locks the row; SQLite allows only one writer.
-///
-/// # Errors
-/// Any database error.
 pub async fn sitting_lock_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -101,9 +89,6 @@ pub async fn sitting_lock_in_txn(
 }
 
 /// Lists sittings in date order.
-///
-/// # Errors
-/// Any database error.
 pub async fn sitting_list(
     conn: &mut Conn,
     council: &CouncilCode,

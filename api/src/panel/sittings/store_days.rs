@@ -14,9 +14,6 @@ use crate::store::schema::sitting_days;
 use crate::store::{Conn, StoreError, Tx};
 
 /// Adds the current day of a sitting, unless it is stored already.
-///
-/// # Errors
-/// Any database error.
 pub async fn sitting_day_add_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -36,9 +33,6 @@ pub async fn sitting_day_add_in_txn(
 }
 
 /// Lists the days of a panel in a period for which a sitting was ever planned, each with its sittings.
-///
-/// # Errors
-/// Any database error.
 pub async fn sitting_day_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -63,9 +57,6 @@ pub async fn sitting_day_list(
 /// Locks the calendar of a panel until the end of the transaction, so that two requests do not create the same sitting.
 ///
 /// A new sitting has no row that could be locked, so PostgreSQL locks the panel's name. SQLite allows only one writer.
-///
-/// # Errors
-/// Any database error.
 pub async fn sitting_days_lock_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

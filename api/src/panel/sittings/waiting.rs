@@ -24,9 +24,6 @@ pub fn is_waiting(booking: &Booking) -> bool {
 }
 
 /// Gives the free places of a sitting to the bookings on its waiting list.
-///
-/// # Errors
-/// Any database error.
 pub(crate) async fn fill_places_in_txn(
     tx: &mut Tx,
     caller: &Caller,

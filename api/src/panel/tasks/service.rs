@@ -38,9 +38,6 @@ pub type TaskCursor = (NaiveDate, FollowUpId);
 
 /// Lists the open follow-ups within the caller's scope, earliest due date first. Also returns the cursor of the next
 /// page, if there is one.
-///
-/// # Errors
-/// Any store error.
 pub async fn list(
     context: &CouncilContext,
     filter: FollowUpFilter,

@@ -37,10 +37,6 @@ struct FormSubmissionRow {
 }
 
 /// Inserts a submission.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn form_submission_create_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -52,10 +48,6 @@ pub async fn form_submission_create_in_txn(
 }
 
 /// The submission with this id.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn form_submission_get(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -67,10 +59,6 @@ pub async fn form_submission_get(
 
 /// Updates a submission if its `version` is still the stored one, and returns it with the next version; `None` if it was changed
 /// in the meantime.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn form_submission_update_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
@@ -81,10 +69,6 @@ pub async fn form_submission_update_in_txn(
 }
 
 /// Lists submissions, oldest first.
-///
-/// # Errors
-///
-/// Database errors.
 pub async fn form_submission_list(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -56,9 +56,6 @@ pub struct Placement {
 }
 
 /// Loads the records of a period.
-///
-/// # Errors
-/// Any store error.
 pub async fn load(context: &CouncilContext, period: Period) -> Result<Records, ServiceError> {
     let council = context.caller.council.clone();
     let work = async move |conn: &mut Conn| {

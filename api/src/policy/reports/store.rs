@@ -29,9 +29,6 @@ pub struct DueAction {
 }
 
 /// Lists the bookings on sittings of a period.
-///
-/// # Errors
-/// Any database error.
 pub async fn report_booking_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -64,9 +61,6 @@ pub async fn report_booking_list(
 }
 
 /// Lists the actions due in a period that were not cancelled.
-///
-/// # Errors
-/// Any database error.
 pub async fn report_action_list(
     conn: &mut Conn,
     council: &CouncilCode,
