@@ -11,24 +11,24 @@ use actix_web::http::header::{HeaderValue, RETRY_AFTER};
 use jsonwebtoken::{Algorithm, DecodingKey};
 use tokio::sync::Notify;
 
+use super::jwks_backoff::Pace;
 use super::key_set::KeySet;
 use super::key_source::{self, KeySource};
-use super::pace::Pace;
 use super::token_cache::TokenCache;
 use crate::problem::{Problem, ProblemCode};
 
 /// Maximum time that a caller waits for a key that is not known yet.
-const PATIENCE: Duration = Duration::from_secs(5);
+const NEW_KEY_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Maximum time that a caller waits for a refresh if the key is known.
-const PATIENCE_WITH_KEY: Duration = Duration::from_secs(1);
+const REFRESH_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Age at which a key set is fetched again, so that revoked keys stop working.
 const FRESH: Duration = Duration::from_secs(600);
 
 /// Maximum number and length of the ids of unknown keys that are remembered.
 const UNKNOWN: usize = 1000;
-const LONGEST_ID: usize = 200;
+const MAX_ID_LENGTH: usize = 200;
 
 /// The keys of one issuer.
 pub(super) struct Jwks(Arc<Shared>);
@@ -94,14 +94,14 @@ impl Jwks {
                         shared.begin();
                         return Ok(Some(key));
                     }
-                    shared.refreshed(PATIENCE_WITH_KEY).await;
+                    shared.refreshed(REFRESH_TIMEOUT).await;
                     return Ok(shared.known().and_then(|known| known.keys.pick(id, algorithm)));
                 }
                 None if age < shared.pause && known.lacks(id) => return Ok(None),
                 None => {}
             }
         }
-        shared.refreshed(PATIENCE).await;
+        shared.refreshed(NEW_KEY_TIMEOUT).await;
         let known = shared.known();
         if let Some(key) = known.as_deref().and_then(|known| known.keys.pick(id, algorithm)) {
             return Ok(Some(key));
@@ -207,7 +207,7 @@ impl Known {
 
     fn remember_unknown(&self, id: Option<&str>) {
         let id = id.unwrap_or_default();
-        if id.len() > LONGEST_ID {
+        if id.len() > MAX_ID_LENGTH {
             return;
         }
         let mut unknown = self.unknown();

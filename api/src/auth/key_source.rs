@@ -12,10 +12,10 @@ use crate::config;
 use crate::outbound::client_for;
 
 /// Maximum duration of a request.
-const PATIENCE: Duration = Duration::from_secs(5);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Maximum size of a response in bytes.
-const LARGEST: usize = 256 * 1024;
+const MAX_RESPONSE_BYTES: usize = 256 * 1024;
 
 /// Why no connection can be made on a machine without CA certificates.
 const NO_CERTIFICATES: &str = "this machine has no CA certificates, so no identity provider can be trusted: install the package `ca-certificates`";
@@ -81,8 +81,10 @@ impl KeySource {
 ///
 /// Each request for keys gets its own, so that certificates that are installed or replaced later count without a restart.
 pub(super) fn client(address: &str) -> Result<Client, String> {
-    let client =
-        client_for(address).timeout(PATIENCE).redirect(reqwest::redirect::Policy::none()).build();
+    let client = client_for(address)
+        .timeout(REQUEST_TIMEOUT)
+        .redirect(reqwest::redirect::Policy::none())
+        .build();
     client.map_err(|cause| match rustls_native_certs::load_native_certs().certs.is_empty() {
         true => NO_CERTIFICATES.to_owned(),
         false => format!("no HTTP client can be created: {}", with_causes(&cause)),
@@ -99,14 +101,14 @@ async fn get<T: for<'de> Deserialize<'de>>(address: &str) -> Result<T, String> {
         }
         let mut body = Vec::new();
         while let Some(part) = response.chunk().await.map_err(failed)? {
-            if body.len().saturating_add(part.len()) > LARGEST {
+            if body.len().saturating_add(part.len()) > MAX_RESPONSE_BYTES {
                 return Err("the response is too large".to_owned());
             }
             body.extend_from_slice(&part);
         }
         serde_json::from_slice(&body).map_err(|_| "the response has the wrong format".to_owned())
     };
-    tokio::time::timeout(PATIENCE, whole)
+    tokio::time::timeout(REQUEST_TIMEOUT, whole)
         .await
         .map_err(|_| "the issuer did not respond in time".to_owned())?
 }

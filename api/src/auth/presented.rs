@@ -10,7 +10,7 @@ use serde_json::{Map, Value};
 use super::refusal::{Check, Refusal};
 
 /// Maximum length of a token.
-const LONGEST: usize = 16 * 1024;
+const MAX_TOKEN_LENGTH: usize = 16 * 1024;
 
 /// The key that a token claims to be signed with.
 pub(super) struct Presented {
@@ -28,7 +28,7 @@ struct Claimed {
 impl Presented {
     /// Reads the header and the issuer of a token.
     pub(super) fn read(token: &str) -> Result<Self, Refusal> {
-        if token.len() > LONGEST {
+        if token.len() > MAX_TOKEN_LENGTH {
             return Err(Check::Format.into());
         }
         let header = header(token).ok_or(Check::Format)?;

@@ -5,7 +5,7 @@ use actix_web::http::header::{HeaderValue, RETRY_AFTER, WWW_AUTHENTICATE};
 use crate::problem::{Problem, ProblemCode};
 
 /// Maximum length of a value in the log.
-const LONGEST: usize = 200;
+const MAX_VALUE_LENGTH: usize = 200;
 
 /// Maximum difference between the clocks of a provider and the service that is treated as a passing fault, in seconds.
 const CLOCKS_DIFFER: i64 = 300;
@@ -155,7 +155,7 @@ impl From<Check> for Refusal {
 /// A technical name from a token, such as an issuer or a key id. Text that could be an address or a name of a person is left out.
 pub(super) fn shown(text: &str) -> String {
     let technical = |byte: u8| byte.is_ascii_alphanumeric() || b"-_.:/+=~,".contains(&byte);
-    if text.len() <= LONGEST && text.bytes().all(technical) {
+    if text.len() <= MAX_VALUE_LENGTH && text.bytes().all(technical) {
         return text.to_owned();
     }
     "(not shown)".to_owned()

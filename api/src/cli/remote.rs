@@ -11,9 +11,9 @@ use serde_json::Value;
 use super::Failure;
 
 /// Maximum duration of a request.
-const PATIENCE: Duration = Duration::from_secs(300);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(300);
 /// Maximum duration of uploading the files of an import.
-const UPLOAD_PATIENCE: Duration = Duration::from_secs(12 * 3600);
+const UPLOAD_TIMEOUT: Duration = Duration::from_secs(12 * 3600);
 /// Interval between two requests for the progress of an import.
 const ASK_EVERY: Duration = Duration::from_millis(250);
 
@@ -52,7 +52,7 @@ impl Remote {
     ///
     /// If the client cannot be created.
     pub fn new(address: &str, token: String) -> Result<Self, Failure> {
-        let client = crate::outbound::client_for(address).timeout(PATIENCE);
+        let client = crate::outbound::client_for(address).timeout(REQUEST_TIMEOUT);
         // Without TLS no certificates are needed, and a minimal machine has none.
         let client =
             if address.starts_with("http://") { client.tls_certs_only([]) } else { client };
@@ -148,7 +148,7 @@ impl Remote {
         }
         let path = format!("/v1/councils/{council}/imports");
         let request = self.request(Method::POST, &path).multipart(form);
-        let mut import = answer(request.timeout(UPLOAD_PATIENCE).send().await?).await?;
+        let mut import = answer(request.timeout(UPLOAD_TIMEOUT).send().await?).await?;
         let id = import
             .get("id")
             .and_then(Value::as_str)

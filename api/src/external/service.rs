@@ -10,7 +10,7 @@ use crate::store::ids::AnyId;
 use crate::store::{Conn, StoreError, Tx};
 
 /// How often a request by an id is tried, because another one may create the record at the same time.
-const MOST_TRIES: usize = 3;
+const MAX_TRIES: usize = 3;
 
 /// Returns the record of this kind that has this id.
 pub(crate) async fn find(
@@ -61,7 +61,7 @@ pub(crate) async fn claim_in_txn(
 pub(crate) async fn put_repeatedly<T>(
     put_once: impl AsyncFn() -> Result<T, ServiceError>,
 ) -> Result<T, ServiceError> {
-    for _ in 1..MOST_TRIES {
+    for _ in 1..MAX_TRIES {
         let done = put_once().await;
         if !matches!(done, Err(ServiceError::AlreadyExists(_) | ServiceError::ConflictAt(_))) {
             return done;

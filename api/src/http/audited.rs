@@ -21,10 +21,10 @@ use crate::service::Caller;
 use crate::store::ids::{AnyId, CaseId};
 
 /// The number of ids of a refused request that are looked up; more than a bulk request has entries.
-const MOST_IDS: usize = 500;
+const MAX_IDS: usize = 500;
 
 /// The same for the ids of other systems in its body, each of which needs a query.
-const MOST_EXTERNAL_IDS: usize = 20;
+const MAX_EXTERNAL_IDS: usize = 20;
 
 /// The body of a request, stored with it by the extractor that reads it.
 pub(super) struct SentBody(pub(super) Bytes);
@@ -32,7 +32,7 @@ pub(super) struct SentBody(pub(super) Bytes);
 impl SentBody {
     /// Only the ids in a body that is too large to keep.
     pub(super) fn ids_of(body: &[u8]) -> Self {
-        let ids = ids_in(std::str::from_utf8(body).unwrap_or_default()).take(MOST_IDS);
+        let ids = ids_in(std::str::from_utf8(body).unwrap_or_default()).take(MAX_IDS);
         let ids: Vec<String> = ids.map(|id| id.as_uuid().to_string()).collect();
         Self(Bytes::from(ids.join(" ")))
     }
@@ -106,7 +106,7 @@ fn named(request: &HttpRequest) -> Named {
     let body = extensions.get::<SentBody>().and_then(|body| std::str::from_utf8(&body.0).ok());
     let body = body.unwrap_or_default();
     let texts = [request.match_info().as_str(), request.query_string(), body];
-    let ids: BTreeSet<AnyId> = texts.into_iter().flat_map(ids_in).take(MOST_IDS).collect();
+    let ids: BTreeSet<AnyId> = texts.into_iter().flat_map(ids_in).take(MAX_IDS).collect();
     let route = extensions.get::<Matched>();
     let operation = route.and_then(|route| route.operation).unwrap_or_default();
     let kind = match route.and_then(|route| route.pattern.rsplit('/').nth(1)) {
@@ -119,7 +119,7 @@ fn named(request: &HttpRequest) -> Named {
     // Papers and people have references too.
     let is_of_case = operation.ends_with("Case") || operation == "takeEmergencyAccess";
     let case: Option<Value> = is_of_case.then(|| serde_json::from_str(body).ok()).flatten();
-    let in_body = case.iter().flat_map(refs_in).take(MOST_EXTERNAL_IDS);
+    let in_body = case.iter().flat_map(refs_in).take(MAX_EXTERNAL_IDS);
     let in_address = kind.zip(key.map(|(system, id)| ExternalRef { system, id }));
     let reference = case.as_ref().and_then(reference_in);
     Named {

@@ -18,10 +18,10 @@ use validator::Validate;
 
 use super::Json;
 use super::audited::SentBody;
+use super::body_errors::{MAX_ERRORS, every_fault};
 use super::faults::{escape, field_errors};
 use super::idempotency::BodyDigest;
 use super::outline::{Outline, shortened};
-use super::unread::{MOST, every_fault};
 use crate::openapi::{Sketch, Takes};
 use crate::problem::{FieldError, Place, Problem, ProblemCode};
 
@@ -29,7 +29,7 @@ use crate::problem::{FieldError, Place, Problem, ProblemCode};
 pub(super) const JSON: &str = "application/json";
 
 /// Maximum time for a body to arrive.
-const PATIENCE: Duration = Duration::from_secs(30);
+const BODY_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Maximum size of a JSON body in bytes; part of the application data.
 #[derive(Debug, Clone, Copy)]
@@ -73,7 +73,7 @@ pub(crate) async fn bytes(
     media_types: &[&str],
 ) -> Result<Bytes, Problem> {
     let limit = request.app_data::<BodyLimit>().copied().unwrap_or_default().0;
-    let mut incoming = Incoming::accept(request, payload, media_types, limit, PATIENCE)?;
+    let mut incoming = Incoming::accept(request, payload, media_types, limit, BODY_TIMEOUT)?;
     // A buffer that grows needs up to three times its content.
     let mut body = BytesMut::with_capacity(announced(request).unwrap_or(0));
     while let Some(chunk) = incoming.chunk().await? {
@@ -100,7 +100,7 @@ impl Incoming {
         payload: Payload,
         media_types: &[&str],
         limit: usize,
-        patience: Duration,
+        timeout: Duration,
     ) -> Result<Self, Problem> {
         let given = request
             .headers()
@@ -124,7 +124,7 @@ impl Incoming {
         if announced(request).is_some_and(|length| length > limit) {
             return Err(too_large(limit));
         }
-        Ok(Self { payload, limit, arrived: 0, deadline: Instant::now() + patience })
+        Ok(Self { payload, limit, arrived: 0, deadline: Instant::now() + timeout })
     }
 
     /// The next bytes, if they are within the limit and arrive in time; `None` at the end.
@@ -186,7 +186,7 @@ fn check_shape(body: &[u8]) -> Result<(), Problem> {
         if !value.is_object() {
             faults.push(FieldError::body("", "wrong_type", "Expected an object."));
         }
-        let most = if Outline::of(body).is_small() { MOST } else { 1 };
+        let most = if Outline::of(body).is_small() { MAX_ERRORS } else { 1 };
         nul_faults(&mut String::new(), &value, &mut faults, most);
         if !faults.is_empty() {
             return Err(Problem::invalid(faults));

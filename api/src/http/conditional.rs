@@ -14,7 +14,7 @@ use crate::openapi::{Sketch, Takes};
 use crate::problem::{FieldError, Place, Problem, ProblemCode};
 
 /// Maximum length of a conditional header.
-const LONGEST: usize = 1000;
+const MAX_HEADER_LENGTH: usize = 1000;
 
 /// A strong entity tag, with its quotes.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -53,7 +53,7 @@ impl ETag {
         headers
             .get_all(IF_NONE_MATCH)
             .filter_map(|value| value.to_str().ok())
-            .filter(|text| text.len() <= LONGEST)
+            .filter(|text| text.len() <= MAX_HEADER_LENGTH)
             .flat_map(|text| text.split(','))
             .map(as_sent)
             .any(|tag| tag == "*" || tag == self.0)
@@ -106,16 +106,18 @@ impl FromRequest for IfMatch {
 fn read(headers: &HeaderMap) -> Result<IfMatch, Problem> {
     let mut tags = Vec::new();
     for value in headers.get_all(IF_MATCH) {
-        let text = value.to_str().ok().filter(|text| text.len() <= LONGEST).ok_or_else(|| {
-            Problem::new(ProblemCode::BadRequest, "The If-Match header is invalid.").with([
-                FieldError::at(
-                    Place::Header,
-                    "/If-Match",
-                    "invalid_value",
-                    "Send the ETag of the version that you have read.",
-                ),
-            ])
-        })?;
+        let text = value.to_str().ok().filter(|text| text.len() <= MAX_HEADER_LENGTH).ok_or_else(
+            || {
+                Problem::new(ProblemCode::BadRequest, "The If-Match header is invalid.").with([
+                    FieldError::at(
+                        Place::Header,
+                        "/If-Match",
+                        "invalid_value",
+                        "Send the ETag of the version that you have read.",
+                    ),
+                ])
+            },
+        )?;
         let given = text.split(',').map(as_sent).filter(|tag| !tag.is_empty());
         tags.extend(given.map(str::to_owned));
     }
@@ -135,7 +137,7 @@ impl Takes for IfMatch {
             "The `ETag` of the version that you have read and want to change.",
             true,
             1,
-            LONGEST,
+            MAX_HEADER_LENGTH,
             "\"v1\"",
         );
         sketch.problems(&[412, 428]);
@@ -163,7 +165,7 @@ impl Takes for MaybeMatch {
             "The `ETag` of the version that you have read and want to change. Without it, the request can only create the resource.",
             false,
             1,
-            LONGEST,
+            MAX_HEADER_LENGTH,
             "\"v1\"",
         );
         sketch.problems(&[412, 428]);
@@ -211,7 +213,7 @@ impl Takes for PutCondition {
             "The `ETag` of the version that you have read and want to change. To only create the resource, send `If-None-Match: *` instead.",
             false,
             1,
-            LONGEST,
+            MAX_HEADER_LENGTH,
             "\"v1\"",
         );
         sketch.problems(&[412, 428]);

@@ -97,14 +97,15 @@ fn pattern(request: &HttpRequest) -> Option<String> {
 }
 
 /// Headers accepted by every operation, with their maximum length in the API description.
-const LONGEST: [(HeaderName, usize); 2] = [(RequestId::HEADER, 200), (IF_NONE_MATCH, 1000)];
+const MAX_HEADER_LENGTHS: [(HeaderName, usize); 2] =
+    [(RequestId::HEADER, 200), (IF_NONE_MATCH, 1000)];
 
 /// The values of these headers are read leniently, but their documented maximum length is enforced.
 fn oversized(headers: &HeaderMap) -> Option<Problem> {
     let too_long = |(name, longest): &&(HeaderName, usize)| {
         headers.get_all(name).any(|value| value.len() > *longest)
     };
-    LONGEST.iter().find(too_long).map(|(name, longest)| {
+    MAX_HEADER_LENGTHS.iter().find(too_long).map(|(name, longest)| {
         Problem::new(ProblemCode::BadRequest, "A header is too long.").with([FieldError::at(
             Place::Header,
             format!("/{name}"),

@@ -25,10 +25,10 @@ use crate::problem::{Problem, ProblemCode};
 const FORM: &str = "multipart/form-data";
 
 /// Maximum time to wait for the next bytes of a form.
-const PATIENCE: Duration = Duration::from_secs(60);
+const READ_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Maximum length in bytes of a part that is not a file.
-const LONGEST_TEXT: usize = 1_000;
+const MAX_TEXT_LENGTH: usize = 1_000;
 
 /// Maximum size of a form in bytes; part of the application data.
 #[derive(Debug, Clone, Copy)]
@@ -107,7 +107,7 @@ impl Form {
         let mut text = Vec::new();
         let mut is_short = true;
         while let Some(bytes) = self.bytes(part).await? {
-            is_short &= text.len() + bytes.len() <= LONGEST_TEXT;
+            is_short &= text.len() + bytes.len() <= MAX_TEXT_LENGTH;
             if is_short {
                 text.extend_from_slice(&bytes);
             }
@@ -143,7 +143,7 @@ impl Part {
 }
 
 async fn in_time<T>(work: impl Future<Output = T>) -> Result<T, Problem> {
-    tokio::time::timeout(PATIENCE, work)
+    tokio::time::timeout(READ_TIMEOUT, work)
         .await
         .map_err(|_| Problem::new(ProblemCode::RequestTimeout, "The body did not arrive in time."))
 }

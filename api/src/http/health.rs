@@ -19,7 +19,7 @@ use crate::problem::{Problem, ProblemCode};
 use crate::store::StoreError;
 
 /// Maximum duration of the checks for readiness.
-const PATIENCE: Duration = Duration::from_secs(3);
+const CHECK_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
@@ -75,7 +75,7 @@ async fn get_readiness(state: State) -> Reply<Json<Health>> {
         let reads = services.reads.clone();
         web::block(move || reads.check()).await.map_err(|_| StoreError::Abandoned)?
     };
-    let outcome = tokio::time::timeout(PATIENCE, checks).await;
+    let outcome = tokio::time::timeout(CHECK_TIMEOUT, checks).await;
     outcome.unwrap_or_else(|late| Err(StoreError::unavailable(late))).map_err(|cause| {
         tracing::warn!(error = &cause as &dyn std::error::Error, "not ready");
         Problem::new(ProblemCode::Unavailable, "The database cannot be used at the moment.")

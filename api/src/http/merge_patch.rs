@@ -22,7 +22,7 @@ use crate::problem::Problem;
 pub const MERGE_PATCH_JSON: &str = "application/merge-patch+json";
 
 /// Number of members that can be cleared from which on a body that names all of them can be recognised.
-const FEWEST: usize = 3;
+const MIN_CLEARABLE: usize = 3;
 
 /// Number of members that a body must name for each that it does not know.
 const NAMED_FOR_EACH_NEW: usize = 6;
@@ -81,7 +81,7 @@ fn without_unset<T: ToSchema>(body: &[u8], is_known_to: bool) -> Option<Vec<u8>>
 /// A client that was generated before a member was added does not name it.
 fn names_all(members: &Map<String, Value>, nulls: usize, clearable: &[String]) -> bool {
     let named = clearable.iter().filter(|name| members.contains_key(*name)).count();
-    clearable.len() >= FEWEST
+    clearable.len() >= MIN_CLEARABLE
         && nulls * 2 >= clearable.len()
         && named + named / NAMED_FOR_EACH_NEW >= clearable.len()
 }

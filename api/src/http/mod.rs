@@ -1,8 +1,8 @@
 //! HTTP building blocks shared by all operations: bodies, parameters, versions, pages, retries and middleware.
 
-mod answers;
 mod audited;
 mod body;
+mod body_errors;
 mod conditional;
 mod cursor;
 mod deprecation;
@@ -12,7 +12,6 @@ mod docs;
 mod duplicates;
 pub mod edge;
 mod endpoint;
-mod entry;
 mod faults;
 mod form;
 pub(crate) mod health;
@@ -27,24 +26,23 @@ mod parameters;
 mod patch;
 mod printed;
 mod published;
+mod request_checks;
 mod request_id;
+mod responses;
 mod router;
 #[cfg(test)]
 mod sample;
 pub mod server;
 mod table;
-mod unread;
 mod upload;
 pub mod written;
 
-pub use answers::{Accepted, Created, Json, NoContent, Reply, StoredAnswer, Tagged};
 pub use body::{BodyLimit, given};
 pub use conditional::{ETag, IfMatch, MaybeMatch, PutCondition};
 pub use deprecation::Deprecated;
 pub(crate) use disclosure::names_no_case;
 pub use disclosure::{About, Discloses, Disclosure};
 pub use endpoint::{Configure, Endpoint, Routes};
-pub use entry::{accepts, check_entry};
 pub use faults::field_errors;
 pub use form::{Form, FormLimit, FormParts, JsonOrForm, Part};
 pub use idempotency::Idempotency;
@@ -55,7 +53,9 @@ pub use page::{Listing, Page, PageRequest, default_limit, is_limit};
 pub use parameters::{Path, Query};
 pub use patch::Patch;
 pub use printed::{Printed, Spreadsheet};
+pub use request_checks::{accepts, check_entry};
 pub use request_id::RequestId;
+pub use responses::{Accepted, Created, Json, NoContent, Reply, StoredAnswer, Tagged};
 pub use router::Matched;
 pub(crate) use upload::off_worker;
 pub use upload::{Upload, UploadLimit, UploadRoom};

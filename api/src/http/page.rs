@@ -15,8 +15,8 @@ use utoipa::ToSchema;
 use validator::ValidationError;
 
 use super::body::JSON;
-use super::entry::preferred;
 use super::printed::CSV;
+use super::request_checks::preferred;
 use super::table::table;
 use super::{Matched, cursor};
 use crate::app::State;
@@ -26,7 +26,7 @@ use crate::problem::Problem;
 use crate::service::cursor_keys::{CursorKey, cursor_key};
 
 /// Maximum number of items on a page.
-const LARGEST_PAGE: u16 = 200;
+const MAX_PAGE_SIZE: u16 = 200;
 
 /// Number of rows of a table, which people open in a spreadsheet and do not want in pages.
 const ROWS: u16 = 10_000;
@@ -55,12 +55,12 @@ pub fn default_limit() -> u16 {
 ///
 /// If it is outside the documented range.
 pub fn is_limit(limit: u16) -> Result<(), ValidationError> {
-    if (1..=LARGEST_PAGE).contains(&limit) || (TABLE.get() && limit == ROWS) {
+    if (1..=MAX_PAGE_SIZE).contains(&limit) || (TABLE.get() && limit == ROWS) {
         return Ok(());
     }
     let mut error = ValidationError::new("range");
     error.add_param("min".into(), &1);
-    error.add_param("max".into(), &LARGEST_PAGE);
+    error.add_param("max".into(), &MAX_PAGE_SIZE);
     Err(error)
 }
 
@@ -194,7 +194,7 @@ impl<T: Serialize> Responder for Page<T> {
                 )),
             };
         }
-        super::answers::json(request, response, &self)
+        super::responses::json(request, response, &self)
     }
 }
 

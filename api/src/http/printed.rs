@@ -10,7 +10,7 @@ use serde_json::Value;
 use utoipa::openapi::schema::{ObjectBuilder, Schema, SchemaType, Type};
 use utoipa::openapi::{Content, RefOr};
 
-use super::entry::preferred;
+use super::request_checks::preferred;
 use crate::openapi::{Answers, Sketch, content};
 use crate::problem::{Problem, ProblemCode};
 

@@ -29,7 +29,7 @@ use crate::plugins::return_free_memory;
 use crate::problem::{Problem, ProblemCode};
 
 /// Maximum time for an upload to arrive, and to wait for other uploads.
-const PATIENCE: Duration = Duration::from_secs(300);
+const UPLOAD_TIMEOUT: Duration = Duration::from_secs(300);
 
 /// Maximum size of an upload in bytes; part of the application data.
 #[derive(Debug, Clone, Copy)]
@@ -45,7 +45,7 @@ impl Default for UploadLimit {
 const BUFFER: usize = 1 << 20;
 
 /// Maximum number of uploads in memory. The errors of a small one can need much more than its size.
-const MOST_AT_ONCE: usize = 4;
+const MAX_AT_ONCE: usize = 4;
 
 /// Space for the uploads in the memory of this process, in KiB; part of the application data.
 #[derive(Debug, Clone)]
@@ -68,10 +68,10 @@ impl UploadRoom {
     }
 
     async fn take(&self, bytes: usize) -> Result<Taken, Problem> {
-        let size = kibibytes(bytes).clamp(self.size / MOST_AT_ONCE, self.size);
+        let size = kibibytes(bytes).clamp(self.size / MAX_AT_ONCE, self.size);
         let size = u32::try_from(size).unwrap_or(u32::MAX);
         let turn = Arc::clone(&self.free).acquire_many_owned(size);
-        match tokio::time::timeout(PATIENCE, turn).await {
+        match tokio::time::timeout(UPLOAD_TIMEOUT, turn).await {
             Ok(Ok(permit)) => Ok(Taken(permit)),
             _ => Err(Problem::new(
                 ProblemCode::Unavailable,
@@ -112,7 +112,7 @@ where
     T: DeserializeOwned + Validate + ToSchema + Send + 'static,
 {
     let limit = request.app_data::<UploadLimit>().copied().unwrap_or_default().0;
-    let incoming = Incoming::accept(request, payload, &[JSON], limit, PATIENCE)?;
+    let incoming = Incoming::accept(request, payload, &[JSON], limit, UPLOAD_TIMEOUT)?;
     let scratch = request.app_data::<State>().map(|state| state.services.scratch.clone());
     let spool = Spool::of(incoming, scratch.unwrap_or_else(std::env::temp_dir)).await?;
     let taken = match request.app_data::<UploadRoom>() {

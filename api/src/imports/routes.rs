@@ -244,11 +244,11 @@ fn once(key: &Idempotency, caller: &Caller) -> Idempotent<Import> {
 }
 
 /// Maximum length of a file name, in characters.
-pub(crate) const LONGEST_NAME: usize = 1_000;
+pub(crate) const MAX_NAME_LENGTH: usize = 1_000;
 
 /// Whether a file name is valid.
 pub(crate) fn is_usable_name(name: &str) -> bool {
-    (1..=LONGEST_NAME).contains(&name.chars().count()) && !name.chars().any(char::is_control)
+    (1..=MAX_NAME_LENGTH).contains(&name.chars().count()) && !name.chars().any(char::is_control)
 }
 
 fn new_import(body: ImportCreate) -> Result<NewImport, Problem> {

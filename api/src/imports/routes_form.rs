@@ -3,7 +3,7 @@
 use serde_json::json;
 use utoipa::openapi::schema::{ArrayBuilder, ObjectBuilder, SchemaType, Type};
 
-use super::routes::{ImportCreate, LONGEST_NAME, is_usable_name, year_of};
+use super::routes::{ImportCreate, MAX_NAME_LENGTH, is_usable_name, year_of};
 use super::service::Arriving;
 use crate::http::{Form, FormParts, Part};
 use crate::problem::{FieldError, Problem};
@@ -13,7 +13,7 @@ use crate::service::{Caller, Services};
 const MAX_FAULTS: usize = 1_000;
 
 /// Maximum number of files in an import.
-const MOST_FILES: usize = 500;
+const MAX_FILES: usize = 500;
 
 impl FormParts for ImportCreate {
     fn form() -> ObjectBuilder {
@@ -55,7 +55,7 @@ impl FormParts for ImportCreate {
                 ArrayBuilder::new()
                     .items(text().content_encoding("binary").content_media_type("text/csv"))
                     .min_items(Some(1))
-                    .max_items(Some(MOST_FILES))
+                    .max_items(Some(MAX_FILES))
                     .description(Some(
                         "One part for each file, with its file name: CSV tables or the department's XML.",
                     )),
@@ -123,7 +123,7 @@ async fn read(form: &mut Form, arriving: &mut Arriving) -> Result<(bool, String)
         said.faults.push(FieldError::body("/kind", "missing_member", "This part is required."));
     }
     if arriving.count() == 0 && said.faults.is_empty() {
-        let message = format!("An import must have 1 to {MOST_FILES} files.");
+        let message = format!("An import must have 1 to {MAX_FILES} files.");
         said.faults.push(FieldError::body("/files", "too_few", message));
     }
     if !said.faults.is_empty() {
@@ -179,13 +179,13 @@ impl Said {
         let place = arriving.count();
         let name = part.file_name().unwrap_or_default();
         let year = self.year.take();
-        if place >= MOST_FILES {
-            let message = format!("An import must have 1 to {MOST_FILES} files.");
+        if place >= MAX_FILES {
+            let message = format!("An import must have 1 to {MAX_FILES} files.");
             return Err(Problem::invalid(vec![FieldError::body("/files", "too_many", message)]));
         }
         if !is_usable_name(&name) {
             let message = format!(
-                "A file name must have 1 to {LONGEST_NAME} characters and no control characters."
+                "A file name must have 1 to {MAX_NAME_LENGTH} characters and no control characters."
             );
             let pointer = format!("/files/{place}/name");
             self.faults.push(FieldError::body(pointer, "invalid_value", message));

@@ -42,7 +42,7 @@ use crate::policy::forms::views::FormSubmissionView;
 use crate::store::ids::CaseId;
 
 /// Maximum number of entries in each list.
-const MOST: u16 = 200;
+const MAX_ENTRIES: u16 = 200;
 
 /// Registers these routes.
 pub fn configure(routes: &mut Routes) {
@@ -73,8 +73,8 @@ async fn get_case_overview(
     let (id, caller): (CaseId, _) = (path.case_id.into(), who.caller());
     let services = &state.services;
     let case = service::get(services, &caller, id).await?;
-    let (facts, _) = list_facts(services, &caller, id, None, MOST).await?;
-    let (events, _) = list_events(services, &caller, id, Vec::new(), None, MOST).await?;
+    let (facts, _) = list_facts(services, &caller, id, None, MAX_ENTRIES).await?;
+    let (events, _) = list_events(services, &caller, id, Vec::new(), None, MAX_ENTRIES).await?;
     let events = events.iter().map(CareEventView::of).collect::<Reply<Vec<_>>>()?;
     let mut overview = CaseOverview {
         case: CaseView::from(&case),
@@ -90,13 +90,13 @@ async fn get_case_overview(
     };
     if let Some(context) = also::<scope::PanelRead>(&who, &state).await? {
         let filter = BookingFilter { case_id: Some(id), ..BookingFilter::default() };
-        let (found, _) = bookings::list(&context, filter, None, MOST).await?;
+        let (found, _) = bookings::list(&context, filter, None, MAX_ENTRIES).await?;
         let view = |one: &bookings::Listed| {
             BookingSummary::new(&one.booking, one.decision_id, Some(&case))
         };
         overview.bookings = Some(found.iter().map(view).collect());
         let filter = DecisionFilter { case_id: Some(id), ..DecisionFilter::default() };
-        let (found, _) = decisions::list(&context, filter, true, None, MOST).await?;
+        let (found, _) = decisions::list(&context, filter, true, None, MAX_ENTRIES).await?;
         let view = |one| DecisionSummary::new(one, Some(&case));
         overview.decisions = Some(found.iter().map(view).collect());
         overview.tasks = Some(open_tasks(&context, id).await?);
@@ -108,24 +108,24 @@ async fn get_case_overview(
             filter: ExceptionFilter { case_id: Some(id), ..ExceptionFilter::default() },
             sort: ExceptionSort::default(),
             after: None,
-            limit: usize::from(MOST),
+            limit: usize::from(MAX_ENTRIES),
         };
         let (found, _) = exceptions(services, &context.council, &context.caller, question).await?;
         let view = |one| exception_view(one, as_of);
         overview.exceptions = Some(found.into_iter().map(view).collect());
         let filter = ReportFilter { case_id: Some(id), ..ReportFilter::default() };
-        let (found, _) = exception_reports::list(&context, filter, None, MOST).await?;
+        let (found, _) = exception_reports::list(&context, filter, None, MAX_ENTRIES).await?;
         let names = Names::load(&context, [id], [], []).await?;
         let view = |one| ExceptionReportView::new(one, &names);
         overview.exception_reports = Some(found.iter().map(view).collect());
         let filter = EntryFilter { case_id: Some(id), left: true, ..EntryFilter::default() };
-        let (found, _) = trackers::list(&context, filter, None, MOST).await?;
+        let (found, _) = trackers::list(&context, filter, None, MAX_ENTRIES).await?;
         let view = |one| TrackerEntryView::new(one, &names);
         overview.tracker_entries = Some(found.iter().map(view).collect());
     }
     if let Some(context) = also::<scope::FormsRead>(&who, &state).await? {
         let filter = FormFilter::default();
-        let (found, _) = forms::list(&context, Some(id), filter, None, MOST).await?;
+        let (found, _) = forms::list(&context, Some(id), filter, None, MAX_ENTRIES).await?;
         overview.form_submissions = Some(found.iter().map(FormSubmissionView::from).collect());
     }
     Ok(Json(overview))
@@ -134,7 +134,7 @@ async fn get_case_overview(
 async fn open_tasks(context: &CouncilContext, id: CaseId) -> Reply<Vec<FollowUpView>> {
     let today = context.services.today();
     let filter = FollowUpFilter { case_id: Some(id), today, ..FollowUpFilter::default() };
-    let (found, _) = tasks::list(context, filter, None, MOST).await?;
+    let (found, _) = tasks::list(context, filter, None, MAX_ENTRIES).await?;
     let found: Vec<FollowUp> = found.into_iter().map(|task| task.follow_up).collect();
     let names = names(context, &found).await?;
     Ok(found.iter().map(|one| FollowUpView::new(one, today).naming(one, &names)).collect())

@@ -23,7 +23,7 @@ use crate::cli::remote::Remote;
 use crate::openapi::CouncilExamples;
 
 /// Maximum number of attempts for one record.
-const MOST: usize = 150;
+const MAX_ATTEMPTS: usize = 150;
 
 /// The id of the first records in another system.
 const EXTERNAL: &str = "C1001";
@@ -187,7 +187,7 @@ impl<'a> Panel<'a> {
         bodies: impl IntoIterator<Item = Value>,
     ) -> Result<Option<Value>, Failure> {
         let path = format!("{}{path}", self.base);
-        for body in bodies.into_iter().take(MOST) {
+        for body in bodies.into_iter().take(MAX_ATTEMPTS) {
             if let Some(made) = self.remote.attempt(method.clone(), &path, &body).await? {
                 if self.body_of(operation).is_none() {
                     self.body(operation, body);

@@ -14,7 +14,7 @@ use permanence_core::{CouncilCode, Finding};
 use crate::store::ids::CaseId;
 
 /// Maximum number of cases of a council that are kept.
-const MOST_CASES: usize = 50_000;
+const MAX_CASES: usize = 50_000;
 
 /// The findings on a case.
 #[derive(Debug, Clone, PartialEq)]
@@ -112,7 +112,7 @@ impl<T: Clone> Board<T> {
         let mut councils = self.councils();
         let Some(kept) = councils.get_mut(council) else { return };
         let is_current = kept.as_of == as_of && kept.seq == mark.seq;
-        if is_current && kept.coverage == mark.coverage && kept.cases.len() < MOST_CASES {
+        if is_current && kept.coverage == mark.coverage && kept.cases.len() < MAX_CASES {
             kept.cases.extend(new);
         }
     }

@@ -20,7 +20,7 @@ use crate::store::ids::CaseId;
 const BATCH: i64 = 200;
 /// Maximum number of cases searched for one page. The page is then returned as it is, even if short or empty, with a
 /// cursor.
-const LONGEST_SEARCH: usize = 2_000;
+const MAX_SEARCHED: usize = 2_000;
 
 /// Lists findings of drift. Also returns the cursor of the next page, if there is one.
 ///
@@ -80,7 +80,7 @@ async fn by_case(
         if !full {
             return Ok((found, None));
         }
-        if searched >= LONGEST_SEARCH {
+        if searched >= MAX_SEARCHED {
             let next = after.map(|(id, named)| ExceptionCursor::OfCase(id, named));
             return Ok((found, next));
         }

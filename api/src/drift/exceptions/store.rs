@@ -17,7 +17,7 @@ use crate::store::schema::{audit_events, exception_reports};
 use crate::store::{Conn, StoreError};
 
 /// With more changes than this, all cases are evaluated again.
-const MOST_CHANGES: i64 = 2_000;
+const MAX_CHANGES: i64 = 2_000;
 
 /// Records of the council on which no finding about a child depends.
 pub const APART: [&str; 5] =
@@ -44,11 +44,11 @@ pub async fn changes_since(
                 .filter(audit_events::seq.gt(since))
                 .filter(audit_events::document.is_not_null())
                 .order(audit_events::seq.asc())
-                .limit(MOST_CHANGES)
+                .limit(MAX_CHANGES)
                 .select((audit_events::case_id, audit_events::subject_kind))
         )
     )?;
-    let is_full = i64::try_from(rows.len()).is_ok_and(|count| count >= MOST_CHANGES);
+    let is_full = i64::try_from(rows.len()).is_ok_and(|count| count >= MAX_CHANGES);
     let of_all =
         |(case, kind): &(Option<CaseId>, String)| case.is_none() && !apart.contains(&kind.as_str());
     let changed = match is_full || rows.iter().any(of_all) {

@@ -18,7 +18,7 @@ use crate::service::ServiceError;
 use crate::store::ids::TrackerEntryId;
 
 /// Maximum number of moves stored with an entry.
-const MOST_MOVES: usize = 500;
+const MAX_MOVES: usize = 500;
 
 /// Code of the finding for a move into a section that the policy does not propose for the child.
 const NOT_DUE: &str = "transfer_not_due";
@@ -107,7 +107,7 @@ pub async fn transfer(
         let known = tracker.section(section);
         findings.extend(known.and_then(|section| not_due(policy, &answer, section)));
     }
-    if entry.moves.len() >= MOST_MOVES {
+    if entry.moves.len() >= MAX_MOVES {
         let message = "The entry has reached the maximum number of moves.";
         return Err(ServiceError::Conflict(message.into()));
     }

@@ -22,7 +22,7 @@ use crate::store::ids::{CaseId, TrackerEntryId};
 use crate::store::{Conn, Tx};
 
 /// Maximum number of feedback records stored with an entry.
-const MOST_FEEDBACK: usize = 500;
+const MAX_FEEDBACK: usize = 500;
 
 /// A new entry on a tracker.
 #[derive(Debug, Clone, PartialEq)]
@@ -178,7 +178,7 @@ pub async fn feed_back(
     }
     let policy = context.policy(feedback.given_on)?;
     known_code(policy, "roles", "/givenBy", &feedback.given_by)?;
-    if entry.feedback.len() >= MOST_FEEDBACK {
+    if entry.feedback.len() >= MAX_FEEDBACK {
         let message = "The entry has reached the maximum number of feedback records.";
         return Err(ServiceError::Conflict(message.into()));
     }

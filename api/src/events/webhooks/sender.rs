@@ -19,7 +19,7 @@ use crate::config::Webhooks;
 const EVENT: &str = "application/cloudevents+json";
 
 /// Maximum value of `Retry-After` that is respected, in seconds.
-const LONGEST_PAUSE: u32 = 86_400;
+const MAX_PAUSE: u32 = 86_400;
 
 /// Maximum time to resolve a name that the proxy resolves too.
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(2);
@@ -165,7 +165,7 @@ fn seconds(text: &str, now: DateTime<Utc>) -> Option<u32> {
         let until = DateTime::parse_from_rfc2822(text).ok()?;
         u32::try_from((until.to_utc() - now).num_seconds().max(0)).ok()
     };
-    text.parse().ok().or_else(from_date).map(|seconds: u32| seconds.min(LONGEST_PAUSE))
+    text.parse().ok().or_else(from_date).map(|seconds: u32| seconds.min(MAX_PAUSE))
 }
 
 #[cfg(test)]
@@ -179,7 +179,7 @@ mod tests {
         assert_eq!(seconds("120", now), Some(120));
         assert_eq!(seconds("Mon, 02 Mar 2026 09:01:00 GMT", now), Some(60));
         assert_eq!(seconds("Mon, 02 Mar 2026 08:00:00 GMT", now), Some(0));
-        assert_eq!(seconds("9999999", now), Some(LONGEST_PAUSE));
+        assert_eq!(seconds("9999999", now), Some(MAX_PAUSE));
         assert_eq!(seconds("soon", now), None);
     }
 }

@@ -35,7 +35,7 @@ use crate::store::{Conn, StoreError, Tx};
 const LOOK_EVERY: Duration = Duration::from_secs(1);
 
 /// The longest pause after failed attempts, in seconds. It begins with one second and doubles.
-const LONGEST_PAUSE: i64 = 300;
+const MAX_PAUSE: i64 = 300;
 
 /// Number of changes read at a time.
 const STRIDE: i64 = 100;
@@ -315,7 +315,7 @@ const GONE: u16 = 410;
 /// The pause after a number of failed attempts in a row.
 fn pause(failures: i64, retry_after: Option<u32>) -> Option<TimeDelta> {
     let doublings = u32::try_from(failures.checked_sub(1).filter(|count| *count >= 0)?).ok()?;
-    let doubled = 1_i64.checked_shl(doublings.min(30)).unwrap_or(LONGEST_PAUSE).min(LONGEST_PAUSE);
+    let doubled = 1_i64.checked_shl(doublings.min(30)).unwrap_or(MAX_PAUSE).min(MAX_PAUSE);
     Some(TimeDelta::seconds(doubled.max(retry_after.map_or(0, i64::from))))
 }
 

@@ -29,7 +29,7 @@ use crate::store::ids::CaseId;
 use crate::store::{Conn, StoreError, Tx};
 
 /// Maximum number of cases in one transaction.
-const MOST_CASES: usize = 500;
+const MAX_CASES: usize = 500;
 /// Number of attempts for cases that were changed in the meantime.
 const TRIES: u32 = 5;
 
@@ -39,7 +39,7 @@ pub(super) const FAILED: &str = "Undoing the import failed. Cases restored so fa
 pub(crate) async fn undo(services: &Services, council: CouncilCode, request: ImportUndo) {
     let id = request.import_id;
     let progress = serde_json::from_value(request.progress.clone()).unwrap_or_default();
-    let mut work = Work { services, council, request, progress, pace: Pace::new(MOST_CASES) };
+    let mut work = Work { services, council, request, progress, pace: Pace::new(MAX_CASES) };
     match work.run().await {
         Ok(true) => tracing::info!(import = %id, council = %work.council, "import undone"),
         Ok(false) => {

@@ -18,7 +18,7 @@ use crate::store::StoreError;
 use crate::store::ids::CaseId;
 
 /// Maximum number of issues written in one transaction.
-const MOST_LINES: usize = 2_000;
+const MAX_LINES: usize = 2_000;
 
 /// Something to write.
 pub(crate) enum Step {
@@ -120,7 +120,7 @@ impl<'a> Children<'a> {
     }
 
     fn loose_lines(&mut self) -> Step {
-        let rest = self.loose.split_off(self.loose.len().min(MOST_LINES));
+        let rest = self.loose.split_off(self.loose.len().min(MAX_LINES));
         let mut now = std::mem::replace(&mut self.loose, rest);
         let written = self.done.loose.saturating_sub(self.place.loose);
         self.place.loose += now.len();

@@ -60,7 +60,7 @@ const ATTEMPTS: u32 = 2;
 const STOPPED: &str = "The server stopped twice while it processed this import, probably because the files need more memory than it has. Everything imported so far is kept. Send the files in smaller parts, or as a form instead of JSON.";
 
 /// Time for which an interrupted import waits for the database.
-const PATIENCE: Duration = Duration::from_secs(60);
+const DATABASE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Processes an import that this process has claimed.
 pub(crate) async fn work_on(services: &Services, council: CouncilCode, import: Import) {
@@ -274,7 +274,7 @@ async fn compare_the_rest(
 /// Returns an interrupted import to the queue as soon as the database accepts it.
 async fn release_soon(writer: &Writer<'_>) {
     let since = Instant::now();
-    while since.elapsed() < PATIENCE
+    while since.elapsed() < DATABASE_TIMEOUT
         && release(writer.services, &writer.council, writer.import.id).await.is_err()
     {
         tokio::time::sleep(Duration::from_secs(1)).await;

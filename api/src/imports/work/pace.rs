@@ -6,7 +6,7 @@ use std::time::Duration;
 const TARGET: Duration = Duration::from_millis(40);
 
 /// Minimum size: each transaction has a fixed cost, and on a busy machine smaller ones only lengthen the queue.
-const FEWEST: usize = 25;
+const MIN_SIZE: usize = 25;
 
 /// Number of children or cases in the next transaction.
 #[derive(Debug, Clone, Copy)]
@@ -18,7 +18,7 @@ pub(crate) struct Pace {
 impl Pace {
     /// Starts with a small size, because nothing has been measured yet.
     pub(crate) fn new(most: usize) -> Self {
-        Self { size: most.min(FEWEST), most }
+        Self { size: most.min(MIN_SIZE), most }
     }
 
     /// Number of items in the next transaction.
@@ -35,7 +35,7 @@ impl Pace {
         let micros = took.as_micros().max(1);
         let fits = TARGET.as_micros() * (count as u128) / micros;
         let fits = usize::try_from(fits).unwrap_or(self.most);
-        self.size = fits.min(self.size.saturating_mul(2)).clamp(FEWEST.min(self.most), self.most);
+        self.size = fits.min(self.size.saturating_mul(2)).clamp(MIN_SIZE.min(self.most), self.most);
     }
 }
 
@@ -56,6 +56,6 @@ mod tests {
         pace.learn(3, Duration::from_micros(10));
         assert_eq!(pace.size(), 40, "a small remainder does not change the size");
         pace.learn(40, Duration::from_secs(60));
-        assert_eq!(pace.size(), FEWEST);
+        assert_eq!(pace.size(), MIN_SIZE);
     }
 }

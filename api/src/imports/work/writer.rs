@@ -24,7 +24,7 @@ use crate::service::{Caller, ServiceError, Services};
 use crate::store::Tx;
 
 /// Maximum number of children in one transaction.
-const MOST_CHILDREN: usize = 500;
+const MAX_CHILDREN: usize = 500;
 /// Number of new cases after which statistics are collected; then at four times as many, and so on.
 const FIRST_STATISTICS: u32 = 100;
 /// Number of issues removed in one transaction.
@@ -48,7 +48,7 @@ impl<'a> Writer<'a> {
             council,
             progress: Progress::of(&import),
             places: Places::of(import.files.iter().map(|file| file.name.as_str())),
-            pace: Pace::new(MOST_CHILDREN),
+            pace: Pace::new(MAX_CHILDREN),
             statistics_at: FIRST_STATISTICS,
             import,
         }

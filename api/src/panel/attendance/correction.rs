@@ -27,7 +27,7 @@ use crate::store::{Conn, StoreError, Tx};
 const CONFIRM: &str = "confirm_decision";
 
 /// Number of decisions at one sitting that are checked.
-const MOST: i64 = 1_000;
+const MAX_DECISIONS: i64 = 1_000;
 
 /// A decision with the corrected answer on its quorum.
 #[derive(Debug, Clone)]
@@ -47,7 +47,7 @@ pub(super) async fn corrected(
     let (council, id) = (context.caller.council.clone(), sitting.id);
     let read = async move |conn: &mut Conn| {
         let filter = DecisionFilter { sitting_id: Some(id), ..DecisionFilter::default() };
-        let page = DecisionPage { descending: false, after: None, limit: MOST };
+        let page = DecisionPage { descending: false, after: None, limit: MAX_DECISIONS };
         let decisions = decision_list(conn, &council, &CaseScope::all(), &filter, page).await?;
         let bookings = booking_list_of_sitting(conn, &council, id).await?;
         Ok::<_, StoreError>((decisions, bookings))

@@ -21,7 +21,7 @@ use super::store::{booking_get, booking_update_in_txn};
 use crate::panel::follow_ups::cancellation::cancel_notices_in_txn;
 use crate::panel::sittings::free::{Wanted, rooms_after};
 use crate::panel::sittings::places::{
-    MOST_TRIES, Place, check_place_in_txn, check_return_in_txn, join_in_txn, lost_slot, places,
+    MAX_TRIES, Place, check_place_in_txn, check_return_in_txn, join_in_txn, lost_slot, places,
     taken,
 };
 use crate::panel::sittings::record::Sitting;
@@ -148,7 +148,7 @@ pub async fn move_to(
     to: Place,
     reason: String,
 ) -> Result<Judged, ServiceError> {
-    for _ in 1..MOST_TRIES {
+    for _ in 1..MAX_TRIES {
         let moved = move_once(context, id, &admits, to.clone(), reason.clone()).await;
         if !lost_slot(&to, &moved) {
             return moved;

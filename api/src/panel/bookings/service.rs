@@ -24,7 +24,7 @@ use crate::panel::follow_ups::record::FollowUp;
 use crate::panel::follow_ups::service::Origin;
 use crate::panel::follow_ups::store::follow_up_create_in_txn;
 use crate::panel::sittings::places::{
-    MOST_TRIES, Place, check_place_in_txn, join_in_txn, lost_slot, places, taken,
+    MAX_TRIES, Place, check_place_in_txn, join_in_txn, lost_slot, places, taken,
 };
 use crate::panel::sittings::record::Sitting;
 use crate::policy::ask::{CouncilContext, refuse_blocked};
@@ -83,7 +83,7 @@ pub async fn create(
     new: NewBooking,
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
-    for _ in 1..MOST_TRIES {
+    for _ in 1..MAX_TRIES {
         let made = create_once(context, new.clone(), once.clone()).await;
         if !lost_slot(&new.place, &made) {
             return made;

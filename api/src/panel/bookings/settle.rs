@@ -36,7 +36,7 @@ static FINAL: Mutex<BTreeSet<Version>> = Mutex::new(BTreeSet::new());
 type Version = (BookingId, i64, DateTime<Utc>);
 
 /// Number of versions that are kept.
-const MOST_FINAL: usize = 100_000;
+const MAX_FINAL: usize = 100_000;
 
 /// Which work is done for a list of items.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -220,7 +220,7 @@ fn is_final(version: Version) -> bool {
 
 fn keep_final(version: Version) {
     let mut all = FINAL.lock().unwrap_or_else(PoisonError::into_inner);
-    if all.len() >= MOST_FINAL {
+    if all.len() >= MAX_FINAL {
         all.clear();
     }
     all.insert(version);

@@ -30,7 +30,7 @@ use crate::store::ids::{CaseId, PersonId, SittingId};
 use crate::store::{Conn, StoreError};
 
 /// Maximum number of entries of each kind.
-const MOST: i64 = 1_000;
+const MAX_ENTRIES: i64 = 1_000;
 
 /// How often programs should read the calendar again.
 const REFRESH: TimeDelta = TimeDelta::hours(1);
@@ -83,7 +83,7 @@ async fn sittings(
     let filter = SittingFilter { from, panel, ..SittingFilter::default() };
     let council = context.caller.council.clone();
     let read = async move |conn: &mut Conn| {
-        let page = SittingPage { descending: false, after: None, limit: MOST };
+        let page = SittingPage { descending: false, after: None, limit: MAX_ENTRIES };
         sitting_list(conn, &council, &filter, page).await
     };
     Ok(context.services.store.list(read).await?)
@@ -258,7 +258,8 @@ async fn gather(
     let mut bookings = Vec::new();
     let mut places = HashMap::new();
     if let Some(reference) = &person.reference {
-        terms = panel_member_list(conn, council, &MemberFilter::default(), None, MOST).await?;
+        terms =
+            panel_member_list(conn, council, &MemberFilter::default(), None, MAX_ENTRIES).await?;
         terms.retain(|term| term.person_ref.as_ref() == Some(reference));
         let own = CaseScope {
             worker: Some(reference.clone()),
@@ -267,7 +268,7 @@ async fn gather(
         };
         let listed =
             BookingFilter { status: vec![BookingStatus::Listed], ..BookingFilter::default() };
-        bookings = booking_list(conn, council, &own, &listed, None, MOST).await?;
+        bookings = booking_list(conn, council, &own, &listed, None, MAX_ENTRIES).await?;
         for booking in &bookings {
             if !places.contains_key(&booking.sitting_id)
                 && let Some(sitting) = sitting_get(conn, council, booking.sitting_id).await?
@@ -284,7 +285,9 @@ async fn gather(
     };
     let mut tasks = Vec::new();
     for kind in TASKS {
-        tasks.extend(follow_up_list(conn, council, scope, kind, &filter, (None, MOST)).await?);
+        tasks.extend(
+            follow_up_list(conn, council, scope, kind, &filter, (None, MAX_ENTRIES)).await?,
+        );
     }
     Ok((terms, bookings, places, tasks))
 }

@@ -26,7 +26,7 @@ use crate::store::ids::{MinutesId, SittingId};
 use crate::store::{Conn, Tx};
 
 /// Maximum number of follow-ups on the minutes of one sitting.
-const MOST: i64 = 1_000;
+const MAX_FOLLOW_UPS: i64 = 1_000;
 
 /// Records the chair's approval.
 ///
@@ -179,7 +179,8 @@ async fn of_sitting(
         ..FollowUpFilter::default()
     };
     let work = async move |conn: &mut Conn| {
-        follow_up_list(conn, &council, &CaseScope::all(), kind, &filter, (None, MOST)).await
+        follow_up_list(conn, &council, &CaseScope::all(), kind, &filter, (None, MAX_FOLLOW_UPS))
+            .await
     };
     Ok(context.services.store.list(work).await?)
 }

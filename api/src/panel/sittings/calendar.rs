@@ -13,7 +13,7 @@ use crate::store::ids::SittingId;
 use crate::store::{Conn, Tx};
 
 /// Maximum number of sittings of a panel on one day.
-const MOST_PER_DAY: i64 = 20;
+const MAX_PER_DAY: i64 = 20;
 
 /// Returns what became of the sittings that were planned for these days. A day without an entry never had one.
 pub(crate) async fn known_days(
@@ -65,9 +65,9 @@ pub(crate) async fn clash_in_txn(
         panel: Some(sitting.panel.clone()),
         status: vec![SittingStatus::Scheduled, SittingStatus::Held],
     };
-    let page = SittingPage { descending: false, after: None, limit: MOST_PER_DAY };
+    let page = SittingPage { descending: false, after: None, limit: MAX_PER_DAY };
     let same_day = sitting_list(tx, council, &filter, page).await?;
-    let full = i64::try_from(same_day.len()).is_ok_and(|count| count >= MOST_PER_DAY);
+    let full = i64::try_from(same_day.len()).is_ok_and(|count| count >= MAX_PER_DAY);
     let mut others = same_day.iter().filter(|other| other.id != sitting.id);
     Ok(others.find(|other| full || overlap(sitting, other, unknown)).map(|other| other.id))
 }

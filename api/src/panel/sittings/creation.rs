@@ -21,7 +21,7 @@ use crate::store::ids::SittingId;
 use crate::store::{StoreError, Tx};
 
 /// Maximum number of sittings that one request creates.
-const MOST: usize = 120;
+const MAX_SITTINGS: usize = 120;
 
 /// The sittings to create. All of them get the same settings.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -212,11 +212,11 @@ fn drafts<'a>(
         ));
     }
     let dates = panel.sits.dates(period, new.anchor, panel.on_bank_holiday);
-    if dates.sittings.len() > MOST {
+    if dates.sittings.len() > MAX_SITTINGS {
         return Err(ServiceError::invalid(
             "/to",
             "too_long",
-            format!("A request can create at most {MOST} sittings. Send a shorter period."),
+            format!("A request can create at most {MAX_SITTINGS} sittings. Send a shorter period."),
         ));
     }
     Ok((panel, dates.sittings.into_iter().map(draft).collect(), dates.skipped))

@@ -15,13 +15,13 @@ use crate::service::ServiceError;
 use crate::store::{Conn, StoreError};
 
 /// Maximum number of sittings that are searched: more than two years of weekly ones.
-const MOST: i64 = 120;
+const MAX_SITTINGS: i64 = 120;
 
 /// How many sittings ahead a deferred item can be put.
-const MOST_AHEAD: i64 = 50;
+const MAX_AHEAD: i64 = 50;
 
 /// Maximum number of slots that are listed.
-const MOST_SLOTS: usize = 100;
+const MAX_SLOTS: usize = 100;
 
 /// What is to be booked.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -73,7 +73,7 @@ impl Wanted {
         let places_left = places_left(&sitting, session, bookings);
         let hours = Hours::of(&sitting, session);
         // Without an end, each slot would be followed by another one, so only the next is listed.
-        let most = if hours.ends() { MOST_SLOTS } else { 1 };
+        let most = if hours.ends() { MAX_SLOTS } else { 1 };
         let slots: Vec<_> = free_slots(&hours, session, bookings).take(most).collect();
         let full = places_left == Some(0) || (hours.has_slots() && slots.is_empty());
         let session = session.map(|session| session.session.clone());
@@ -96,7 +96,7 @@ pub(crate) async fn rooms_after(
             panel: wanted.panel.clone(),
             status: vec![SittingStatus::Scheduled],
         };
-        let page = SittingPage { descending: false, after: None, limit: MOST_AHEAD };
+        let page = SittingPage { descending: false, after: None, limit: MAX_AHEAD };
         let mut rooms = Vec::new();
         for sitting in sitting_list(conn, &council, &filter, page).await? {
             let bookings = booking_list_of_sitting(conn, &council, sitting.id).await?;
@@ -123,7 +123,7 @@ pub async fn next_free(
             status: vec![SittingStatus::Scheduled],
             ..SittingFilter::default()
         };
-        let page = SittingPage { descending: false, after: None, limit: MOST };
+        let page = SittingPage { descending: false, after: None, limit: MAX_SITTINGS };
         for sitting in sitting_list(conn, &council, &filter, page).await? {
             if wanted.panels(policy).all(|panel| panel.code != sitting.panel) {
                 continue;

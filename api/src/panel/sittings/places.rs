@@ -18,7 +18,7 @@ use crate::store::ids::{BookingId, CaseId, RecordIds, SittingId};
 use crate::store::{Conn, StoreError, Tx};
 
 /// How often the choice of a place is repeated because other callers were faster.
-pub(crate) const MOST_TRIES: usize = 50;
+pub(crate) const MAX_TRIES: usize = 50;
 
 /// A place on a sitting.
 pub type Place = places::Place<RecordIds>;

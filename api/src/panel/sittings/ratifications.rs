@@ -14,7 +14,7 @@ use crate::service::{Caller, ServiceError};
 use crate::store::Tx;
 
 /// Maximum number of urgent decisions that await their ratification.
-const MOST: i64 = 500;
+const MAX_DECISIONS: i64 = 500;
 
 /// Moves the due dates of open ratifications that were due at the panel's next sitting, after a sitting was moved,
 /// cancelled or reinstated.
@@ -30,7 +30,8 @@ pub(crate) async fn follow_calendar_in_txn(
         ..FollowUpFilter::default()
     };
     let (kind, all) = (FollowUpKind::Action, CaseScope::all());
-    let open = follow_up_list(tx, &caller.council, &all, kind, &filter, (None, MOST)).await?;
+    let open =
+        follow_up_list(tx, &caller.council, &all, kind, &filter, (None, MAX_DECISIONS)).await?;
     for mut action in open {
         let Some(id) = action.decision_id else { continue };
         let Some(decision) = decision_get(tx, &caller.council, id).await? else { continue };

@@ -18,7 +18,7 @@ use crate::service::ServiceError;
 use crate::store::Conn;
 
 /// Maximum number of submitted forms that a report reads.
-const MOST_FORMS: i64 = 1_000;
+const MAX_FORMS: i64 = 1_000;
 
 /// Calculates a report by the policy in force on the last day of the period.
 ///
@@ -86,7 +86,7 @@ async fn reported_on(
     let council = context.caller.council.clone();
     let work = async move |conn: &mut Conn| {
         let (about, filter) = (FormsAbout::Council(None), FormFilter { forms, booking_id: None });
-        form_submission_list(conn, &council, &about, &filter, None, MOST_FORMS).await
+        form_submission_list(conn, &council, &about, &filter, None, MAX_FORMS).await
     };
     let found = context.services.store.list(work).await?;
     // A form has the day of the report as its first date; otherwise the day of its submission counts.

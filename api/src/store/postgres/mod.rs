@@ -5,7 +5,6 @@
 //! The driver of a connection runs on the runtime that opened it, so each thread has its own.
 
 mod address;
-mod attention;
 mod checks;
 mod connect;
 mod connection;
@@ -13,6 +12,7 @@ mod continuity;
 mod readers;
 mod refusal;
 mod tls;
+mod watchdog;
 
 use std::collections::{BTreeSet, HashMap};
 use std::pin::pin;
@@ -31,11 +31,11 @@ use super::work::{Movable, Outcome, Work};
 use crate::audit::store_chain::append_recorded_in_txn;
 use crate::audit::store_rows::Recorded;
 
-use attention::{Failures, SILENT};
 pub(crate) use connect::{Connector, Purpose};
 pub use connection::PgConn;
 use connection::Trouble;
 use readers::Readers;
+use watchdog::{Failures, SILENT};
 
 /// Begins a transaction. A server's or a role's default must not change what the queries see.
 const BEGIN: &str = "BEGIN ISOLATION LEVEL READ COMMITTED";

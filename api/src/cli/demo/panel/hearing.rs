@@ -108,7 +108,7 @@ impl Panel<'_> {
             let chairs = known.into_iter().chain(chairs.clone());
             let bodies = chairs.map(|chair| json!({ "present": present, "chair": chair }));
             let path = format!("{}{path}", self.base);
-            for body in bodies.take(super::MOST) {
+            for body in bodies.take(super::MAX_ATTEMPTS) {
                 let Some(kept) = self.remote.attempt(Method::PUT, &path, &body).await? else {
                     continue;
                 };

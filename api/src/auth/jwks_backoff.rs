@@ -3,10 +3,10 @@
 use std::time::{Duration, Instant};
 
 /// The shortest pause after a failed request, or after one that brought nothing new. It doubles each time.
-const SHORTEST: Duration = Duration::from_secs(1);
+const MIN_PAUSE: Duration = Duration::from_secs(1);
 
 /// The longest pause after failed requests, so that callers are served again soon after the issuer is.
-const LONGEST_AFTER_FAILURE: Duration = Duration::from_secs(3);
+const MAX_PAUSE_AFTER_FAILURE: Duration = Duration::from_secs(3);
 
 /// Time after which an unanswered request no longer delays the next one, because the issuer may have recovered since.
 const HANGING: Duration = Duration::from_secs(2);
@@ -65,7 +65,7 @@ impl Pace {
     /// Records that a request failed, and returns the number of failures in a row.
     pub(super) fn failed(&mut self, begun: Instant) -> u32 {
         self.failures = self.failures.saturating_add(1);
-        self.pause_after(begun, self.failures, LONGEST_AFTER_FAILURE.min(self.pause));
+        self.pause_after(begun, self.failures, MAX_PAUSE_AFTER_FAILURE.min(self.pause));
         self.failures
     }
 
@@ -82,7 +82,7 @@ impl Pace {
             return;
         }
         let doubled = match times.checked_sub(1) {
-            Some(doublings) => SHORTEST.saturating_mul(1 << doublings.min(16)),
+            Some(doublings) => MIN_PAUSE.saturating_mul(1 << doublings.min(16)),
             None => Duration::ZERO,
         };
         self.next = begun.checked_add(doubled.min(longest));

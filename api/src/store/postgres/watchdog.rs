@@ -15,7 +15,7 @@ use crate::store::work::typed;
 use crate::store::{Conn, StoreError};
 
 /// Work that takes longer is a reason to ask whether the server still answers.
-const PATIENCE: Duration = Duration::from_secs(2);
+const CHECK_AFTER: Duration = Duration::from_secs(2);
 /// Maximum time for the answer, including a new connection.
 const ANSWER: Duration = Duration::from_secs(3);
 /// Maximum time for the answer on an idle connection, before a new one is opened.
@@ -53,7 +53,7 @@ impl PgPool {
         conn: &Arc<PgConn>,
         mut work: Pin<&mut impl Future<Output = Result<T, E>>>,
     ) -> Result<T, E> {
-        if let Ok(done) = timeout(PATIENCE, work.as_mut()).await {
+        if let Ok(done) = timeout(CHECK_AFTER, work.as_mut()).await {
             return done;
         }
         self.readers.set_aside(conn);
@@ -71,7 +71,7 @@ impl PgPool {
                 conn.abandon();
                 return Err(StoreError::unavailable(SILENT).into());
             }
-            if let Ok(done) = timeout(PATIENCE, work.as_mut()).await {
+            if let Ok(done) = timeout(CHECK_AFTER, work.as_mut()).await {
                 return done;
             }
         }
@@ -80,7 +80,7 @@ impl PgPool {
     /// Checks that the server answers. A long report on the read connection does not delay this.
     pub(crate) async fn ping(&self) -> Result<(), StoreError> {
         let select = async |conn: &mut Conn| conn.batch("SELECT 1").await.map_err(StoreError::from);
-        if let Ok(answer) = timeout(PATIENCE, self.read(Box::new(select))).await {
+        if let Ok(answer) = timeout(CHECK_AFTER, self.read(Box::new(select))).await {
             return typed(answer);
         }
         match timeout(ANSWER, self.ask()).await {

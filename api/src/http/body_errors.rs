@@ -18,7 +18,7 @@ use crate::json_schema::Schema;
 use crate::problem::FieldError;
 
 /// Maximum number of errors in a problem, as documented in the API description.
-pub(super) const MOST: usize = 1000;
+pub(super) const MAX_ERRORS: usize = 1000;
 
 /// The schema of a type and those that it refers to, with their names.
 type Described = Vec<(String, RefOr<openapi::Schema>)>;
@@ -53,7 +53,7 @@ fn faults(schema: Option<&Schema>, body: &[u8], stopped_at: &Path) -> Vec<FieldE
         faults.push(FieldError::body(stopped_at, "invalid_value", "The value is invalid."));
     }
     faults.sort_by(|one, other| one.pointer.cmp(&other.pointer));
-    faults.truncate(MOST);
+    faults.truncate(MAX_ERRORS);
     faults
 }
 
