@@ -4,9 +4,7 @@ pub mod app;
 pub mod audit;
 pub mod auth;
 pub mod cases;
-pub mod causes;
 pub mod cli;
-pub mod clock;
 pub mod config;
 /// Reads returns and lists. It is a separate crate, so that it can be built and tested alone.
 pub use permanence_returns as returns;
@@ -28,5 +26,7 @@ pub mod problem;
 pub mod routes;
 pub mod service;
 pub mod store;
+
+pub use permanence_store::{causes, clock, on};
 
 pub use permanence_host::{batch, json_schema};

@@ -1,17 +1,10 @@
 //! The audit trail: every change and every read, in a separate hash chain for each council.
 
 pub(crate) mod access;
-mod journal_file;
 pub mod kinds;
-pub mod read_journal;
-pub mod record;
 pub(crate) mod routes;
 pub mod service;
-pub mod store;
-pub(crate) mod store_chain;
-pub mod store_imports;
-pub(crate) mod store_journals;
-pub(crate) mod store_read;
-pub(crate) mod store_recovery;
 mod store_requests;
-pub(crate) mod store_rows;
+
+pub(crate) use permanence_store::audit::recovery as store_recovery;
+pub use permanence_store::audit::{self as store, imports as store_imports, read_journal, record};

@@ -4,7 +4,6 @@
 
 mod children;
 mod panel;
-mod store;
 
 use std::io::Write;
 use std::net::TcpListener;
@@ -137,7 +136,7 @@ async fn prepare(database: &str) -> Result<(), Failure> {
         let cause = std::error::Error::source(&error).map(|cause| format!(": {cause}"));
         format!("the database for the demo cannot be used: {error}{}", cause.unwrap_or_default())
     };
-    if store::has_cases(database).await.map_err(unusable)? {
+    if permanence_store::contents::has_cases(database).await.map_err(unusable)? {
         return Err("this database has cases already, and the demo would add invented children to them; use an empty database".into());
     }
     migrations::run(database).map_err(unusable)?;

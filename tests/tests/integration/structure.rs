@@ -18,7 +18,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The folders with the code of the server and of its loader.
-const SERVER: [&str; 2] = ["api/src/", "api/host/src/"];
+const SERVER: [&str; 3] = ["api/src/", "api/host/src/", "api/store/src/"];
 
 /// A text file of the repository: its path from the root, and what it holds.
 struct Source {

@@ -8,7 +8,7 @@ use permanence_core::weekly::Reported;
 use permanence_core::{Code, CouncilCode};
 
 use super::board::{Changed, Mark};
-use crate::audit::store_read::audit_head;
+use crate::audit::store::audit_head;
 use crate::imports::store::import_coverage;
 use crate::store::columns::code;
 use crate::store::conn::on;

@@ -55,9 +55,9 @@ fn named() -> Vec<String> {
     let mut lines = Vec::new();
     let mut table = String::new();
     let tables = concat!(
-        include_str!("../../../../api/src/store/schema/children.rs"),
-        include_str!("../../../../api/src/store/schema/panels.rs"),
-        include_str!("../../../../api/src/store/schema/service.rs"),
+        include_str!("../../../../api/store/src/schema/children.rs"),
+        include_str!("../../../../api/store/src/schema/panels.rs"),
+        include_str!("../../../../api/store/src/schema/service.rs"),
     );
     for line in tables.lines().map(str::trim) {
         if let Some((column, kind)) =

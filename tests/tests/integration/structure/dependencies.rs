@@ -47,8 +47,9 @@ fn allowed(name: &str) -> Option<&'static [&'static str]> {
             "permanence-host",
             "permanence-pages",
             "permanence-returns",
+            "permanence-store",
         ],
-        "permanence-returns" => &["permanence-core"],
+        "permanence-returns" | "permanence-store" => &["permanence-core"],
         "permanence-tests" => {
             &["permanence-core", "permanence-plugin-abi", "permanence-plugin", "permanence-api"]
         }

@@ -11,7 +11,7 @@ enum Layer {
     Http,
     /// Use cases: the other files of a subject.
     Service,
-    /// Queries and tables: `store*.rs` and the folder `store/`.
+    /// Queries and tables: `store*.rs` and the crate `api/store`.
     Store,
     /// The rest of the server.
     Server,
@@ -37,7 +37,7 @@ impl Layer {
         let folder = inside.split('/').next().unwrap_or(inside);
         if file.starts_with("routes") || file.starts_with("views") {
             Self::Http
-        } else if folder == "store" || file.starts_with("store") {
+        } else if path.starts_with("api/store/") || file.starts_with("store") {
             Self::Store
         } else if SUBJECTS.contains(&folder) {
             Self::Service

@@ -60,7 +60,8 @@ fn a_call_of_linux_in_another_file_is_found() {
 }
 
 #[test]
-fn the_loader_logs_under_the_name_of_the_server() {
+fn the_loader_and_the_store_log_under_the_name_of_the_server() {
+    assert_none(&foreign_log_targets(&sources("api/store/src", "rs")));
     assert_none(&foreign_log_targets(&sources("api/host/src", "rs")));
 }
 

@@ -1,0 +1,39 @@
+//! The audit trail: who changed or read what and why, in a separate hash chain for each council.
+//!
+//! Table `audit_events`, in which both databases reject updates and deletions; `audit_heads` contains the head of each chain.
+//! An event is written in the transaction of the change and contains the complete record after it, so any record can be read as
+//! of any time.
+//! Writes to one council are serialised at the head of its chain. A transaction therefore collects its events and appends them
+//! together just before its commit.
+//!
+//! The chain cannot detect a database owner who rewrites every event and the head. Store a copy of the head elsewhere.
+
+pub(crate) mod chain;
+pub mod imports;
+mod journal_file;
+mod journals;
+mod read;
+pub mod read_journal;
+pub mod record;
+pub mod recovery;
+pub(crate) mod rows;
+
+use crate::Tx;
+pub use read::{
+    audit_check, audit_councils, audit_head, audit_list, audit_state_as_of, audit_state_before,
+};
+pub use record::{AuditFilter, CheckedStretch};
+use record::{CaseChanges, Event};
+use rows::Recorded;
+
+/// Collects an event, which is appended to the chain when the transaction commits.
+pub fn audit_record_in_txn(tx: &mut Tx, event: Event) {
+    tx.recorded.push(Recorded::One(Box::new(event)));
+}
+
+/// Collects the events of changed records; does nothing if there are none.
+pub fn audit_record_changes_in_txn(tx: &mut Tx, changes: CaseChanges) {
+    if !changes.records.is_empty() {
+        tx.recorded.push(Recorded::Together(changes));
+    }
+}

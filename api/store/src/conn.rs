@@ -1,0 +1,93 @@
+//! A connection type for both databases, and the macro that runs a query on either.
+
+use std::ops::{Deref, DerefMut};
+use std::sync::Arc;
+
+use super::postgres::PgConn;
+use super::sqlite::SqliteConn;
+use crate::audit::rows::Recorded;
+
+/// A connection to either database.
+pub enum Conn {
+    /// PostgreSQL: shared, so that queries of several callers can be pipelined.
+    Pg(Arc<PgConn>),
+    /// SQLite: one caller at a time.
+    Sqlite(SqliteConn),
+}
+
+/// A connection with an open transaction.
+///
+/// Functions named `_in_txn` require this type, so they cannot be called without a transaction.
+pub struct Tx {
+    pub(crate) conn: Conn,
+    /// Audit events of the transaction.
+    pub(crate) recorded: Vec<Recorded>,
+}
+
+impl Tx {
+    pub(crate) fn new(conn: Conn) -> Self {
+        Self { conn, recorded: Vec::new() }
+    }
+}
+
+impl Deref for Tx {
+    type Target = Conn;
+
+    fn deref(&self) -> &Conn {
+        &self.conn
+    }
+}
+
+impl DerefMut for Tx {
+    fn deref_mut(&mut self) -> &mut Conn {
+        &mut self.conn
+    }
+}
+
+/// Runs a query on the database of the connection.
+///
+/// The query is written once and compiled for both databases, with diesel's own methods:
+/// `let rows: Vec<CaseRow> = on!(conn, load(cases::table.select(CaseRow::as_select())))?;`
+///
+/// Within the query, `Db` is the current database: `.into_boxed::<Db>()`.
+#[macro_export]
+macro_rules! on {
+    ($conn:expr, $method:ident($query:expr)) => {
+        match $conn.either() {
+            $crate::conn::Conn::Pg(shared) => {
+                #[allow(dead_code, reason = "only boxed queries use it")]
+                type Db = ::diesel::pg::Pg;
+                let mut pg = shared.diesel();
+                shared.noted(::diesel_async::RunQueryDsl::$method($query, &mut pg).await)
+            }
+            $crate::conn::Conn::Sqlite(sqlite) => {
+                #[allow(dead_code, reason = "only boxed queries use it")]
+                type Db = ::diesel::sqlite::Sqlite;
+                let answer = ::diesel::RunQueryDsl::$method($query, &mut **sqlite);
+                sqlite.noted(answer)
+            }
+        }
+    };
+}
+
+pub use on;
+
+impl Conn {
+    /// The connection; also available through [`Tx`].
+    #[must_use]
+    pub fn either(&mut self) -> &mut Self {
+        self
+    }
+
+    /// Runs statements without parameters.
+    pub(crate) async fn batch(&mut self, sql: &str) -> diesel::QueryResult<()> {
+        match self {
+            Self::Pg(shared) => shared.batch(sql).await,
+            Self::Sqlite(sqlite) => {
+                let answer =
+                    diesel::connection::SimpleConnection::batch_execute(&mut **sqlite, sql);
+                sqlite.noted(answer)
+            }
+        }
+    }
+}

@@ -1,0 +1,198 @@
+//! Storage in SQLite or PostgreSQL; each query is written once for both.
+//!
+//! The server has one file of queries for each kind of record. Row types are private to their file, and a missing row is `None` and not an error.
+//! Function names start with the resource and end with the verb (`case_create_in_txn`); those ending in `_in_txn` take a [`Tx`].
+//! `docs/store.md` explains how to add a query or a table.
+//!
+//! Each module that logs has a `LOG_TARGET` below `permanence_api`, because operators select the server's lines by that name.
+
+pub mod audit;
+pub mod bulk;
+pub mod causes;
+pub mod clock;
+pub mod columns;
+pub mod conn;
+pub mod contents;
+pub mod copies;
+pub mod cursor_keys;
+pub mod error;
+pub mod idempotency;
+pub mod ids;
+pub mod keyed;
+pub mod keyset;
+mod location;
+pub mod migrations;
+mod postgres;
+pub mod prepared;
+#[expect(missing_docs, reason = "the migrations describe the tables")]
+pub mod schema;
+mod sqlite;
+pub mod types;
+mod work;
+
+use std::sync::Arc;
+
+use futures_util::FutureExt as _;
+use futures_util::future::LocalBoxFuture;
+
+pub use conn::{Conn, Tx};
+pub use error::StoreError;
+pub use location::Location;
+pub use types::{Document, Moment};
+
+use postgres::PgPool;
+use sqlite::{Size, SqlitePool};
+use work::{Movable, Outcome, Work, typed};
+
+/// The database with the records of all councils; clones share the same connections.
+#[derive(Clone)]
+pub struct Store {
+    backend: Backend,
+}
+
+#[derive(Clone)]
+enum Backend {
+    Pg(Arc<PgPool>),
+    Sqlite(Arc<SqlitePool>),
+}
+
+impl Store {
+    /// Opens the database at `url`: `postgres://…`, or the path of an SQLite file.
+    ///
+    /// # Errors
+    ///
+    /// If the database is not available, or its schema does not match this version (see [`migrations::run`]).
+    pub async fn connect(url: &str) -> Result<Self, StoreError> {
+        let backend = match Location::parse(url)? {
+            Location::Postgres(url) => {
+                let pool = PgPool::new(&url)?;
+                pool.check().await?;
+                Backend::Pg(Arc::new(pool))
+            }
+            Location::Sqlite(path) if !path.exists() => return Err(migrations::behind(&[])),
+            Location::Sqlite(path) => Backend::Sqlite(Arc::new(SqlitePool::open(&path)?)),
+        };
+        let store = Self { backend };
+        let applied = store.read(async |conn: &mut Conn| migrations::applied(conn).await).await?;
+        migrations::check(&applied)?;
+        Ok(store)
+    }
+
+    /// Checks that the database can be read and written.
+    ///
+    /// # Errors
+    ///
+    /// [`StoreError::Unavailable`] and other database errors.
+    pub async fn check(&self) -> Result<(), StoreError> {
+        match &self.backend {
+            Backend::Pg(pool) => pool.ping().await,
+            Backend::Sqlite(pool) => pool.check().await,
+        }
+    }
+
+    /// Runs short reads (look-ups by key) on the current thread.
+    ///
+    /// # Errors
+    ///
+    /// Those of `work`, and [`StoreError::Unavailable`].
+    pub fn read<'a, T, E, F>(&'a self, work: F) -> impl Future<Output = Result<T, E>>
+    where
+        T: Send + 'static,
+        E: From<StoreError> + Send + 'static,
+        F: AsyncFnOnce(&mut Conn) -> Result<T, E> + 'a,
+    {
+        self.backend.read(Box::new(work)).map(typed)
+    }
+
+    /// Runs longer reads (lists, reports); with SQLite on a separate thread.
+    ///
+    /// `work` must not await anything except store calls.
+    ///
+    /// # Errors
+    ///
+    /// Those of `work`, and [`StoreError::Unavailable`].
+    pub fn list<T, E, F>(&self, work: F) -> impl Future<Output = Result<T, E>>
+    where
+        T: Send + 'static,
+        E: From<StoreError> + Send + 'static,
+        F: AsyncFnOnce(&mut Conn) -> Result<T, E> + Send + 'static,
+    {
+        self.backend.list(Box::new(work)).map(typed)
+    }
+
+    /// Collects statistics for PostgreSQL's planner, for use while a table grows fast.
+    ///
+    /// Every index begins with the council. While PostgreSQL believes that a table is nearly empty, all of them look equal, and
+    /// it may check each foreign key by reading all cases of the council. Autovacuum corrects that, but only after minutes.
+    ///
+    /// # Errors
+    ///
+    /// [`StoreError::Unavailable`] and other database errors.
+    pub async fn collect_statistics(&self) -> Result<(), StoreError> {
+        match &self.backend {
+            Backend::Pg(pool) => pool.collect_statistics().await,
+            Backend::Sqlite(_) => Ok(()),
+        }
+    }
+
+    /// Runs a transaction: it is committed if `work` succeeds, and rolled back if `work` fails or is cancelled.
+    ///
+    /// `work` must not await anything except store calls, because with SQLite all other writers wait for it.
+    /// With PostgreSQL a copy of it runs again after a conflict with another transaction (a deadlock, for example).
+    /// So it must have no effect outside the transaction.
+    ///
+    /// # Errors
+    ///
+    /// Those of `work`, and errors when starting or committing the transaction.
+    pub fn write<T, E, F>(&self, work: F) -> impl Future<Output = Result<T, E>>
+    where
+        T: Send + 'static,
+        E: From<StoreError> + Send + 'static,
+        F: AsyncFnOnce(&mut Tx) -> Result<T, E> + Clone + Send + 'static,
+    {
+        let outcome = match &self.backend {
+            Backend::Pg(pool) => pool.write(Box::new(move || Box::new(work.clone()))).boxed_local(),
+            Backend::Sqlite(pool) => pool.write(Box::new(work), Size::Small).boxed_local(),
+        };
+        outcome.map(typed)
+    }
+
+    /// Like [`Store::write`] without a repetition after a conflict, for batches that are too large to copy.
+    ///
+    /// The caller handles [`StoreError::Busy`] itself. With SQLite it does not share its commit with other writes.
+    ///
+    /// # Errors
+    ///
+    /// Those of `work`, and errors when starting or committing the transaction.
+    pub fn write_once<T, E, F>(&self, work: F) -> impl Future<Output = Result<T, E>>
+    where
+        T: Send + 'static,
+        E: From<StoreError> + Send + 'static,
+        F: AsyncFnOnce(&mut Tx) -> Result<T, E> + Send + 'static,
+    {
+        self.backend.write_once(Box::new(work)).map(typed)
+    }
+}
+
+impl Backend {
+    fn read<'a>(&'a self, work: Box<dyn Work<Conn> + 'a>) -> LocalBoxFuture<'a, Outcome> {
+        match self {
+            Self::Pg(pool) => Box::pin(pool.read(work)),
+            Self::Sqlite(pool) => Box::pin(pool.read(work)),
+        }
+    }
+
+    fn list(&self, work: Movable<Conn>) -> LocalBoxFuture<'_, Outcome> {
+        match self {
+            Self::Pg(pool) => Box::pin(pool.read(work)),
+            Self::Sqlite(pool) => Box::pin(pool.list(work)),
+        }
+    }
+
+    fn write_once(&self, work: Movable<Tx>) -> LocalBoxFuture<'_, Outcome> {
+        match self {
+            Self::Pg(pool) => Box::pin(pool.write_once(work)),
+            Self::Sqlite(pool) => Box::pin(pool.write(work, Size::Large)),
+        }
+    }
+}

@@ -1,0 +1,82 @@
+//! Where a database is, as the configuration names it.
+
+use std::path::PathBuf;
+
+use super::StoreError;
+
+/// Names in the connection strings of database programs, such as `host=db password=…`.
+const KEYWORDS: [&str; 10] = [
+    "host", "hostaddr", "port", "dbname", "user", "password", "sslmode", "service", "server",
+    "database",
+];
+
+/// Location of a database.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Location {
+    /// The URL of a server.
+    Postgres(String),
+    /// The path of a file.
+    Sqlite(PathBuf),
+}
+
+/// The text names a server in a form that is not supported. As the name of a file it would show the password.
+#[derive(Debug, thiserror::Error)]
+#[error(
+    "this is neither the path of an SQLite file nor a PostgreSQL URL. Write a server as \
+    `postgres://user:password@host:port/name?sslmode=verify-full`, and `sqlite:` before a file that has such a name"
+)]
+pub struct UnknownForm;
+
+impl Location {
+    /// `postgres://…` and `postgresql://…` are servers; a file is a path, optionally prefixed with `sqlite:`.
+    pub fn parse(url: &str) -> Result<Self, UnknownForm> {
+        if url.starts_with("postgres://") || url.starts_with("postgresql://") {
+            return Ok(Self::Postgres(url.to_owned()));
+        }
+        match url.strip_prefix("sqlite://").or_else(|| url.strip_prefix("sqlite:")) {
+            Some(path) => Ok(Self::Sqlite(path.into())),
+            None if url.contains("://") || has_keyword(url) => Err(UnknownForm),
+            None => Ok(Self::Sqlite(url.into())),
+        }
+    }
+}
+
+impl From<UnknownForm> for StoreError {
+    fn from(fault: UnknownForm) -> Self {
+        Self::unavailable(fault)
+    }
+}
+
+fn has_keyword(text: &str) -> bool {
+    let is_separator = |letter: char| letter.is_whitespace() || ";\"'".contains(letter);
+    let before_signs = text.rsplit('=').skip(1);
+    let mut names = before_signs.filter_map(|part| part.trim_end().rsplit(is_separator).next());
+    names.any(|name| KEYWORDS.iter().any(|keyword| keyword.eq_ignore_ascii_case(name)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_address_of_a_server_is_never_the_name_of_a_file() {
+        for text in [
+            "host=db.example.org user=u password=invented dbname=d",
+            "connect_timeout=3 password = invented",
+            "Server=db;Password=invented",
+            "Postgres://u:invented@db/d",
+            " postgres://u:invented@db/d",
+            "jdbc:postgresql://db/d?password=invented",
+        ] {
+            assert!(Location::parse(text).is_err(), "{text}");
+        }
+    }
+
+    #[test]
+    fn files_keep_their_names() {
+        for path in ["permanence.db", "/srv/host=a/my data.db", "year=2026.db", "database"] {
+            assert_eq!(Location::parse(path).ok(), Some(Location::Sqlite(path.into())));
+        }
+        assert_eq!(Location::parse("sqlite:host=a").ok(), Some(Location::Sqlite("host=a".into())));
+    }
+}

@@ -1,0 +1,228 @@
+//! Database migrations: the same steps for both databases, with a folder for each.
+
+use std::fs::File;
+use std::path::Path;
+
+use diesel::backend::Backend;
+use diesel::dsl::{Select, sql};
+use diesel::migration::MigrationSource;
+use diesel::pg::Pg;
+use diesel::sql_types::Bool;
+use diesel::sqlite::Sqlite;
+use diesel::{Connection as _, ExpressionMethods as _, QueryDsl as _, RunQueryDsl as _};
+use diesel_async::AsyncPgConnection;
+use diesel_async::async_connection_wrapper::AsyncConnectionWrapper;
+use diesel_migrations::{EmbeddedMigrations, MigrationHarness, embed_migrations};
+
+use super::conn::on;
+use super::postgres::{Connector, Purpose};
+use super::{Conn, Location, StoreError, sqlite};
+use applied_versions::__diesel_schema_migrations as versions_table;
+
+const POSTGRES: EmbeddedMigrations = embed_migrations!("../../migrations/postgres");
+const SQLITE: EmbeddedMigrations = embed_migrations!("../../migrations/sqlite");
+
+mod applied_versions {
+    diesel::table! {
+    __diesel_schema_migrations (version) {
+        version -> diesel::sql_types::Text,
+        run_on -> diesel::sql_types::Timestamp,
+    }
+    }
+}
+
+/// Applies pending migrations and returns their names.
+///
+/// Creates the SQLite file if it does not exist. Several processes can call this at the same time: one applies the migrations,
+/// and the others wait for it. If none is pending, the right to read is enough.
+///
+/// # Errors
+///
+/// If the database is not available or a statement fails. The database is then as it was before.
+pub fn run(url: &str) -> Result<Vec<String>, StoreError> {
+    match Location::parse(url)? {
+        Location::Sqlite(path) => {
+            let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
+            let folder = folder.unwrap_or(Path::new("."));
+            std::fs::create_dir_all(folder)?;
+            let _alone = alone_in(folder);
+            let mut conn = sqlite::connect(&path)?;
+            if is_complete(versions().load(&mut *conn))? {
+                return Ok(Vec::new());
+            }
+            conn.exclusive_transaction(|conn| apply(conn, SQLITE))
+        }
+        Location::Postgres(url) => on_postgres(url, |conn| {
+            // In a savepoint, because an error would abort the transaction.
+            match is_complete(conn.transaction(|conn| versions().load(conn)))? {
+                true => Ok(Vec::new()),
+                false => apply(conn, POSTGRES),
+            }
+        }),
+    }
+}
+
+/// Reverts every migration, latest first, for tests and for removing a deployment.
+///
+/// # Errors
+///
+/// If the database is not available or a statement fails.
+pub fn revert_all(url: &str) -> Result<Vec<String>, StoreError> {
+    match Location::parse(url)? {
+        Location::Sqlite(path) => revert(&mut *sqlite::connect(&path)?, SQLITE),
+        Location::Postgres(url) => on_postgres(url, |conn| revert(conn, POSTGRES)),
+    }
+}
+
+/// The query for the applied versions.
+fn versions() -> Select<versions_table::table, versions_table::version> {
+    versions_table::table.select(versions_table::version)
+}
+
+/// Whether every migration is among these versions. If they cannot be read, applying the migrations reports why.
+fn is_complete(applied: diesel::QueryResult<Vec<String>>) -> Result<bool, StoreError> {
+    let applied = applied.unwrap_or_default();
+    Ok(known()?.iter().all(|version| applied.contains(version)))
+}
+
+fn apply<DB: Backend>(
+    conn: &mut impl MigrationHarness<DB>,
+    migrations: impl MigrationSource<DB>,
+) -> Result<Vec<String>, StoreError> {
+    let pending = conn.pending_migrations(migrations).map_err(|cause| failed(None, cause))?;
+    let mut applied = Vec::with_capacity(pending.len());
+    for migration in &pending {
+        let name = migration.name().to_string();
+        let version = conn.run_migration(migration).map_err(|cause| failed(Some(&name), cause))?;
+        applied.push(version.to_string());
+    }
+    Ok(applied)
+}
+
+fn revert<DB: Backend>(
+    conn: &mut impl MigrationHarness<DB>,
+    migrations: impl MigrationSource<DB>,
+) -> Result<Vec<String>, StoreError> {
+    let reverted = conn.revert_all_migrations(migrations).map_err(|cause| failed(None, cause))?;
+    Ok(reverted.iter().map(ToString::to_string).collect())
+}
+
+fn failed(name: Option<&str>, cause: Box<dyn std::error::Error + Send + Sync>) -> StoreError {
+    let cause = cause.to_string();
+    let hint = if cause.contains("permission denied") || cause.contains("must be owner") {
+        ". Set `database.migration_url` to the URL of the role that owns the tables"
+    } else {
+        ""
+    };
+    StoreError::SchemaBehind(match name {
+        Some(name) => {
+            format!("migration {name} failed, and the database is as it was before: {cause}{hint}")
+        }
+        None => format!("the migrations of the database cannot be listed: {cause}{hint}"),
+    })
+}
+
+/// The versions applied to a database; empty if it has never been migrated. The role needs no rights but to read.
+pub(crate) async fn applied(conn: &mut Conn) -> Result<Vec<String>, StoreError> {
+    let exists = match conn.either() {
+        Conn::Pg(_) => "to_regclass('__diesel_schema_migrations') IS NOT NULL",
+        Conn::Sqlite(_) => {
+            "EXISTS (SELECT 1 FROM sqlite_schema WHERE name = '__diesel_schema_migrations')"
+        }
+    };
+    let exists: bool = on!(conn, get_result(diesel::select(sql::<Bool>(exists))))?;
+    if !exists {
+        return Ok(Vec::new());
+    }
+    Ok(on!(conn, load(versions().order(versions_table::version.asc())))?)
+}
+
+/// Checks that the applied migrations are exactly those of this program.
+pub(crate) fn check(applied: &[String]) -> Result<(), StoreError> {
+    let known = known()?;
+    if applied == known {
+        return Ok(());
+    }
+    if applied.iter().any(|version| !known.contains(version)) {
+        return Err(StoreError::SchemaBehind(
+            "the database was migrated by a newer version of permanence; start that version instead".to_owned(),
+        ));
+    }
+    Err(behind(applied))
+}
+
+/// The error for a database with pending migrations.
+pub(crate) fn behind(applied: &[String]) -> StoreError {
+    let missing = known().map_or(0, |known| known.len().saturating_sub(applied.len()));
+    StoreError::SchemaBehind(format!(
+        "the database has {missing} pending migration(s); run `permanence migrate` and start again"
+    ))
+}
+
+/// The migrations of this program, oldest first.
+///
+/// # Errors
+///
+/// If an embedded migration has an invalid name.
+pub fn known() -> Result<Vec<String>, StoreError> {
+    let migrations =
+        MigrationSource::<Sqlite>::migrations(&SQLITE).map_err(StoreError::unavailable)?;
+    Ok(sorted(migrations.iter().map(|migration| migration.name().version().to_string()).collect()))
+}
+
+/// The full names of the migrations for SQLite and PostgreSQL, in this order.
+///
+/// # Errors
+///
+/// If an embedded migration has an invalid name.
+pub fn known_names() -> Result<(Vec<String>, Vec<String>), StoreError> {
+    let sqlite = MigrationSource::<Sqlite>::migrations(&SQLITE).map_err(StoreError::unavailable)?;
+    let postgres = MigrationSource::<Pg>::migrations(&POSTGRES).map_err(StoreError::unavailable)?;
+    Ok((
+        sorted(sqlite.iter().map(|migration| migration.name().to_string()).collect()),
+        sorted(postgres.iter().map(|migration| migration.name().to_string()).collect()),
+    ))
+}
+
+fn sorted(mut names: Vec<String>) -> Vec<String> {
+    names.sort();
+    names
+}
+
+/// Waits until no other process migrates a database in this folder.
+///
+/// SQLite does not wait for a process that creates the same file, so its own locks are not enough.
+/// Some network file systems cannot lock a folder. Then the transaction of the migrations has to do.
+fn alone_in(folder: &Path) -> Option<File> {
+    let folder = File::open(folder).ok()?;
+    folder.lock().ok()?;
+    Some(folder)
+}
+
+/// Runs work in one transaction, on a separate thread with its own runtime because it blocks.
+///
+/// Only one process at a time gets there; the others wait.
+fn on_postgres<T: Send>(
+    url: String,
+    work: impl FnOnce(&mut AsyncConnectionWrapper<AsyncPgConnection>) -> Result<T, StoreError> + Send,
+) -> Result<T, StoreError> {
+    // Any number that no other program uses in this database.
+    const ALONE: &str = "SELECT pg_advisory_xact_lock(7305512911037204000)";
+    std::thread::scope(|scope| {
+        let thread = scope.spawn(move || {
+            let runtime = tokio::runtime::Builder::new_multi_thread()
+                .worker_threads(1)
+                .enable_all()
+                .build()?;
+            let connector = Connector::new(&url, Purpose::Migration)?;
+            let opened = runtime.block_on(connector.open())?;
+            let _runtime = runtime.enter();
+            let mut conn = AsyncConnectionWrapper::from(opened.into_diesel());
+            conn.transaction(|conn| {
+                diesel::sql_query(ALONE).execute(conn)?;
+                work(conn)
+            })
+        });
+        thread.join().unwrap_or(Err(StoreError::Abandoned))
+    })
+}

@@ -1,0 +1,218 @@
+//! The URL of a PostgreSQL server: what the driver understands, and the options for TLS, which it does not.
+
+use std::path::PathBuf;
+
+use tokio_postgres::Config;
+use tokio_postgres::config::Host;
+
+use crate::StoreError;
+
+/// How a connection is encrypted, and what is checked; the names and their meaning are those of `libpq`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum TlsMode {
+    /// Never encrypted.
+    Disable,
+    /// Encrypted only if the server insists.
+    Allow,
+    /// Encrypted if the server supports it. Nothing is checked, so this does not protect from an active attacker.
+    Prefer,
+    /// Encrypted, without a check of the certificate unless there is a file of trusted authorities.
+    Require,
+    /// Encrypted, and the certificate is signed by a trusted authority.
+    VerifyCa,
+    /// As `VerifyCa`, and the certificate is for this host name.
+    VerifyFull,
+}
+
+/// The authorities that may sign the certificate of the server.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum Roots {
+    /// Those that the operating system trusts.
+    System,
+    /// Those in a PEM file.
+    File(PathBuf),
+}
+
+/// A parsed URL. It has no `Debug`, because it contains the password.
+pub(super) struct Address {
+    pub(super) config: Config,
+    pub(super) mode: TlsMode,
+    pub(super) roots: Option<Roots>,
+    /// Whether the connection leaves this machine.
+    pub(super) is_remote: bool,
+}
+
+impl Address {
+    /// Parses a URL.
+    ///
+    /// # Errors
+    ///
+    /// If the URL or one of its options is invalid. The message never contains a part of the URL.
+    pub(super) fn parse(url: &str) -> Result<Self, StoreError> {
+        let (base, query) = url.split_once('?').unwrap_or((url, ""));
+        let (mut mode, mut roots, mut others) = (None, None, Vec::new());
+        for option in query.split('&').filter(|option| !option.is_empty()) {
+            match option.split_once('=') {
+                Some(("sslmode", value)) => mode = Some(parse_mode(value)?),
+                Some(("sslrootcert", value)) if !value.is_empty() => {
+                    roots = Some(parse_roots(value))
+                }
+                Some(("sslrootcert", _)) => {}
+                _ => others.push(option),
+            }
+        }
+        let url = if others.is_empty() {
+            base.to_owned()
+        } else {
+            format!("{base}?{}", others.join("&"))
+        };
+        let mut config: Config = url.parse().map_err(|fault| invalid(&explain(&fault)))?;
+        let is_misread = |host: &Host| matches!(host, Host::Tcp(name) if name.contains('@'));
+        if config.get_hosts().iter().any(is_misread) {
+            return Err(invalid("it has more than one `@`: write `%40` for one in a password"));
+        }
+        if config.get_hosts().is_empty() {
+            // The driver takes the name for TLS from here.
+            for address in config.get_hostaddrs().to_vec() {
+                config.host(address.to_string());
+            }
+        }
+        let is_remote = if config.get_hostaddrs().is_empty() {
+            config.get_hosts().iter().any(is_remote)
+        } else {
+            config.get_hostaddrs().iter().any(|address| !address.is_loopback())
+        };
+        let mode = match (mode, &roots) {
+            (Some(mode), _) => mode,
+            (None, Some(Roots::System)) => TlsMode::VerifyFull,
+            // Encryption protects nothing here and costs time, so it is used only if the server insists.
+            (None, _) if !is_remote => TlsMode::Allow,
+            (None, _) => TlsMode::Prefer,
+        };
+        let mode = match (mode, &roots) {
+            (TlsMode::VerifyFull, _) => mode,
+            (_, Some(Roots::System)) => {
+                return Err(invalid("`sslrootcert=system` works only with `sslmode=verify-full`"));
+            }
+            (TlsMode::VerifyCa, None) => {
+                return Err(invalid(
+                    "`sslmode=verify-ca` needs `sslrootcert` with the file of the authority",
+                ));
+            }
+            (TlsMode::Require, Some(Roots::File(_))) => TlsMode::VerifyCa,
+            _ => mode,
+        };
+        // A server does not encrypt connections through a socket file.
+        let is_file = |host: &Host| !matches!(host, Host::Tcp(_));
+        let is_local_file = config.get_hosts().iter().all(is_file);
+        let mode = if is_local_file { TlsMode::Disable } else { mode };
+        Ok(Self { config, mode, roots, is_remote })
+    }
+}
+
+fn parse_mode(value: &str) -> Result<TlsMode, StoreError> {
+    Ok(match value {
+        "disable" => TlsMode::Disable,
+        "allow" => TlsMode::Allow,
+        "prefer" => TlsMode::Prefer,
+        "require" => TlsMode::Require,
+        "verify-ca" => TlsMode::VerifyCa,
+        "verify-full" => TlsMode::VerifyFull,
+        _ => {
+            return Err(invalid(
+                "`sslmode` is one of `disable`, `allow`, `prefer`, `require`, `verify-ca` and `verify-full`",
+            ));
+        }
+    })
+}
+
+fn parse_roots(value: &str) -> Roots {
+    // A plus sign is an ordinary character in such a URL, unlike in a form.
+    let text = format!("v={}", value.replace('+', "%2B"));
+    let decoded = form_urlencoded::parse(text.as_bytes()).next();
+    match decoded.map(|(_, value)| value.into_owned()).unwrap_or_default() {
+        system if system == "system" => Roots::System,
+        file => Roots::File(PathBuf::from(file)),
+    }
+}
+
+fn is_remote(host: &Host) -> bool {
+    let Host::Tcp(name) = host else {
+        return false;
+    };
+    let is_loopback = name.parse::<std::net::IpAddr>().is_ok_and(|address| address.is_loopback());
+    !(is_loopback || name.eq_ignore_ascii_case("localhost"))
+}
+
+/// The names of the options are in the cause, their values are not.
+fn explain(fault: &tokio_postgres::Error) -> String {
+    std::error::Error::source(fault).map_or_else(|| fault.to_string(), ToString::to_string)
+}
+
+fn invalid(why: &str) -> StoreError {
+    StoreError::unavailable(format!("`database.url` is invalid: {why}"))
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used, clippy::panic, reason = "a test may fail")]
+    use super::*;
+
+    fn mode(url: &str) -> (TlsMode, Option<Roots>) {
+        let address = Address::parse(url).unwrap_or_else(|fault| panic!("{url}: {fault}"));
+        (address.mode, address.roots)
+    }
+
+    fn refusal(url: &str) -> String {
+        Address::parse(url).err().map(|fault| fault.to_string()).unwrap_or_default()
+    }
+
+    #[test]
+    fn every_mode_of_libpq_is_accepted_with_its_meaning() {
+        let host = "postgres://u:secret@db.example.org/p";
+        let file = Some(Roots::File(PathBuf::from("/etc/a+b c.pem")));
+        let at = "sslrootcert=/etc/a+b%20c.pem";
+        assert_eq!(mode(host), (TlsMode::Prefer, None));
+        assert_eq!(mode(&format!("{host}?sslmode=disable")), (TlsMode::Disable, None));
+        assert_eq!(mode(&format!("{host}?sslmode=require")), (TlsMode::Require, None));
+        assert_eq!(
+            mode(&format!("{host}?{at}&sslmode=require")),
+            (TlsMode::VerifyCa, file.clone())
+        );
+        assert_eq!(
+            mode(&format!("{host}?sslmode=verify-ca&{at}")),
+            (TlsMode::VerifyCa, file.clone())
+        );
+        assert_eq!(mode(&format!("{host}?sslmode=verify-full&{at}")), (TlsMode::VerifyFull, file));
+        let system = (TlsMode::VerifyFull, Some(Roots::System));
+        assert_eq!(mode(&format!("{host}?connect_timeout=3&sslrootcert=system")), system);
+    }
+
+    #[test]
+    fn a_server_on_this_machine_is_not_encrypted_unless_it_insists() {
+        for host in ["localhost", "127.0.0.1:5433", "[::1]"] {
+            assert_eq!(mode(&format!("postgres://u@{host}/p")).0, TlsMode::Allow, "{host}");
+        }
+        assert_eq!(mode("postgres://u@%2Frun%2Fpostgresql/p?sslmode=require").0, TlsMode::Disable);
+    }
+
+    #[test]
+    fn an_invalid_url_is_explained_without_a_part_of_it() {
+        let host = "postgres://u:secret@db.example.org/p";
+        for (url, why) in [
+            (format!("{host}?sslmode=secret"), "`sslmode` is one of"),
+            (format!("{host}?sslmode=verify-ca"), "needs `sslrootcert`"),
+            (format!("{host}?sslmode=require&sslrootcert=system"), "verify-full"),
+            (format!("{host}?sslcrl=secret"), "sslcrl"),
+            (format!("{host}?connect_timeout=secret"), "connect_timeout"),
+            ("postgres://u:sec@ret@db.example.org/p".to_owned(), "%40"),
+        ] {
+            let said = refusal(&url);
+            assert!(said.contains(why), "{said}");
+            assert!(
+                !said.contains("secret") && !said.contains("ret@") && !said.contains("example"),
+                "{said}"
+            );
+        }
+    }
+}

@@ -1,0 +1,233 @@
+//! Opens connections to a PostgreSQL server, with the settings that all of them have.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use diesel_async::AsyncPgConnection;
+use tokio::task::AbortHandle;
+use tokio_postgres::config::SslMode;
+use tokio_postgres::{Client, Config, Connection, SimpleQueryMessage, Socket};
+
+use super::address::{Address, TlsMode};
+use super::connection::{Ended, PgConn};
+use super::refusal::{UNANSWERED, explain, is_about_encryption};
+use super::tls::Tls;
+use crate::StoreError;
+
+const LOG_TARGET: &str = "permanence_api::store::postgres::connect";
+
+/// Maximum time to open a connection, including encryption and the password.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
+/// Limits the duration of a statement, because a statement that hangs delays all reads behind it.
+pub(super) const STATEMENT_TIMEOUT: Duration = Duration::from_secs(30);
+/// Maximum time to wait for a row lock before the "busy" error.
+const LOCK_TIMEOUT: Duration = Duration::from_secs(5);
+/// Both sides notice that the other has gone, although nobody closed the connection.
+const KEEPALIVE_IDLE: Duration = Duration::from_secs(4);
+const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(2);
+const KEEPALIVE_RETRIES: u32 = 3;
+/// Not shorter, because a busy program may leave what it received unread for a while.
+const UNACKNOWLEDGED: Duration = Duration::from_secs(20);
+/// A server of ours that stops in the middle of a transaction must not keep its locks.
+const IDLE_IN_TRANSACTION: Duration = Duration::from_secs(30);
+
+/// Opens connections to one database.
+pub(crate) struct Connector {
+    config: Config,
+    mode: TlsMode,
+    tls: Tls,
+    purpose: Purpose,
+    is_remote: bool,
+    warned: AtomicBool,
+}
+
+/// Why a connection could not be opened.
+#[derive(Debug)]
+pub(crate) struct NotConnected {
+    /// The reason with a hint, without the URL.
+    pub(crate) why: String,
+    /// Whether the server said so. Otherwise it did not answer.
+    pub(crate) is_answer: bool,
+}
+
+impl From<NotConnected> for StoreError {
+    fn from(fault: NotConnected) -> Self {
+        Self::unavailable(fault.why)
+    }
+}
+
+impl From<tokio_postgres::Error> for NotConnected {
+    fn from(fault: tokio_postgres::Error) -> Self {
+        Self { why: explain(&fault), is_answer: fault.as_db_error().is_some() }
+    }
+}
+
+/// What a connection is for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    /// Requests and jobs, with limits for each statement.
+    Work,
+    /// Migrations, which may take long.
+    Migration,
+}
+
+impl Connector {
+    /// Parses a URL.
+    ///
+    /// # Errors
+    ///
+    /// If it is invalid, or a file that it names cannot be read.
+    pub(crate) fn new(url: &str, purpose: Purpose) -> Result<Self, StoreError> {
+        let Address { mut config, mode, roots, is_remote } = Address::parse(url)?;
+        config
+            .connect_timeout(CONNECT_TIMEOUT)
+            .tcp_user_timeout(UNACKNOWLEDGED)
+            .keepalives(true)
+            .keepalives_idle(KEEPALIVE_IDLE)
+            .keepalives_interval(KEEPALIVE_INTERVAL)
+            .keepalives_retries(KEEPALIVE_RETRIES)
+            .application_name("permanence");
+        let tls = Tls::new(mode, roots.as_ref())?;
+        Ok(Self { config, mode, tls, purpose, is_remote, warned: AtomicBool::new(false) })
+    }
+
+    /// Opens a connection. Its driver runs on the current runtime.
+    ///
+    /// # Errors
+    ///
+    /// The reason with a hint.
+    pub(crate) async fn open(&self) -> Result<PgConn, NotConnected> {
+        in_time(async {
+            let Session { client, closed, driver } = self.connect().await?;
+            // Not as parameters of the start, which poolers refuse or ignore.
+            client.batch_execute(&settings(self.purpose)).await?;
+            let inner =
+                AsyncPgConnection::try_from(client).await.map_err(|fault| NotConnected {
+                    why: format!("the server closed the new connection: {fault}"),
+                    is_answer: false,
+                })?;
+            Ok(PgConn::new(inner, closed, driver))
+        })
+        .await
+    }
+
+    /// Whether each connection has a session of its own, which a pooler in transaction mode does not provide.
+    ///
+    /// Such a pooler lends two connections the same server process, or one of them several in turn.
+    pub(super) async fn has_own_sessions(&self) -> Result<bool, NotConnected> {
+        let (one, other) = (in_time(self.connect()).await?, in_time(self.connect()).await?);
+        in_time(async {
+            let first = (one.process().await?, other.process().await?);
+            let second = (one.process().await?, other.process().await?);
+            Ok(first == second && first.0 != first.1)
+        })
+        .await
+    }
+
+    async fn connect(&self) -> Result<Session, NotConnected> {
+        let (first, second) = match self.mode {
+            TlsMode::Disable => (SslMode::Disable, None),
+            TlsMode::Allow => (SslMode::Disable, Some(SslMode::Require)),
+            TlsMode::Prefer => (SslMode::Prefer, Some(SslMode::Disable)),
+            TlsMode::Require | TlsMode::VerifyCa | TlsMode::VerifyFull => (SslMode::Require, None),
+        };
+        let mut fault = match self.connect_as(first).await {
+            Ok(opened) => return Ok(opened),
+            Err(fault) => fault,
+        };
+        if let Some(second) = second.filter(|_| is_about_encryption(&fault)) {
+            match self.connect_as(second).await {
+                Ok(opened) => return Ok(opened),
+                // The first reason was the encryption, and this one remains without it.
+                Err(other) if !is_about_encryption(&other) => fault = other,
+                Err(_) => {}
+            }
+        }
+        Err(fault.into())
+    }
+
+    async fn connect_as(&self, encryption: SslMode) -> Result<Session, tokio_postgres::Error> {
+        let mut config = self.config.clone();
+        config.ssl_mode(encryption);
+        let tls = self.tls.for_connection();
+        let (client, driver) = config.connect(tls.clone()).await?;
+        if self.is_remote && !tls.encrypted() && !self.warned.swap(true, Ordering::Relaxed) {
+            tracing::warn!(
+                target: LOG_TARGET, "the connection to the database on another machine is not encrypted; turn on TLS there, and use `sslmode=require` \
+                or `verify-full` in `database.url`"
+            );
+        }
+        Ok(drive(client, driver))
+    }
+}
+
+/// A new connection, before its settings.
+struct Session {
+    client: Client,
+    closed: Arc<AtomicBool>,
+    driver: AbortHandle,
+}
+
+impl Session {
+    /// The id of the server's process that answers now.
+    async fn process(&self) -> Result<Option<String>, NotConnected> {
+        let answer = self.client.simple_query("SELECT pg_backend_pid()").await?;
+        Ok(answer.iter().find_map(|message| match message {
+            SimpleQueryMessage::Row(row) => row.get(0).map(str::to_owned),
+            _ => None,
+        }))
+    }
+}
+
+async fn in_time<T>(
+    work: impl Future<Output = Result<T, NotConnected>>,
+) -> Result<T, NotConnected> {
+    let late = |_| NotConnected { why: UNANSWERED.to_owned(), is_answer: false };
+    tokio::time::timeout(CONNECT_TIMEOUT, work).await.map_err(late)?
+}
+
+/// Runs the driver of a connection until it ends.
+fn drive<S>(client: Client, driver: Connection<Socket, S>) -> Session
+where
+    S: tokio_postgres::tls::TlsStream + Unpin + Send + 'static,
+{
+    let closed = Arc::new(AtomicBool::new(false));
+    let ended = Ended::new(Arc::clone(&closed));
+    let driver = tokio::spawn(async move {
+        let _ended = ended;
+        if let Err(fault) = driver.await {
+            tracing::warn!(
+                target: LOG_TARGET, error = &fault as &dyn std::error::Error,
+                "connection to PostgreSQL lost"
+            );
+        }
+    });
+    Session { client, closed, driver: driver.abort_handle() }
+}
+
+/// Settings of the session. Those of the server and of the role must not change how the program works.
+fn settings(purpose: Purpose) -> String {
+    let mut settings = vec![
+        ("default_transaction_isolation", "read committed".to_owned()),
+        ("tcp_keepalives_idle", KEEPALIVE_IDLE.as_secs().to_string()),
+        ("tcp_keepalives_interval", KEEPALIVE_INTERVAL.as_secs().to_string()),
+        ("tcp_keepalives_count", KEEPALIVE_RETRIES.to_string()),
+        ("tcp_user_timeout", UNACKNOWLEDGED.as_millis().to_string()),
+    ];
+    settings.extend(match purpose {
+        Purpose::Work => [
+            ("statement_timeout", STATEMENT_TIMEOUT.as_millis().to_string()),
+            ("lock_timeout", LOCK_TIMEOUT.as_millis().to_string()),
+            ("idle_in_transaction_session_timeout", IDLE_IN_TRANSACTION.as_millis().to_string()),
+        ],
+        Purpose::Migration => [
+            ("statement_timeout", "0".to_owned()),
+            ("lock_timeout", "0".to_owned()),
+            ("idle_in_transaction_session_timeout", "0".to_owned()),
+        ],
+    });
+    let settings: Vec<String> =
+        settings.into_iter().map(|(name, value)| format!("SET {name} = '{value}';")).collect();
+    settings.join(" ")
+}

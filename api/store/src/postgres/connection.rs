@@ -1,0 +1,142 @@
+//! One connection, and what is known about it.
+
+use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Instant;
+
+use diesel::QueryResult;
+use diesel::result::{DatabaseErrorKind, Error as DieselError};
+use diesel_async::{AsyncPgConnection, SimpleAsyncConnection as _};
+use tokio::task::AbortHandle;
+
+use crate::error::is_deadlock;
+
+/// A connection and whether its driver has ended.
+pub struct PgConn {
+    inner: AsyncPgConnection,
+    closed: Arc<AtomicBool>,
+    driver: AbortHandle,
+    sent: AtomicU32,
+    trouble: Mutex<Option<Trouble>>,
+    continuous_at: Mutex<Option<Instant>>,
+}
+
+/// What the error of a statement means for its transaction.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Trouble {
+    /// Another transaction was in the way. The same transaction succeeds if it runs again.
+    Conflict,
+    /// The server accepts no changes: it is a standby now, and another server has taken over.
+    ReadOnly,
+    /// Any other error. PostgreSQL has aborted the transaction.
+    Failed,
+}
+
+impl PgConn {
+    pub(super) fn new(
+        inner: AsyncPgConnection,
+        closed: Arc<AtomicBool>,
+        driver: AbortHandle,
+    ) -> Self {
+        Self {
+            inner,
+            closed,
+            driver,
+            sent: AtomicU32::new(0),
+            trouble: Mutex::default(),
+            continuous_at: Mutex::default(),
+        }
+    }
+
+    /// The connection for diesel-async, which needs only a shared reference. Each statement asks for it once.
+    #[must_use]
+    pub fn diesel(&self) -> &AsyncPgConnection {
+        self.sent.fetch_add(1, Ordering::Relaxed);
+        &self.inner
+    }
+
+    /// The connection alone, for work that needs it exclusively.
+    pub(crate) fn into_diesel(self) -> AsyncPgConnection {
+        self.inner
+    }
+
+    /// Notes what the error of a statement means for its transaction, and returns the answer.
+    ///
+    /// A use case may turn the error into one of its own, so its result does not tell whether it should run again.
+    ///
+    /// # Errors
+    ///
+    /// The error of the statement.
+    #[inline]
+    pub fn noted<T>(&self, answer: QueryResult<T>) -> QueryResult<T> {
+        if let Err(fault) = &answer {
+            self.note(fault);
+        }
+        answer
+    }
+
+    #[cold]
+    pub(super) fn note(&self, fault: &DieselError) {
+        let DieselError::DatabaseError(kind, info) = fault else {
+            return;
+        };
+        let trouble = match kind {
+            DatabaseErrorKind::SerializationFailure => Trouble::Conflict,
+            DatabaseErrorKind::ReadOnlyTransaction => Trouble::ReadOnly,
+            _ if is_deadlock(info.message()) => Trouble::Conflict,
+            _ => Trouble::Failed,
+        };
+        // Later statements of an aborted transaction fail only because of the first one.
+        self.trouble.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert(trouble);
+    }
+
+    /// The first trouble since the last call.
+    pub(super) fn take_trouble(&self) -> Option<Trouble> {
+        self.trouble.lock().unwrap_or_else(PoisonError::into_inner).take()
+    }
+
+    /// When this connection last found that no recovery has to be recorded.
+    pub(super) fn continuous_at(&self) -> Option<Instant> {
+        *self.continuous_at.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(super) fn note_continuous(&self) {
+        *self.continuous_at.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+    }
+
+    /// The number of statements sent so far; it wraps around.
+    pub(super) fn sent(&self) -> u32 {
+        self.sent.load(Ordering::Relaxed)
+    }
+
+    /// Runs statements without parameters.
+    pub(crate) async fn batch(&self, sql: &str) -> QueryResult<()> {
+        let answer = self.diesel().batch_execute(sql).await;
+        self.noted(answer)
+    }
+
+    pub(super) fn is_closed(&self) -> bool {
+        self.closed.load(Ordering::Acquire)
+    }
+
+    /// Closes the connection at once. Statements that wait for their answers fail.
+    pub(super) fn abandon(&self) {
+        self.closed.store(true, Ordering::Release);
+        self.driver.abort();
+    }
+}
+
+/// Marks the connection as closed when the driver ends for any reason, including a dropped runtime.
+pub(super) struct Ended(Arc<AtomicBool>);
+
+impl Ended {
+    pub(super) fn new(closed: Arc<AtomicBool>) -> Self {
+        Self(closed)
+    }
+}
+
+impl Drop for Ended {
+    fn drop(&mut self) {
+        self.0.store(true, Ordering::Release);
+    }
+}

@@ -1,0 +1,31 @@
+//! Notices that the database is not the one that received the last write: it was restored, or a replica took over.
+//!
+//! The function `claim_recovery` in the database decides; its migration explains how.
+
+use std::time::Duration;
+
+use diesel::dsl::sql;
+use diesel::sql_types::Bool;
+
+use super::{BEGIN, PgConn};
+use crate::audit::recovery::recovery_record_in_txn;
+use crate::conn::on;
+use crate::{StoreError, Tx};
+
+/// A connection outlives no failover, and a restore takes longer than this. So a busy connection need not ask for each write.
+const ASK_EVERY: Duration = Duration::from_millis(100);
+
+/// Records a recovery before the first write after it. The transaction must have just begun, and is open again afterwards.
+pub(super) async fn check_in_txn(tx: &mut Tx, writer: &PgConn) -> Result<(), StoreError> {
+    if writer.continuous_at().is_some_and(|at| at.elapsed() < ASK_EVERY) {
+        return Ok(());
+    }
+    let is_claimed: bool = on!(tx, get_result(diesel::select(sql::<Bool>("claim_recovery()"))))?;
+    if is_claimed {
+        recovery_record_in_txn(tx).await?;
+        // The record must stay even if the write fails.
+        writer.batch(&format!("COMMIT; {BEGIN}")).await?;
+    }
+    writer.note_continuous();
+    Ok(())
+}

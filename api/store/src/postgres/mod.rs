@@ -1,0 +1,280 @@
+//! PostgreSQL connections: a shared one for reads on each worker thread, and a small pool for transactions.
+//!
+//! Reads of one worker are pipelined on one connection. Measurements show half the cost of a pool, for both the server and the
+//! database.
+//! The driver of a connection runs on the runtime that opened it, so each thread has its own.
+
+mod address;
+mod checks;
+mod connect;
+mod connection;
+mod continuity;
+mod readers;
+mod refusal;
+mod tls;
+mod watchdog;
+
+use std::collections::{BTreeSet, HashMap};
+use std::pin::pin;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::thread::ThreadId;
+use std::time::{Duration, Instant};
+
+use permanence_core::CouncilCode;
+use tokio::sync::{Mutex as AsyncMutex, OwnedMutexGuard, Semaphore};
+use tokio::time::timeout;
+use uuid::Uuid;
+
+use super::StoreError;
+use super::conn::{Conn, Tx};
+use super::work::{Movable, Outcome, Work};
+use crate::audit::chain::append_recorded_in_txn;
+use crate::audit::rows::Recorded;
+
+pub(crate) use connect::{Connector, Purpose};
+pub use connection::PgConn;
+use connection::Trouble;
+use readers::Readers;
+use watchdog::{Failures, SILENT};
+
+const LOG_TARGET: &str = "permanence_api::store::postgres";
+
+/// Begins a transaction. A server's or a role's default must not change what the queries see.
+const BEGIN: &str = "BEGIN ISOLATION LEVEL READ COMMITTED";
+/// Maximum number of concurrent transactions.
+const WRITERS: usize = 16;
+/// Maximum time to wait until one of them has ended.
+const WRITER_TIMEOUT: Duration = Duration::from_secs(10);
+/// Maximum time to begin a transaction on an idle connection. It has nothing to wait for.
+const BEGIN_TIMEOUT: Duration = Duration::from_secs(2);
+/// Maximum time to wait for the lock on a council's audit chain.
+const TURN_TIMEOUT: Duration = Duration::from_secs(5);
+/// Shortest pauses before a transaction runs again after a conflict; each is lengthened at random, up to twice as long.
+const PAUSES: [Duration; 4] = [
+    Duration::from_millis(5),
+    Duration::from_millis(20),
+    Duration::from_millis(60),
+    Duration::from_millis(150),
+];
+
+/// All connections of a store.
+pub(crate) struct PgPool {
+    connector: Connector,
+    readers: Readers,
+    writers: Mutex<Vec<(ThreadId, PgConn)>>,
+    permits: Semaphore,
+    turns: Mutex<HashMap<CouncilCode, Arc<AsyncMutex<()>>>>,
+    failures: Failures,
+    asked: AsyncMutex<Option<(Instant, bool)>>,
+}
+
+impl PgPool {
+    pub(crate) fn new(url: &str) -> Result<Self, StoreError> {
+        Ok(Self {
+            connector: Connector::new(url, Purpose::Work)?,
+            readers: Readers::default(),
+            writers: Mutex::default(),
+            permits: Semaphore::new(WRITERS),
+            turns: Mutex::default(),
+            failures: Failures::default(),
+            asked: AsyncMutex::default(),
+        })
+    }
+
+    /// Runs reads on the connection of this thread, together with other reads.
+    pub(crate) async fn read(&self, work: Box<dyn Work<Conn> + '_>) -> Outcome {
+        let reader = self.reader().await?;
+        let mut conn = Conn::Pg(Arc::clone(&reader));
+        self.attended(&reader, pin!(work.run(&mut conn))).await
+    }
+
+    /// The read connection of this thread; reopened if it was closed.
+    async fn reader(&self) -> Result<Arc<PgConn>, StoreError> {
+        if let Some(reader) = self.readers.current() {
+            return Ok(reader);
+        }
+        let asked = Instant::now();
+        let opening = self.readers.opening();
+        let _opening = opening.lock().await;
+        if let Some(reader) = self.readers.current() {
+            return Ok(reader);
+        }
+        let opened = Arc::new(self.open_since(asked).await?);
+        self.readers.replace(Arc::clone(&opened));
+        Ok(opened)
+    }
+
+    /// Opens a connection, unless that has failed since this time: those who waited meanwhile do not each wait again.
+    async fn open_since(&self, asked: Instant) -> Result<PgConn, StoreError> {
+        if let Some(why) = self.failures.since(asked) {
+            return Err(StoreError::unavailable(why));
+        }
+        let opened = self.connector.open().await;
+        Ok(opened.inspect_err(|fault| self.failures.note(&fault.why))?)
+    }
+
+    /// Runs a transaction, and runs it again if another one was in its way.
+    pub(crate) async fn write(&self, copy: Box<dyn Fn() -> Movable<Tx>>) -> Outcome {
+        for pause in PAUSES {
+            match self.attempt(copy()).await {
+                (Err(_), Some(Trouble::Conflict)) => {
+                    tracing::debug!(target: LOG_TARGET, "a transaction runs again after a conflict with another one");
+                    tokio::time::sleep(lengthened(pause)).await;
+                }
+                (outcome, _) => return outcome,
+            }
+        }
+        self.write_once(copy()).await
+    }
+
+    /// Runs a transaction once.
+    pub(crate) async fn write_once(&self, work: Movable<Tx>) -> Outcome {
+        self.attempt(work).await.0
+    }
+
+    /// Runs a transaction, and returns the trouble that it had in the database.
+    ///
+    /// Its connection returns to the pool only after a successful end.
+    /// If the caller is cancelled, the connection is dropped and PostgreSQL rolls back the transaction.
+    async fn attempt(&self, work: Movable<Tx>) -> (Outcome, Option<Trouble>) {
+        let asked = Instant::now();
+        let Ok(Ok(_permit)) = timeout(WRITER_TIMEOUT, self.permits.acquire()).await else {
+            return (Err(StoreError::busy("too many transactions are in progress").into()), None);
+        };
+        let writer = match self.begin(asked).await {
+            Ok(writer) => Arc::new(writer),
+            Err(fault) => return (Err(fault.into()), None),
+        };
+        let mut tx = Tx::new(Conn::Pg(Arc::clone(&writer)));
+        let working = async {
+            continuity::check_in_txn(&mut tx, &writer).await?;
+            let done = work.run(&mut tx).await?;
+            let turns = self.append_recorded(&mut tx, &writer).await?;
+            Ok((done, turns))
+        };
+        let mut outcome = self.attended(&writer, pin!(working)).await;
+        drop(tx);
+        let mut trouble = writer.take_trouble();
+        if trouble.is_some() && outcome.is_ok() {
+            // PostgreSQL would answer the commit with a rollback, and without an error.
+            outcome = Err(StoreError::Abandoned.into());
+        }
+        let end = if outcome.is_ok() { "COMMIT" } else { "ROLLBACK" };
+        let ending = async { Ok(writer.batch(end).await?) };
+        if let Err(fault) = self.attended(&writer, pin!(ending)).await {
+            // The connection is dropped with its transaction. An error of the work itself takes precedence over this one.
+            outcome = outcome.and(Err(uncertain(fault).into()));
+            trouble = trouble.or(writer.take_trouble());
+        } else if trouble == Some(Trouble::ReadOnly) {
+            // The name of the server may belong to another one now.
+            self.forget();
+        } else if let Some(writer) = Arc::into_inner(writer) {
+            self.give_back(writer);
+        }
+        (outcome.map(|(done, _turns)| done), trouble)
+    }
+
+    /// Collects statistics on the tables that imports fill. A table that another process analyses is skipped.
+    pub(crate) async fn collect_statistics(&self) -> Result<(), StoreError> {
+        // The function has the rights of the tables' owner.
+        const COLLECT: &str = "SELECT collect_statistics()";
+        let conn = Arc::new(self.open_since(Instant::now()).await?);
+        self.attended(&conn, pin!(async { Ok(conn.batch(COLLECT).await?) })).await
+    }
+
+    /// Appends the audit events of a transaction, and holds the locks of their councils until it has ended.
+    ///
+    /// Waiting for these locks costs the database nothing; other processes wait at the head of the chain.
+    async fn append_recorded(
+        &self,
+        tx: &mut Tx,
+        writer: &PgConn,
+    ) -> Result<Vec<OwnedMutexGuard<()>>, StoreError> {
+        let councils: BTreeSet<&CouncilCode> = tx.recorded.iter().map(Recorded::council).collect();
+        let mut turns = Vec::with_capacity(councils.len());
+        for council in councils {
+            let turn = timeout(TURN_TIMEOUT, self.turn_of(council).lock_owned()).await;
+            turns.push(turn.map_err(StoreError::busy)?);
+        }
+        append_recorded_in_txn(tx).await.inspect_err(|fault| {
+            // Some of these statements are sent together and not noted one by one.
+            if let StoreError::Busy(cause) = fault
+                && let Some(cause) = cause.downcast_ref()
+            {
+                writer.note(cause);
+            }
+        })?;
+        Ok(turns)
+    }
+
+    fn turn_of(&self, council: &CouncilCode) -> Arc<AsyncMutex<()>> {
+        let mut turns = self.turns.lock().unwrap_or_else(PoisonError::into_inner);
+        Arc::clone(turns.entry(council.clone()).or_default())
+    }
+
+    /// Starts a transaction on an idle connection, or on a new one if the idle ones have failed.
+    async fn begin(&self, asked: Instant) -> Result<PgConn, StoreError> {
+        while let Some(idle) = self.idle() {
+            if idle.is_closed() {
+                continue;
+            }
+            match timeout(BEGIN_TIMEOUT, idle.batch(BEGIN)).await {
+                Ok(Ok(())) => return Ok(idle),
+                Ok(Err(fault)) => tracing::debug!(
+                    target: LOG_TARGET, error = &fault as &dyn std::error::Error,
+                    "idle connection dropped"
+                ),
+                Err(_) => {
+                    idle.abandon();
+                    if !self.answers().await {
+                        return Err(StoreError::unavailable(SILENT));
+                    }
+                }
+            }
+        }
+        let fresh = self.open_since(asked).await?;
+        match timeout(BEGIN_TIMEOUT, fresh.batch(BEGIN)).await {
+            Ok(begun) => Ok(begun.map(|()| fresh)?),
+            Err(late) => Err(StoreError::unavailable(late)),
+        }
+    }
+
+    /// An idle write connection, preferably of this thread.
+    fn idle(&self) -> Option<PgConn> {
+        let thread = std::thread::current().id();
+        let mut writers = self.writers.lock().unwrap_or_else(PoisonError::into_inner);
+        match writers.iter().rposition(|(owner, _)| *owner == thread) {
+            Some(own) => Some(writers.swap_remove(own).1),
+            None => writers.pop().map(|(_, other)| other),
+        }
+    }
+
+    fn give_back(&self, writer: PgConn) {
+        let thread = std::thread::current().id();
+        self.writers.lock().unwrap_or_else(PoisonError::into_inner).push((thread, writer));
+    }
+
+    /// Closes all idle connections, and opens new ones for later work.
+    fn forget(&self) {
+        self.readers.forget();
+        let idle =
+            std::mem::take(&mut *self.writers.lock().unwrap_or_else(PoisonError::into_inner));
+        idle.iter().for_each(|(_, writer)| writer.abandon());
+    }
+}
+
+/// Two transactions that were in each other's way must not meet again.
+fn lengthened(pause: Duration) -> Duration {
+    let chance = Uuid::new_v4().as_bytes().first().copied().unwrap_or_default();
+    pause + pause * u32::from(chance) / 256
+}
+
+/// An error while committing: without an answer nobody knows whether the changes are stored.
+fn uncertain(fault: StoreError) -> StoreError {
+    match fault {
+        StoreError::Unavailable(why) => StoreError::Unavailable(format!(
+            "{why}; the answer to a commit is missing, so its changes may be stored"
+        )),
+        other => other,
+    }
+}

@@ -1,0 +1,131 @@
+//! Notices a server that has stopped answering.
+//!
+//! A statement may take half a minute, and a server that hangs looks the same from its connection.
+//! So work that takes long is a reason to ask the server something else, and only if that stays unanswered the work fails.
+
+use std::pin::Pin;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::{Duration, Instant};
+
+use tokio::time::timeout;
+
+use super::connect::{NotConnected, STATEMENT_TIMEOUT};
+use super::{PgConn, PgPool};
+use crate::work::typed;
+use crate::{Conn, StoreError};
+
+const LOG_TARGET: &str = "permanence_api::store::postgres::attention";
+
+/// Work that takes longer is a reason to ask whether the server still answers.
+const CHECK_AFTER: Duration = Duration::from_secs(2);
+/// Maximum time for the answer, including a new connection.
+const ANSWER: Duration = Duration::from_secs(3);
+/// Maximum time for the answer on an idle connection, before a new one is opened.
+const IDLE_ANSWER: Duration = Duration::from_millis(500);
+/// A timer that fires later than this shows that its thread was busy.
+const LATE: Duration = Duration::from_secs(1);
+/// After this time without a new statement the connection itself has failed, although the server works.
+const SILENCE: Duration = STATEMENT_TIMEOUT.saturating_add(Duration::from_secs(5));
+
+pub(super) const SILENT: &str = "network: the server has stopped answering";
+
+/// The last time when connections failed, so that requests which waited meanwhile do not each wait again.
+#[derive(Default)]
+pub(super) struct Failures(Mutex<Option<(Instant, String)>>);
+
+impl Failures {
+    pub(super) fn note(&self, why: &str) {
+        let now = Some((Instant::now(), why.to_owned()));
+        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = now;
+    }
+
+    /// Why connections have failed since then, if they have.
+    pub(super) fn since(&self, then: Instant) -> Option<String> {
+        let last = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        last.as_ref().filter(|(at, _)| *at >= then).map(|(_, why)| why.clone())
+    }
+}
+
+impl PgPool {
+    /// Waits for work on a connection as long as the server answers.
+    ///
+    /// If it has stopped answering, all connections are closed, because others would only wait in vain as well.
+    pub(super) async fn attended<T, E: From<StoreError>>(
+        &self,
+        conn: &Arc<PgConn>,
+        mut work: Pin<&mut impl Future<Output = Result<T, E>>>,
+    ) -> Result<T, E> {
+        if let Ok(done) = timeout(CHECK_AFTER, work.as_mut()).await {
+            return done;
+        }
+        self.readers.set_aside(conn);
+        let (mut sent, mut since) = (conn.sent(), Instant::now());
+        loop {
+            let answers = tokio::select! {
+                biased;
+                done = &mut work => return done,
+                answers = self.answers() => answers,
+            };
+            if sent != conn.sent() {
+                (sent, since) = (conn.sent(), Instant::now());
+            }
+            if !answers || since.elapsed() > SILENCE {
+                conn.abandon();
+                return Err(StoreError::unavailable(SILENT).into());
+            }
+            if let Ok(done) = timeout(CHECK_AFTER, work.as_mut()).await {
+                return done;
+            }
+        }
+    }
+
+    /// Checks that the server answers. A long report on the read connection does not delay this.
+    pub(crate) async fn ping(&self) -> Result<(), StoreError> {
+        let select = async |conn: &mut Conn| conn.batch("SELECT 1").await.map_err(StoreError::from);
+        if let Ok(answer) = timeout(CHECK_AFTER, self.read(Box::new(select))).await {
+            return typed(answer);
+        }
+        match timeout(ANSWER, self.ask()).await {
+            Ok(answer) => Ok(answer?),
+            Err(_) => Err(StoreError::unavailable(SILENT)),
+        }
+    }
+
+    /// Whether the server answers. Those who ask at the same time share one question.
+    pub(super) async fn answers(&self) -> bool {
+        let waited = Instant::now();
+        let mut last = self.asked.lock().await;
+        if let Some((_, answers)) = last.filter(|(at, _)| *at >= waited) {
+            return answers;
+        }
+        let asked = Instant::now();
+        let answers = match timeout(ANSWER, self.ask()).await {
+            Ok(Ok(())) => true,
+            // A refusal is an answer too.
+            Ok(Err(refusal)) => refusal.is_answer,
+            // If this thread was busy itself, it has not looked for the answer.
+            Err(_) => asked.elapsed() > ANSWER + LATE,
+        };
+        *last = Some((Instant::now(), answers));
+        if !answers {
+            tracing::warn!(target: LOG_TARGET, "PostgreSQL has stopped answering; its connections are replaced");
+            self.failures.note(SILENT);
+            self.forget();
+        }
+        answers
+    }
+
+    async fn ask(&self) -> Result<(), NotConnected> {
+        if let Some(idle) = self.idle() {
+            if let Ok(Ok(())) = timeout(IDLE_ANSWER, idle.batch("SELECT 1")).await {
+                self.give_back(idle);
+                return Ok(());
+            }
+            idle.abandon();
+            // The others are as old.
+            self.forget();
+        }
+        self.give_back(self.connector.open().await?);
+        Ok(())
+    }
+}

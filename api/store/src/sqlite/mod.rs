@@ -1,0 +1,154 @@
+//! SQLite connections: any number of readers and one writer.
+
+mod connection;
+mod writer;
+
+use std::os::unix::fs::MetadataExt as _;
+use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::{Duration, Instant};
+
+use diesel::connection::SimpleConnection as _;
+use tokio::runtime::Handle;
+
+use super::StoreError;
+use super::conn::{Conn, Tx};
+use super::work::{Movable, Outcome, Work, typed};
+
+use connection::Fault;
+pub use connection::SqliteConn;
+pub(crate) use connection::connect;
+use writer::{IN_USE, Queue};
+
+const LOG_TARGET: &str = "permanence_api::store::sqlite";
+pub(super) use writer::{RESTORED, Size};
+
+/// Time after a successful transaction in which the file counts as writable.
+const WRITE_CHECK_EVERY: Duration = Duration::from_secs(5);
+
+/// What an operator has to know about a damaged file.
+const DAMAGED: &str =
+    "SQLite reports that the database file is damaged; stop the server and restore a backup";
+
+/// All connections to one file.
+pub(crate) struct SqlitePool {
+    path: PathBuf,
+    file: FileId,
+    readers: Mutex<Vec<SqliteConn>>,
+    /// The write connection; `None` after a failure.
+    writer: Arc<tokio::sync::Mutex<Option<SqliteConn>>>,
+    queue: Queue,
+    /// A connection that stays open after a fault of the disk. The log can then end in a commit whose sync failed, which the next
+    /// write overwrites. But if all connections were closed, SQLite would read the log again and accept that commit.
+    witness: Mutex<Option<SqliteConn>>,
+    last_write: Mutex<Option<Instant>>,
+    /// Whether the file is known not to be a backup whose restore has still to be recorded.
+    is_in_use: AtomicBool,
+    is_damaged: AtomicBool,
+}
+
+/// Identity of a file: its device and inode.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct FileId(u64, u64);
+
+impl FileId {
+    fn of(path: &Path) -> std::io::Result<Self> {
+        let file = std::fs::metadata(path)?;
+        Ok(Self(file.dev(), file.ino()))
+    }
+}
+
+impl SqlitePool {
+    pub(crate) fn open(path: &Path) -> Result<Self, StoreError> {
+        let writer = connect(path)?;
+        Ok(Self {
+            path: path.to_owned(),
+            file: FileId::of(path)?,
+            readers: Mutex::default(),
+            writer: Arc::new(tokio::sync::Mutex::new(Some(writer))),
+            queue: Queue::default(),
+            witness: Mutex::default(),
+            last_write: Mutex::default(),
+            is_in_use: AtomicBool::new(false),
+            is_damaged: AtomicBool::new(false),
+        })
+    }
+
+    /// Runs reads on the current thread, for look-ups by key that take less time than switching threads.
+    pub(crate) async fn read(&self, work: Box<dyn Work<Conn> + '_>) -> Outcome {
+        let mut conn = Conn::Sqlite(self.reader()?);
+        let outcome = work.run(&mut conn).await;
+        if let Some(conn) = self.usable(conn) {
+            self.readers.lock().unwrap_or_else(PoisonError::into_inner).push(conn);
+        }
+        outcome
+    }
+
+    /// Runs reads on a separate thread. A panic there fails only this call.
+    pub(crate) async fn list(self: &Arc<Self>, work: Movable<Conn>) -> Outcome {
+        let (pool, runtime) = (Arc::clone(self), Handle::current());
+        let reading = tokio::task::spawn_blocking(move || runtime.block_on(pool.read(work)));
+        reading.await.unwrap_or_else(|_| Err(StoreError::Abandoned.into()))
+    }
+
+    /// Checks that no damage was found, and that the file can be written, unless a transaction has just succeeded.
+    pub(crate) async fn check(self: &Arc<Self>) -> Result<(), StoreError> {
+        if self.is_damaged.load(Ordering::Relaxed) {
+            return Err(StoreError::unavailable(DAMAGED));
+        }
+        let last = *self.last_write.lock().unwrap_or_else(PoisonError::into_inner);
+        if last.is_some_and(|last| last.elapsed() < WRITE_CHECK_EVERY) {
+            return Ok(());
+        }
+        // This changes nothing, but SQLite writes the page that contains the value.
+        let write = async |tx: &mut Tx| tx.batch(IN_USE).await.map_err(StoreError::from);
+        typed(self.write(Box::new(write), Size::Small).await)
+    }
+
+    fn set_last_write(&self, at: Option<Instant>) {
+        *self.last_write.lock().unwrap_or_else(PoisonError::into_inner) = at;
+    }
+
+    fn reader(&self) -> Result<SqliteConn, StoreError> {
+        let idle = self.readers.lock().unwrap_or_else(PoisonError::into_inner).pop();
+        match idle {
+            Some(conn) => Ok(conn),
+            None => self.connect(),
+        }
+    }
+
+    fn connect(&self) -> Result<SqliteConn, StoreError> {
+        connect(&self.path).inspect_err(|fault| {
+            if fault.is_damage() {
+                self.note_damage();
+            }
+        })
+    }
+
+    /// The connection after some work, unless it must be replaced.
+    fn usable(&self, conn: Conn) -> Option<SqliteConn> {
+        let Conn::Sqlite(mut conn) = conn else { return None };
+        match conn.fault().map(|(fault, _)| *fault) {
+            None => return Some(conn),
+            Some(Fault::Damage) => self.note_damage(),
+            Some(Fault::Disk) => {
+                // It must hold no lock. This fails if SQLite has already ended the transaction.
+                drop(conn.batch_execute("ROLLBACK"));
+                self.witness.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert(conn);
+            }
+            // A connection that was opened while the file could not be written stays read-only. So does the index of the log,
+            // which all connections of the process share.
+            Some(Fault::Access) => {
+                self.readers.lock().unwrap_or_else(PoisonError::into_inner).clear()
+            }
+        }
+        None
+    }
+
+    fn note_damage(&self) {
+        if !self.is_damaged.swap(true, Ordering::Relaxed) {
+            tracing::error!(target: LOG_TARGET, "{DAMAGED}");
+        }
+    }
+}
