@@ -24,8 +24,10 @@ const MAX_SECONDS: u64 = 120;
 pub(super) fn convert_in_child(workbook: File, rows: File) -> io::Result<Conversion> {
     static RUNNING: Mutex<()> = Mutex::new(());
     let _turn = RUNNING.lock().unwrap_or_else(PoisonError::into_inner);
-    // This path is the running program even after an upgrade has replaced its file.
-    let status = Command::new("/proc/self/exe")
+    // On Linux this path is the running program even after an upgrade has replaced its file.
+    let program =
+        if cfg!(target_os = "linux") { "/proc/self/exe".into() } else { std::env::current_exe()? };
+    let status = Command::new(program)
         .arg0("permanence")
         .arg("convert-workbook")
         .env_clear()
