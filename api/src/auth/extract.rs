@@ -104,13 +104,13 @@ impl<S> Authz<S> {
         })
     }
 
-    /// Whether strict access keeps exact figures on the whole council from the caller, who may not read each of its cases.
+    /// Whether strict access keeps exact figures on the whole council from the caller, who reads only some cases or none.
     pub(crate) async fn needs_rounding(&self, state: &State) -> bool {
         if !state.services.access.strict {
             return false;
         }
         let reading = self.also::<scope::CasesRead>(state).await;
-        !reading.is_ok_and(|reading| reading.scope_of(Right::CasesRead).is_whole_council())
+        !reading.is_ok_and(|reading| reading.scope_of(Right::CasesRead).all)
     }
 
     /// The council in the path, to which the caller has access.

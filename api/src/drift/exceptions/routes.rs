@@ -146,7 +146,7 @@ pub struct ExceptionSummary {
     /// The counts of `listOverdueChildren`, with the last day of the data.
     pub children: OverdueSummary,
     /// True for callers without `exceptions.read`: numbers from 1 to 4 are given as 5. If the server has strict access, it is
-    /// true for callers who may not read every case, and all numbers are rounded up to a multiple of 5.
+    /// true for callers who read only some cases or none, and all numbers are rounded up to a multiple of 5.
     pub rounded: bool,
 }
 

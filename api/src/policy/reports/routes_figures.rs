@@ -122,8 +122,8 @@ async fn calculated(
 ///
 /// Calculates a periodic report from the records, for any past period: one of the council's policy, or `panel_activity`,
 /// which every council has. The children behind the figures are listed for callers who may see them. For others, numbers
-/// from 1 to 4 are null. If the server has strict access, callers who may not read every case get whole quarters and rounded
-/// numbers.
+/// from 1 to 4 are null. If the server has strict access, callers who read only some cases or none get whole quarters and
+/// rounded numbers.
 #[op(get "/v1/councils/{council}/reports/{report}", tag = "Panel", also(503))]
 async fn get_report(
     who: Authz<scope::ReportsRead>,

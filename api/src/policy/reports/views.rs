@@ -38,8 +38,8 @@ pub struct ReportFigures {
     #[rule(items(0, 50))]
     #[schema(example = json!(["ANY-REPORT-01"]))]
     pub clauses: Vec<String>,
-    /// Whether numbers of children are rounded up to a multiple of 5, as strict access requires for callers who may not read
-    /// every case.
+    /// Whether numbers of children are rounded up to a multiple of 5, as strict access requires for callers who read only some
+    /// cases or none.
     pub rounded: bool,
     /// Figures, in groups.
     #[rule(items(0, 100))]

@@ -159,8 +159,10 @@ on_both_databases! {
             day.post(HEAD, "/cases", &json!({ "reference": format!("CH-{number}") })).await.expect(201);
         }
         assert_eq!(day.get(HEAD, "/exceptions/summary").await.json()["cases"], 7);
-        // They read no case, those of their sittings, and all but the restricted one.
-        for role in [Role::CouncilOfficer, Role::PanelChair, ADMINISTRATOR] {
+        // One restricted case does not take the reports from those who write them.
+        day.get(ADMINISTRATOR, "/reports/panel_activity?periodTo=2025-07-04").await.expect(200);
+        // They read no case, and those of their sittings.
+        for role in [Role::CouncilOfficer, Role::PanelChair] {
             assert_eq!(day.get(role, "/exceptions/summary").await.json()["cases"], 10, "{role:?}");
             let report = day.get(role, "/reports/panel_activity").await.expect(200).json();
             assert_eq!(json!([report["fromOn"], report["toOn"], report["rounded"]]), json!(["2025-01-01", "2025-12-31", true]));
