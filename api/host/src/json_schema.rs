@@ -17,7 +17,6 @@ pub struct SchemaFault {
     pub message: String,
 }
 
-/// A compiled schema.
 #[derive(Debug)]
 pub struct Schema {
     document: Value,
@@ -38,7 +37,6 @@ impl Schema {
         Ok(Self { document, validator })
     }
 
-    /// All violations in a value.
     #[must_use]
     pub fn faults(&self, value: &Value) -> Vec<SchemaFault> {
         self.validator.iter_errors(value).flat_map(|error| self.faults_of(&error)).collect()
@@ -106,7 +104,6 @@ fn expects_null(error: &ValidationError<'_>) -> bool {
     matches!(error.kind(), Kind::Type { kind: TypeKind::Single(JsonType::Null) })
 }
 
-/// The code and message for a violation.
 fn sentence(kind: &Kind) -> (&'static str, String) {
     match kind {
         Kind::Type { kind } => ("wrong_type", format!("Expected {}.", types(kind))),

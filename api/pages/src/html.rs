@@ -29,7 +29,6 @@ const OVERVIEW: &str = "\
     figure{display:inline-block;vertical-align:top;width:32.8%;min-width:75mm;margin:.4em 0 0;break-inside:avoid}\
     .chart{margin:.3em 0}.chart th{width:50%}.chart th,.chart td{padding-top:0}.chart td{white-space:nowrap;padding-right:2em}";
 
-/// Renders a document as HTML.
 #[must_use]
 pub fn html(document: &Document) -> String {
     render(document, "")

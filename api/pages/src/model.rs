@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-/// A document.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Document {
@@ -14,40 +13,29 @@ pub struct Document {
     pub blocks: Vec<Block>,
 }
 
-/// A part of a document.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Block {
     /// A heading; 1 is the highest level.
     Heading(u8, Text),
-    /// A paragraph.
     Paragraph(Text),
-    /// A list, with bullets or with numbers.
     List {
-        /// Whether its entries are numbered.
         numbered: bool,
-        /// Entries.
         entries: Vec<Text>,
     },
-    /// A table.
     Table {
-        /// Headings of the columns.
         head: Vec<Text>,
         /// Rows, each with a text for every column.
         rows: Vec<Vec<Text>>,
     },
-    /// A bar chart.
     Chart {
-        /// Title.
         title: String,
         /// Bars, from top to bottom.
         bars: Vec<Bar>,
     },
-    /// The rest begins on a new page.
     PageBreak,
 }
 
-/// A bar of a chart.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Bar {
@@ -61,20 +49,15 @@ pub struct Bar {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Text(pub Vec<Run>);
 
-/// A part of a text.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Run {
-    /// Normal text.
     Plain(String),
-    /// Bold text.
     Bold(String),
-    /// The end of a line.
     Break,
 }
 
 impl Text {
-    /// Bold text.
     pub fn bold(text: &str) -> Self {
         Self::lines(text, Run::Bold)
     }
@@ -116,7 +99,6 @@ impl From<String> for Text {
 }
 
 impl Document {
-    /// Adds a heading.
     pub fn heading(&mut self, level: u8, text: impl Into<Text>) -> &mut Self {
         self.blocks.push(Block::Heading(level, text.into()));
         self

@@ -2,18 +2,13 @@
 
 use chrono::NaiveDate;
 
-/// A cell of a table.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Cell {
-    /// Text.
     Text(String),
-    /// A number.
     Number(u64),
-    /// A date.
     Day(NaiveDate),
     /// Another value that is no text, such as `true` or `-2`.
     Value(String),
-    /// Nothing.
     Empty,
 }
 

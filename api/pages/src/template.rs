@@ -143,7 +143,6 @@ fn join(list: Value, between: Option<String>) -> Result<String, minijinja::Error
     Ok(texts.join(between.as_deref().unwrap_or(", ")))
 }
 
-/// Reads Markdown.
 fn blocks(markdown: &str) -> Vec<Block> {
     let mut reader = Reader::default();
     for event in Parser::new_ext(markdown, Options::ENABLE_TABLES) {

@@ -16,12 +16,10 @@ const MAX_LINES: u16 = 27;
 /// Excel's number for A4 paper.
 const A4: u8 = 9;
 
-/// A table with a name.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Sheet {
     /// Name, at most 31 characters.
     pub name: &'static str,
-    /// Headings of the columns.
     pub head: Vec<&'static str>,
     /// Rows, each with a cell for every column.
     pub rows: Vec<Vec<Cell>>,

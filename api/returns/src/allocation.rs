@@ -22,7 +22,6 @@ const INVOLVED_TO: &str = "INVO_INVOLVEMENT_END_DATE";
 /// Who is responsible for a child according to one table.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Allocation {
-    /// The table.
     pub table: Table,
     /// The collection year, for a table of the return.
     pub year: Option<CollectionYear>,
@@ -30,9 +29,7 @@ pub struct Allocation {
     pub on: NaiveDate,
     /// Whether the worker is no longer allocated.
     pub has_ended: bool,
-    /// The team, if the row names one.
     pub team: Option<String>,
-    /// The worker, if the row names one.
     pub worker: Option<String>,
 }
 

@@ -23,7 +23,6 @@ pub enum Order {
 /// The content of a cell that should contain a date.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Written {
-    /// An empty cell.
     Blank,
     /// A date in an unambiguous format.
     Day(NaiveDate),
@@ -35,7 +34,6 @@ pub enum Written {
         /// The day, if the first number is the month.
         month_first: Option<NaiveDate>,
     },
-    /// Not a date.
     Unusable,
 }
 

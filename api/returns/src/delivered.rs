@@ -21,7 +21,6 @@ pub(super) struct Piece {
     pub(super) year: Option<CollectionYear>,
 }
 
-/// The tables that an import delivers.
 pub(super) type Deliveries = BTreeMap<Piece, Delivery>;
 
 impl Piece {

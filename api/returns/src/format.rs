@@ -58,11 +58,9 @@ struct CodeUse {
 /// Whether a code is valid for a column in a year.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Standing {
-    /// It is valid.
     InUse,
     /// The code exists, but not in that year.
     NotThatYear,
-    /// The code does not exist.
     Unknown,
 }
 
@@ -87,7 +85,6 @@ const OF_ANY_LIST: [&str; 10] = [
     "ALLOCATED_WORKER",
 ];
 
-/// The formats of the return and of the other sources.
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Format {
@@ -164,19 +161,16 @@ impl Format {
             .map(|(_, table, column)| (table, column))
     }
 
-    /// The columns of a table.
     pub fn columns(&self, table: Table) -> impl Iterator<Item = &str> {
         let columns = self.tables.get(&table).into_iter();
         columns.flat_map(Columns::all).map(String::as_str)
     }
 
-    /// The column of the table with this name.
     pub fn column_of(&self, table: Table, column: &str) -> Option<&str> {
         let columns = self.tables.get(&table)?;
         columns.all().map(String::as_str).find(|name| *name == column)
     }
 
-    /// Whether the table has such a column.
     pub fn has_column(&self, table: Table, column: &str) -> bool {
         self.column_of(table, column).is_some()
     }
@@ -216,7 +210,6 @@ impl Format {
             .map(String::as_str)
     }
 
-    /// Whether any values of the table are stored.
     pub fn is_kept(&self, table: Table) -> bool {
         self.tables.get(&table).is_some_and(|columns| !columns.keep.is_empty())
     }
@@ -254,12 +247,10 @@ impl Format {
         }
     }
 
-    /// What a code means.
     pub fn label(&self, column: &str, code: &str) -> Option<&str> {
         self.codes.get(column)?.get(code).map(|entry| entry.label.as_str())
     }
 
-    /// The codes of a column.
     pub fn codes(&self, column: &str) -> impl Iterator<Item = (&str, &str)> {
         self.codes.get(column).into_iter().flat_map(|codes| {
             codes.iter().map(|(code, entry)| (code.as_str(), entry.label.as_str()))

@@ -8,7 +8,6 @@ use super::format::{Format, Table};
 /// How many rows may come before a heading.
 pub(super) const ROWS_ABOVE: usize = 50;
 
-/// A row that names the columns of a table.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Heading {
     pub(super) table: Table,
@@ -27,10 +26,8 @@ pub(super) struct Heading {
 const YEARS: [&str; 6] =
     ["YEAR", "COLLECTION_YEAR", "RETURN_YEAR", "SUBMISSION_YEAR", "FINANCIAL_YEAR", "YEAR_END"];
 
-/// Maximum length of a column name in a report.
 const NAME_LENGTH: usize = 100;
 
-/// The heading, if these cells are one.
 pub(super) fn read<T: AsRef<str>>(cells: &[T]) -> Option<Heading> {
     let format = Format::get();
     let texts = cells.iter().map(|cell| if cell.as_ref() == MERGED { "" } else { cell.as_ref() });

@@ -22,7 +22,6 @@ mod sheet;
 
 pub(super) use sheet::SheetIntake;
 
-/// Whether to continue reading.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Next {
     Row,
@@ -30,7 +29,6 @@ pub(super) enum Next {
     Stop,
 }
 
-/// A table of one file while it is being read.
 #[derive(Debug)]
 pub(super) struct Draft {
     pub(super) file: String,
@@ -59,7 +57,6 @@ impl From<Rule> for Refusal {
     }
 }
 
-/// A column of a table.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Column {
     pub(super) name: &'static str,
@@ -96,7 +93,6 @@ impl Column {
     }
 }
 
-/// All data that is read from one import.
 pub(super) struct Intake<'a> {
     scratch: &'a Path,
     stated: Option<CollectionYear>,
@@ -124,7 +120,6 @@ impl<'a> Intake<'a> {
         }
     }
 
-    /// A folder for unpacked files.
     pub(super) fn scratch(&self) -> &Path {
         self.scratch
     }
@@ -142,7 +137,6 @@ impl<'a> Intake<'a> {
         self.issues.push(Issue::of_file(name, rule, Action::KeptAsItStands));
     }
 
-    /// Starts a file, or one sheet of it.
     pub(super) fn sheet<'b>(&'b mut self, file: &str, sheet: Option<&str>) -> SheetIntake<'b, 'a> {
         let name = match sheet {
             Some(sheet) => format!("{file} [{sheet}]"),

@@ -10,10 +10,8 @@ use super::delivered::Piece;
 use super::format::Table;
 use super::report::{Action, Issue, Rule, Section, Severity};
 
-/// The position of a row.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct RowAt {
-    /// The index of its section.
     pub(super) section: usize,
     /// The row number in its file.
     pub(super) row: u32,
@@ -44,7 +42,6 @@ pub(super) struct Ledger {
 }
 
 impl Ledger {
-    /// Adds an issue about one row.
     pub(super) fn line(&mut self, at: &RowAt, rule: Rule, action: Action, column: Option<&str>) {
         let Some(section) = self.sections.get(at.section) else {
             return;
@@ -71,7 +68,6 @@ impl Ledger {
         self.line(at, rule, Action::RowNotUsed, column);
     }
 
-    /// Counts a row as used.
     pub(super) fn accept(&mut self, at: &RowAt) {
         if let Some(section) = self.sections.get_mut(at.section) {
             section.used += 1;
@@ -88,18 +84,15 @@ impl Ledger {
         self.line(at, rule, Action::RowNotUsed, None);
     }
 
-    /// The table and year of a section.
     pub(super) fn piece(&self, section: usize) -> Option<Piece> {
         let section = self.sections.get(section)?;
         Some(Piece { table: section.table?, year: section.year })
     }
 
-    /// The table that a row belongs to.
     pub(super) fn table(&self, at: &RowAt) -> Option<Table> {
         self.sections.get(at.section)?.table
     }
 
-    /// The collection year that a row belongs to.
     pub(super) fn year(&self, at: &RowAt) -> Option<CollectionYear> {
         self.sections.get(at.section)?.year
     }
@@ -120,7 +113,6 @@ impl Ledger {
         stated.map_or(day > self.today && !self.is_ahead, |stated| day > stated)
     }
 
-    /// The order of day and month in the file that contains the row.
     pub(super) fn order(&self, at: &RowAt) -> Order {
         let order = self.orders.get(at.section).copied();
         order.unwrap_or(Order::DayFirst)
@@ -135,7 +127,6 @@ impl Ledger {
         }
     }
 
-    /// Where a record was read.
     pub(super) fn source(&self, at: &RowAt) -> Source {
         Source {
             file: self.sections.get(at.section).map(|section| section.file.clone()),

@@ -71,11 +71,9 @@ use report::{Issue, Section};
 /// The combined content of several files, all in memory.
 #[derive(Debug, Clone, Default)]
 pub struct Reading {
-    /// Every child, by reference.
     pub children: BTreeMap<String, Child>,
     /// The years and days that the files cover.
     pub coverage: Coverage,
-    /// The result for each table of each file.
     pub sections: Vec<Section>,
     /// The collection years of each table that was read.
     pub years: Years,

@@ -48,7 +48,6 @@ pub struct Child {
     pub(super) allocations: Vec<Allocation>,
     /// `male`, `female` or `not_known`, from the latest return.
     pub sex: Option<String>,
-    /// The history according to the returns.
     pub history: CareHistory,
     /// The history according to each of the other sources.
     pub others: BTreeMap<Teller, CareHistory>,
@@ -57,7 +56,6 @@ pub struct Child {
 }
 
 impl Child {
-    /// Whether the files have a row of the child from this source.
     #[must_use]
     pub fn is_in(&self, source: Teller) -> bool {
         self.pieces.keys().any(|piece| piece.table.source() == source)
@@ -103,7 +101,6 @@ impl Child {
     }
 }
 
-/// The rows of one child, each with its position.
 pub(super) type Rows = Vec<(RowAt, Record)>;
 
 /// A record that several returns may contain.
@@ -282,7 +279,6 @@ fn same_but_for_source<T: Repeated>(one: &T, other: &T) -> bool {
     copy == *other
 }
 
-/// Adds the years whose earlier returns contained the record.
 pub(super) fn add_years(source: &mut Source, years: &[CollectionYear]) {
     source.years.extend_from_slice(years);
     source.years.sort_unstable();

@@ -18,7 +18,6 @@ pub(super) enum Hint {
 }
 
 impl Hint {
-    /// Whether the name may refer to this year.
     pub(super) fn allows(self, year: CollectionYear) -> bool {
         match self {
             Self::One(one) => year == one,

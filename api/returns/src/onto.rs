@@ -11,7 +11,6 @@ use super::format::Table;
 use super::merge::{Repeated, add_years};
 use super::report::{Action, Issue, Rule};
 
-/// Collection years by table.
 pub type Years = BTreeMap<Table, BTreeSet<CollectionYear>>;
 
 /// Merges a child's stored history with the new import. Also returns an issue for each contradiction between years that

@@ -54,7 +54,6 @@ impl<T> Since<T> {
     }
 }
 
-/// Builds the history from these rows.
 pub(super) fn history(parts: Vec<(RowAt, Part)>, ledger: &mut Ledger) -> CareHistory {
     let mut history = CareHistory::default();
     let mut episodes = Vec::new();

@@ -32,14 +32,11 @@ use super::years::{self, Doubt, Part, Verdict};
 /// From this number of rows on, a column without any value does not mean that no child has one.
 const MIN_ROWS: u32 = 10;
 
-/// What the reader needs besides the files.
 #[derive(Debug, Clone)]
 pub struct Context<'a> {
-    /// The day of the import.
     pub today: NaiveDate,
     /// The years and days that earlier imports cover.
     pub earlier: &'a Coverage,
-    /// A folder for temporary files.
     pub scratch: &'a Path,
 }
 
@@ -57,7 +54,6 @@ pub struct Reader {
     years: Years,
 }
 
-/// A batch of children, and the issues about them.
 #[derive(Debug, Clone, Default)]
 pub struct Batch {
     /// The children, ordered by reference.
@@ -76,9 +72,6 @@ pub fn open(files: &[SourceFile<'_>], context: &Context<'_>) -> io::Result<Reade
 
 /// As [`open`], after earlier imports and without the tables that a trial holds back. `cases` has the reference and date
 /// of birth of each stored case; they show which of the two ids in an SSD extract is the council's reference.
-///
-/// # Errors
-/// As for [`open`].
 pub fn open_after(
     files: &[SourceFile<'_>],
     context: &Context<'_>,
@@ -249,22 +242,17 @@ impl Reader {
         self.children.contains(&spool::hash(&reference_key(reference)))
     }
 
-    /// The years and days that the files cover.
     #[must_use]
     pub fn coverage(&self) -> &Coverage {
         &self.coverage
     }
 
-    /// The collection years of each table that was read.
     #[must_use]
     pub fn years(&self) -> &Years {
         &self.years
     }
 
     /// The next batch of children; `None` after the last one.
-    ///
-    /// # Errors
-    /// If the disk of this machine fails.
     pub fn next_batch(&mut self) -> io::Result<Option<Batch>> {
         let Some(part) = self.spool.next_part()? else {
             self.leave_out(&self.unusable());

@@ -30,7 +30,6 @@ pub(super) struct Header {
     pub(super) sex: Option<String>,
 }
 
-/// The content of one row.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Record {
     Header(Header),
@@ -62,14 +61,10 @@ impl<'a> Row<'a> {
     }
 }
 
-/// The content of a cell.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Cell<T> {
-    /// An empty cell.
     Blank,
-    /// A text that is not a valid value of this type.
     Unusable,
-    /// A value.
     Value(T),
 }
 
@@ -166,7 +161,6 @@ impl Cells<'_> {
         self.row.0.iter().any(|(name, _)| *name == column)
     }
 
-    /// The day on which the list was produced.
     pub(super) fn drawn_on(&self) -> Option<NaiveDate> {
         self.ledger.drawn_on(self.at)
     }
@@ -240,7 +234,6 @@ impl Cells<'_> {
         day.ok().flatten()
     }
 
-    /// The file and row of the record.
     pub(super) fn source(&self) -> Source {
         self.ledger.source(self.at)
     }

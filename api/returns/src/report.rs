@@ -10,7 +10,6 @@ use serde::{Deserialize, Serialize};
 use super::format::Table;
 use super::years::YearFrom;
 
-/// How serious an issue is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Severity {
@@ -22,17 +21,13 @@ pub enum Severity {
     Error,
 }
 
-/// What was done about the issue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Action {
-    /// The whole file was ignored.
     FileNotUsed,
     /// The rows of a table that has nothing to do with permanence were ignored.
     TableNotKept,
-    /// The row was ignored.
     RowNotUsed,
-    /// The column was ignored.
     ColumnNotUsed,
     /// The value was ignored and counts as unknown.
     ValueNotUsed,
@@ -40,20 +35,16 @@ pub enum Action {
     LaterValueKept,
     /// The data was used unchanged.
     KeptAsItStands,
-    /// The child's case was closed.
     CaseClosed,
-    /// The child's case was reopened.
     CaseReopened,
     /// What was stored before stays.
     StoredDataKept,
     /// The change waits for a confirmed import.
     HeldBack,
-    /// Stored records were withdrawn.
     RecordsWithdrawn,
 }
 
 impl Severity {
-    /// The code in JSON.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -65,7 +56,6 @@ impl Severity {
 }
 
 impl Action {
-    /// The code in JSON.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -85,22 +75,15 @@ impl Action {
     }
 }
 
-/// An issue in the report.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Issue {
-    /// The name of the file.
     pub file: String,
-    /// The table that the row belongs to.
     pub table: Option<Table>,
     /// The row number; the heading is row 1. In XML, the number of the record within its table, from 1.
     pub row: Option<u32>,
-    /// The column.
     pub column: Option<String>,
-    /// The rule.
     pub rule: Rule,
-    /// How serious it is.
     pub severity: Severity,
-    /// What was done.
     pub action: Action,
     /// The number of rows, if the issue is about a whole file or table.
     pub rows: Option<u32>,
@@ -112,18 +95,14 @@ pub struct Issue {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Section {
-    /// The name of the file.
     pub file: String,
     /// The table; `None` if the file was not recognised.
     pub table: Option<Table>,
-    /// The collection year that the table belongs to.
     pub year: Option<CollectionYear>,
-    /// How that year was determined.
     #[serde(default)]
     pub year_from: Option<YearFrom>,
     /// Number of rows, without the heading and without empty rows.
     pub read: u32,
-    /// Number of rows that were used in a history.
     pub used: u32,
     /// Number of rows that were not used. The report has an issue for each.
     pub not_used: u32,
@@ -132,7 +111,6 @@ pub struct Section {
 }
 
 impl Issue {
-    /// An issue about a whole file.
     #[must_use]
     pub fn of_file(file: &str, rule: Rule, action: Action) -> Self {
         Self {
@@ -148,13 +126,11 @@ impl Issue {
         }
     }
 
-    /// An issue about one row.
     #[must_use]
     pub fn of_row(file: &str, table: Option<Table>, row: u32, rule: Rule, action: Action) -> Self {
         Self { table, row: Some(row), ..Self::of_file(file, rule, action) }
     }
 
-    /// The same issue, about one column.
     #[must_use]
     pub fn in_column(self, column: &str) -> Self {
         Self { column: Some(column.to_owned()), ..self }
@@ -163,14 +139,12 @@ impl Issue {
 
 macro_rules! rules {
     ($($(#[$doc:meta])* $name:ident = $id:literal, $severity:ident, $text:literal;)+) => {
-        /// A rule that data can break.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Rule {
             $(#[doc = $text] $name,)+
         }
 
         impl Rule {
-            /// Every rule.
             pub const ALL: &'static [Self] = &[$(Self::$name,)+];
 
             /// The department's number of the rule, or a name that is defined here.

@@ -8,7 +8,6 @@ use std::fs::File;
 use std::io::{self, Read as _, Seek as _, SeekFrom, Write as _};
 use std::path::{Path, PathBuf};
 
-/// Size of the files per part, in bytes.
 const BYTES_PER_PART: u64 = 1 << 20;
 const MOST_PARTS: u64 = 256;
 /// How many bytes of a part are kept in memory before they are written to disk.
@@ -26,7 +25,6 @@ pub(super) struct Spool {
 pub(super) struct Queue {
     part: Part,
     line: Vec<u8>,
-    /// The position of the next block in the file.
     next: u64,
 }
 

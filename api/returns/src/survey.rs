@@ -9,7 +9,6 @@ use permanence_core::care::CollectionYear;
 use super::dates::{Order, Written};
 use super::format::Role;
 
-/// The dates of one table.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Survey {
     /// The number of cells that are only valid with the day first, and of those that are only valid with the month
@@ -48,10 +47,8 @@ pub(super) struct Evidence {
     has_later_event: bool,
 }
 
-/// Dates by collection year.
 pub(super) type Years = BTreeMap<CollectionYear, Tally>;
 
-/// The dates of one collection year.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct Tally {
     /// The number of dates that are in the year of the return.
@@ -195,7 +192,6 @@ impl Tally {
         Self { within, starts, first: Some(day), last: Some(day) }
     }
 
-    /// Adds the other tally to this one.
     pub(super) fn add(&mut self, other: &Self) {
         self.within += other.within;
         self.starts += other.starts;

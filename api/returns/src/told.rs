@@ -17,17 +17,13 @@ use super::unread::{Dependents, Unread};
 /// The facts about one child from one list. When a later version of the list is imported, it replaces all of them.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SourceFacts {
-    /// The source that the list belongs to.
     pub by: Teller,
-    /// The name of the list's table.
     pub list: &'static str,
     /// The day that the facts describe.
     pub known_on: NaiveDate,
-    /// The name of the file.
     pub file: String,
     /// The row in that file; the heading is row 1.
     pub row: u32,
-    /// The facts.
     pub facts: Vec<SourceFact>,
     pub(super) unread: Unread,
 }
@@ -36,7 +32,6 @@ pub struct SourceFacts {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct SourceFact {
-    /// The name, in snake case.
     pub name: Cow<'static, str>,
     /// The value, as in a policy question; `null` means "known to be none".
     pub value: Value,
@@ -140,7 +135,6 @@ impl Facts {
     }
 }
 
-/// The rows, each with its facts.
 pub(super) type Rows = Vec<(RowAt, Facts)>;
 
 /// Combines the lists about one child. Within one list only the latest row counts, because a child who returned to care

@@ -16,11 +16,9 @@ use super::format::Table;
 use super::names::{self, Hint};
 use super::survey::{Shown, Survey, Tally, Years};
 
-/// How the collection year of a table was determined.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum YearFrom {
-    /// The sender stated it.
     Stated,
     /// Its reviews, or the ends of its episodes, are in that year.
     Dates,
@@ -58,7 +56,6 @@ impl Verdict {
     }
 }
 
-/// A problem with the year or the date order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Doubt {
     /// Some dates have the day first, others have the month first.
@@ -72,7 +69,6 @@ pub(super) enum Doubt {
 }
 
 impl Doubt {
-    /// Whether the table is rejected because of the problem.
     pub(super) fn refuses(self) -> bool {
         self != Self::NameDiffers
     }
@@ -106,7 +102,6 @@ fn folder(file: &str) -> &str {
     end.and_then(|end| file.get(..end)).unwrap_or_default()
 }
 
-/// The file that contains a sheet.
 fn book(name: &str) -> &str {
     let sheet = name.rfind(" [").filter(|_| name.ends_with(']'));
     sheet.and_then(|start| name.get(..start)).unwrap_or(name)

@@ -19,9 +19,7 @@ use crate::clock::Clock;
 use crate::config::Config;
 use crate::store::{Conn, Location, Store, StoreError, Tx, copies};
 
-/// The database in a backup.
 const DATABASE: &str = "permanence.db";
-/// The read journal in a backup.
 const READS: &str = "reads";
 
 /// Options of `permanence backup`.
@@ -46,10 +44,6 @@ pub struct RestoreOptions {
 }
 
 /// Copies the database and the read journal, also while the server works.
-///
-/// # Errors
-///
-/// If the folder exists or cannot be written, or the database is not an SQLite file.
 pub fn back_up(
     options: &BackupOptions,
     config: &Config,
@@ -228,7 +222,6 @@ fn aside(path: &Path, now: DateTime<Utc>) -> PathBuf {
     PathBuf::from(format!("{}.replaced-{}", path.display(), now.format("%Y%m%dT%H%M%SZ")))
 }
 
-/// Creates a folder that only its owner can read.
 fn private_folder(path: &Path) -> std::io::Result<()> {
     fs::DirBuilder::new().recursive(true).mode(0o700).create(path)
 }

@@ -25,10 +25,6 @@ enum Command {
 }
 
 /// Checks everything that the configuration names, and prints one line for each part.
-///
-/// # Errors
-///
-/// If the server would not start with this configuration.
 pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     let Command::Check = options.command;
     let mode = match config.mode {

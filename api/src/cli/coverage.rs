@@ -27,7 +27,6 @@ pub struct Options {
     json: bool,
 }
 
-/// The clauses of a council.
 struct Covered {
     council: String,
     edition: String,

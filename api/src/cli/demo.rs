@@ -51,7 +51,6 @@ pub struct Options {
     once: bool,
 }
 
-/// A loaded council.
 struct Council {
     code: String,
     name: String,
@@ -59,11 +58,6 @@ struct Council {
 }
 
 /// Fills a database, prints a summary and serves the API.
-///
-/// # Errors
-///
-/// If the folder, the database or the port cannot be used, the database has cases already, no council is loaded, or the service
-/// rejects the invented data.
 pub fn run(options: &Options, file: Option<&Path>, out: &mut impl Write) -> Result<(), Failure> {
     let folder = options.folder.clone().unwrap_or_else(|| {
         std::env::temp_dir().join(format!("permanence-demo-{}", std::process::id()))

@@ -32,10 +32,6 @@ pub struct Options {
 }
 
 /// Evaluates every line, and writes the totals to standard error.
-///
-/// # Errors
-///
-/// If a plugin is rejected, the file cannot be read, or a line could not be evaluated.
 pub fn run(
     options: &Options,
     config: &Config,

@@ -104,12 +104,10 @@ pub fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure> {
     })
 }
 
-/// The issues of a report that need attention.
 #[derive(Debug, Default)]
 struct Lines {
     shown: Vec<Value>,
     more: usize,
-    /// Number of rejected files.
     files: usize,
     /// Number of rows not used because of an error.
     rows: usize,
@@ -188,7 +186,6 @@ fn base(path: &Path) -> &Path {
     }
 }
 
-/// The common parent folder.
 fn shared(one: &Path, other: &Path) -> PathBuf {
     one.components()
         .zip(other.components())

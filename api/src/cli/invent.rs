@@ -42,10 +42,6 @@ pub struct Options {
 }
 
 /// Writes one child on each line, or the files of a council.
-///
-/// # Errors
-///
-/// If no council is loaded, or the output cannot be written.
 pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     let as_of = match options.as_of {
         Some(day) => day,

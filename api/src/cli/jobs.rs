@@ -32,10 +32,6 @@ enum Command {
 }
 
 /// Runs the jobs and prints one line for each council.
-///
-/// # Errors
-///
-/// If the configuration names something that cannot be opened, a council's policy returns no answer, or a plugin was rejected.
 pub(crate) fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<(), Failure> {
     let Command::Run { as_of, council } = &options.command;
     let (reports, skipped, missing) = actix_web::rt::System::new().block_on(async {

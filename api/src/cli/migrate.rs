@@ -8,10 +8,6 @@ use crate::panel::follow_ups::upgraded;
 use crate::store::{Moment, Store, StoreError, migrations};
 
 /// Applies pending migrations and prints one line for each. With nothing to do it only reads.
-///
-/// # Errors
-///
-/// If the database is not available, a statement fails or `out` cannot be written.
 pub fn run(database: &str, out: &mut impl Write) -> Result<(), StoreError> {
     let applied = migrations::run(database)?;
     if applied.is_empty() {

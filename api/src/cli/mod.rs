@@ -79,10 +79,6 @@ enum Command {
 
 /// The councils for commands that only evaluate policies: those in the configuration or, if it lists none, those next to this
 /// program.
-///
-/// # Errors
-///
-/// If a library is rejected.
 pub(crate) fn councils(config: &Config) -> Result<Councils, Failure> {
     let folder = config.is_development() || config.plugins.libraries.is_empty();
     let loaded = plugins::load(&config.plugins.settings(folder)?)?;
@@ -94,10 +90,6 @@ pub(crate) fn councils(config: &Config) -> Result<Councils, Failure> {
 }
 
 /// Loads the configuration and applies the settings of the whole process, such as bank holidays.
-///
-/// # Errors
-///
-/// If the configuration is invalid.
 pub(crate) fn configured(
     file: Option<&Path>,
     environment: impl Iterator<Item = (String, String)>,
@@ -107,10 +99,8 @@ pub(crate) fn configured(
     Ok(config)
 }
 
-/// Error of a command.
 pub(crate) type Failure = Box<dyn std::error::Error>;
 
-/// Runs the program with the command line of the process.
 pub fn main() -> ExitCode {
     let cli = Cli::parse();
     permanence_returns::isolate_workbooks(workbook::convert_in_child);

@@ -41,10 +41,6 @@ enum Format {
 }
 
 /// Writes or checks the file.
-///
-/// # Errors
-///
-/// If the file cannot be written or is not up to date.
 pub fn run(options: &Options) -> Result<(), Failure> {
     let written = match options.format {
         Format::Current => text()?,
@@ -74,10 +70,6 @@ fn converted(convert: fn(&Value) -> Value) -> Result<String, serde_json::Error> 
 }
 
 /// The API description in the format of the committed file.
-///
-/// # Errors
-///
-/// If it cannot be serialised as JSON.
 pub fn text() -> Result<String, serde_json::Error> {
     Ok(serde_json::to_string_pretty(&document(crate::routes::configure))? + "\n")
 }

@@ -57,11 +57,6 @@ enum Command {
     },
 }
 
-/// Runs the command.
-///
-/// # Errors
-///
-/// If a library fails its checks, or a file cannot be written.
 pub fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure> {
     match &options.command {
         Command::Check { file, json } => {

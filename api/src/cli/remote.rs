@@ -10,14 +10,11 @@ use serde_json::Value;
 
 use super::Failure;
 
-/// Maximum duration of a request.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(300);
-/// Maximum duration of uploading the files of an import.
 const UPLOAD_TIMEOUT: Duration = Duration::from_secs(12 * 3600);
 /// Interval between two requests for the progress of an import.
 const ASK_EVERY: Duration = Duration::from_millis(250);
 
-/// A client for a service, with an access token.
 #[derive(Debug, Clone)]
 pub struct Remote {
     client: Client,
@@ -25,32 +22,22 @@ pub struct Remote {
     token: String,
 }
 
-/// A file to send.
 #[derive(Debug, Clone)]
 pub struct FileToSend {
-    /// File name.
     pub name: String,
-    /// Content of the file.
     pub content: Content,
     /// Collection year, if the files do not show it.
     pub year: Option<String>,
 }
 
-/// Content of a file to send.
 #[derive(Debug, Clone)]
 pub enum Content {
-    /// Bytes in memory.
     Bytes(Vec<u8>),
     /// A file on this machine, read while it is being sent.
     File(PathBuf),
 }
 
 impl Remote {
-    /// Creates a client for the service at `http://host:port`.
-    ///
-    /// # Errors
-    ///
-    /// If the client cannot be created.
     pub fn new(address: &str, token: String) -> Result<Self, Failure> {
         let client = crate::outbound::client_for(address).timeout(REQUEST_TIMEOUT);
         // Without TLS no certificates are needed, and a minimal machine has none.
@@ -65,20 +52,12 @@ impl Remote {
     }
 
     /// Sends a GET request and returns the JSON response.
-    ///
-    /// # Errors
-    ///
-    /// If the service is not available or returns a problem.
     pub async fn get(&self, path: &str) -> Result<Value, Failure> {
         answer(self.request(Method::GET, path).send().await?).await
     }
 
     /// Creates a resource with a PUT request, and returns whether it was created. Existing resources are kept, and names unknown
     /// to the service are skipped.
-    ///
-    /// # Errors
-    ///
-    /// If the service is not available or returns another problem.
     pub async fn put_new(&self, path: &str, body: &Value) -> Result<bool, Failure> {
         let response = self.request(Method::PUT, path).json(body).send().await?;
         match response.status() {
@@ -89,10 +68,6 @@ impl Remote {
 
     /// Sends a request that the service may refuse, for example because of a council's policy; returns `None` then. It changes any
     /// version of a record.
-    ///
-    /// # Errors
-    ///
-    /// If the service is not available or fails.
     pub async fn attempt(
         &self,
         method: Method,
@@ -108,10 +83,6 @@ impl Remote {
     }
 
     /// Imports files and returns the import when it has ended. `progress` receives the number of processed children and the total.
-    ///
-    /// # Errors
-    ///
-    /// If the service is not available or rejects the files, or if the import fails.
     pub async fn import(
         &self,
         council: &str,
@@ -175,10 +146,6 @@ impl Remote {
     }
 
     /// Returns every item of a list, page by page.
-    ///
-    /// # Errors
-    ///
-    /// If the service is not available or returns a problem.
     pub async fn list(&self, path: &str) -> Result<Vec<Value>, Failure> {
         let mut items = Vec::new();
         self.each(path, "limit=200", |item| items.push(item)).await?;
@@ -186,10 +153,6 @@ impl Remote {
     }
 
     /// Calls `item` for every item of a list, page by page; `query` contains the filters.
-    ///
-    /// # Errors
-    ///
-    /// If the service is not available or returns a problem.
     pub async fn each(
         &self,
         path: &str,

@@ -68,9 +68,7 @@ enum Format {
     Csv,
 }
 
-/// The content of a report, in any format.
 struct Report {
-    /// Name of the council.
     council: String,
     vocabulary: Vocabulary,
     lists: Weekly,
@@ -80,7 +78,6 @@ struct Report {
     files: String,
 }
 
-/// A problem in the files.
 struct Problem {
     issue: ImportIssue,
     /// The child whom it concerns.
@@ -88,10 +85,6 @@ struct Problem {
 }
 
 /// Reads the files and writes the report.
-///
-/// # Errors
-///
-/// If the council is unknown, the files contain no child, or a file cannot be read or written.
 pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<(), Failure> {
     let path = &options.out.path;
     let unwritable = |cause: std::io::Error| {

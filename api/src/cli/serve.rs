@@ -11,10 +11,6 @@ use crate::imports::service::release_all;
 use crate::plugins;
 
 /// Serves requests until SIGTERM or SIGINT, then lets open requests finish and moves their reads to the audit trail.
-///
-/// # Errors
-///
-/// If the configuration names something that cannot be opened.
 pub fn run(config: Config) -> Result<(), Failure> {
     log(&config)?;
     config.check_serving()?;

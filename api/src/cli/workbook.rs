@@ -15,9 +15,7 @@ use tokio::signal::unix::{SignalKind, signal};
 
 use super::Failure;
 
-/// Maximum memory of the process.
 const MAX_BYTES: u64 = 256 << 20;
-/// Maximum processor time of the process.
 const MAX_SECONDS: u64 = 120;
 
 /// Starts the process and waits for its end. Only one runs at a time.
@@ -50,7 +48,6 @@ pub(super) fn convert_in_child(workbook: File, rows: File) -> io::Result<Convers
     }
 }
 
-/// The work of the process.
 pub(super) fn run() -> Result<(), Failure> {
     for (resource, limit) in
         [(Resource::Core, 0), (Resource::Data, MAX_BYTES), (Resource::Cpu, MAX_SECONDS)]

@@ -19,7 +19,6 @@ impl Config {
 }
 
 impl Calendar {
-    /// The configured changes.
     pub(super) fn changes(&self) -> Result<Changes, ConfigError> {
         let added = days("calendar.added_bank_holidays", &self.added_bank_holidays)?;
         let key = "calendar.removed_bank_holidays";

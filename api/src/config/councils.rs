@@ -6,7 +6,6 @@ use serde::{Deserialize, Deserializer};
 use super::{Config, ConfigError, bad};
 use crate::plugins::Councils;
 
-/// The settings of one council.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CouncilSettings {
@@ -17,10 +16,6 @@ pub struct CouncilSettings {
 
 impl Config {
     /// Gives each council its settings.
-    ///
-    /// # Errors
-    ///
-    /// If a section names a council that has no plugin.
     pub(crate) fn apply_to(&self, councils: &Councils) -> Result<(), ConfigError> {
         for (key, settings) in &self.councils {
             // The name of an environment variable cannot contain a hyphen.

@@ -23,43 +23,27 @@ pub use councils::CouncilSettings;
 pub use layers::DEFAULTS;
 pub use webhooks::Webhooks;
 
-/// The configuration of the service.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Config {
-    /// Operating mode.
     pub mode: Mode,
-    /// HTTP server.
     pub server: Server,
-    /// Database and data folders.
     pub database: Database,
-    /// Council plugins to load.
     pub plugins: PluginsConfig,
     /// Settings by the code of a council.
     pub councils: BTreeMap<String, CouncilSettings>,
-    /// The clock.
     pub clock: ClockConfig,
-    /// Changes to the built-in bank holidays.
     pub calendar: Calendar,
-    /// Imports from watched folders.
     pub imports: Imports,
-    /// The daily work.
     pub jobs: Jobs,
-    /// Delivery of changes to other systems.
     pub webhooks: Webhooks,
-    /// Web origins allowed to use the API from a browser.
     pub cors: Cors,
-    /// Logging.
     pub log: Log,
-    /// Token issuers.
     pub auth: Auth,
-    /// Who sees a child.
     pub access: Access,
-    /// Rate limits.
     pub limits: Limits,
 }
 
-/// Operating mode.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Mode {
@@ -69,11 +53,9 @@ pub enum Mode {
     Development,
 }
 
-/// HTTP server.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Server {
-    /// Address to listen on.
     pub host: String,
     /// Port; 0 lets the operating system choose.
     pub port: u16,
@@ -83,7 +65,6 @@ pub struct Server {
     pub path_prefix: String,
     /// Time after which an idle connection is closed, in seconds.
     pub keep_alive_seconds: u64,
-    /// Number of threads that handle requests.
     pub workers: usize,
     /// Maximum size of a JSON body in bytes.
     pub body_limit: usize,
@@ -95,7 +76,6 @@ pub struct Server {
     pub shutdown_seconds: u64,
 }
 
-/// Database and data folders.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Database {
@@ -110,7 +90,6 @@ pub struct Database {
 }
 
 impl Database {
-    /// The URL with which migrations are applied.
     pub fn url_for_migrations(&self) -> &str {
         if self.migration_url.is_empty() { &self.url } else { &self.migration_url }
     }
@@ -142,7 +121,6 @@ impl Database {
     }
 }
 
-/// The clock.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ClockConfig {
@@ -160,11 +138,9 @@ pub struct Calendar {
     pub removed_bank_holidays: Vec<String>,
 }
 
-/// Imports from watched folders.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Imports {
-    /// Folders whose files are imported automatically.
     pub folders: Vec<ImportFolder>,
     /// Seconds between two scans of the folders.
     pub look_every_seconds: u64,
@@ -174,7 +150,6 @@ pub struct Imports {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ImportFolder {
-    /// The council that the files belong to.
     pub council: CouncilCode,
     /// Path of the folder. The service moves the files and writes reports there.
     pub path: PathBuf,
@@ -188,45 +163,34 @@ pub struct Jobs {
     pub run_every_minutes: u64,
 }
 
-/// Web origins allowed to use the API from a browser.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Cors {
-    /// Allowed origins.
     pub origins: Vec<String>,
 }
 
-/// Logging.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Log {
-    /// Format of the log.
     pub format: LogFormat,
-    /// Filter for log events.
     pub filter: String,
 }
 
-/// Format of the log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LogFormat {
-    /// Human-readable text.
     Text,
-    /// JSON, for log processing.
     Json,
 }
 
-/// Token issuers.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Auth {
     /// Audience that tokens must name.
     pub audience: String,
-    /// Path of the development key.
     pub development_key: PathBuf,
     /// Longest pause between two refreshes of an issuer's keys while tokens name unknown keys, in seconds.
     pub refresh_pause_seconds: u64,
-    /// Accepted issuers.
     pub issuers: Vec<Issuer>,
 }
 
@@ -239,7 +203,6 @@ pub struct Issuer {
     /// URL of its keys; found by OpenID discovery if absent.
     #[serde(default)]
     pub jwks_url: Option<String>,
-    /// Accepted signing algorithms.
     pub algorithms: Vec<SigningAlgorithm>,
     /// Audience of its tokens, if it differs from the service's audience.
     #[serde(default)]
@@ -262,24 +225,19 @@ pub struct Issuer {
     /// Claim with the caller's permanent id.
     #[serde(default = "subject_claim")]
     pub subject_claim: String,
-    /// Claim with the roles.
     #[serde(default = "roles_claim")]
     pub roles_claim: String,
     /// Maps the issuer's role names to roles. Names that are not listed are ignored.
     pub roles: BTreeMap<String, Role>,
-    /// Claim with the teams.
     #[serde(default)]
     pub teams_claim: Option<String>,
 }
 
-/// Signing algorithm of tokens.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 pub enum SigningAlgorithm {
-    /// RSA.
     RS256,
     /// ECDSA on P-256.
     ES256,
-    /// Ed25519.
     EdDSA,
 }
 
@@ -311,7 +269,6 @@ pub struct Limits {
     pub clients: BTreeMap<String, CallerLimit>,
 }
 
-/// The rate limit of a single caller.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CallerLimit {
@@ -322,7 +279,6 @@ pub struct CallerLimit {
 }
 
 impl Limits {
-    /// The limit of a caller.
     #[must_use]
     pub fn of(&self, caller: &str) -> CallerLimit {
         let general =
@@ -334,39 +290,20 @@ impl Limits {
 /// An error in the configuration, with the key or file that caused it.
 #[derive(Debug, thiserror::Error)]
 pub enum ConfigError {
-    /// The file cannot be read.
     #[error("cannot read the configuration file {path}: {cause}")]
-    Unreadable {
-        /// Path of the file.
-        path: PathBuf,
-        /// Cause of the error.
-        cause: std::io::Error,
-    },
-    /// The file is not valid TOML.
+    Unreadable { path: PathBuf, cause: std::io::Error },
     #[error("{place} is not valid TOML: {cause}")]
-    NotToml {
-        /// Name of the file.
-        place: String,
-        /// Cause of the error.
-        cause: String,
-    },
+    NotToml { place: String, cause: String },
     /// A key is unknown, missing or has the wrong type.
     #[error("configuration key `{key}`: {cause}")]
-    Key {
-        /// Name of the key.
-        key: String,
-        /// Cause of the error.
-        cause: String,
-    },
+    Key { key: String, cause: String },
 }
 
 impl Config {
-    /// Whether the service runs in development mode.
     pub fn is_development(&self) -> bool {
         self.mode == Mode::Development
     }
 
-    /// The configured clock.
     pub fn clock(&self) -> Result<Clock, ConfigError> {
         if self.clock.fixed.is_empty() {
             return Ok(Clock::System);

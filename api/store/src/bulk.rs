@@ -43,7 +43,6 @@ macro_rules! columns {
 
 pub use columns;
 
-/// Builds the statement that inserts the rows.
 pub fn insertion(table: &str, names: &[&str]) -> String {
     format!("INSERT INTO {table} ({}) SELECT * FROM UNNEST({})", names.join(", "), places(names))
 }

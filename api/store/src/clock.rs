@@ -3,10 +3,8 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::calendar::london;
 
-/// Returns the real time or a fixed time.
 #[derive(Debug, Clone, Copy, Default)]
 pub enum Clock {
-    /// The system clock.
     #[default]
     System,
     /// A fixed time, for tests and demos.
@@ -14,7 +12,6 @@ pub enum Clock {
 }
 
 impl Clock {
-    /// The current time.
     #[expect(clippy::disallowed_methods, reason = "the only place that reads the system clock")]
     pub fn now(&self) -> DateTime<Utc> {
         match self {

@@ -26,10 +26,6 @@ impl Drop for Unfinished {
 }
 
 /// Writes the state of the database at this moment to a new file. Neither readers nor writers wait.
-///
-/// # Errors
-///
-/// If the file exists or cannot be written; database errors.
 pub fn copy(database: &Path, to: &Path) -> Result<(), StoreError> {
     let mut conn = open(database)?;
     let query = diesel::sql_query("VACUUM INTO ?");

@@ -18,7 +18,6 @@ pub async fn cursor_key_get(
     Ok(on!(conn, get_result(row)).optional()?)
 }
 
-/// Stores the key of a council, unless it has one.
 pub async fn cursor_key_create_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

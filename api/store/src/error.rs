@@ -33,13 +33,11 @@ pub enum StoreError {
     /// A stored value is invalid for its type.
     #[error("a stored value is invalid: {0}")]
     Corrupt(&'static str),
-    /// A file system error.
     #[error("file system error")]
     Io(#[source] Arc<std::io::Error>),
     /// The transaction was aborted and rolled back.
     #[error("the transaction was aborted")]
     Abandoned,
-    /// Any other database error.
     #[error("database error")]
     Database(#[source] Arc<DieselError>),
 }
@@ -57,7 +55,6 @@ impl StoreError {
         Self::Unavailable(with_causes(cause.into().as_ref()))
     }
 
-    /// Whether SQLite found that its file is damaged.
     pub fn is_damage(&self) -> bool {
         let Self::Database(cause) = self else { return false };
         matches!(&**cause, DieselError::DatabaseError(_, info) if is_damage(info.message()))
@@ -117,7 +114,6 @@ fn is_ended(message: &str) -> bool {
     message.starts_with("terminating connection") || message.starts_with("the database system is")
 }
 
-/// Whether this is SQLite's message for a damaged file.
 pub(super) fn is_damage(message: &str) -> bool {
     const SQLITE: [&str; 3] =
         ["database disk image is malformed", "file is not a database", "malformed database schema"];

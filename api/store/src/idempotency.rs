@@ -19,13 +19,11 @@ pub const KEPT_FOR: TimeDelta = TimeDelta::hours(24);
 /// Identifies a request with an idempotency key.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Claim {
-    /// The council in the path.
     pub council: CouncilCode,
     /// The caller, because two callers can use the same key.
     pub caller: String,
     /// Method and path.
     pub operation: String,
-    /// The key chosen by the client.
     pub key: String,
     /// SHA-256 of the body: the same key with a different body is rejected.
     pub request_hash: Vec<u8>,
@@ -34,17 +32,12 @@ pub struct Claim {
 /// The first response, which is repeated byte for byte.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FirstAnswer {
-    /// HTTP status.
     pub status: u16,
-    /// JSON body.
     pub body: String,
-    /// The `Location` header, if there was one.
     pub location: Option<String>,
-    /// The `ETag` header, if there was one.
     pub etag: Option<String>,
 }
 
-/// Result of claiming a key.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Claimed {
     /// The key is new: do the work, then call [`idempotency_answer_in_txn`].
@@ -113,7 +106,6 @@ pub async fn idempotency_claim_in_txn(
     Ok(Claimed::Again(FirstAnswer { status, body, location, etag }))
 }
 
-/// Stores the response of a claimed key.
 pub async fn idempotency_answer_in_txn(
     tx: &mut Tx,
     claim: &Claim,

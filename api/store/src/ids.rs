@@ -23,13 +23,11 @@ pub struct Id<K> {
 }
 
 impl<K> Id<K> {
-    /// Generates a unique id.
     #[must_use]
     pub fn generate() -> Self {
         Self::from(Uuid::now_v7())
     }
 
-    /// The id as a plain UUID, for the API.
     #[must_use]
     pub fn as_uuid(&self) -> &Uuid {
         &self.raw

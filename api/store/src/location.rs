@@ -10,12 +10,9 @@ const KEYWORDS: [&str; 10] = [
     "database",
 ];
 
-/// Location of a database.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Location {
-    /// The URL of a server.
     Postgres(String),
-    /// The path of a file.
     Sqlite(PathBuf),
 }
 

@@ -63,10 +63,6 @@ pub fn run(url: &str) -> Result<Vec<String>, StoreError> {
 }
 
 /// Reverts every migration, latest first, for tests and for removing a deployment.
-///
-/// # Errors
-///
-/// If the database is not available or a statement fails.
 pub fn revert_all(url: &str) -> Result<Vec<String>, StoreError> {
     match Location::parse(url)? {
         Location::Sqlite(path) => revert(&mut *sqlite::connect(&path)?, SQLITE),
@@ -74,7 +70,6 @@ pub fn revert_all(url: &str) -> Result<Vec<String>, StoreError> {
     }
 }
 
-/// The query for the applied versions.
 fn versions() -> Select<versions_table::table, versions_table::version> {
     versions_table::table.select(versions_table::version)
 }
@@ -151,7 +146,6 @@ pub(crate) fn check(applied: &[String]) -> Result<(), StoreError> {
     Err(behind(applied))
 }
 
-/// The error for a database with pending migrations.
 pub(crate) fn behind(applied: &[String]) -> StoreError {
     let missing = known().map_or(0, |known| known.len().saturating_sub(applied.len()));
     StoreError::SchemaBehind(format!(
@@ -160,10 +154,6 @@ pub(crate) fn behind(applied: &[String]) -> StoreError {
 }
 
 /// The migrations of this program, oldest first.
-///
-/// # Errors
-///
-/// If an embedded migration has an invalid name.
 pub fn known() -> Result<Vec<String>, StoreError> {
     let migrations =
         MigrationSource::<Sqlite>::migrations(&SQLITE).map_err(StoreError::unavailable)?;
@@ -171,10 +161,6 @@ pub fn known() -> Result<Vec<String>, StoreError> {
 }
 
 /// The full names of the migrations for SQLite and PostgreSQL, in this order.
-///
-/// # Errors
-///
-/// If an embedded migration has an invalid name.
 pub fn known_names() -> Result<(Vec<String>, Vec<String>), StoreError> {
     let sqlite = MigrationSource::<Sqlite>::migrations(&SQLITE).map_err(StoreError::unavailable)?;
     let postgres = MigrationSource::<Pg>::migrations(&POSTGRES).map_err(StoreError::unavailable)?;

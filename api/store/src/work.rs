@@ -18,7 +18,6 @@ pub(crate) type Outcome = Result<Returned, Failure>;
 /// Work that can run on another thread.
 pub(crate) type Movable<C> = Box<dyn Work<C> + Send>;
 
-/// Reason why some work has no value.
 pub(crate) enum Failure {
     /// The work returned an error.
     Work(Returned),
@@ -28,7 +27,6 @@ pub(crate) enum Failure {
 
 /// An asynchronous function of a connection or a transaction.
 pub(crate) trait Work<C> {
-    /// Calls the function.
     fn run<'c>(self: Box<Self>, conn: &'c mut C) -> LocalBoxFuture<'c, Outcome>
     where
         Self: 'c;

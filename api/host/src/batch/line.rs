@@ -12,7 +12,6 @@ use serde_json::{Map, Value, json};
 use super::{Batch, Done, Settings, Totals, parse};
 use crate::plugins::{Asked, Council, Councils, EvaluateError, QuestionError};
 
-/// A child to evaluate.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Child {
@@ -32,18 +31,15 @@ pub struct Child {
     pub facts: Map<String, Value>,
 }
 
-/// Result for a child.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Judged<'a> {
     /// Reference chosen by the sender.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub id: Option<&'a str>,
-    /// Code of the council.
     pub council: &'a CouncilCode,
     /// The edition that was evaluated.
     pub edition: &'a str,
-    /// Date of the evaluation.
     pub as_of: NaiveDate,
     /// Findings of the capability `exceptions`, which report drift.
     pub exceptions: &'a [Finding],
@@ -62,7 +58,6 @@ pub struct Checkpoints<'a> {
     pub statute: &'a BTreeMap<ClauseId, Map<String, Value>>,
 }
 
-/// A valid line, or the problem with it.
 type Line = Result<(Child, Asked), Problem>;
 
 /// Reason why a line has no result. It never contains submitted values.

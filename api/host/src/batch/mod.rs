@@ -20,29 +20,22 @@ const MAX_BATCH_LINES: usize = 200;
 const MAX_QUEUED_BATCHES: usize = 2;
 const MAX_LINE_BYTES: u64 = 1 << 20;
 
-/// Options of [`judge`].
 #[derive(Debug, Clone)]
 pub struct Settings {
     /// Date for lines without `asOf`.
     pub today: NaiveDate,
-    /// Number of worker threads.
     pub workers: usize,
     /// Whether to write every finding, or only the totals.
     pub write: bool,
 }
 
-/// Counts over all lines of the input.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Totals {
-    /// Number of children evaluated.
     pub judged: u64,
     /// Number of rejected lines; the output has a line with the problem for each.
     pub refused: u64,
-    /// Number of exceptions.
     pub exceptions: u64,
-    /// Number of exceptions that are certain.
     pub certain: u64,
-    /// Number of findings on checkpoints.
     pub checkpoints: u64,
 }
 
@@ -51,7 +44,6 @@ struct Batch {
     lines: Vec<(u64, String)>,
 }
 
-/// The output for a batch.
 struct Done {
     text: Vec<u8>,
     totals: Totals,

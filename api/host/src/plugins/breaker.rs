@@ -3,7 +3,6 @@
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-/// Settings of the circuit breaker.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct BreakerLimits {
     /// Number of consecutive failures that open it.
@@ -12,7 +11,6 @@ pub struct BreakerLimits {
     pub rest: Duration,
 }
 
-/// Counts consecutive failures and decides whether the next call is allowed.
 #[derive(Debug)]
 pub struct Breaker {
     limits: BreakerLimits,

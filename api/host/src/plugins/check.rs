@@ -48,7 +48,6 @@ pub enum Check {
     Elsewhere,
 }
 
-/// A coded rule and its place in the policy.
 struct Coded<'a> {
     policy: &'a Policy,
     capability: Capability,
@@ -252,7 +251,6 @@ fn full_batch(instance: &Instance, policy: &CouncilPolicy) -> Outcome {
     Ok(None)
 }
 
-/// Every coded rule of every edition, once for each capability.
 fn coded(policy: &CouncilPolicy) -> Vec<Coded<'_>> {
     let mut found = Vec::new();
     for policy in policy.editions() {

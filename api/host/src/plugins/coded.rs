@@ -29,7 +29,6 @@ struct Remembering<'a> {
 }
 
 impl Code<'_> {
-    /// Runs an evaluation and converts its error.
     pub(super) fn outcome<T>(
         &self,
         evaluate: impl FnOnce(&dyn CodedRules) -> Result<T, EvaluationError>,

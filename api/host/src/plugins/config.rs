@@ -13,11 +13,9 @@ use super::load::LoadSettings;
 use super::problem::RefusedLibrary;
 use super::source::{PinnedLibrary, Source};
 
-/// Council plugins to load.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PluginsConfig {
-    /// Paths of the libraries, each with its required SHA-256.
     #[serde(default)]
     pub libraries: Vec<LibraryConfig>,
     /// File with more libraries; empty for none.
@@ -37,38 +35,29 @@ pub struct PluginsConfig {
     pub probe_program: PathBuf,
 }
 
-/// An entry of `plugins.libraries`.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LibraryConfig {
-    /// Path of the library.
     pub file: PathBuf,
     /// Required SHA-256, as printed by `permanence plugin check`.
     pub sha256: Digest,
 }
 
-/// An error in the `plugins` section.
 #[derive(Debug, thiserror::Error)]
 pub enum PluginsConfigError {
-    /// A folder is only allowed in development mode.
     #[error(
         "configuration key `plugins.folder`: a folder is only allowed in development mode; list each library with its sha256"
     )]
     FolderInProduction,
-    /// The list cannot be used.
     #[error("configuration key `plugins.list`: {0}")]
     List(RefusedLibrary),
-    /// The list does not have this council.
     #[error("configuration key `plugins.councils`: {} has no library for {council}; it has {known}", .list.display())]
     NotListed {
-        /// The council in the configuration.
         council: CouncilCode,
-        /// Path of the list.
         list: PathBuf,
         /// The councils in the list.
         known: String,
     },
-    /// Councils are named, but no list to take them from.
     #[error(
         "configuration key `plugins.councils`: it selects councils from a list; set `plugins.list` too, or remove it"
     )]

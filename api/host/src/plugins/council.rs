@@ -26,7 +26,6 @@ const LOG_TARGET: &str = "permanence_api::plugins::council";
 /// Up to this many questions without coded rules are evaluated on the current thread; larger batches run on a separate thread.
 const MAX_INLINE_QUESTIONS: usize = 8;
 
-/// A council with its policy and the plugin that provides it.
 pub struct Council {
     policy: Arc<CouncilPolicy>,
     schemas: Schemas,
@@ -43,23 +42,18 @@ pub struct PluginIdentity {
     pub id: String,
     /// The `version` in its manifest.
     pub version: String,
-    /// SHA-256 of the library.
     pub digest: Digest,
 }
 
 /// A validated question for an edition.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Asked {
-    /// Id of the edition.
     pub edition: String,
-    /// The date and the facts.
     pub question: Question,
 }
 
-/// Reason why a request is invalid for this council.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum QuestionError {
-    /// The council has no edition with this id.
     #[error("the council has no edition with this id")]
     NoSuchEdition,
     /// Invalid facts, each with a pointer below `facts`.
@@ -93,7 +87,6 @@ impl Council {
         self.steps_tracked_from.get_or_init(|| day);
     }
 
-    /// Whether that day is set.
     pub fn has_tracking_day(&self) -> bool {
         self.steps_tracked_from.get().is_some()
     }
@@ -103,17 +96,14 @@ impl Council {
         &self.policy.council.code
     }
 
-    /// The council's policy with all its editions.
     pub fn policy(&self) -> &CouncilPolicy {
         &self.policy
     }
 
-    /// The schemas of the policy's forms and trackers.
     pub fn schemas(&self) -> &Schemas {
         &self.schemas
     }
 
-    /// The plugin that provides the policy.
     pub fn plugin(&self) -> &PluginIdentity {
         &self.plugin
     }
@@ -160,7 +150,6 @@ impl Council {
         Asked { edition, question: Question { as_of, facts } }
     }
 
-    /// Evaluates a capability for one question.
     pub async fn evaluate(
         self: &Arc<Self>,
         capability: Capability,
@@ -226,7 +215,6 @@ impl Council {
         off_the_async_threads(move || council.evaluate_several_here(wanted, &asked)).await
     }
 
-    /// Evaluates a single clause.
     pub async fn evaluate_clause(
         self: &Arc<Self>,
         clause: &ClauseId,

@@ -10,7 +10,6 @@ use super::council::Council;
 use super::problem::RefusedLibrary;
 use super::source::council_of;
 
-/// The councils on this server, by code.
 #[derive(Debug, Clone, Default)]
 pub struct Councils {
     by_code: Arc<BTreeMap<CouncilCode, Arc<Council>>>,
@@ -19,7 +18,6 @@ pub struct Councils {
 }
 
 impl Councils {
-    /// The council with this code.
     pub fn get(&self, code: &str) -> Option<&Arc<Council>> {
         self.by_code.get(code)
     }
@@ -82,7 +80,6 @@ impl Councils {
         serving + &lost
     }
 
-    /// Whether there are no councils.
     pub fn is_empty(&self) -> bool {
         self.by_code.is_empty()
     }

@@ -12,23 +12,17 @@ use sha2::{Digest as _, Sha256};
 #[serde(try_from = "String", into = "String")]
 pub struct Digest([u8; 32]);
 
-/// The text is not a SHA-256 in hexadecimal digits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("a SHA-256 must have 64 hexadecimal digits")]
 pub struct DigestError;
 
 impl Digest {
-    /// Computes the digest of these bytes.
     #[must_use]
     pub fn of(bytes: &[u8]) -> Self {
         Self(Sha256::digest(bytes).into())
     }
 
     /// Computes the digest of a stream without holding it in memory, because libraries are read in parallel at every start.
-    ///
-    /// # Errors
-    ///
-    /// If the stream cannot be read completely.
     pub fn of_all(reader: &mut impl Read) -> std::io::Result<Self> {
         let mut hash = Sha256::new();
         let mut reader = BufReader::with_capacity(1 << 16, reader);

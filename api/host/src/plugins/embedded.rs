@@ -11,10 +11,8 @@ use super::digest::Digest;
 use super::file::CheckedFile;
 use super::platform::Platform;
 
-/// A library inside a program.
 #[derive(Debug)]
 pub struct EmbeddedLibrary {
-    /// The name that it would have as a file.
     pub name: &'static str,
     /// Its content, compressed with zlib.
     pub packed: &'static [u8],

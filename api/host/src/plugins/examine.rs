@@ -21,29 +21,24 @@ const CHECK_TIMEOUT: Duration = Duration::from_secs(60);
 /// Maximum processor time of a check in seconds, of all its threads together.
 const MAX_PROCESSOR_SECONDS: u64 = 20;
 
-/// Result of all checks of a library.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Examination {
     /// The file, as given on the command line.
     pub file: String,
     /// The digest to pin in the configuration; absent if the file cannot be read.
     pub sha256: Option<Digest>,
-    /// Whether the library passed all checks.
     pub passed: bool,
-    /// Result of each check.
     pub checks: Vec<CheckResult>,
     /// Problems with the location of the file and not with the library itself.
     pub notes: Vec<LoadProblem>,
 }
 
-/// Result of a check.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct CheckResult {
     /// As [`Check::name`], or `opens` for the file itself.
     pub check: &'static str,
     /// The requirement that the check verifies.
     pub sentence: &'static str,
-    /// Whether the library passed.
     pub passed: bool,
     /// Empty if the library passed.
     pub problems: Vec<LoadProblem>,

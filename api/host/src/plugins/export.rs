@@ -15,10 +15,8 @@ use super::load::{LoadSettings, load_on};
 use super::platform::Platform;
 use super::source::Source;
 
-/// Name of the list beside the libraries.
 pub const LIST: &str = "plugins.toml";
 
-/// The message for a program without councils.
 pub const NO_COUNCILS: &str = "this program comes with no councils: there is no council's library inside it or beside it. \
     In a checkout, `cargo build --workspace` builds them beside the program; `cargo install --git` puts them inside it. \
     For libraries in another folder, set `plugins.folder` (development mode) or `plugins.list`";
@@ -26,10 +24,6 @@ pub const NO_COUNCILS: &str = "this program comes with no councils: there is no 
 /// Writes the libraries and their list, and returns the councils.
 ///
 /// Each file is replaced as a whole, because a running server has the old one in use.
-///
-/// # Errors
-///
-/// If the program has no libraries, one of them is faulty, or a file cannot be written.
 pub fn write(folder: &Path, embedded: &'static [EmbeddedLibrary]) -> Result<Vec<CouncilCode>> {
     let program = std::env::current_exe()?;
     let settings = LoadSettings::new(Source::of_program(&program), true, program);

@@ -9,7 +9,6 @@ use super::pool::PoolError;
 /// Reason why a question has no answer. No default answer is ever substituted.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum EvaluateError {
-    /// The council has no clause with this id.
     #[error("the edition has no clause with this id")]
     NoSuchClause,
     /// The clause is of the kind `data` or `text`.
@@ -17,14 +16,7 @@ pub enum EvaluateError {
     NotARule,
     /// The council's rule cannot be applied to these facts. Returned as a 422 that cites the clause.
     #[error("{message}")]
-    Refused {
-        /// Stable code.
-        code: String,
-        /// Message of the rule.
-        message: String,
-        /// The clause of the rule.
-        clause: Option<ClauseId>,
-    },
+    Refused { code: String, message: String, clause: Option<ClauseId> },
     /// The council's plugin failed. Returned as a 503 with the code `plugin_failed`; the reason is logged.
     #[error("the council's plugin failed")]
     PluginFailed,
@@ -36,14 +28,16 @@ pub enum EvaluateError {
 /// Result of a failed call, for the log and the circuit breaker.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum CallFault {
-    /// A failure of the plugin.
     Plugin(String),
     /// The call was not made, or failed for a reason outside the plugin.
     NotCalled(String),
-    /// A failure of this server.
     Server(String),
     /// Not a failure: the rule cannot be applied to these facts.
-    Refused { code: Code, message: String, clause: ClauseId },
+    Refused {
+        code: Code,
+        message: String,
+        clause: ClauseId,
+    },
 }
 
 impl From<CallFailure> for CallFault {

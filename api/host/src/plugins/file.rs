@@ -34,7 +34,6 @@ pub struct Trust {
 pub struct CheckedFile {
     /// The open file descriptor from which the library is loaded.
     pub descriptor: OwnedFd,
-    /// SHA-256 of the file.
     pub digest: Digest,
     /// Missing protection, if it is only a warning.
     pub warnings: Vec<LoadProblem>,
@@ -52,10 +51,6 @@ impl Trust {
 }
 
 /// Opens a library, checks that only trusted users can change it, and compares it with its pinned digest.
-///
-/// # Errors
-///
-/// All problems with the file.
 pub fn open(
     path: &Path,
     trust: Trust,

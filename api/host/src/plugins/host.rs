@@ -11,7 +11,6 @@ const LOG_TARGET: &str = "permanence_api::plugins::host";
 
 const MAX_LOG_LINE_BYTES: usize = 4 * 1024;
 
-/// Receives a response. The server copies what the plugin writes, up to a limit.
 #[derive(Debug)]
 pub struct ReplyBuffer {
     bytes: Vec<u8>,
@@ -22,13 +21,11 @@ pub struct ReplyBuffer {
 /// An error in how a response was written. It counts even if the plugin reports success.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ReplyFault {
-    /// The response exceeds the limit.
     TooLong,
     /// A null pointer with a length.
     NullBytes,
 }
 
-/// The plugin's name in its log entries.
 struct LogContext {
     plugin: String,
 }

@@ -38,7 +38,6 @@ pub struct Library {
     call: CallFn,
 }
 
-/// An instance of a plugin, destroyed when it is dropped.
 #[derive(Debug)]
 pub struct Instance {
     library: &'static Library,

@@ -33,7 +33,6 @@ struct Section {
     libraries: Vec<Listed>,
 }
 
-/// A library in a list.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Listed {

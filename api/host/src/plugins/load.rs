@@ -25,29 +25,23 @@ use super::source::{Candidate, Source, name_of};
 
 const LOG_TARGET: &str = "permanence_api::plugins::load";
 
-/// The libraries to load, with the limits.
 #[derive(Debug, Clone)]
 pub struct LoadSettings {
     /// Where the libraries are; it also decides whether a faulty one prevents the start.
     pub source: Source,
-    /// Trusted owners of the files.
     pub trust: Trust,
     /// Program that checks libraries in a child process: the running program.
     pub probe_program: PathBuf,
     /// Maximum duration of a check. Its processor time has a lower limit of its own, so this can be generous.
     pub probe_limit: Duration,
-    /// Maximum processor time of a check in seconds.
     pub probe_processor_seconds: u64,
-    /// Thread limits for each plugin.
     pub pool: PoolLimits,
     /// When a failing plugin is taken out of service, and for how long.
     pub breaker: BreakerLimits,
 }
 
-/// Result of loading the plugins.
 #[derive(Debug)]
 pub struct Loaded {
-    /// The councils that can be used.
     pub councils: Councils,
     /// Libraries that were rejected; always empty for pinned libraries.
     pub refused: Vec<RefusedLibrary>,
@@ -63,7 +57,6 @@ pub(super) struct Inspected {
 }
 
 impl LoadSettings {
-    /// Settings with the default limits.
     pub fn new(source: Source, development: bool, probe_program: PathBuf) -> Self {
         let trust = if development { Trust::development() } else { Trust::PRODUCTION };
         Self {

@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 
 use super::problem::{LoadCode, LoadProblem};
 
-/// The supported version of the JSON documents.
 const WIRE_VERSION: u32 = 1;
 
 /// The operations that this server calls, with their versions.
@@ -17,9 +16,7 @@ const OPERATIONS: [(&str, u32); 2] = [("rulebook", 1), ("coded", 1)];
 pub struct Manifest {
     pub id: String,
     pub version: String,
-    /// Version of the JSON documents that it uses.
     pub wire: u32,
-    /// The operations that it provides, with their versions.
     pub operations: BTreeMap<String, u32>,
     /// Features that the server must support to use this plugin.
     #[serde(default)]
@@ -34,10 +31,6 @@ pub struct Manifest {
 
 impl Manifest {
     /// Parses a manifest and checks that this server supports its requirements.
-    ///
-    /// # Errors
-    ///
-    /// All unsupported or invalid entries.
     pub fn read(bytes: &[u8]) -> Result<Self, Vec<LoadProblem>> {
         let manifest: Self = serde_json::from_slice(bytes)
             .map_err(|error| vec![problem(format!("its manifest cannot be read: {error}"))])?;

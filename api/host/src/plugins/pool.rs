@@ -11,25 +11,21 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError, sync_channel};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-/// Limits of the thread pool.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PoolLimits {
     /// Number of concurrent calls.
     pub threads: usize,
     /// Maximum number of threads stuck in calls that never return. Beyond it, no more calls are made.
     pub lost_threads: usize,
-    /// Maximum number of waiting calls.
     pub queue: usize,
     /// Maximum duration of a call, and of the wait for a thread before it.
     pub budget: Duration,
 }
 
-/// Reason why the pool returned no result.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PoolError {
     /// Too many calls are waiting, or this one waited too long for a thread. It was not made.
     Busy,
-    /// The call exceeded its time budget.
     TimedOut,
     /// Too many threads are stuck.
     Exhausted,
@@ -54,13 +50,11 @@ struct Shared {
 #[derive(Default)]
 struct State {
     queue: VecDeque<Job>,
-    /// Number of threads waiting for work.
     idle: usize,
     /// Start times of the working threads, by number.
     running: HashMap<u64, Instant>,
     /// Number of abandoned threads that have not returned.
     lost: usize,
-    /// Number of the next thread.
     next: u64,
     closed: bool,
 }

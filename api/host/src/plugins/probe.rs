@@ -30,16 +30,13 @@ const MAX_STREAM_BYTES: u64 = 1024 * 1024;
 /// Time between two looks at whether the child has ended. The start of the server waits for it.
 const POLL_INTERVAL: Duration = Duration::from_millis(2);
 
-/// A run of the child process.
 #[derive(Debug, Clone, Copy)]
 pub struct Probe<'a> {
-    /// Program to run: the running program.
     pub program: &'a Path,
     /// Maximum duration. A library that waits for something uses no processor time, so only this limit ends it.
     pub limit: Duration,
     /// Maximum processor time in seconds. It ends an endless loop early, and does not depend on how busy the machine is.
     pub processor_seconds: u64,
-    /// The check to run.
     pub check: Check,
     /// The complete environment of the child. Nothing is inherited, so that variables cannot redirect the dynamic linker.
     pub environment: &'a [(&'a str, &'a str)],
@@ -62,10 +59,6 @@ impl<'a> Probe<'a> {
     }
 
     /// Checks a library in a child process and returns the fingerprint of its answers.
-    ///
-    /// # Errors
-    ///
-    /// The problems found by the child, or how the child ended.
     pub fn run(&self, library: &OwnedFd, name: &str) -> Result<Option<String>, Vec<LoadProblem>> {
         self.run_on(Platform::NATIVE, library, name)
     }

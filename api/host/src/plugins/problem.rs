@@ -4,10 +4,8 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-/// A problem of a library.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LoadProblem {
-    /// Code of the failed check.
     pub code: LoadCode,
     /// Description of the problem and, if known, how to fix it.
     pub message: String,
@@ -21,42 +19,29 @@ pub enum LoadCode {
     FileRefused,
     /// An untrusted user can change the file or a folder above it.
     NotProtected,
-    /// The file does not match the digest in the configuration.
     DigestMismatch,
-    /// This machine cannot load the file as a library.
     NotALibrary,
-    /// The library does not export the entry symbol.
     NoEntry,
     /// The entry function does not return a valid plugin descriptor.
     BadDescriptor,
-    /// The plugin was built for another version of the plugin interface.
     WrongVersion,
     /// The manifest is invalid or requires something that this server does not support.
     BadManifest,
-    /// The library crashed the process of the checks.
     Crashed,
-    /// The library did not finish its checks in time.
     TimedOut,
-    /// The plugin failed to start.
     CreateFailed,
-    /// The plugin did not provide a valid rulebook.
     BadRulebook,
-    /// The rulebook is inconsistent.
     RulebookContradiction,
     /// The plugin loads, but violates the plugin interface.
     Misbehaves,
-    /// Another plugin already provides this council.
     CouncilTaken,
-    /// The process of the checks could not be run.
     ProbeUnavailable,
 }
 
-/// A rejected library with all its problems.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RefusedLibrary {
     /// The file, as named in the configuration.
     pub file: String,
-    /// All problems found.
     pub problems: Vec<LoadProblem>,
 }
 

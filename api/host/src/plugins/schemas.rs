@@ -19,12 +19,9 @@ pub struct Schemas {
     compiled: Mutex<BTreeMap<(String, What, Code), Arc<Schema>>>,
 }
 
-/// Type of record that a schema describes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum What {
-    /// A submission of a form.
     Form,
-    /// An entry of a tracker.
     Tracker,
 }
 

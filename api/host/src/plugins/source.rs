@@ -27,12 +27,9 @@ pub enum Source {
     Embedded,
 }
 
-/// A library listed in the configuration.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PinnedLibrary {
-    /// Path of the library.
     pub file: PathBuf,
-    /// Required SHA-256.
     pub sha256: Digest,
 }
 
@@ -124,7 +121,6 @@ pub(super) fn council_of(file: &str) -> Option<CouncilCode> {
     CouncilCode::new(name.strip_prefix(LIBRARY_PREFIX)?.replace('_', "-")).ok()
 }
 
-/// The name of a library in the log.
 pub fn name_of(path: &Path) -> String {
     path.file_stem().map_or_else(|| "plugin".into(), |name| name.to_string_lossy().into_owned())
 }

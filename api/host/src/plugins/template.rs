@@ -29,10 +29,6 @@ const FILES: [(&str, &str); 12] = [
 ];
 
 /// Creates a plugin for a council in a new folder.
-///
-/// # Errors
-///
-/// If the folder exists, the SDK is not found, or a file cannot be written.
 pub fn write(council: &CouncilCode, folder: &Path, sdk: Option<&Path>) -> io::Result<()> {
     if folder.exists() {
         return Err(io::Error::other(format!("{} already exists", folder.display())));

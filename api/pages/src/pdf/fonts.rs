@@ -14,7 +14,6 @@ pub(super) struct OneFont {
     face: Face<'static>,
 }
 
-/// The two fonts.
 pub(super) struct Fonts {
     regular: OneFont,
     bold: OneFont,

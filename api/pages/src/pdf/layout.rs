@@ -12,7 +12,6 @@ pub(super) const MARGIN: f32 = 57.0;
 const BOTTOM: f32 = HEIGHT - 68.0;
 const USABLE: f32 = WIDTH - 2.0 * MARGIN;
 
-/// Size of normal text.
 const SIZE: f32 = 10.5;
 const INDENT: f32 = 16.0;
 const PADDING: f32 = 4.0;
@@ -32,7 +31,6 @@ pub(super) enum Role {
     Cell,
 }
 
-/// A node of the structure, with its children.
 #[derive(Debug)]
 pub(super) struct Node {
     pub(super) role: Role,

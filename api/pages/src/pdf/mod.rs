@@ -6,13 +6,11 @@ mod paint;
 
 use super::model::Document;
 
-/// Why a document cannot be written as a PDF file.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum PdfError {
     /// The fonts do not have some of its characters.
     #[error("the fonts do not have {0} of the characters")]
     Characters(usize),
-    /// The file could not be written.
     #[error("the file could not be written: {0}")]
     Writing(String),
 }

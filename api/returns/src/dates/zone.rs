@@ -6,7 +6,6 @@ use permanence_core::calendar::london;
 /// Names of time zones, with the minutes by which they are ahead of UTC.
 const ZONES: [(&str, i64); 4] = [("Z", 0), ("UTC", 0), ("GMT", 0), ("BST", 60)];
 
-/// A time of day.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) enum Time {
     /// It does not affect the date.

@@ -26,7 +26,6 @@ const MAX_PART_BYTES: usize = 128 << 20;
 /// The memory of a row, an issue or a link, without its texts.
 const RECORD_BYTES: usize = 128;
 
-/// What an import has used so far.
 #[derive(Debug, Default)]
 pub(crate) struct Budget {
     unpacked: u64,

@@ -27,7 +27,6 @@ pub(crate) struct Exceeded {
 }
 
 impl Exceeded {
-    /// The limit, if the error is about one.
     pub(super) fn of(error: &io::Error) -> Option<Self> {
         error.get_ref()?.downcast_ref().copied()
     }
@@ -41,7 +40,6 @@ impl fmt::Display for Exceeded {
 
 impl std::error::Error for Exceeded {}
 
-/// The error for the limit of this rule.
 pub(super) fn exceeded(rule: Rule, row: Option<u32>) -> io::Error {
     io::Error::other(Exceeded { rule, row })
 }
@@ -76,14 +74,12 @@ impl<R: Seek> Seek for Metered<'_, R> {
     }
 }
 
-/// The size of a sheet so far.
 #[derive(Debug, Default)]
 pub(super) struct SheetSize {
     cells: usize,
 }
 
 impl SheetSize {
-    /// Adds the row with this number.
     pub(super) fn add(&mut self, row: u32, cells: usize, bytes: usize) -> io::Result<()> {
         check_row(row, cells, bytes)?;
         self.cells += cells;

@@ -26,23 +26,18 @@ use super::report::Rule;
 pub(crate) use budget::Budget;
 pub use sheets::{Conversion, Isolation, convert_workbook, isolate_workbooks};
 
-/// A file as it was received.
 #[derive(Debug, Clone)]
 pub struct SourceFile<'a> {
     /// The file name, for the report. A year in it is only a hint.
     pub name: &'a str,
-    /// Where the bytes are.
     pub content: Content<'a>,
     /// The collection year, if the sender states it.
     pub year: Option<CollectionYear>,
 }
 
-/// The bytes of a file.
 #[derive(Debug, Clone)]
 pub enum Content<'a> {
-    /// In memory.
     Bytes(Cow<'a, [u8]>),
-    /// On disk.
     File(PathBuf),
 }
 
@@ -73,9 +68,6 @@ impl Content<'_> {
     }
 
     /// The size in bytes; for a zip file an estimate of its unpacked size.
-    ///
-    /// # Errors
-    /// If the file does not exist.
     pub(crate) fn len(&self) -> io::Result<u64> {
         let mut input = self.open()?;
         Ok(zipped::content_size(&mut *input)?.max(input.seek(SeekFrom::End(0))?))
@@ -102,7 +94,6 @@ impl Input for Cursor<&[u8]> {
     }
 }
 
-/// The type of a file, detected from its first bytes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Empty,

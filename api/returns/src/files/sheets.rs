@@ -23,7 +23,6 @@ pub type Isolation = fn(workbook: File, rows: File) -> io::Result<Conversion>;
 
 static ISOLATION: OnceLock<Isolation> = OnceLock::new();
 
-/// How the process that converts a workbook ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Conversion {
     /// The rows are written, or the reason why there are none.
@@ -32,7 +31,6 @@ pub enum Conversion {
     LimitReached,
 }
 
-/// A line of the temporary file.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) enum Line {
     /// A sheet with this name begins.
@@ -45,7 +43,6 @@ pub(super) enum Line {
     Refused(String, Option<u32>),
 }
 
-/// Writes the temporary file.
 pub(super) struct Lines<'f> {
     out: BufWriter<&'f File>,
     line: Vec<u8>,

@@ -16,7 +16,6 @@ use super::{ods, zipped};
 use crate::cells;
 use crate::report::Rule;
 
-/// The supported workbook formats.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Format {
     Xls,

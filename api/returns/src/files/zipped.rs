@@ -72,7 +72,6 @@ pub(super) fn content_size(input: &mut dyn Input) -> io::Result<u64> {
     Ok(sizes(&mut archive).into_iter().map(size).fold(0, u64::saturating_add))
 }
 
-/// Opens an archive, or returns the rule by which it is rejected.
 fn open(input: &mut dyn Input) -> io::Result<Result<ZipArchive<&mut dyn Input>, Rule>> {
     let mut start = Vec::new();
     input.rewind()?;

@@ -11,7 +11,6 @@ use crate::heading::{self, Heading};
 use crate::report::{Action, Issue, Rule};
 use crate::survey::Survey;
 
-/// The rows of one sheet.
 pub(crate) struct SheetIntake<'b, 'a> {
     intake: &'b mut Intake<'a>,
     name: String,

@@ -10,7 +10,6 @@ use permanence_core::care::{
 use super::after;
 use super::chance::Chance;
 
-/// An invented child.
 #[derive(Debug, Clone)]
 pub(super) struct Life {
     pub(super) reference: String,
@@ -104,7 +103,6 @@ impl Life {
         }
     }
 
-    /// The legal status changes.
     pub(super) fn law(&mut self, day: NaiveDate, status: LegalStatus) {
         let Some((_, placement, provider)) = self.last() else {
             return;
@@ -114,7 +112,6 @@ impl Life {
         }
     }
 
-    /// The child moves to another carer.
     pub(super) fn moves(&mut self, day: NaiveDate, placement: Placement, chance: &mut Chance) {
         let Some((status, _, _)) = self.last() else {
             return;
@@ -154,12 +151,10 @@ impl Life {
         }
     }
 
-    /// The child leaves care.
     pub(super) fn leaves(&mut self, day: NaiveDate, reason: EndReason) {
         self.close(day, reason, None);
     }
 
-    /// Records the decision that the child should be placed for adoption.
     pub(super) fn decide_on_adoption(&mut self, day: NaiveDate, reversed_on: Option<NaiveDate>) {
         self.adoption_decisions.push(AdoptionDecision {
             decided_on: day,
@@ -216,7 +211,6 @@ impl Life {
         self.first_day_of(|episode| episode.placement == Some(Placement::AdoptiveOrder))
     }
 
-    /// The second review, if it was held.
     pub(super) fn second_review(&self) -> Option<NaiveDate> {
         self.reviews.get(1).copied()
     }

@@ -22,7 +22,6 @@ use chance::Chance;
 pub use stories::Story;
 pub use well_run::{Delay, OverdueChild, WellRun, well_run};
 
-/// What to generate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Wanted {
     /// The same seed generates the same children.
@@ -51,23 +50,17 @@ impl Wanted {
     }
 }
 
-/// A file of an invented return.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct InventedFile {
-    /// Its name.
     pub name: String,
-    /// Its text.
     pub text: String,
-    /// Its collection year.
     pub year: CollectionYear,
 }
 
 /// The story of a child, known before any rule is evaluated.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Planted {
-    /// The child's reference.
     pub child: String,
-    /// What happens.
     pub story: Story,
     /// The day on which the story's time limit starts.
     pub began_on: NaiveDate,
@@ -78,16 +71,12 @@ pub struct Planted {
 /// Facts about a child that a return cannot contain, by their names in snake case.
 #[derive(Debug, Clone, PartialEq)]
 pub struct OtherFacts {
-    /// The child's reference.
     pub child: String,
-    /// The facts.
     pub facts: Map<String, Value>,
 }
 
-/// An invented council.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Invented {
-    /// The files of all years.
     pub files: Vec<InventedFile>,
     /// Every child in care on the day, with its story, including the children without a delay.
     pub planted: Vec<Planted>,
@@ -95,7 +84,6 @@ pub struct Invented {
     pub facts: Vec<OtherFacts>,
 }
 
-/// Generates a council.
 #[must_use]
 pub fn invent(wanted: &Wanted) -> Invented {
     let mut chance = Chance::new(wanted.seed);
@@ -135,12 +123,10 @@ fn reference(seed: u64, number: u32) -> String {
     format!("{mixed:07}")
 }
 
-/// The day this many days before another.
 fn before(day: NaiveDate, days: u64) -> NaiveDate {
     day.checked_sub_days(Days::new(days)).unwrap_or(day)
 }
 
-/// The day this many days after another.
 fn after(day: NaiveDate, days: u64) -> NaiveDate {
     day.checked_add_days(Days::new(days)).unwrap_or(day)
 }

@@ -9,7 +9,6 @@ use permanence_core::care::{CodedValue, CollectionYear, Episode, PlacementGroup}
 use super::life::Life;
 use super::{InventedFile, Wanted};
 
-/// Writes the files of every year.
 pub(super) fn write(lives: &[Life], wanted: &Wanted) -> Vec<InventedFile> {
     let first = CollectionYear::holding(wanted.covered_from()).first_year();
     let last = CollectionYear::holding(wanted.as_of).first_year();

@@ -19,10 +19,8 @@ macro_rules! stories {
         pub enum Story { $($(#[$doc])* $name,)+ }
 
         impl Story {
-            /// All stories.
             pub const ALL: &'static [Self] = &[$(Self::$name,)+];
 
-            /// The code of the story.
             #[must_use]
             pub const fn code(self) -> &'static str {
                 match self { $(Self::$name => $code,)+ }
@@ -104,7 +102,6 @@ pub(super) fn in_care(children: u32) -> Vec<Story> {
     stories
 }
 
-/// A generated story.
 pub(super) struct Told {
     pub(super) life: Life,
     pub(super) began_on: NaiveDate,
@@ -112,7 +109,6 @@ pub(super) struct Told {
     pub(super) facts: Map<String, Value>,
 }
 
-/// Generates the story of a child in care.
 pub(super) fn tell(story: Story, reference: String, wanted: &Wanted, chance: &mut Chance) -> Told {
     let mut teller = Teller {
         reference,

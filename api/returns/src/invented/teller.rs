@@ -8,7 +8,6 @@ use super::chance::Chance;
 use super::life::Life;
 use super::{after, before};
 
-/// The story that is being generated.
 pub(super) struct Teller<'a> {
     pub(super) reference: String,
     pub(super) as_of: NaiveDate,

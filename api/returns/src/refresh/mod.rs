@@ -22,12 +22,9 @@ use crate::format::Table;
 use crate::merge::Child;
 use crate::report::{Action, Issue, Rule};
 
-/// What all children of an import share.
 #[derive(Debug, Clone)]
 pub struct Refresh {
-    /// The coverage of the earlier imports.
     pub earlier: Coverage,
-    /// The coverage with this import.
     pub after: Coverage,
     pub(crate) deliveries: Deliveries,
     /// Tables with refused rows whose child is not known.
@@ -35,7 +32,6 @@ pub struct Refresh {
     pub(crate) confirmed: bool,
 }
 
-/// The refresh of one child.
 #[derive(Debug)]
 pub struct Merging<'a> {
     refresh: &'a Refresh,

@@ -23,7 +23,6 @@ pub const fn is_unusual(lost: usize, of: usize) -> bool {
     lost >= 2 && lost * 20 > of
 }
 
-/// The result of a trial.
 #[derive(Debug, Clone, Default)]
 pub struct Holds {
     /// Tables that wait for a confirmation, with the reason.
@@ -60,7 +59,6 @@ struct Balance {
 }
 
 impl Trial {
-    /// Starts the comparison.
     #[must_use]
     pub fn new(refresh: Refresh, today: NaiveDate) -> Self {
         Self { refresh, today, tables: BTreeMap::new(), losses: BTreeMap::new() }

@@ -10,7 +10,6 @@ use crate::cells::{is_reference, reference_key};
 use crate::dates::{Order, Written};
 use crate::spool::hash;
 
-/// The ids of one import.
 #[derive(Debug, Default)]
 pub(crate) struct Ids {
     /// Dates of birth from cases and other sources, by the hash of the reference.
@@ -21,7 +20,6 @@ pub(crate) struct Ids {
     owners: HashMap<String, Option<String>>,
 }
 
-/// One of the two ids.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Id {
     Person,
@@ -29,7 +27,6 @@ pub(crate) enum Id {
 }
 
 impl Ids {
-    /// Adds a child of another source, or a case.
     pub(crate) fn add_known(&mut self, reference: &str, born: Written) {
         let known = self.known.entry(hash(&reference_key(reference))).or_insert(born);
         if days(born).next().is_some() {
@@ -37,7 +34,6 @@ impl Ids {
         }
     }
 
-    /// Adds a row of `ssd_person`.
     pub(crate) fn add_person(&mut self, id: &str, legacy: &str, born: Written) {
         self.people.insert(reference_key(id), (legacy.to_owned(), born));
         if is_reference(legacy) {

@@ -146,7 +146,6 @@ impl<'a> Panel<'a> {
         Ok(self.examples.into_inner())
     }
 
-    /// The day at this distance from today.
     fn day(&self, days: i64) -> NaiveDate {
         let distance = TimeDelta::try_days(days).unwrap_or_default();
         self.as_of.checked_add_signed(distance).unwrap_or(self.as_of)
@@ -232,7 +231,6 @@ impl<'a> Panel<'a> {
         (0..count).map_while(|_| self.spare()).collect()
     }
 
-    /// The first entries of a list.
     async fn page(&self, path: &str) -> Result<Vec<Value>, Failure> {
         let mark = if path.contains('?') { '&' } else { '?' };
         let mut page = self.remote.get(&format!("{}/{path}{mark}limit=200", self.base)).await?;

@@ -38,7 +38,6 @@ const FURTHER: Column = ("Further reasons", |_, row| text(&further(row).join(" "
 const KNOWN_TO: Column =
     ("Data up to", |_, row| row.main.known_to.or(row.child.situation.known_to).into());
 
-/// The sheets of the workbook.
 pub(super) fn all(report: &Report) -> Vec<Sheet> {
     let soon = [REASON, DUE, STEP, OWNER, BASIS, CLAUSES, FURTHER, KNOWN_TO];
     vec![
@@ -120,7 +119,6 @@ fn missing(report: &Report) -> Sheet {
     }
 }
 
-/// A row for each missing fact of each child.
 fn missing_by_child(report: &Report) -> Sheet {
     let table =
         |rows: &[Row<'_>]| children(report, "Missing data by child", rows, &[REASON, DUE, CLAUSES]);

@@ -104,7 +104,6 @@ pub(super) async fn advance_head(
     Err(StoreError::Corrupt("the head of an audit chain cannot be created"))
 }
 
-/// The hash before the first event.
 pub(crate) const GENESIS: [u8; 32] = [0; 32];
 
 columns! {

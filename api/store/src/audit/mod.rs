@@ -31,7 +31,6 @@ pub fn audit_record_in_txn(tx: &mut Tx, event: Event) {
     tx.recorded.push(Recorded::One(Box::new(event)));
 }
 
-/// Collects the events of changed records; does nothing if there are none.
 pub fn audit_record_changes_in_txn(tx: &mut Tx, changes: CaseChanges) {
     if !changes.records.is_empty() {
         tx.recorded.push(Recorded::Together(changes));

@@ -43,18 +43,14 @@ const LOG_TARGET: &str = "permanence_api::audit::read_journal";
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct CaseRead {
-    /// Time of the read.
     pub at: DateTime<Utc>,
-    /// The caller's id.
     pub actor: String,
-    /// The caller's role that permitted it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub role: Option<String>,
     /// Operation id of the API.
     pub operation: String,
     /// Cases in the response.
     pub cases: Vec<CaseId>,
-    /// Id of the request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub request_id: Option<String>,
 }
@@ -63,7 +59,6 @@ pub struct CaseRead {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ReadKind {
-    /// It read the cases.
     #[default]
     Case,
     /// It was refused the cases, or an operation.
@@ -72,7 +67,6 @@ pub enum ReadKind {
     AuditLog,
 }
 
-/// A line of a journal.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Line<R = CaseRead> {
     #[serde(flatten)]
@@ -116,20 +110,12 @@ enum Then {
 
 impl ReadJournal {
     /// Opens the journals in `folder`, and creates the folder if necessary.
-    ///
-    /// # Errors
-    ///
-    /// If the folder cannot be created.
     pub fn open(folder: &Path) -> Result<Self, StoreError> {
         std::fs::create_dir_all(folder)?;
         Ok(Self { folder: folder.to_owned(), journals: Mutex::default() })
     }
 
     /// Checks that reads can be recorded.
-    ///
-    /// # Errors
-    ///
-    /// If the folder cannot be created or a file cannot be written.
     pub fn check(&self) -> Result<(), StoreError> {
         std::fs::create_dir_all(&self.folder)?;
         let file = self.folder.join(format!("{}.check", std::process::id()));
@@ -138,10 +124,6 @@ impl ReadJournal {
     }
 
     /// Records a read. The response must not be sent before this succeeds.
-    ///
-    /// # Errors
-    ///
-    /// If the line cannot be written completely.
     pub fn record(&self, council: &CouncilCode, read: &CaseRead) -> Result<(), StoreError> {
         self.record_as(council, ReadKind::Case, read)
     }

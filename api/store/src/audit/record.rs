@@ -14,62 +14,44 @@ pub struct Actor {
     pub role: Option<String>,
 }
 
-/// An event to append.
 #[derive(Debug, Clone)]
 pub struct Event {
-    /// The council whose chain it is added to.
     pub council: CouncilCode,
-    /// Time of the event.
     pub occurred_at: DateTime<Utc>,
-    /// The caller who triggered it.
     pub actor: Actor,
     /// Operation id of the API, such as `createCase`.
     pub operation: String,
     /// Type of the record, such as `case` or `booking`.
     pub subject_kind: &'static str,
-    /// Id of the record.
     pub subject_id: Option<AnyId>,
     /// Version of the record after the event.
     pub subject_version: Option<i64>,
-    /// The related case.
     pub case_id: Option<CaseId>,
     /// The complete record after the event; `None` for reads.
     pub after_document: Option<serde_json::Value>,
-    /// Reason given by the caller.
     pub why: Option<String>,
-    /// Id of the request.
     pub request_id: Option<String>,
 }
 
 /// Changes made to the records of one case at the same time: one event for each record, stored in one row.
 #[derive(Debug, Clone)]
 pub struct CaseChanges {
-    /// The council whose chain they are added to.
     pub council: CouncilCode,
-    /// Time of the event.
     pub occurred_at: DateTime<Utc>,
-    /// The caller who triggered it.
     pub actor: Actor,
-    /// Operation id of the API.
     pub operation: String,
-    /// The case.
     pub case_id: CaseId,
-    /// Reason given by the caller.
     pub why: Option<String>,
-    /// Id of the request.
     pub request_id: Option<String>,
-    /// The import that made the changes.
     pub import_id: Option<ImportId>,
     /// The changed records; at least one.
     pub records: Vec<ChangedRecord>,
 }
 
-/// A record after a change.
 #[derive(Debug, Clone)]
 pub struct ChangedRecord {
     /// Type of the record, such as `case` or `care_event`.
     pub kind: &'static str,
-    /// Id.
     pub id: AnyId,
     /// Its version after the change.
     pub version: i64,
@@ -82,33 +64,23 @@ pub struct ChangedRecord {
 pub struct AuditEvent {
     /// Position in the chain, starting at 1.
     pub seq: i64,
-    /// Id.
     pub id: AuditEventId,
-    /// Time of the event.
     pub occurred_at: DateTime<Utc>,
-    /// The caller who triggered it.
     pub actor: Actor,
-    /// Operation id of the API.
     pub operation: String,
-    /// Type of the record.
     pub subject_kind: String,
-    /// Id of the record.
     pub subject_id: Option<AnyId>,
     /// Version of the record after the event.
     pub subject_version: Option<i64>,
-    /// The related case.
     pub case_id: Option<CaseId>,
     /// The record after the event, as JSON.
     pub document: Option<String>,
-    /// Reason given by the caller.
     pub why: Option<String>,
-    /// Id of the request.
     pub request_id: Option<String>,
     /// Hash over the event and the previous hash.
     pub hash: Vec<u8>,
 }
 
-/// The head of a hash chain.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AuditHead {
     /// Position of the last event.
@@ -120,9 +92,7 @@ pub struct AuditHead {
 /// A change to a record of a case.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CaseEvent {
-    /// The import that made or undid the change.
     pub import_id: Option<ImportId>,
-    /// The change.
     pub event: AuditEvent,
 }
 
@@ -131,13 +101,10 @@ pub struct CaseEvent {
 pub struct AuditFilter {
     /// Only events of this record.
     pub subject: Option<(String, AnyId)>,
-    /// Only refused attempts.
     pub refused_only: bool,
     /// Only events of this case and its records.
     pub case_id: Option<CaseId>,
-    /// Only events of this caller.
     pub actor: Option<String>,
-    /// Only these operations.
     pub operations: Vec<String>,
     /// Exclude reads: only events with a document.
     pub changes_only: bool,

@@ -61,7 +61,6 @@ struct Named {
 }
 
 impl AuditRow {
-    /// Builds the row of a single event.
     pub(crate) fn of(event: Event, seq: i64, prev_hash: Vec<u8>) -> Result<Self, StoreError> {
         let document =
             event.after_document.map(|document| serde_json::to_string(&document)).transpose()?;

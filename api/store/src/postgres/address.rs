@@ -27,7 +27,6 @@ pub(super) enum TlsMode {
 /// The authorities that may sign the certificate of the server.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Roots {
-    /// Those that the operating system trusts.
     System,
     /// Those in a PEM file.
     File(PathBuf),

@@ -17,7 +17,6 @@ use crate::StoreError;
 
 const LOG_TARGET: &str = "permanence_api::store::postgres::connect";
 
-/// Maximum time to open a connection, including encryption and the password.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// Limits the duration of a statement, because a statement that hangs delays all reads behind it.
 pub(super) const STATEMENT_TIMEOUT: Duration = Duration::from_secs(30);
@@ -32,7 +31,6 @@ const UNACKNOWLEDGED: Duration = Duration::from_secs(20);
 /// A server of ours that stops in the middle of a transaction must not keep its locks.
 const IDLE_IN_TRANSACTION: Duration = Duration::from_secs(30);
 
-/// Opens connections to one database.
 pub(crate) struct Connector {
     config: Config,
     mode: TlsMode,
@@ -42,7 +40,6 @@ pub(crate) struct Connector {
     warned: AtomicBool,
 }
 
-/// Why a connection could not be opened.
 #[derive(Debug)]
 pub(crate) struct NotConnected {
     /// The reason with a hint, without the URL.
@@ -63,7 +60,6 @@ impl From<tokio_postgres::Error> for NotConnected {
     }
 }
 
-/// What a connection is for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Purpose {
     /// Requests and jobs, with limits for each statement.
@@ -73,11 +69,6 @@ pub(crate) enum Purpose {
 }
 
 impl Connector {
-    /// Parses a URL.
-    ///
-    /// # Errors
-    ///
-    /// If it is invalid, or a file that it names cannot be read.
     pub(crate) fn new(url: &str, purpose: Purpose) -> Result<Self, StoreError> {
         let Address { mut config, mode, roots, is_remote } = Address::parse(url)?;
         config
@@ -93,10 +84,6 @@ impl Connector {
     }
 
     /// Opens a connection. Its driver runs on the current runtime.
-    ///
-    /// # Errors
-    ///
-    /// The reason with a hint.
     pub(crate) async fn open(&self) -> Result<PgConn, NotConnected> {
         in_time(async {
             let Session { client, closed, driver } = self.connect().await?;
@@ -162,7 +149,6 @@ impl Connector {
     }
 }
 
-/// A new connection, before its settings.
 struct Session {
     client: Client,
     closed: Arc<AtomicBool>,

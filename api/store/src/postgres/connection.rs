@@ -11,7 +11,6 @@ use tokio::task::AbortHandle;
 
 use crate::error::is_deadlock;
 
-/// A connection and whether its driver has ended.
 pub struct PgConn {
     inner: AsyncPgConnection,
     closed: Arc<AtomicBool>,
@@ -63,10 +62,6 @@ impl PgConn {
     /// Notes what the error of a statement means for its transaction, and returns the answer.
     ///
     /// A use case may turn the error into one of its own, so its result does not tell whether it should run again.
-    ///
-    /// # Errors
-    ///
-    /// The error of the statement.
     #[inline]
     pub fn noted<T>(&self, answer: QueryResult<T>) -> QueryResult<T> {
         if let Err(fault) = &answer {
@@ -109,7 +104,6 @@ impl PgConn {
         self.sent.load(Ordering::Relaxed)
     }
 
-    /// Runs statements without parameters.
     pub(crate) async fn batch(&self, sql: &str) -> QueryResult<()> {
         let answer = self.diesel().batch_execute(sql).await;
         self.noted(answer)

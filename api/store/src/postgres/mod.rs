@@ -57,7 +57,6 @@ const PAUSES: [Duration; 4] = [
     Duration::from_millis(150),
 ];
 
-/// All connections of a store.
 pub(crate) struct PgPool {
     connector: Connector,
     readers: Readers,

@@ -11,7 +11,6 @@ use super::PgConn;
 /// Maximum number of slow reads of a thread that keep a connection for themselves.
 const SLOW: usize = 4;
 
-/// The read connections of all threads.
 #[derive(Default)]
 pub(super) struct Readers(Mutex<HashMap<ThreadId, Reader>>);
 
@@ -36,7 +35,6 @@ impl Readers {
         self.of_this_thread(|reader| Arc::clone(&reader.opening))
     }
 
-    /// Replaces the connection of this thread.
     pub(super) fn replace(&self, opened: Arc<PgConn>) {
         self.of_this_thread(|reader| reader.current = Some(opened));
     }

@@ -8,7 +8,6 @@ use std::io::ErrorKind;
 use rustls::{CertificateError, Error as TlsError};
 use tokio_postgres::error::{DbError, SqlState};
 
-/// The text for a server that does not answer in time.
 pub(super) const UNANSWERED: &str = "network: the server does not answer. Check the host in `database.url`, and firewalls on the way";
 
 /// The driver's text if the server has no encryption.

@@ -28,10 +28,6 @@ pub(super) struct Tls {
 
 impl Tls {
     /// Prepares connections with the checks of this mode.
-    ///
-    /// # Errors
-    ///
-    /// If the file of trusted authorities cannot be used.
     pub(super) fn new(mode: TlsMode, roots: Option<&Roots>) -> Result<Self, StoreError> {
         let provider = Arc::new(aws_lc_rs::default_provider());
         let trusted = match mode {
@@ -56,7 +52,6 @@ impl Tls {
         Self { inner: self.inner.clone(), encrypted: Arc::default() }
     }
 
-    /// Whether the connection was encrypted.
     pub(super) fn encrypted(&self) -> bool {
         self.encrypted.load(Ordering::Acquire)
     }

@@ -16,7 +16,6 @@ use crate::error::{is_access_failure, is_damage, is_storage_failure};
 const PRAGMAS: &str = "PRAGMA busy_timeout = 5000; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON; \
     PRAGMA mmap_size = 268435456; PRAGMA cache_size = -20000; PRAGMA journal_mode = WAL;";
 
-/// A connection, and the first fault of the file that it has met.
 pub struct SqliteConn {
     inner: Box<SqliteConnection>,
     fault: Option<(Fault, StoreError)>,
@@ -33,7 +32,6 @@ pub(super) enum Fault {
     Disk,
 }
 
-/// Opens a connection to the file.
 pub(crate) fn connect(path: &Path) -> Result<SqliteConn, StoreError> {
     let text = path
         .to_str()
@@ -47,10 +45,6 @@ impl SqliteConn {
     /// Notes what the error of a statement shows about the file, and returns the answer.
     ///
     /// A use case may turn the error into one of its own, so the pool cannot see it in the result.
-    ///
-    /// # Errors
-    ///
-    /// The error of the statement.
     #[inline]
     pub fn noted<T>(&mut self, answer: QueryResult<T>) -> QueryResult<T> {
         if let Err(fault) = &answer {

@@ -31,7 +31,6 @@ const WRITE_CHECK_EVERY: Duration = Duration::from_secs(5);
 const DAMAGED: &str =
     "SQLite reports that the database file is damaged; stop the server and restore a backup";
 
-/// All connections to one file.
 pub(crate) struct SqlitePool {
     path: PathBuf,
     file: FileId,

@@ -31,10 +31,8 @@ pub(super) const IN_USE: &str = "PRAGMA user_version = 1";
 /// Finds it.
 const IS_RESTORED: &str = "(SELECT user_version = 2 FROM pragma_user_version)";
 
-/// Maximum number of writes in one transaction.
 const MAX_TOGETHER: usize = 32;
 
-/// How long a write takes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Size {
     /// Short enough that others can wait for it in the same transaction.

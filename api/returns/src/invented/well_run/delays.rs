@@ -16,7 +16,6 @@ macro_rules! delays {
         pub enum Delay { $($(#[$doc])* $name,)+ }
 
         impl Delay {
-            /// The code of the delay.
             #[must_use]
             pub const fn code(self) -> &'static str {
                 match self { $(Self::$name => $code,)+ }

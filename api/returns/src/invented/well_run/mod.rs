@@ -29,7 +29,6 @@ pub struct WellRun {
 /// A child for whom a time limit ran out before the files were drawn.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct OverdueChild {
-    /// The child's reference.
     pub reference: String,
     /// The time limit. Others may have run out as a result.
     pub delay: Delay,

@@ -18,7 +18,6 @@ const SUPPORTED: &str = "Supported living in the community";
 /// The greatest age of a child in care, in days: some weeks short of 18 years.
 const MAX_AGE: u64 = 6_520;
 
-/// Generates the history of one child.
 pub(super) struct Path {
     pub(super) reference: String,
     /// The last day of the history.

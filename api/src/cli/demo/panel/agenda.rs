@@ -94,7 +94,6 @@ impl Panel<'_> {
         Ok(())
     }
 
-    /// Books a case as the council's policy allows it.
     pub(super) async fn book(
         &self,
         case: &str,
