@@ -16,6 +16,7 @@ pub mod facts;
 pub mod ids;
 pub mod life_cycle;
 pub mod mechanism;
+pub mod option;
 pub mod panel;
 pub mod rejection;
 pub mod rulebook;
@@ -30,4 +31,5 @@ pub use evaluation::{
 };
 pub use evaluator::{CodedRules, EvaluationError, NoCodedRules, evaluate, evaluate_clause};
 pub use facts::{FactError, FactValue, Facts};
+pub use option::PermanenceOption;
 pub use rulebook::{PolicyDocument, Rulebook};

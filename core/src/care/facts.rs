@@ -22,6 +22,7 @@ pub use told::{CareFact, CareFacts, CareValue, ReviewOn};
 use super::CareHistory;
 use super::codes::{LegalStatus, PlacementGroup, Provider};
 use super::spells::Standing;
+use crate::option::PermanenceOption;
 
 /// The facts of a history as of a day.
 #[must_use]
@@ -56,9 +57,7 @@ fn in_care(facts: &mut CareFacts, standing: &Standing<'_>) {
         CareValue::Answer(true),
         standing.current().map(|episode| &episode.source),
     );
-    for name in
-        ["adoption_order_on", "special_guardianship_order_on", "child_arrangements_order_on"]
-    {
+    for name in PermanenceOption::order_facts() {
         facts.none(name);
     }
     if let Some(start) = standing.care() {
@@ -144,14 +143,8 @@ fn out_of_care(facts: &mut CareFacts, standing: &Standing<'_>) {
     facts.none("placement_type");
     facts.none("placement_started_on");
     facts.none("placement_order_on");
-    for (name, made) in [
-        ("adoption_order_on", end.is_adoption()),
-        ("special_guardianship_order_on", end.is_special_guardianship()),
-        ("child_arrangements_order_on", end == super::EndReason::ChildArrangementsOrder),
-    ] {
-        if made {
-            facts.set(name, CareValue::Day(ended_on), source);
-        }
+    if let Some(name) = PermanenceOption::ordered_at(end).and_then(PermanenceOption::order_fact) {
+        facts.set(name, CareValue::Day(ended_on), source);
     }
 }
 
@@ -174,7 +167,8 @@ fn adoption_decision(
                 CareValue::Day(decision.decided_on),
                 Some(&decision.source),
             );
-            facts.set("option", CareValue::Code("adoption"), Some(&decision.source));
+            let option = CareValue::Code(PermanenceOption::ADOPTION.code());
+            facts.set("option", option, Some(&decision.source));
             let care = standing.care();
             if care.is_some_and(|care| care.may_be_earlier || care.on <= decision.decided_on) {
                 facts.set("has_permanence_plan", CareValue::Answer(true), Some(&decision.source));

@@ -3,6 +3,8 @@
 
 use std::fmt::Display;
 
+use crate::option::PermanenceOption;
+
 macro_rules! names {
     ($($(#[$doc:meta])* $group:ident: $($constant:ident = $name:literal,)*;)*) => {$(
         $(#[doc = concat!("`", $name, "`")] pub const $constant: &str = $name;)*
@@ -188,7 +190,7 @@ pub fn heard_by(panel: impl Display) -> [String; 3] {
 /// The facts with the day on which an assessment of this kind was completed.
 pub fn assessed_on(kind: &str) -> Vec<String> {
     let mut names = vec![format!("{kind}_completed_on"), format!("{kind}_assessment_completed_on")];
-    if kind == "special_guardianship" {
+    if PermanenceOption::new(kind) == PermanenceOption::SPECIAL_GUARDIANSHIP {
         names.push(ASSESSMENT_COMPLETED_ON.to_owned());
     }
     names

@@ -1,6 +1,7 @@
 //! List 10: children whom the council decided to place for adoption.
 
-use super::words::ORDERS;
+use permanence_core::PermanenceOption;
+
 use super::{born, happened, left};
 use crate::records::{Cell, Cells};
 use crate::report::Rule;
@@ -43,12 +44,11 @@ pub(crate) fn adoption(cells: &mut Cells<'_>) -> Option<Facts> {
     }
     facts.since(Some(decided), "shobpa_decision", true);
     facts.day("shobpa_decision_on", decided);
-    facts.since(Some(decided), "option", "adoption");
+    facts.since(Some(decided), "option", PermanenceOption::ADOPTION.code());
     facts.since(Some(decided), "has_permanence_plan", true);
-    let [adoption_order, ..] = ORDERS;
     let ordered = cells.day_or_none(ORDERED, Rule::ListDateInvalid);
     if let Some(day) = happened(cells, ORDERED, ordered) {
-        left(&mut facts, day, Some(adoption_order));
+        left(&mut facts, day, PermanenceOption::ADOPTION.order_fact());
         return Some(facts);
     }
     facts.days(DEPENDENTS, cells);

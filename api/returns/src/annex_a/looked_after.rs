@@ -1,10 +1,11 @@
 //! List 8: looked-after children.
 
 use chrono::NaiveDate;
+use permanence_core::PermanenceOption;
 use permanence_core::care::{LegalStatus, PlacementGroup, provider_type};
 use serde_json::{Value, json};
 
-use super::words::{self, Ending, ORDERS};
+use super::words::{self, Ending};
 use super::{born, happened, left};
 use crate::records::{Cell, Cells};
 use crate::report::{Action, Rule};
@@ -79,7 +80,7 @@ pub(crate) fn looked_after(cells: &mut Cells<'_>) -> Option<Facts> {
     }
     facts.since(Some(started), "looked_after", true);
     facts.day("became_looked_after_on", started);
-    facts.none(Some(started), &ORDERS);
+    facts.none(Some(started), &PermanenceOption::order_facts());
     legal_status(&mut facts, status, started, cells);
     placement(&mut facts, started, cells);
     review(&mut facts, started, cells);

@@ -2,6 +2,7 @@
 
 use std::sync::OnceLock;
 
+use permanence_core::PermanenceOption;
 use permanence_core::care::{
     CodedValue, EndReason, LegalStatus, Placement, PlacementGroup, Provider,
 };
@@ -51,10 +52,6 @@ pub(super) enum Ending {
     NotStated,
 }
 
-/// Orders that end a period of care, by the names of their facts.
-pub(super) const ORDERS: [&str; 3] =
-    ["adoption_order_on", "special_guardianship_order_on", "child_arrangements_order_on"];
-
 pub(crate) fn legal_status(text: &str) -> Option<LegalStatus> {
     code(text).or_else(|| LegalStatus::parse(&entry(text, &words().legal_status)?.is).ok())
 }
@@ -94,14 +91,9 @@ fn group(name: &str) -> Option<PlacementGroup> {
 
 pub(super) fn ending(text: &str) -> Ending {
     if let Some(reason) = code::<EndReason>(text) {
-        let [adoption, guardianship, arrangements] = ORDERS;
-        return match reason {
-            EndReason::NextEpisode => Ending::NextEpisode,
-            EndReason::ChildArrangementsOrder => Ending::Order(arrangements),
-            _ if reason.is_adoption() => Ending::Order(adoption),
-            _ if reason.is_special_guardianship() => Ending::Order(guardianship),
-            _ => Ending::Other,
-        };
+        let order = PermanenceOption::ordered_at(reason).and_then(PermanenceOption::order_fact);
+        let otherwise = if reason.ends_care() { Ending::Other } else { Ending::NextEpisode };
+        return order.map_or(otherwise, Ending::Order);
     }
     let found = entry(text, &words().reason_ceased).map_or("", |entry| &entry.is);
     match found {
@@ -110,7 +102,7 @@ pub(super) fn ending(text: &str) -> Ending {
         "" => return Ending::NotStated,
         _ => {}
     }
-    let order = ORDERS.into_iter().find(|order| *order == found);
+    let order = PermanenceOption::order_facts().into_iter().find(|order| *order == found);
     order.map_or(Ending::Other, Ending::Order)
 }
 

@@ -1,5 +1,6 @@
 //! Reads the steps to adoption or another order, and the care plan.
 
+use permanence_core::PermanenceOption;
 use permanence_core::care::AdoptionDecision;
 use serde_json::{Map, Value};
 
@@ -20,24 +21,24 @@ pub(crate) const DAYS: Dependents = &[
     ("PERM_PLACED_FOR_ADOPTION_DATE", &["placed_for_adoption_on"]),
 ];
 
-/// The words for each order, with the fact that it sets.
-const ORDERS: [(&str, &str); 3] = [
-    ("adoption", "adoption_order_on"),
-    ("guardianship", "special_guardianship_order_on"),
-    ("arrangements", "child_arrangements_order_on"),
+/// The words for each order, with the option that it grants.
+const ORDERS: [(&str, PermanenceOption<'static>); 3] = [
+    ("adoption", PermanenceOption::ADOPTION),
+    ("guardianship", PermanenceOption::SPECIAL_GUARDIANSHIP),
+    ("arrangements", PermanenceOption::CHILD_ARRANGEMENTS),
 ];
 
 /// The codes of the care plan, with the option that each stands for.
-const PLANS: [(&str, &str); 9] = [
-    ("REMAINSUP", "return_home"),
-    ("RETURN1M", "return_home"),
-    ("RETURN6M", "return_home"),
-    ("RETURNEV", "return_home"),
-    ("LTRELFR", "family_and_friends"),
-    ("LTFOST18", "permanent_fostering"),
-    ("RESPLMT", "residential"),
-    ("SUPPLIV", "supported_independent_living"),
-    ("ADOPTION", "adoption"),
+const PLANS: [(&str, PermanenceOption<'static>); 9] = [
+    ("REMAINSUP", PermanenceOption::RETURN_HOME),
+    ("RETURN1M", PermanenceOption::RETURN_HOME),
+    ("RETURN6M", PermanenceOption::RETURN_HOME),
+    ("RETURNEV", PermanenceOption::RETURN_HOME),
+    ("LTRELFR", PermanenceOption::FAMILY_AND_FRIENDS),
+    ("LTFOST18", PermanenceOption::PERMANENT_FOSTERING),
+    ("RESPLMT", PermanenceOption::RESIDENTIAL),
+    ("SUPPLIV", PermanenceOption::SUPPORTED_INDEPENDENT_LIVING),
+    ("ADOPTION", PermanenceOption::ADOPTION),
 ];
 
 /// The decision to place for adoption becomes a record. The dates after it become facts, unless the decision was
@@ -59,7 +60,7 @@ pub(crate) fn permanence(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
     let ordered = cells.day_or_none("PERM_PERMANENCE_ORDER_DATE", Rule::ListDateInvalid);
     let order = cells.text(ORDER).to_ascii_lowercase();
     let order = ORDERS.iter().find(|(word, _)| order.contains(word));
-    if let (Some(day), Some((_, name))) = (ordered, order) {
+    if let (Some(day), Some(name)) = (ordered, order.and_then(|(_, option)| option.order_fact())) {
         facts.day(name, day);
     }
     let Some(decided_on) = decided.value() else {
@@ -103,7 +104,7 @@ pub(crate) fn care_plan(cells: &mut Cells<'_>) -> Option<Facts> {
     };
     let is_ticked = |code: &str| plans.get(code).is_some_and(is_ticked);
     let chosen = PLANS.iter().filter(|(code, _)| is_ticked(code));
-    let mut options: Vec<&str> = chosen.map(|(_, option)| *option).collect();
+    let mut options: Vec<&str> = chosen.map(|(_, option)| option.code()).collect();
     options.dedup();
     if !options.is_empty() {
         facts.since(Some(started), "has_permanence_plan", true);
