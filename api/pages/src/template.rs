@@ -14,8 +14,8 @@ use super::model::{Block, Run, Text};
 const LINE_BREAK: char = '\u{e000}';
 
 /// Limits of a template, so that filling it takes neither long nor much memory.
-const MOST_STEPS: u64 = 50_000;
-const LONGEST: usize = 50_000;
+const MAX_STEPS: u64 = 50_000;
+const MAX_BYTES: usize = 50_000;
 
 /// Words with which a statement can begin.
 const STATEMENTS: [&str; 6] = ["if", "elif", "else", "endif", "for", "endfor"];
@@ -37,7 +37,7 @@ pub struct TemplateError {
 pub fn fill(template: &str, values: &serde_json::Value) -> Result<Vec<Block>, TemplateError> {
     check_tags(template)?;
     let mut environment = Environment::empty();
-    environment.set_fuel(Some(MOST_STEPS));
+    environment.set_fuel(Some(MAX_STEPS));
     environment.set_undefined_behavior(UndefinedBehavior::Strict);
     environment.set_auto_escape_callback(|_| AutoEscape::None);
     environment.set_formatter(write_value);
@@ -54,7 +54,7 @@ fn check_tags(template: &str) -> Result<(), TemplateError> {
         let before = template.get(..at).unwrap_or_default();
         Err(TemplateError { line: Some(before.matches('\n').count() + 1), message: message.into() })
     };
-    if template.len() > LONGEST {
+    if template.len() > MAX_BYTES {
         return fault(0, "The template is too long.");
     }
     let mut at = 0;

@@ -6,7 +6,7 @@ use super::cells::MERGED;
 use super::format::{Format, Table};
 
 /// How many rows may come before a heading.
-pub(super) const ROWS_ABOVE: usize = 50;
+pub(super) const MAX_ROWS_ABOVE: usize = 50;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Heading {
@@ -26,7 +26,7 @@ pub(super) struct Heading {
 const YEARS: [&str; 6] =
     ["YEAR", "COLLECTION_YEAR", "RETURN_YEAR", "SUBMISSION_YEAR", "FINANCIAL_YEAR", "YEAR_END"];
 
-const NAME_LENGTH: usize = 100;
+const MAX_NAME_CHARACTERS: usize = 100;
 
 pub(super) fn read<T: AsRef<str>>(cells: &[T]) -> Option<Heading> {
     let format = Format::get();
@@ -51,7 +51,7 @@ pub(super) fn read<T: AsRef<str>>(cells: &[T]) -> Option<Heading> {
         if known.is_none() && YEARS.contains(&name.as_str()) {
             heading.year = heading.year.or(Some(place));
         } else if known.is_none() && !name.is_empty() {
-            heading.unknown.push(name.chars().take(NAME_LENGTH).collect());
+            heading.unknown.push(name.chars().take(MAX_NAME_CHARACTERS).collect());
         }
     }
     Some(heading)

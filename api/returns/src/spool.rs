@@ -9,9 +9,9 @@ use std::io::{self, Read as _, Seek as _, SeekFrom, Write as _};
 use std::path::{Path, PathBuf};
 
 const BYTES_PER_PART: u64 = 1 << 20;
-const MOST_PARTS: u64 = 256;
+const MAX_PARTS: u64 = 256;
 /// How many bytes of a part are kept in memory before they are written to disk.
-const IN_MEMORY: usize = 64 << 10;
+const MAX_BYTES_IN_MEMORY: usize = 64 << 10;
 
 /// Rows, distributed over parts by child.
 pub(super) struct Spool {
@@ -38,7 +38,7 @@ struct Part {
 
 impl Part {
     fn add(&mut self, line: &[u8], folder: &Path) -> io::Result<()> {
-        if self.gathered.len() + line.len() > IN_MEMORY {
+        if self.gathered.len() + line.len() > MAX_BYTES_IN_MEMORY {
             let file = match &mut self.file {
                 Some(file) => file,
                 None => self.file.insert(tempfile::tempfile_in(folder)?),
@@ -74,7 +74,7 @@ pub(super) struct StoredRow<'a> {
 impl Spool {
     /// Creates a spool for files of this total size in bytes. Rows that do not fit into memory are stored in `folder`.
     pub(super) fn new(bytes: u64, folder: &Path) -> Self {
-        let count = (bytes / BYTES_PER_PART + 1).min(MOST_PARTS);
+        let count = (bytes / BYTES_PER_PART + 1).min(MAX_PARTS);
         Self {
             folder: folder.to_owned(),
             parts: (0..count).map(|_| Part::default()).collect(),
@@ -265,7 +265,7 @@ mod tests {
         }
         let mut numbers = Vec::new();
         while let Some(block) = queue.next_block().unwrap() {
-            assert!(block.len() <= IN_MEMORY);
+            assert!(block.len() <= MAX_BYTES_IN_MEMORY);
             numbers.extend(rows(&block).unwrap().iter().map(|row| row.number));
         }
         assert!(numbers.into_iter().eq(0..1_000));

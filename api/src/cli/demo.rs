@@ -26,7 +26,7 @@ use crate::store::{StoreError, migrations};
 /// Number of children for a council whose policy does not state its usual number.
 const CHILDREN: u32 = 150;
 /// Validity of the token in seconds.
-const TOKEN_LIVES: i64 = 8 * 3600;
+const TOKEN_LIFETIME_SECONDS: i64 = 8 * 3600;
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -194,7 +194,7 @@ fn token(key_file: &Path, audience: &str, councils: &[Council]) -> Result<String
         teams: &[],
         audience,
         from: now,
-        until: now + TOKEN_LIVES,
+        until: now + TOKEN_LIFETIME_SECONDS,
     };
     Ok(DevelopmentKey::open(key_file)?.mint(&minted)?)
 }

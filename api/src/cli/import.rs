@@ -14,7 +14,7 @@ use super::remote::{Content, FileToSend, Remote};
 use crate::imports::summary::{Summary, counted, place};
 
 /// Maximum number of issues printed; the others are only counted.
-const SHOWN: usize = 20;
+const MAX_SHOWN: usize = 20;
 
 /// Exit status of an incomplete import.
 pub(super) const INCOMPLETE: u8 = 3;
@@ -123,7 +123,7 @@ impl Lines {
         self.rows += usize::from(is("severity", "error") && not_used);
         self.held += usize::from(is("action", "held_back"));
         // An issue about a whole file or import explains many others, so it is always shown.
-        if self.shown.len() < SHOWN
+        if self.shown.len() < MAX_SHOWN
             || is("action", "file_not_used")
             || is("rule", Rule::ManyAbsent.id())
         {

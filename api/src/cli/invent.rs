@@ -18,7 +18,7 @@ use crate::demo::{Wanted, invent};
 use crate::plugins::Council;
 
 /// Number of children generated at a time.
-const AT_A_TIME: u32 = 1_000;
+const BATCH_SIZE: u32 = 1_000;
 
 /// The largest council whose files are written. They are generated in memory.
 const MAX_IN_COUNCIL: u32 = 100_000;
@@ -61,7 +61,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
     let mut left = options.children;
     let mut seed = options.seed;
     while left > 0 {
-        let wanted = Wanted { seed, ..Wanted::new(left.clamp(24, AT_A_TIME), as_of) };
+        let wanted = Wanted { seed, ..Wanted::new(left.clamp(24, BATCH_SIZE), as_of) };
         let children = facts(&wanted)?;
         if children.is_empty() {
             return Err("no children were generated".into());

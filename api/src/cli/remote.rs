@@ -13,7 +13,7 @@ use super::Failure;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(300);
 const UPLOAD_TIMEOUT: Duration = Duration::from_secs(12 * 3600);
 /// Interval between two requests for the progress of an import.
-const ASK_EVERY: Duration = Duration::from_millis(250);
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 #[derive(Debug, Clone)]
 pub struct Remote {
@@ -139,7 +139,7 @@ impl Remote {
                         .unwrap_or("The import failed.");
                     return Err(why.into());
                 }
-                _ => tokio::time::sleep(ASK_EVERY).await,
+                _ => tokio::time::sleep(POLL_INTERVAL).await,
             }
             import = self.get(&format!("{path}/{id}")).await?;
         }

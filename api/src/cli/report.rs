@@ -22,7 +22,7 @@ use crate::imports::record::ImportIssue;
 use crate::imports::summary::{counted, place};
 
 /// Maximum number of problems printed; the workbook has all.
-const SHOWN: usize = 5;
+const MAX_SHOWN: usize = 5;
 /// Age of the data in days from which readers are warned.
 const STALE_AFTER: i64 = 14;
 
@@ -165,9 +165,9 @@ fn first_problems(problems: &[Problem]) -> Vec<String> {
             issue.message
         )
     };
-    let more = problems.len().saturating_sub(SHOWN);
+    let more = problems.len().saturating_sub(MAX_SHOWN);
     let more = (more > 0).then(|| format!("  and {more} more, which a report as .xlsx lists."));
-    problems.iter().take(SHOWN).map(line).chain(more).collect()
+    problems.iter().take(MAX_SHOWN).map(line).chain(more).collect()
 }
 
 fn output(text: &str) -> Result<Output, &'static str> {

@@ -13,7 +13,11 @@ pub struct Period {
 
 impl Period {
     /// Maximum number of days between the first and the last day of a period: 40 years.
-    pub const LONGEST_DAYS: i64 = 14_610;
+    pub const MAX_DAYS: i64 = 14_610;
+
+    /// The released name of [`Self::MAX_DAYS`].
+    #[doc(hidden)]
+    pub const LONGEST_DAYS: i64 = Self::MAX_DAYS;
 
     /// A period, unless it ends before it starts or is [too long](Self::is_too_long).
     pub fn new(from: NaiveDate, to: NaiveDate) -> Option<Self> {
@@ -23,7 +27,7 @@ impl Period {
 
     /// Whether it exceeds the maximum length for a question; a child's whole time in care is far shorter.
     pub fn is_too_long(&self) -> bool {
-        (self.to - self.from).num_days() > Self::LONGEST_DAYS
+        (self.to - self.from).num_days() > Self::MAX_DAYS
     }
 
     /// The whole calendar year.

@@ -4,10 +4,10 @@ use super::Dictionary;
 use crate::code::FactName;
 
 /// Minimum similarity: names below it are unrelated.
-const LEAST: f64 = 0.65;
+const MIN_SIMILARITY: f64 = 0.65;
 
 /// Maximum length of a name; a longer text is not a misspelt name.
-const LONGEST: usize = 80;
+const MAX_NAME_BYTES: usize = 80;
 
 impl Dictionary {
     /// The fact whose name, or one of whose older names, is most similar to an unknown name.
@@ -24,14 +24,14 @@ pub(super) fn closest<'a, T>(
     unknown: &str,
     known: impl IntoIterator<Item = (&'a FactName, T)>,
 ) -> Option<T> {
-    if unknown.len() > LONGEST {
+    if unknown.len() > MAX_NAME_BYTES {
         return None;
     }
     let unknown = Words::of(unknown);
     let mut best: Option<(f64, T)> = None;
     for (name, of) in known {
         let alike = unknown.alike(&Words::of(name.as_str()));
-        if alike >= best.as_ref().map_or(LEAST, |(known, _)| known + f64::EPSILON) {
+        if alike >= best.as_ref().map_or(MIN_SIMILARITY, |(known, _)| known + f64::EPSILON) {
             best = Some((alike, of));
         }
     }
@@ -66,7 +66,7 @@ impl Words {
 
     /// Similarity from 0 (nothing in common) to 1 (the same words, in any order).
     fn alike(&self, other: &Self) -> f64 {
-        alike(&self.written, &other.written, LEAST).max(self.words_in_common(other))
+        alike(&self.written, &other.written, MIN_SIMILARITY).max(self.words_in_common(other))
     }
 
     /// The share of words that both have, allowing for a different letter.

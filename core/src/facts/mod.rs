@@ -72,7 +72,7 @@ impl Facts {
     }
 
     /// Reads the facts of a question as of a day. The period of the question may not be longer than
-    /// [`Period::LONGEST_DAYS`](crate::calendar::Period::LONGEST_DAYS), because an answer lists every week or sitting
+    /// [`Period::MAX_DAYS`](crate::calendar::Period::MAX_DAYS), because an answer lists every week or sitting
     /// in it.
     pub fn read_asked(
         members: &serde_json::Map<String, Value>,

@@ -18,13 +18,13 @@ use super::{Dictionary, FactError, FactType, FactValue, Facts, OlderForms};
 use crate::calendar::london;
 use crate::code::{Code, FactName};
 
-const LONGEST_TEXT: usize = 4_000;
-const LONGEST_LIST: usize = 1_000;
+const MAX_TEXT_CHARACTERS: usize = 4_000;
+const MAX_LIST_ENTRIES: usize = 1_000;
 const UNKNOWN: &str = "unknown_fact";
 
 /// Maximum number of suggestions for the unknown names of one question, because each name is compared with the whole
 /// dictionary.
-const SUGGESTIONS: u8 = 10;
+const MAX_SUGGESTIONS: u8 = 10;
 
 pub(super) fn facts(
     members: &Map<String, Value>,
@@ -34,7 +34,7 @@ pub(super) fn facts(
     match &read {
         // Suggestions are only computed if there are errors to report.
         Err(errors) if errors.iter().any(|error| error.code == UNKNOWN) => {
-            self::read(members, dictionary, SUGGESTIONS)
+            self::read(members, dictionary, MAX_SUGGESTIONS)
         }
         _ => read,
     }
@@ -210,8 +210,8 @@ impl<'a> Reader<'a> {
     }
 
     fn text(&mut self, at: &At<'_>, text: &str) -> Option<FactValue> {
-        if text.chars().count() > LONGEST_TEXT {
-            self.refuse(at, "too_long", format!("at most {LONGEST_TEXT} characters"));
+        if text.chars().count() > MAX_TEXT_CHARACTERS {
+            self.refuse(at, "too_long", format!("at most {MAX_TEXT_CHARACTERS} characters"));
             return None;
         }
         Some(FactValue::Text(text.to_owned()))
@@ -264,8 +264,8 @@ impl<'a> Reader<'a> {
         let Some(values) = value.as_array() else {
             return self.wrong(at, "a list");
         };
-        if values.len() > LONGEST_LIST {
-            self.refuse(at, "too_long", format!("at most {LONGEST_LIST} entries"));
+        if values.len() > MAX_LIST_ENTRIES {
+            self.refuse(at, "too_long", format!("at most {MAX_LIST_ENTRIES} entries"));
             return None;
         }
         let mut items = Vec::with_capacity(values.len());

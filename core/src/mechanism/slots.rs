@@ -38,7 +38,7 @@ const SLOT_ENDS_AT: &str = "slot_ends_at";
 const ITEM_STATUS: &str = "item_status";
 
 /// Maximum number of slots in one session.
-const MOST: i64 = 48;
+const MAX_SLOTS: i64 = 48;
 
 fn time(value: &FactValue) -> Option<NaiveTime> {
     match value {
@@ -86,7 +86,7 @@ impl Works for Slots {
             return;
         };
         if let Some(start) = context.facts().get(self.start.as_str()).and_then(time) {
-            let cases = context.size(&self.cases).unwrap_or(1).clamp(0, MOST);
+            let cases = context.size(&self.cases).unwrap_or(1).clamp(0, MAX_SLOTS);
             let slots: Vec<Value> = (0..cases)
                 .map(|index| {
                     let from = start + TimeDelta::minutes(minutes * index);

@@ -11,7 +11,7 @@ use permanence_plugin::cases::Case;
 use serde_json::Value;
 
 /// The longest allowed schema, in bytes. Schemas that repeat the code lists for each fact would be ten times as long.
-const LONGEST: usize = 16_000;
+const MAX_SCHEMA_BYTES: usize = 16_000;
 
 /// The folders of the councils, next to this crate.
 fn councils() -> Vec<PathBuf> {
@@ -34,7 +34,11 @@ fn every_worked_case_fits_the_schema_of_its_clause() {
             let schema = schemas.entry(key).or_insert_with(|| {
                 let schema = edition.dictionary().schema(&named);
                 let length = schema.to_string().len();
-                assert!(length < LONGEST, "the schema of {} has {length} bytes", case.clause);
+                assert!(
+                    length < MAX_SCHEMA_BYTES,
+                    "the schema of {} has {length} bytes",
+                    case.clause
+                );
                 jsonschema::options().should_validate_formats(true).build(&schema).unwrap()
             });
             let question = Value::Object(read.only(&named).to_json());

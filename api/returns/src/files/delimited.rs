@@ -13,7 +13,7 @@ use crate::intake::{Intake, Next};
 use crate::report::Rule;
 
 /// How many bytes of a file are read to detect the separator.
-const LOOKED_AT: u64 = 64 << 10;
+const MAX_SAMPLE_BYTES: u64 = 64 << 10;
 
 const SEPARATORS: [u8; 4] = [b',', b';', b'\t', b'|'];
 
@@ -79,14 +79,14 @@ fn separator(mut input: &mut dyn Input, encoding: &'static Encoding) -> io::Resu
     let whole = text::Lines::new(text::decoded(&mut input, encoding));
     // A character that is cut off by the limit is ignored: it cannot be part of a heading.
     let mut bytes = Vec::new();
-    whole.take(LOOKED_AT).read_to_end(&mut bytes)?;
+    whole.take(MAX_SAMPLE_BYTES).read_to_end(&mut bytes)?;
     start.push_str(&String::from_utf8_lossy(&bytes));
     input.seek(SeekFrom::Start(0))?;
     let stated = start.lines().next().and_then(stated_separator);
     let columns = |separator: u8| {
         reader(start.as_bytes(), separator)
             .records()
-            .take(heading::ROWS_ABOVE)
+            .take(heading::MAX_ROWS_ABOVE)
             .filter_map(Result::ok)
             .filter_map(|row| heading::read(&row.iter().collect::<Vec<_>>()))
             .map(|heading| heading.columns.iter().flatten().count())

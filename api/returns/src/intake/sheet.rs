@@ -54,7 +54,7 @@ impl<'b, 'a> SheetIntake<'b, 'a> {
         }
         let Some(heading) = &self.heading else {
             self.rows += 1;
-            if self.above.len() < heading::ROWS_ABOVE {
+            if self.above.len() < heading::MAX_ROWS_ABOVE {
                 let row: Vec<String> = cells.map(str::to_owned).collect();
                 match heading::read(&row) {
                     Some(heading) => return Ok(self.begin(heading, number)),

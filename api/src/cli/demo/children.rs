@@ -14,9 +14,9 @@ use crate::cli::remote::{Content, FileToSend, Remote};
 use crate::demo::{Wanted, well_run};
 
 /// Number of concurrent requests.
-const AT_A_TIME: usize = 8;
+const MAX_CONCURRENT_REQUESTS: usize = 8;
 /// Number of rows printed for each council.
-const SHOWN: usize = 3;
+const MAX_SHOWN: usize = 3;
 
 // The two lengths have no common factor, so every pair occurs before one is repeated.
 const GIVEN_NAMES: [&str; 23] = [
@@ -70,7 +70,7 @@ pub(super) async fn fill(
             let named = remote.attempt(Method::PATCH, path, &body).await?;
             named.ok_or_else(|| Failure::from("the service refused the name of an invented child"))
         })
-        .buffer_unordered(AT_A_TIME)
+        .buffer_unordered(MAX_CONCURRENT_REQUESTS)
         .try_for_each(|_| {
             bar.inc(1);
             std::future::ready(Ok(()))
@@ -87,7 +87,7 @@ pub(super) async fn print_overdue(
     out: &mut impl Write,
 ) -> Result<(), Failure> {
     let page = remote
-        .get(&format!("/v1/councils/{}/overdue-children?limit={SHOWN}", council.code))
+        .get(&format!("/v1/councils/{}/overdue-children?limit={MAX_SHOWN}", council.code))
         .await?;
     let [overdue, checked, soon] =
         ["/overdue", "/checked", "/dueSoon"].map(|it| at(at(&page, "/summary"), it));

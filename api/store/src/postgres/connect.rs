@@ -27,9 +27,9 @@ const KEEPALIVE_IDLE: Duration = Duration::from_secs(4);
 const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(2);
 const KEEPALIVE_RETRIES: u32 = 3;
 /// Not shorter, because a busy program may leave what it received unread for a while.
-const UNACKNOWLEDGED: Duration = Duration::from_secs(20);
+const TCP_USER_TIMEOUT: Duration = Duration::from_secs(20);
 /// A server of ours that stops in the middle of a transaction must not keep its locks.
-const IDLE_IN_TRANSACTION: Duration = Duration::from_secs(30);
+const IDLE_IN_TRANSACTION_TIMEOUT: Duration = Duration::from_secs(30);
 
 pub(crate) struct Connector {
     config: Config,
@@ -73,7 +73,7 @@ impl Connector {
         let Address { mut config, mode, roots, is_remote } = Address::parse(url)?;
         config
             .connect_timeout(CONNECT_TIMEOUT)
-            .tcp_user_timeout(UNACKNOWLEDGED)
+            .tcp_user_timeout(TCP_USER_TIMEOUT)
             .keepalives(true)
             .keepalives_idle(KEEPALIVE_IDLE)
             .keepalives_interval(KEEPALIVE_INTERVAL)
@@ -199,13 +199,16 @@ fn settings(purpose: Purpose) -> String {
         ("tcp_keepalives_idle", KEEPALIVE_IDLE.as_secs().to_string()),
         ("tcp_keepalives_interval", KEEPALIVE_INTERVAL.as_secs().to_string()),
         ("tcp_keepalives_count", KEEPALIVE_RETRIES.to_string()),
-        ("tcp_user_timeout", UNACKNOWLEDGED.as_millis().to_string()),
+        ("tcp_user_timeout", TCP_USER_TIMEOUT.as_millis().to_string()),
     ];
     settings.extend(match purpose {
         Purpose::Work => [
             ("statement_timeout", STATEMENT_TIMEOUT.as_millis().to_string()),
             ("lock_timeout", LOCK_TIMEOUT.as_millis().to_string()),
-            ("idle_in_transaction_session_timeout", IDLE_IN_TRANSACTION.as_millis().to_string()),
+            (
+                "idle_in_transaction_session_timeout",
+                IDLE_IN_TRANSACTION_TIMEOUT.as_millis().to_string(),
+            ),
         ],
         Purpose::Migration => [
             ("statement_timeout", "0".to_owned()),

@@ -13,11 +13,11 @@ use crate::conn::on;
 use crate::{StoreError, Tx};
 
 /// A connection outlives no failover, and a restore takes longer than this. So a busy connection need not ask for each write.
-const ASK_EVERY: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// Records a recovery before the first write after it. The transaction must have just begun, and is open again afterwards.
 pub(super) async fn check_in_txn(tx: &mut Tx, writer: &PgConn) -> Result<(), StoreError> {
-    if writer.continuous_at().is_some_and(|at| at.elapsed() < ASK_EVERY) {
+    if writer.continuous_at().is_some_and(|at| at.elapsed() < POLL_INTERVAL) {
         return Ok(());
     }
     let is_claimed: bool = on!(tx, get_result(diesel::select(sql::<Bool>("claim_recovery()"))))?;

@@ -42,7 +42,7 @@ const LOG_TARGET: &str = "permanence_api::store::postgres";
 /// Begins a transaction. A server's or a role's default must not change what the queries see.
 const BEGIN: &str = "BEGIN ISOLATION LEVEL READ COMMITTED";
 /// Maximum number of concurrent transactions.
-const WRITERS: usize = 16;
+const MAX_WRITERS: usize = 16;
 /// Maximum time to wait until one of them has ended.
 const WRITER_TIMEOUT: Duration = Duration::from_secs(10);
 /// Maximum time to begin a transaction on an idle connection. It has nothing to wait for.
@@ -73,7 +73,7 @@ impl PgPool {
             connector: Connector::new(url, Purpose::Work)?,
             readers: Readers::default(),
             writers: Mutex::default(),
-            permits: Semaphore::new(WRITERS),
+            permits: Semaphore::new(MAX_WRITERS),
             turns: Mutex::default(),
             failures: Failures::default(),
             asked: AsyncMutex::default(),

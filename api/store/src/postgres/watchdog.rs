@@ -19,13 +19,13 @@ const LOG_TARGET: &str = "permanence_api::store::postgres::attention";
 /// Work that takes longer is a reason to ask whether the server still answers.
 const CHECK_AFTER: Duration = Duration::from_secs(2);
 /// Maximum time for the answer, including a new connection.
-const ANSWER: Duration = Duration::from_secs(3);
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(3);
 /// Maximum time for the answer on an idle connection, before a new one is opened.
-const IDLE_ANSWER: Duration = Duration::from_millis(500);
+const IDLE_ANSWER_TIMEOUT: Duration = Duration::from_millis(500);
 /// A timer that fires later than this shows that its thread was busy.
-const LATE: Duration = Duration::from_secs(1);
+const MAX_TIMER_DELAY: Duration = Duration::from_secs(1);
 /// After this time without a new statement the connection itself has failed, although the server works.
-const SILENCE: Duration = STATEMENT_TIMEOUT.saturating_add(Duration::from_secs(5));
+const SILENCE_TIMEOUT: Duration = STATEMENT_TIMEOUT.saturating_add(Duration::from_secs(5));
 
 pub(super) const SILENT: &str = "network: the server has stopped answering";
 
@@ -69,7 +69,7 @@ impl PgPool {
             if sent != conn.sent() {
                 (sent, since) = (conn.sent(), Instant::now());
             }
-            if !answers || since.elapsed() > SILENCE {
+            if !answers || since.elapsed() > SILENCE_TIMEOUT {
                 conn.abandon();
                 return Err(StoreError::unavailable(SILENT).into());
             }
@@ -85,7 +85,7 @@ impl PgPool {
         if let Ok(answer) = timeout(CHECK_AFTER, self.read(Box::new(select))).await {
             return typed(answer);
         }
-        match timeout(ANSWER, self.ask()).await {
+        match timeout(ANSWER_TIMEOUT, self.ask()).await {
             Ok(answer) => Ok(answer?),
             Err(_) => Err(StoreError::unavailable(SILENT)),
         }
@@ -99,12 +99,12 @@ impl PgPool {
             return answers;
         }
         let asked = Instant::now();
-        let answers = match timeout(ANSWER, self.ask()).await {
+        let answers = match timeout(ANSWER_TIMEOUT, self.ask()).await {
             Ok(Ok(())) => true,
             // A refusal is an answer too.
             Ok(Err(refusal)) => refusal.is_answer,
             // If this thread was busy itself, it has not looked for the answer.
-            Err(_) => asked.elapsed() > ANSWER + LATE,
+            Err(_) => asked.elapsed() > ANSWER_TIMEOUT + MAX_TIMER_DELAY,
         };
         *last = Some((Instant::now(), answers));
         if !answers {
@@ -117,7 +117,7 @@ impl PgPool {
 
     async fn ask(&self) -> Result<(), NotConnected> {
         if let Some(idle) = self.idle() {
-            if let Ok(Ok(())) = timeout(IDLE_ANSWER, idle.batch("SELECT 1")).await {
+            if let Ok(Ok(())) = timeout(IDLE_ANSWER_TIMEOUT, idle.batch("SELECT 1")).await {
                 self.give_back(idle);
                 return Ok(());
             }

@@ -23,7 +23,7 @@ pub(in crate::facts) fn fault(
         code: "too_long",
         message: format!(
             "the period must end at most {} days after its first day",
-            Period::LONGEST_DAYS
+            Period::MAX_DAYS
         ),
     })
 }
