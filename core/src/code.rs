@@ -145,6 +145,11 @@ name!(
 );
 
 impl FactName {
+    /// The valid names among these texts.
+    pub(crate) fn all<'a>(texts: impl IntoIterator<Item = &'a str>) -> impl Iterator<Item = Self> {
+        texts.into_iter().filter_map(|text| Self::new(text).ok())
+    }
+
     /// The name as written in JSON: `panel_date` is `panelDate`.
     pub fn camel(&self) -> String {
         camel(&self.0)

@@ -9,6 +9,7 @@ use std::sync::OnceLock;
 
 use chrono::{Datelike, Days, NaiveDate, Weekday};
 
+use super::pattern::last_weekday;
 use super::proclaimed;
 
 /// Years whose bank holidays are computed once and cached, because every deadline in working days checks them day by
@@ -89,8 +90,8 @@ fn usual(year: i32) -> Vec<NaiveDate> {
         days.extend(easter.checked_add_days(Days::new(1)));
     }
     days.extend(NaiveDate::from_weekday_of_month_opt(year, 5, Weekday::Mon, 1));
-    days.extend(last_monday(year, 5));
-    days.extend(last_monday(year, 8));
+    days.extend(last_weekday(year, 5, Weekday::Mon));
+    days.extend(last_weekday(year, 8, Weekday::Mon));
     if let Some(christmas) = NaiveDate::from_ymd_opt(year, 12, 25) {
         let boxing = christmas.succ_opt().unwrap_or(christmas);
         // If Christmas Day falls on a weekend and Boxing Day does not, Boxing Day keeps its day and the substitute for
@@ -137,11 +138,6 @@ fn substitute(day: NaiveDate, taken: &[NaiveDate]) -> NaiveDate {
         }
     }
     moved
-}
-
-fn last_monday(year: i32, month: u32) -> Option<NaiveDate> {
-    NaiveDate::from_weekday_of_month_opt(year, month, Weekday::Mon, 5)
-        .or_else(|| NaiveDate::from_weekday_of_month_opt(year, month, Weekday::Mon, 4))
 }
 
 #[cfg(test)]

@@ -156,7 +156,7 @@ fn every(first: Option<NaiveDate>, days: u32, to: NaiveDate) -> Vec<NaiveDate> {
         .collect()
 }
 
-fn last_weekday(year: i32, month: u32, weekday: chrono::Weekday) -> Option<NaiveDate> {
+pub(super) fn last_weekday(year: i32, month: u32, weekday: chrono::Weekday) -> Option<NaiveDate> {
     NaiveDate::from_weekday_of_month_opt(year, month, weekday, 5)
         .or_else(|| NaiveDate::from_weekday_of_month_opt(year, month, weekday, 4))
 }

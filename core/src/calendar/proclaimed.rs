@@ -18,13 +18,11 @@ static NONE: Changes = Changes { added: BTreeSet::new(), removed: BTreeSet::new(
 
 /// How the calendar differs from the one that is built in.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
+#[serde(default, rename_all = "camelCase")]
 pub struct Changes {
     /// Days that are bank holidays.
-    #[serde(default)]
     pub added: BTreeSet<NaiveDate>,
     /// Days that are no longer bank holidays, because their bank holiday was moved.
-    #[serde(default)]
     pub removed: BTreeSet<NaiveDate>,
 }
 

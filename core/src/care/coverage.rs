@@ -12,23 +12,20 @@ use super::CollectionYear;
 
 /// The periods that the sources of a history cover. Without them nothing can be concluded from a missing record.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
+#[serde(default, rename_all = "camelCase")]
 pub struct Coverage {
     /// Collection years whose episodes were read.
-    #[serde(default)]
     pub episodes: Vec<CollectionYear>,
     /// Collection years whose reviews were read.
-    #[serde(default)]
     pub reviews: Vec<CollectionYear>,
     /// Collection years whose decisions on placing for adoption were read.
-    #[serde(default)]
     pub adoption_decisions: Vec<CollectionYear>,
     /// The last day for which the return of a year is known to be complete, if it was extracted before the year ended.
     /// A year without an entry is complete to 31 March.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub known_to: BTreeMap<CollectionYear, NaiveDate>,
     /// How new each imported table is, by its name and, for the return, its year.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub tables: BTreeMap<String, Delivery>,
 }
 

@@ -253,40 +253,31 @@ pub struct Stretch {
 
 /// Everything that is known about one child's care.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
+#[serde(default, rename_all = "camelCase")]
 pub struct CareHistory {
     /// Date of birth.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub date_of_birth: Option<NaiveDate>,
     /// Episodes, in the order of their first day.
-    #[serde(default)]
     pub episodes: Vec<Episode>,
     /// Statutory reviews, in order.
-    #[serde(default)]
     pub reviews: Vec<Review>,
     /// Decisions that the child should be placed for adoption, in order.
-    #[serde(default)]
     pub adoption_decisions: Vec<AdoptionDecision>,
     /// Adoptions.
-    #[serde(default)]
     pub adoptions: Vec<Adoption>,
     /// Permanence before the present time in care.
-    #[serde(default)]
     pub previous_permanence: Vec<PreviousPermanence>,
     /// Times missing from care or away without authority.
-    #[serde(default)]
     pub missing: Vec<Stretch>,
     /// Allocated social workers.
-    #[serde(default)]
     pub social_workers: Vec<Stretch>,
     /// Deprivation of liberty orders.
-    #[serde(default)]
     pub liberty_orders: Vec<Stretch>,
     /// Time as an unaccompanied child seeking asylum: the day it ended, when there was one.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub asylum_status_ends_on: Option<NaiveDate>,
     /// The periods that the sources cover.
-    #[serde(default)]
     pub coverage: Coverage,
 }
 

@@ -5,6 +5,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
+use super::Finding;
 use crate::code::{ClauseId, Code};
 
 /// Kind of follow-up.
@@ -87,6 +88,16 @@ impl FollowUp {
             to: Vec::new(),
             removes_from_list: false,
             details: Map::new(),
+        }
+    }
+
+    /// The follow-up that a finding asks for.
+    pub(crate) fn of_finding(kind: FollowUpKind, finding: &Finding) -> Self {
+        Self {
+            responsible_role: finding.responsible_role.clone(),
+            due_on: finding.due_on,
+            details: finding.evidence.clone(),
+            ..Self::new(kind, finding.code.clone(), finding.clauses.clone())
         }
     }
 

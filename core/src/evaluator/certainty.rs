@@ -59,7 +59,7 @@ fn was_raised(then: &Context<'_>, rule: &Rule, limit: &Limit, flag: &Finding) ->
         return true;
     }
     let mut earlier = ClauseAnswer::default();
-    rule.rule.answer(then, rule, &mut earlier);
+    rule.rule.works().answer(then, rule, &mut earlier);
     rule.unmet.iter().for_each(|unmet| unmet.raise(then, rule, &mut earlier));
     rule.when.as_ref().is_none_or(|when| when.holds(then))
         && (rule.rule.coded().is_some() || earlier.findings.iter().any(|it| it.code == flag.code))

@@ -52,12 +52,8 @@ fn named_by_findings(part: &Part<'_>) -> impl Iterator<Item = FollowUp> {
     let stated = part.creates.filter(|creates| creates.code.is_none());
     let kind = stated.map_or(FollowUpKind::Action, |creates| creates.kind);
     let findings = part.said.findings.iter();
-    findings.filter(|finding| finding.effect == Effect::CreateAction).map(move |finding| FollowUp {
-        responsible_role: finding.responsible_role.clone(),
-        due_on: finding.due_on,
-        details: finding.evidence.clone(),
-        ..FollowUp::new(kind, finding.code.clone(), finding.clauses.clone())
-    })
+    let creating = findings.filter(|finding| finding.effect == Effect::CreateAction);
+    creating.map(move |finding| FollowUp::of_finding(kind, finding))
 }
 
 /// The follow-up that a rule states, unless the result that it depends on is missing.

@@ -7,7 +7,7 @@ use chrono::NaiveDate;
 use serde_json::{Map, Value};
 
 use super::follow_ups::roles;
-use crate::code::{ClauseId, Code, FactName};
+use crate::code::{ClauseId, Code, FactName, snake};
 use crate::contract::Output;
 use crate::contract::code::{RATIFY, REMOVED_FROM_LIST as REMOVED};
 use crate::evaluation::{Answer, Capability, Effect, Finding, FollowUp, FollowUpKind, add};
@@ -56,12 +56,7 @@ fn of_finding(policy: &Policy, finding: &Finding) -> FollowUp {
         Some("distribution") => FollowUpKind::Distribution,
         _ => FollowUpKind::Action,
     };
-    FollowUp {
-        responsible_role: finding.responsible_role.clone(),
-        due_on: finding.due_on,
-        details: finding.evidence.clone(),
-        ..FollowUp::new(kind, finding.code.clone(), finding.clauses.clone())
-    }
+    FollowUp::of_finding(kind, finding)
 }
 
 /// Letters, records and distributions that an answer implies without a finding.
@@ -141,14 +136,7 @@ fn due(results: &Map<String, Value>) -> Option<NaiveDate> {
 /// The item that is due, from the name of its due date: `summaryDueOn` is about a `summary`.
 fn thing(results: &Map<String, Value>) -> Option<String> {
     let name = results.iter().find(|(name, value)| name.ends_with("DueOn") && value.is_string())?.0;
-    let mut snake = String::new();
-    for letter in name.strip_suffix("DueOn")?.chars() {
-        if letter.is_ascii_uppercase() {
-            snake.push('_');
-        }
-        snake.push(letter.to_ascii_lowercase());
-    }
-    Some(snake)
+    name.strip_suffix("DueOn").map(snake)
 }
 
 /// The target of the record, as stated by the clause.

@@ -10,7 +10,7 @@ use crate::rulebook::Rule;
 /// The answer of a rule whose condition does not hold.
 pub(super) fn not_applicable(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
-    rule.rule.not_applicable(&mut answer);
+    rule.rule.works().not_applicable(&mut answer);
     // A rule that does not apply rejects nothing; if a missing fact could make it apply, the result is unknown.
     if let Some(accepted @ Value::Bool(true)) = answer.results.get_mut("accepted")
         && rule.when.as_ref().is_some_and(|when| when.settled(context).is_none())
@@ -45,7 +45,7 @@ pub(super) fn answer(
             answer.results = given.results;
             answer.findings = given.findings;
         }
-        None => rule.rule.answer(context, rule, &mut answer),
+        None => rule.rule.works().answer(context, rule, &mut answer),
     }
     for (name, value) in &rule.states {
         answer.set(name, value.clone());

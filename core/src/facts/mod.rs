@@ -143,10 +143,7 @@ impl Facts {
 
     /// The code.
     pub fn code(&self, name: &str) -> Option<&Code> {
-        match self.get(name) {
-            Some(FactValue::Code(code)) => Some(code),
-            _ => None,
-        }
+        self.get(name)?.as_code()
     }
 
     /// Yes or no.
@@ -188,6 +185,21 @@ impl FactValue {
             Self::DateTime(moment) => Some(moment.date()),
             _ => None,
         }
+    }
+
+    /// The time of day of a time, or of a date and time.
+    pub(crate) fn as_time(&self) -> Option<NaiveTime> {
+        match self {
+            Self::Time(time) => Some(*time),
+            Self::DateTime(moment) => Some(moment.time()),
+            _ => None,
+        }
+    }
+
+    /// The day of the first member of a record that has one.
+    pub(crate) fn member_date(&self) -> Option<NaiveDate> {
+        let Self::Record(members) = self else { return None };
+        members.values().find_map(Self::as_date)
     }
 
     /// The code.

@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 use chrono::{Datelike, NaiveDate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 
 use super::{Context, Works, give, names};
 use crate::code::FactName;
@@ -35,13 +34,11 @@ pub struct AgeBand {
 
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
+#[serde(default, deny_unknown_fields)]
 pub struct Returns {
     /// The age; null if it is unknown.
-    #[serde(default)]
     pub age: Option<FactName>,
     /// Whether it lies in the band; null if it is unknown.
-    #[serde(default)]
     pub eligible: Option<FactName>,
 }
 
@@ -53,10 +50,6 @@ pub fn age_on(born: NaiveDate, day: NaiveDate) -> Option<i64> {
     (day >= born).then_some(i64::from(years))
 }
 
-fn fact(name: &str) -> Option<FactName> {
-    FactName::new(name).ok()
-}
-
 impl Works for AgeBand {
     fn answer(&self, context: &Context<'_>, _: &Rule, answer: &mut ClauseAnswer) {
         let day = self.on.as_ref().and_then(|fact| context.date(fact)).unwrap_or(context.as_of());
@@ -65,17 +58,16 @@ impl Works for AgeBand {
             .date("date_of_birth")
             .and_then(|born| age_on(born, day))
             .or_else(|| context.facts().integer("age"));
-        give(answer, self.returns.age.as_ref(), age.map_or(Value::Null, Value::from));
+        give(answer, &self.returns.age, age);
         let within = age.map(|age| {
             self.from.is_none_or(|from| age >= from) && self.to.is_none_or(|to| age <= to)
         });
-        give(answer, self.returns.eligible.as_ref(), within.map_or(Value::Null, Value::Bool));
+        give(answer, &self.returns.eligible, within);
     }
 
     fn facts(&self, into: &mut BTreeSet<FactName>) {
         into.extend(self.on.clone());
-        into.extend(fact("date_of_birth"));
-        into.extend(fact("age"));
+        into.extend(FactName::all(["date_of_birth", "age"]));
     }
 
     fn returns(&self) -> Vec<FactName> {

@@ -51,15 +51,11 @@ pub struct Checklist {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub flag: Option<Code>,
     /// The effect of the flag; `block` rejects the request.
-    #[serde(default = "flag")]
+    #[serde(default = "super::flag")]
     pub effect: Effect,
     /// Names of the results.
     #[serde(default)]
     pub returns: Returns,
-}
-
-fn flag() -> Effect {
-    Effect::Flag
 }
 
 /// Lists of entries by the code of a fact.
@@ -98,40 +94,29 @@ impl Waived {
 
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
+#[serde(default, deny_unknown_fields)]
 pub struct Returns {
     /// The missing entries.
-    #[serde(default)]
     pub missing: Option<FactName>,
     /// The first missing entry; null if there is none.
-    #[serde(default)]
     pub first_missing: Option<FactName>,
     /// Number of required entries that are present.
-    #[serde(default)]
     pub there: Option<FactName>,
     /// The roles responsible for missing entries, each once, in the order of these entries.
-    #[serde(default)]
     pub by: Option<FactName>,
     /// The missing entries of each of these roles.
-    #[serde(default)]
     pub missing_by: Option<FactName>,
     /// Whether no entry is missing.
-    #[serde(default)]
     pub complete: Option<FactName>,
     /// Whether an entry is missing.
-    #[serde(default)]
     pub incomplete: Option<FactName>,
     /// The required entries.
-    #[serde(default)]
     pub required: Option<FactName>,
     /// The optional entries that are missing.
-    #[serde(default)]
     pub optional_missing: Option<FactName>,
     /// Whether the request is accepted.
-    #[serde(default)]
     pub accepted: Option<FactName>,
     /// The error code if it is rejected.
-    #[serde(default)]
     pub error: Option<FactName>,
 }
 
@@ -196,31 +181,22 @@ impl Works for Checklist {
             .map(Item::name)
             .collect();
         let it = &self.returns;
-        give(answer, it.missing.as_ref(), missing.clone());
-        give(
-            answer,
-            it.first_missing.as_ref(),
-            missing.first().map_or(Value::Null, |name| name.clone().into()),
-        );
-        give(answer, it.there.as_ref(), wanted.len().saturating_sub(missing.len()));
+        give(answer, &it.missing, missing.clone());
+        give(answer, &it.first_missing, missing.first().cloned());
+        give(answer, &it.there, wanted.len().saturating_sub(missing.len()));
         let owed = by_author(&lacking);
         let authors: Vec<String> = owed.iter().map(|(role, _)| role.to_string()).collect();
-        give(answer, it.by.as_ref(), authors);
-        give(
-            answer,
-            it.missing_by.as_ref(),
-            owed.into_iter()
-                .map(|(role, items)| (role.to_string(), Value::from(items)))
-                .collect::<Map<_, _>>(),
-        );
-        give(answer, it.complete.as_ref(), missing.is_empty());
-        give(answer, it.incomplete.as_ref(), !missing.is_empty());
-        give(answer, it.required.as_ref(), names_of(&wanted));
-        give(answer, it.optional_missing.as_ref(), optional);
+        give(answer, &it.by, authors);
+        let owed = owed.into_iter().map(|(role, items)| (role.to_string(), Value::from(items)));
+        give(answer, &it.missing_by, owed.collect::<Map<_, _>>());
+        give(answer, &it.complete, missing.is_empty());
+        give(answer, &it.incomplete, !missing.is_empty());
+        give(answer, &it.required, names_of(&wanted));
+        give(answer, &it.optional_missing, optional);
         let refused = !missing.is_empty() && self.effect == Effect::Block;
-        give(answer, it.accepted.as_ref(), !refused);
+        give(answer, &it.accepted, !refused);
         let error = self.flag.as_ref().filter(|_| refused);
-        give(answer, it.error.as_ref(), error.map_or(Value::Null, |code| code.to_string().into()));
+        give(answer, &it.error, error.map(|code| code.as_str()));
         if let (false, Some(flag)) = (missing.is_empty(), &self.flag) {
             let vocabulary = context.policy().dictionary().vocabulary();
             let answers = self.answers();

@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 
 use super::{Context, Works, codes, give, names};
 use crate::code::{Code, FactName};
@@ -57,19 +56,15 @@ pub struct By {
 
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
+#[serde(default, deny_unknown_fields)]
 pub struct Returns {
     /// Whether the request is accepted.
-    #[serde(default)]
     pub accepted: Option<FactName>,
     /// The error code if it is rejected.
-    #[serde(default)]
     pub error: Option<FactName>,
     /// The allowed codes.
-    #[serde(default)]
     pub allowed: Option<FactName>,
     /// Whether the code is in the list.
-    #[serde(default)]
     pub in_list: Option<FactName>,
 }
 
@@ -84,15 +79,11 @@ impl Works for ClosedList {
         let wrong = lacking || given.iter().any(|code| !allowed.contains(code));
         let refused = wrong && self.effect == Effect::Block;
         let it = &self.returns;
-        give(answer, it.allowed.as_ref(), codes(allowed));
+        give(answer, &it.allowed, codes(allowed));
         if lacking || !given.is_empty() {
-            give(answer, it.in_list.as_ref(), !wrong);
-            give(answer, it.accepted.as_ref(), !refused);
-            give(
-                answer,
-                it.error.as_ref(),
-                if refused { self.error.to_string().into() } else { Value::Null },
-            );
+            give(answer, &it.in_list, !wrong);
+            give(answer, &it.accepted, !refused);
+            give(answer, &it.error, refused.then_some(self.error.as_str()));
         }
         if wrong {
             let vocabulary = context.policy().dictionary().vocabulary();

@@ -213,6 +213,11 @@ impl<'a> Context<'a> {
         finding
     }
 
+    /// A finding whose message is the label of its code, unless the rule has its own.
+    pub(crate) fn labelled(&self, rule: &Rule, code: &Code, effect: Effect) -> Finding {
+        self.finding(rule, code, effect, |label| format!("{label}."))
+    }
+
     /// Lists the unknown ones of these facts in a finding, which then cannot be certain.
     pub fn unsettled(&self, finding: &mut Finding, settled_by: &[FactName]) {
         let unknown = settled_by

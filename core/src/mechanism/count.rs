@@ -76,7 +76,7 @@ impl Works for Count {
 
     fn facts(&self, into: &mut BTreeSet<FactName>) {
         into.extend(self.also_in.iter().chain([&self.events]).cloned());
-        into.extend(Context::PERIOD.into_iter().filter_map(|name| FactName::new(name).ok()));
+        into.extend(FactName::all(Context::PERIOD));
     }
 
     fn returns(&self) -> Vec<FactName> {

@@ -110,8 +110,7 @@ impl Works for CreateActions {
             for (name, value) in &spec.with {
                 entry.insert(name.camel(), value.clone());
             }
-            let mut finding = context
-                .finding(rule, &spec.action, Effect::CreateAction, |label| format!("{label}."));
+            let mut finding = context.labelled(rule, &spec.action, Effect::CreateAction);
             finding.responsible_role = spec.responsible.clone();
             finding.due_on = due;
             finding.evidence =
@@ -119,11 +118,11 @@ impl Works for CreateActions {
             answer.findings.push(finding);
             list.push(Value::Object(entry));
         }
-        give(answer, self.returns.as_ref(), list);
+        give(answer, &self.returns, list);
     }
 
     fn not_applicable(&self, answer: &mut ClauseAnswer) {
-        give(answer, self.returns.as_ref(), Value::Array(Vec::new()));
+        give(answer, &self.returns, Value::Array(Vec::new()));
     }
 
     fn facts(&self, into: &mut BTreeSet<FactName>) {

@@ -54,28 +54,21 @@ pub struct CutOffRule {
 
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
+#[serde(default, deny_unknown_fields)]
 pub struct Returns {
     /// The deadline.
-    #[serde(default)]
     pub due_at: Option<FactName>,
     /// The weekday it falls on.
-    #[serde(default)]
     pub weekday: Option<FactName>,
     /// Whether that is a non-working day.
-    #[serde(default)]
     pub non_working_day: Option<FactName>,
     /// A recommended earlier time; returned only if the deadline is not on a working day.
-    #[serde(default)]
     pub advised_due_at: Option<FactName>,
     /// Whether the papers arrived in time; null while nothing has arrived and the deadline has not passed.
-    #[serde(default)]
     pub on_time: Option<FactName>,
     /// Whether they arrived late or are still missing.
-    #[serde(default)]
     pub late: Option<FactName>,
     /// Whether the consequence is possible.
-    #[serde(default)]
     pub consequence: Option<FactName>,
 }
 
@@ -144,20 +137,16 @@ impl Works for CutOffRule {
                 &name.late,
                 &name.consequence,
             ] {
-                give(answer, name.as_ref(), Value::Null);
+                give(answer, name, Value::Null);
             }
             return;
         };
-        give(answer, name.due_at.as_ref(), london::text(due));
-        give(
-            answer,
-            name.weekday.as_ref(),
-            serde_json::to_value(self.at.weekday).unwrap_or_default(),
-        );
+        give(answer, &name.due_at, london::text(due));
+        give(answer, &name.weekday, serde_json::to_value(self.at.weekday).unwrap_or_default());
         let off = !working_days::is_working_day(due.date());
-        give(answer, name.non_working_day.as_ref(), off);
+        give(answer, &name.non_working_day, off);
         if let Some(advised) = self.at.advised(due) {
-            give(answer, name.advised_due_at.as_ref(), london::text(advised));
+            give(answer, &name.advised_due_at, london::text(advised));
         }
         if let (true, Some(flag)) = (off, &self.flag_non_working_day) {
             let mut finding = context
@@ -197,9 +186,9 @@ impl Works for CutOffRule {
         let missing = submitted.is_none() && passed && (told_missing || !self.complete(context));
         let late = submitted == Some(false) || missing;
         let on_time = submitted.or(if missing { Some(false) } else { None });
-        give(answer, name.on_time.as_ref(), on_time.map_or(Value::Null, Value::Bool));
-        give(answer, name.late.as_ref(), late);
-        give(answer, name.consequence.as_ref(), late);
+        give(answer, &name.on_time, on_time);
+        give(answer, &name.late, late);
+        give(answer, &name.consequence, late);
         for flag in self.flag_late.iter().chain(&self.consequence).filter(|_| late) {
             let mut finding = context.finding(rule, flag, Effect::Flag, |label| {
                 format!("{label}: papers were due by {}.", due.format("%Y-%m-%d %H:%M"))

@@ -79,12 +79,8 @@ impl MetIn {
     /// The days of these entries.
     fn days(&self, context: &Context<'_>) -> Vec<NaiveDate> {
         let meets = |entry: &&FactValue| self.any_of.iter().any(|code| has_code(entry, code));
-        let day = |entry: &FactValue| match entry {
-            FactValue::Record(members) => members.values().find_map(FactValue::as_date),
-            _ => None,
-        };
         let entries = context.entries(&self.list).into_iter();
-        entries.filter(meets).filter_map(day).collect()
+        entries.filter(meets).filter_map(FactValue::member_date).collect()
     }
 }
 
@@ -100,28 +96,21 @@ pub struct Anchor {
 
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
+#[serde(default, deny_unknown_fields)]
 pub struct Returns {
     /// The last day in time; null if it cannot be computed.
-    #[serde(default)]
     pub due: Option<FactName>,
     /// open, overdue, completed_on_time, completed_late, not_known or not_applicable.
-    #[serde(default)]
     pub status: Option<FactName>,
     /// Whether it is overdue.
-    #[serde(default)]
     pub overdue: Option<FactName>,
     /// Whether it was done late.
-    #[serde(default)]
     pub late: Option<FactName>,
     /// Whether it was done in time.
-    #[serde(default)]
     pub within: Option<FactName>,
     /// Whether the due date is a non-working day.
-    #[serde(default)]
     pub non_working_day: Option<FactName>,
     /// The last sitting on or before the due date; null if none is scheduled since the clock started.
-    #[serde(default)]
     pub latest_sitting: Option<FactName>,
 }
 
@@ -201,28 +190,24 @@ impl Works for DueDate {
             .or(if met { due } else { None });
         let status = Status::of(due, done, context.as_of());
         let name = &self.returns;
-        give(answer, name.due.as_ref(), day(due));
-        give(answer, name.status.as_ref(), if ended { "not_applicable" } else { status.as_str() });
+        give(answer, &name.due, day(due));
+        give(answer, &name.status, if ended { "not_applicable" } else { status.as_str() });
         // Without its anchor it is unknown whether it is in time.
         let open = due.is_none()
             && !ended
             && self.anchors().all(|fact| context.facts().is_absent(fact.as_str()));
         let known = |yes: bool| if open { Value::Null } else { yes.into() };
-        give(answer, name.overdue.as_ref(), known(status == Status::Overdue));
-        give(answer, name.late.as_ref(), known(status == Status::Late));
-        give(
-            answer,
-            name.within.as_ref(),
-            done.zip(due).map_or(Value::Null, |(done, due)| (done <= due).into()),
-        );
+        give(answer, &name.overdue, known(status == Status::Overdue));
+        give(answer, &name.late, known(status == Status::Late));
+        give(answer, &name.within, done.zip(due).map(|(done, due)| done <= due));
         if let Some(due) = due {
-            give(answer, name.non_working_day.as_ref(), !working_days::is_working_day(due));
+            give(answer, &name.non_working_day, !working_days::is_working_day(due));
         }
         if name.latest_sitting.is_some() {
             let latest = clock.zip(context.panel()).and_then(|((due, since, _), panel)| {
                 context.last_sitting(panel, due).filter(|sitting| *sitting >= since)
             });
-            give(answer, name.latest_sitting.as_ref(), day(latest));
+            give(answer, &name.latest_sitting, day(latest));
         }
         let raised = status == Status::Overdue || (self.flag_late && status == Status::Late);
         if let (true, Some(flag), Some((due, since, fact))) = (raised, &self.flag, clock) {
@@ -237,19 +222,18 @@ impl Works for DueDate {
             && let Some(anchor) =
                 started::undated(context, self.anchors(), self.started_when.as_ref())
         {
-            let mut finding =
-                context.finding(rule, flag, Effect::Flag, |label| format!("{label}."));
+            let mut finding = context.labelled(rule, flag, Effect::Flag);
             started::note(&mut finding, anchor);
             answer.findings.push(finding);
         }
     }
 
     fn not_applicable(&self, answer: &mut ClauseAnswer) {
-        give(answer, self.returns.due.as_ref(), Value::Null);
-        give(answer, self.returns.status.as_ref(), "not_applicable");
-        give(answer, self.returns.overdue.as_ref(), false);
-        give(answer, self.returns.late.as_ref(), false);
-        give(answer, self.returns.latest_sitting.as_ref(), Value::Null);
+        give(answer, &self.returns.due, Value::Null);
+        give(answer, &self.returns.status, "not_applicable");
+        give(answer, &self.returns.overdue, false);
+        give(answer, &self.returns.late, false);
+        give(answer, &self.returns.latest_sitting, Value::Null);
     }
 
     fn facts(&self, into: &mut BTreeSet<FactName>) {

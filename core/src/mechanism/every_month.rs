@@ -32,10 +32,7 @@ pub struct EveryMonth {
 
 /// The day of an event: the event itself, or the first day in its record.
 fn day(event: &FactValue) -> Option<NaiveDate> {
-    match event {
-        FactValue::Record(members) => members.values().find_map(FactValue::as_date),
-        single => single.as_date(),
-    }
+    event.as_date().or_else(|| event.member_date())
 }
 
 /// Whether the last day of a month has been reached.
@@ -62,7 +59,7 @@ impl Works for EveryMonth {
             })
             .map(|(year, month)| format!("{year:04}-{month:02}"))
             .collect();
-        give(answer, self.returns.as_ref(), without.clone());
+        give(answer, &self.returns, without.clone());
         if let (false, Some(flag)) = (without.is_empty(), &self.flag) {
             let finding = context.finding(rule, flag, Effect::Flag, |label| {
                 format!("{label}: {}.", without.join(", "))
@@ -73,7 +70,7 @@ impl Works for EveryMonth {
 
     fn facts(&self, into: &mut BTreeSet<FactName>) {
         into.insert(self.events.clone());
-        into.extend(Context::PERIOD.into_iter().filter_map(|name| FactName::new(name).ok()));
+        into.extend(FactName::all(Context::PERIOD));
     }
 
     fn returns(&self) -> Vec<FactName> {

@@ -57,14 +57,10 @@ impl LatePapers {
 
     /// The dates on which papers arrived, up to `as_of`.
     fn days(&self, context: &Context<'_>) -> Vec<NaiveDate> {
-        let day_of = |paper: &FactValue| match paper {
-            FactValue::Record(members) => members.values().find_map(FactValue::as_date),
-            _ => None,
-        };
         let mut days: Vec<NaiveDate> = match context.facts().get(self.papers.as_str()) {
             Some(FactValue::List(papers)) => {
                 let required = papers.iter().filter(|paper| !self.is_optional(code_of(paper)));
-                required.filter_map(day_of).collect()
+                required.filter_map(FactValue::member_date).collect()
             }
             Some(FactValue::Record(papers)) => {
                 let required = papers.iter().filter(|(name, _)| {

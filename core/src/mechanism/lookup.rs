@@ -46,12 +46,8 @@ pub struct Row {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub flag: Option<Code>,
     /// The effect of the flag.
-    #[serde(default = "flag")]
+    #[serde(default = "super::flag")]
     pub effect: Effect,
-}
-
-fn flag() -> Effect {
-    Effect::Flag
 }
 
 /// A result that a fact should equal.
@@ -78,7 +74,7 @@ impl Works for Lookup {
             answer.set(name, value);
         }
         if let Some((flag, effect)) = row.and_then(|row| Some((row.flag.as_ref()?, row.effect))) {
-            let mut finding = context.finding(rule, flag, effect, |label| format!("{label}."));
+            let mut finding = context.labelled(rule, flag, effect);
             if let Some(fact) = &self.since
                 && let Some(since) = context.date(fact).filter(|day| *day <= context.as_of())
             {
@@ -93,8 +89,7 @@ impl Works for Lookup {
             && !computed.is_null()
             && given.to_json() != *computed
         {
-            let finding =
-                context.finding(rule, &compare.flag, Effect::Flag, |label| format!("{label}."));
+            let finding = context.labelled(rule, &compare.flag, Effect::Flag);
             answer.findings.push(finding);
         }
     }

@@ -57,7 +57,7 @@ pub use target_sitting::{Earliest, TargetSitting};
 pub use threshold::{Comparison, Threshold};
 
 use crate::code::{Code, FactName};
-use crate::evaluation::ClauseAnswer;
+use crate::evaluation::{ClauseAnswer, Effect};
 use crate::rulebook::{Rule, Rulebook};
 
 /// How a rule works.
@@ -169,7 +169,7 @@ impl Works for Coded {
 }
 
 impl Mechanism {
-    fn works(&self) -> &dyn Works {
+    pub(crate) fn works(&self) -> &dyn Works {
         match self {
             Self::DueDate(it) => it,
             Self::CutOff(it) => it,
@@ -232,40 +232,21 @@ impl Mechanism {
         }
     }
 
-    pub(crate) fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
-        self.works().answer(context, rule, answer);
-    }
-
-    pub(crate) fn not_applicable(&self, answer: &mut ClauseAnswer) {
-        self.works().not_applicable(answer);
-    }
-
-    pub(crate) fn facts(&self, into: &mut BTreeSet<FactName>) {
-        self.works().facts(into);
-    }
-
-    pub(crate) fn answers(&self) -> Vec<FactName> {
-        self.works().answers()
-    }
-
     /// The results it returns.
     pub fn returns(&self) -> Vec<FactName> {
         self.works().returns()
     }
+}
 
-    pub(crate) fn combined(&self) -> Vec<(&FactName, Combined)> {
-        self.works().combined()
-    }
-
-    pub(crate) fn problems(&self, rulebook: &Rulebook) -> Vec<String> {
-        self.works().problems(rulebook)
-    }
+/// The effect of a finding, unless the rulebook states another.
+fn flag() -> Effect {
+    Effect::Flag
 }
 
 /// Sets a result if the rulebook gives it a name.
 pub(crate) fn give(
     answer: &mut ClauseAnswer,
-    name: Option<&FactName>,
+    name: &Option<FactName>,
     value: impl Into<serde_json::Value>,
 ) {
     if let Some(name) = name {

@@ -22,7 +22,7 @@ pub struct MustBeRecorded {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub flag: Option<Code>,
     /// The effect of the flag; `block` rejects the request.
-    #[serde(default = "flag")]
+    #[serde(default = "super::flag")]
     pub effect: Effect,
     /// The fact with the day from which it is required.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -32,28 +32,19 @@ pub struct MustBeRecorded {
     pub returns: Returns,
 }
 
-fn flag() -> Effect {
-    Effect::Flag
-}
-
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
+#[serde(default, deny_unknown_fields)]
 pub struct Returns {
     /// Whether it holds.
-    #[serde(default)]
     pub met: Option<FactName>,
     /// Whether the flag is raised.
-    #[serde(default)]
     pub raised: Option<FactName>,
     /// The flag in a list, which is empty if it is not raised.
-    #[serde(default)]
     pub reasons: Option<FactName>,
     /// Whether the request is accepted.
-    #[serde(default)]
     pub accepted: Option<FactName>,
     /// The error code if it is rejected.
-    #[serde(default)]
     pub error: Option<FactName>,
 }
 
@@ -61,17 +52,13 @@ impl Works for MustBeRecorded {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let met = self.requires.holds(context);
         let raised = self.flag.as_ref().filter(|_| !met);
-        give(answer, self.returns.met.as_ref(), met);
-        give(answer, self.returns.raised.as_ref(), !met);
-        give(answer, self.returns.reasons.as_ref(), super::codes(raised));
-        give(answer, self.returns.accepted.as_ref(), met);
-        give(
-            answer,
-            self.returns.error.as_ref(),
-            raised.map_or(Value::Null, |code| code.to_string().into()),
-        );
+        give(answer, &self.returns.met, met);
+        give(answer, &self.returns.raised, !met);
+        give(answer, &self.returns.reasons, super::codes(raised));
+        give(answer, &self.returns.accepted, met);
+        give(answer, &self.returns.error, raised.map(|code| code.as_str()));
         if let Some(flag) = raised {
-            let mut finding = context.finding(rule, flag, self.effect, |label| format!("{label}."));
+            let mut finding = context.labelled(rule, flag, self.effect);
             if let Some((fact, since)) =
                 self.since.as_ref().and_then(|fact| Some((fact, context.date(fact)?)))
             {
@@ -83,10 +70,10 @@ impl Works for MustBeRecorded {
     }
 
     fn not_applicable(&self, answer: &mut ClauseAnswer) {
-        give(answer, self.returns.raised.as_ref(), false);
-        give(answer, self.returns.reasons.as_ref(), Value::Array(Vec::new()));
-        give(answer, self.returns.accepted.as_ref(), true);
-        give(answer, self.returns.error.as_ref(), Value::Null);
+        give(answer, &self.returns.raised, false);
+        give(answer, &self.returns.reasons, Value::Array(Vec::new()));
+        give(answer, &self.returns.accepted, true);
+        give(answer, &self.returns.error, Value::Null);
     }
 
     fn facts(&self, into: &mut BTreeSet<FactName>) {

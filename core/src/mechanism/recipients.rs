@@ -46,28 +46,20 @@ pub struct Recipients {
 
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
+#[serde(default, deny_unknown_fields)]
 pub struct Returns {
     /// All recipients.
-    #[serde(default)]
     pub recipients: Option<FactName>,
     /// The recipients to whom it has not been sent.
-    #[serde(default)]
     pub missing: Option<FactName>,
     /// Whether it may be sent.
-    #[serde(default)]
     pub accepted: Option<FactName>,
     /// The error code if it is rejected.
-    #[serde(default)]
     pub error: Option<FactName>,
 }
 
 fn roles<'a>(context: &Context<'a>, fact: Option<&FactName>) -> Vec<&'a Code> {
-    fact.map(|fact| context.entries(fact))
-        .unwrap_or_default()
-        .into_iter()
-        .filter_map(role)
-        .collect()
+    fact.into_iter().flat_map(|fact| context.entries(fact)).filter_map(role).collect()
 }
 
 fn role(entry: &FactValue) -> Option<&Code> {
@@ -119,8 +111,8 @@ impl Works for Recipients {
         let everybody = self.everybody(context);
         let sent = roles(context, self.sent.as_ref());
         let missing = everybody.iter().copied().filter(|role| !sent.contains(role));
-        give(answer, self.returns.missing.as_ref(), codes(missing));
-        give(answer, self.returns.recipients.as_ref(), codes(everybody.iter().copied()));
+        give(answer, &self.returns.missing, codes(missing));
+        give(answer, &self.returns.recipients, codes(everybody.iter().copied()));
         let on = self.on.as_ref().and_then(|fact| context.date(fact));
         let refused = self.after.as_ref().is_some_and(|fact| match (context.date(fact), on) {
             // A plain yes has no day.
@@ -128,30 +120,17 @@ impl Works for Recipients {
             (Some(first), Some(on)) => first > on,
             (Some(_), None) => false,
         });
-        give(answer, self.returns.accepted.as_ref(), !refused);
+        give(answer, &self.returns.accepted, !refused);
         let error = self.error.as_ref().filter(|_| refused);
-        give(
-            answer,
-            self.returns.error.as_ref(),
-            error.map_or(serde_json::Value::Null, |code| code.to_string().into()),
-        );
+        give(answer, &self.returns.error, error.map(|code| code.as_str()));
         if let Some(error) = error {
-            answer
-                .findings
-                .push(context.finding(rule, error, Effect::Block, |label| format!("{label}.")));
+            answer.findings.push(context.labelled(rule, error, Effect::Block));
         }
     }
 
     fn facts(&self, into: &mut BTreeSet<FactName>) {
-        into.extend(
-            self.plus
-                .iter()
-                .chain(&self.sent)
-                .chain(&self.after)
-                .chain(&self.on)
-                .chain(self.posts.values())
-                .cloned(),
-        );
+        let roles = self.plus.iter().chain(&self.sent).chain(self.posts.values());
+        into.extend(roles.chain(&self.after).chain(&self.on).cloned());
     }
 
     fn returns(&self) -> Vec<FactName> {

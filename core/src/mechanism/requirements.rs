@@ -41,19 +41,15 @@ pub struct Requirement {
 
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
+#[serde(default, deny_unknown_fields)]
 pub struct Returns {
     /// Whether all conditions hold.
-    #[serde(default)]
     pub met: Option<FactName>,
     /// The reasons; empty if all conditions hold.
-    #[serde(default)]
     pub reasons: Option<FactName>,
     /// Whether the request is accepted.
-    #[serde(default)]
     pub accepted: Option<FactName>,
     /// The error code if it is rejected: the first reason.
-    #[serde(default)]
     pub error: Option<FactName>,
 }
 
@@ -67,18 +63,13 @@ impl Works for Requirements {
             self.all.iter().filter(|one| !one.requires.holds(context)).collect();
         let reasons: Vec<&Code> = lacking.iter().map(|one| &one.reason).collect();
         let it = &self.returns;
-        give(answer, it.met.as_ref(), reasons.is_empty());
-        give(answer, it.reasons.as_ref(), codes(reasons.iter().copied()));
-        give(answer, it.accepted.as_ref(), reasons.is_empty());
-        give(
-            answer,
-            it.error.as_ref(),
-            reasons.first().map_or(Value::Null, |code| code.to_string().into()),
-        );
+        give(answer, &it.met, reasons.is_empty());
+        give(answer, &it.reasons, codes(reasons.iter().copied()));
+        give(answer, &it.accepted, reasons.is_empty());
+        give(answer, &it.error, reasons.first().map(|code| code.as_str()));
         let settled = rule.certain_when.as_ref().is_some_and(|it| it.holds(context));
         for one in lacking {
-            let mut finding =
-                context.finding(rule, &one.reason, self.effect, |label| format!("{label}."));
+            let mut finding = context.labelled(rule, &one.reason, self.effect);
             if !settled {
                 context.unsettled(&mut finding, &one.settled_by);
             }
@@ -87,8 +78,8 @@ impl Works for Requirements {
     }
 
     fn not_applicable(&self, answer: &mut ClauseAnswer) {
-        give(answer, self.returns.reasons.as_ref(), Value::Array(Vec::new()));
-        give(answer, self.returns.error.as_ref(), Value::Null);
+        give(answer, &self.returns.reasons, Value::Array(Vec::new()));
+        give(answer, &self.returns.error, Value::Null);
     }
 
     fn facts(&self, into: &mut BTreeSet<FactName>) {

@@ -223,7 +223,7 @@ impl Works for Seats {
         let effect = if refuses { Effect::Block } else { Effect::Reason };
         let unknown = self.is_unknown(context);
         for reason in reasons {
-            let mut finding = context.finding(rule, reason, effect, |label| format!("{label}."));
+            let mut finding = context.labelled(rule, reason, effect);
             if unknown {
                 context.unsettled(&mut finding, std::slice::from_ref(&self.present));
             }
@@ -238,7 +238,7 @@ impl Works for Seats {
     }
 
     fn returns(&self) -> Vec<FactName> {
-        [
+        FactName::all([
             "members_present",
             "service_managers_present",
             "chair",
@@ -246,9 +246,7 @@ impl Works for Seats {
             "quorate",
             "reasons",
             "not_counted",
-        ]
-        .into_iter()
-        .filter_map(|name| FactName::new(name).ok())
+        ])
         .collect()
     }
 

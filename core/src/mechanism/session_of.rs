@@ -66,11 +66,7 @@ impl Works for SessionOf {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let Some(panel) = context.panel() else { return };
         let facts = context.facts();
-        let start = match facts.get(self.slot_starts_at.as_str()) {
-            Some(FactValue::Time(start)) => Some(*start),
-            Some(FactValue::DateTime(moment)) => Some(moment.time()),
-            _ => None,
-        };
+        let start = facts.get(self.slot_starts_at.as_str()).and_then(FactValue::as_time);
         let mut fitting = panel.sessions_for(facts.code("request_type"), facts.code("service"));
         if fitting.len() > 1
             && let Some(start) = start
@@ -83,7 +79,7 @@ impl Works for SessionOf {
             _ => None,
         };
         let code = one.map(|session| session.code.to_string());
-        give(answer, self.returns.as_ref(), code.clone());
+        give(answer, &self.returns, code.clone());
         let elsewhere = facts.code("session").is_some_and(|given| {
             !fitting.is_empty() && fitting.iter().all(|session| session.code != *given)
         });
@@ -105,11 +101,7 @@ impl Works for SessionOf {
 
     fn facts(&self, into: &mut BTreeSet<FactName>) {
         into.insert(self.slot_starts_at.clone());
-        into.extend(
-            ["panel", "request_type", "service", "session"]
-                .into_iter()
-                .filter_map(|name| FactName::new(name).ok()),
-        );
+        into.extend(FactName::all(["panel", "request_type", "service", "session"]));
     }
 
     fn returns(&self) -> Vec<FactName> {

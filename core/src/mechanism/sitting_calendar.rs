@@ -37,49 +37,32 @@ pub struct SittingCalendar {
 
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
+#[serde(default, deny_unknown_fields)]
 pub struct Returns {
     /// The sittings of the period in question; null if they depend on an unknown anchor.
-    #[serde(default)]
     pub dates: Option<FactName>,
     /// Days left out for a bank holiday.
-    #[serde(default)]
     pub skipped: Option<FactName>,
     /// Sittings kept on a non-working day.
-    #[serde(default)]
     pub non_working: Option<FactName>,
     /// Whether the entered sitting is on a non-working day.
-    #[serde(default)]
     pub non_working_day: Option<FactName>,
     /// `skipped_bank_holiday`; returned only if the entered sitting is on a skipped day.
-    #[serde(default)]
     pub status: Option<FactName>,
     /// The flags raised by the entered sitting, date first.
-    #[serde(default)]
     pub flags: Option<FactName>,
     /// Whether the anchor is accepted.
-    #[serde(default)]
     pub accepted: Option<FactName>,
     /// The error code if the anchor is rejected.
-    #[serde(default)]
     pub error: Option<FactName>,
-}
-
-fn fact(name: &str) -> Option<FactName> {
-    FactName::new(name).ok()
 }
 
 impl SittingCalendar {
     fn start(&self, context: &Context<'_>) -> Option<NaiveTime> {
-        match context.facts().get("starts_at") {
-            Some(FactValue::Time(time)) => Some(*time),
-            Some(FactValue::DateTime(moment)) => Some(moment.time()),
-            _ => context.facts().date_time("panel_date").map(|moment| moment.time()),
-        }
+        let given = context.facts().get("starts_at").and_then(FactValue::as_time);
+        given.or_else(|| context.facts().date_time("panel_date").map(|moment| moment.time()))
     }
-}
 
-impl SittingCalendar {
     /// Checks the anchor; an invalid one counts as missing.
     fn anchor(
         &self,
@@ -91,12 +74,8 @@ impl SittingCalendar {
         let anchor = context.facts().date("anchor_date")?;
         let taken = panel.sits.takes_anchor(anchor);
         let error = self.anchor_error.as_ref().filter(|_| !taken);
-        give(answer, self.returns.accepted.as_ref(), taken);
-        give(
-            answer,
-            self.returns.error.as_ref(),
-            error.map_or(Value::Null, |error| error.to_string().into()),
-        );
+        give(answer, &self.returns.accepted, taken);
+        give(answer, &self.returns.error, error.map(|error| error.as_str()));
         if let Some(error) = error {
             let finding =
                 context.finding(rule, error, Effect::Block, |label| format!("{label}: {anchor}."));
@@ -120,7 +99,7 @@ impl SittingCalendar {
             (&self.returns.non_working, &dates.non_working),
         ] {
             let list = if unknown { Value::Null } else { days(list) };
-            give(answer, name.as_ref(), list);
+            give(answer, name, list);
         }
     }
 }
@@ -141,9 +120,9 @@ impl Works for SittingCalendar {
         let entered =
             context.facts().date("panel_date").or_else(|| context.facts().date("starts_at"));
         if let Some(day) = entered {
-            give(answer, self.returns.non_working_day.as_ref(), !working_days::is_working_day(day));
+            give(answer, &self.returns.non_working_day, !working_days::is_working_day(day));
             if left_out(day) {
-                give(answer, self.returns.status.as_ref(), "skipped_bank_holiday");
+                give(answer, &self.returns.status, "skipped_bank_holiday");
             }
         }
         let listed = context.facts().list("panel_dates").iter();
@@ -164,7 +143,7 @@ impl Works for SittingCalendar {
         {
             raised.push((flag, start.format("%H:%M").to_string()));
         }
-        give(answer, self.returns.flags.as_ref(), codes(raised.iter().map(|(flag, _)| *flag)));
+        give(answer, &self.returns.flags, codes(raised.iter().map(|(flag, _)| *flag)));
         for (flag, what) in raised {
             let mut finding =
                 context.finding(rule, flag, Effect::Flag, |label| format!("{label}: {what}."));
@@ -175,10 +154,9 @@ impl Works for SittingCalendar {
 
     fn facts(&self, into: &mut BTreeSet<FactName>) {
         let others = ["panel", "anchor_date", "panel_date", "panel_dates"];
-        let all = Context::PERIOD.into_iter().chain(others);
-        into.extend(all.filter_map(fact));
+        into.extend(FactName::all(Context::PERIOD.into_iter().chain(others)));
         if self.flag_time.is_some() {
-            into.extend(fact("starts_at"));
+            into.extend(FactName::new("starts_at").ok());
         }
     }
 

@@ -40,14 +40,6 @@ const ITEM_STATUS: &str = "item_status";
 /// Maximum number of slots in one session.
 const MAX_SLOTS: i64 = 48;
 
-fn time(value: &FactValue) -> Option<NaiveTime> {
-    match value {
-        FactValue::Time(time) => Some(*time),
-        FactValue::DateTime(moment) => Some(moment.time()),
-        _ => None,
-    }
-}
-
 impl Slots {
     fn minutes(&self, context: &Context<'_>) -> Option<i64> {
         let asked = context.facts().code("request_type").and_then(|kind| self.minutes.get(kind));
@@ -57,12 +49,12 @@ impl Slots {
     /// Whether two of the slots overlap: those already taken, and the item's own.
     fn overlaps(&self, context: &Context<'_>, minutes: i64) -> bool {
         let until = |start: NaiveTime, end: Option<&FactValue>| {
-            end.and_then(time).unwrap_or(start + TimeDelta::minutes(minutes))
+            end.and_then(FactValue::as_time).unwrap_or(start + TimeDelta::minutes(minutes))
         };
         let facts = context.facts();
         let own = facts
             .get(SLOT_STARTS_AT)
-            .and_then(time)
+            .and_then(FactValue::as_time)
             .map(|start| (start, until(start, facts.get(SLOT_ENDS_AT))));
         // The slots already taken include that of an item that is on the list.
         let on_the_list = facts.code(ITEM_STATUS).is_some();
@@ -70,7 +62,7 @@ impl Slots {
             .entries(&self.taken)
             .into_iter()
             .filter_map(|slot| {
-                let start = time(slot.member("starts_at").unwrap_or(slot))?;
+                let start = slot.member("starts_at").unwrap_or(slot).as_time()?;
                 Some((start, until(start, slot.member("ends_at"))))
             })
             .collect();
@@ -85,7 +77,7 @@ impl Works for Slots {
         let Some(minutes) = self.minutes(context) else {
             return;
         };
-        if let Some(start) = context.facts().get(self.start.as_str()).and_then(time) {
+        if let Some(start) = context.facts().get(self.start.as_str()).and_then(FactValue::as_time) {
             let cases = context.size(&self.cases).unwrap_or(1).clamp(0, MAX_SLOTS);
             let slots: Vec<Value> = (0..cases)
                 .map(|index| {
@@ -97,22 +89,17 @@ impl Works for Slots {
                     })
                 })
                 .collect();
-            give(answer, self.returns.as_ref(), slots);
+            give(answer, &self.returns, slots);
         }
         if self.overlaps(context, minutes) {
-            let finding =
-                context.finding(rule, &self.overlap, Effect::Flag, |label| format!("{label}."));
+            let finding = context.labelled(rule, &self.overlap, Effect::Flag);
             answer.findings.push(finding);
         }
     }
 
     fn facts(&self, into: &mut BTreeSet<FactName>) {
         into.extend([self.start.clone(), self.cases.clone(), self.taken.clone()]);
-        into.extend(
-            ["request_type", SLOT_STARTS_AT, SLOT_ENDS_AT, ITEM_STATUS]
-                .into_iter()
-                .filter_map(|name| FactName::new(name).ok()),
-        );
+        into.extend(FactName::all(["request_type", SLOT_STARTS_AT, SLOT_ENDS_AT, ITEM_STATUS]));
     }
 
     fn returns(&self) -> Vec<FactName> {

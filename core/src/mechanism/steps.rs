@@ -138,14 +138,10 @@ impl Works for Steps {
         }
         let next = missing.first();
         let takers = next.map(|step| step.by.as_slice()).unwrap_or_default();
-        give(answer, self.by.as_ref(), codes(takers));
-        give(
-            answer,
-            self.next.as_ref(),
-            next.map_or(Value::Null, |step| step.step.to_string().into()),
-        );
-        give(answer, self.missing.as_ref(), codes(missing.iter().map(|step| &step.step)));
-        give(answer, self.complete.as_ref(), missing.is_empty());
+        give(answer, &self.by, codes(takers));
+        give(answer, &self.next, next.map(|step| step.step.as_str()));
+        give(answer, &self.missing, codes(missing.iter().map(|step| &step.step)));
+        give(answer, &self.complete, missing.is_empty());
         if let (Some(step), Some(flag)) = (next, &self.flag) {
             let vocabulary = context.policy().dictionary().vocabulary();
             let mut finding = context.finding(rule, flag, Effect::Flag, |label| {
@@ -157,7 +153,7 @@ impl Works for Steps {
     }
 
     fn not_applicable(&self, answer: &mut ClauseAnswer) {
-        give(answer, self.next.as_ref(), Value::Null);
+        give(answer, &self.next, Value::Null);
     }
 
     fn facts(&self, into: &mut BTreeSet<FactName>) {

@@ -69,26 +69,20 @@ pub enum Earliest {
 
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
+#[serde(default, deny_unknown_fields)]
 pub struct Returns {
     /// The sitting; null if none fits.
-    #[serde(default)]
     pub target: Option<FactName>,
     /// When its papers are due.
-    #[serde(default)]
     pub papers_due: Option<FactName>,
     /// Whether its papers are due before the day it must follow.
-    #[serde(default)]
     pub papers_before_anchor: Option<FactName>,
     /// Whether the papers' deadline is on a non-working day.
-    #[serde(default)]
     pub non_working_day: Option<FactName>,
     /// A recommended earlier time for the papers; returned only if their deadline is not on a working day.
-    #[serde(default)]
     pub advised_papers_due: Option<FactName>,
     /// Whether the booked sitting is the target or an earlier one (for `last_before`: whether it is before that day);
     /// null if none is booked.
-    #[serde(default)]
     pub in_time: Option<FactName>,
 }
 
@@ -155,31 +149,25 @@ impl TargetSitting {
     ) {
         let it = &self.returns;
         let Some(target) = target else {
-            give(answer, it.papers_due.as_ref(), Value::Null);
+            give(answer, &it.papers_due, Value::Null);
             return;
         };
         let on = panel.papers_due_on(target);
-        give(answer, it.papers_before_anchor.as_ref(), on.is_some_and(|on| on < follows));
+        give(answer, &it.papers_before_anchor, on.is_some_and(|on| on < follows));
         match panel.papers {
-            PapersDue::On(_) | PapersDue::NotSaid => give(answer, it.papers_due.as_ref(), day(on)),
+            PapersDue::On(_) | PapersDue::NotSaid => give(answer, &it.papers_due, day(on)),
             PapersDue::At(cut_off) => {
                 let due = cut_off.before(target);
-                give(
-                    answer,
-                    it.papers_due.as_ref(),
-                    due.map_or(Value::Null, |due| london::text(due).into()),
-                );
+                give(answer, &it.papers_due, due.map(london::text));
                 let advised = due.and_then(|due| cut_off.advised(due));
-                give(answer, it.non_working_day.as_ref(), advised.is_some());
+                give(answer, &it.non_working_day, advised.is_some());
                 if let Some(advised) = advised {
-                    give(answer, it.advised_papers_due.as_ref(), london::text(advised));
+                    give(answer, &it.advised_papers_due, london::text(advised));
                 }
             }
         }
     }
-}
 
-impl TargetSitting {
     fn note_non_working_day(
         &self,
         context: &Context<'_>,
@@ -216,7 +204,7 @@ impl Works for TargetSitting {
             // There is nothing to count from: the results are returned as null.
             let it = &self.returns;
             for name in [&it.target, &it.papers_due, &it.in_time] {
-                give(answer, name.as_ref(), Value::Null);
+                give(answer, name, Value::Null);
             }
             return;
         };
@@ -224,7 +212,7 @@ impl Works for TargetSitting {
             && panel.sits.needs_anchor()
             && context.facts().list("panel_dates").is_empty()
             && context.facts().is_absent(ANCHOR);
-        give(answer, self.returns.target.as_ref(), day(target));
+        give(answer, &self.returns.target, day(target));
         self.papers(answer, panel, target, follows);
         self.note_non_working_day(context, rule, answer, panel, target);
         let booked = self.booked.as_ref().and_then(|fact| context.facts().date(fact.as_str()));
@@ -247,7 +235,7 @@ impl Works for TargetSitting {
             Earliest::LastBefore(_) => Some(day < follows),
             _ => target.map(|target| day <= target),
         });
-        give(answer, self.returns.in_time.as_ref(), in_time.map_or(Value::Null, Value::Bool));
+        give(answer, &self.returns.in_time, in_time);
         let waiting = self.flag_after_target && !passed;
         // A later booking misses the target at once; without a booking, one may still be made until the target has
         // passed.
@@ -274,15 +262,14 @@ impl Works for TargetSitting {
             && heard.is_none()
             && context.as_of() > follows
         {
-            let mut finding =
-                context.finding(rule, flag, Effect::Flag, |label| format!("{label}."));
+            let mut finding = context.labelled(rule, flag, Effect::Flag);
             started::note(&mut finding, &anchor);
             answer.findings.push(finding);
         }
     }
 
     fn not_applicable(&self, answer: &mut ClauseAnswer) {
-        give(answer, self.returns.target.as_ref(), Value::Null);
+        give(answer, &self.returns.target, Value::Null);
     }
 
     fn facts(&self, into: &mut BTreeSet<FactName>) {

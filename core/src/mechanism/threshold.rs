@@ -62,16 +62,13 @@ pub enum Comparison {
 
 /// Names of the results; a result without a name is not returned.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
+#[serde(default, deny_unknown_fields)]
 pub struct Returns {
     /// Whether the threshold is passed.
-    #[serde(default)]
     pub due: Option<FactName>,
     /// The first day on which it is.
-    #[serde(default)]
     pub due_from: Option<FactName>,
     /// The computed date itself.
-    #[serde(default)]
     pub threshold_on: Option<FactName>,
 }
 
@@ -102,13 +99,9 @@ impl Works for Threshold {
         let passed = dates.is_some_and(|(_, from)| context.as_of() >= from);
         let undated = started::undated(context, [&self.anchor], self.started_when.as_ref());
         let due = if undated.is_some() { Value::Null } else { passed.into() };
-        give(answer, self.returns.due.as_ref(), due);
-        give(answer, self.returns.due_from.as_ref(), day(dates.map(|(_, from)| from)));
-        give(
-            answer,
-            self.returns.threshold_on.as_ref(),
-            day(dates.map(|(threshold, _)| threshold)),
-        );
+        give(answer, &self.returns.due, due);
+        give(answer, &self.returns.due_from, day(dates.map(|(_, from)| from)));
+        give(answer, &self.returns.threshold_on, day(dates.map(|(threshold, _)| threshold)));
         if let (true, Some(flag), Some(since), Some((threshold, from))) =
             (passed, &self.flag, since, dates)
         {
@@ -124,16 +117,15 @@ impl Works for Threshold {
             answer.findings.push(finding);
         }
         if let (Some(flag), Some(anchor)) = (&self.flag, undated) {
-            let mut finding =
-                context.finding(rule, flag, Effect::Flag, |label| format!("{label}."));
+            let mut finding = context.labelled(rule, flag, Effect::Flag);
             started::note(&mut finding, anchor);
             answer.findings.push(finding);
         }
     }
 
     fn not_applicable(&self, answer: &mut ClauseAnswer) {
-        give(answer, self.returns.due.as_ref(), false);
-        give(answer, self.returns.due_from.as_ref(), Value::Null);
+        give(answer, &self.returns.due, false);
+        give(answer, &self.returns.due_from, Value::Null);
     }
 
     fn facts(&self, into: &mut BTreeSet<FactName>) {

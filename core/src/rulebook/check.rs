@@ -66,39 +66,23 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
     let mut seen = BTreeSet::new();
     let mut named = held::Named::new();
     for clause in &rulebook.clauses {
+        let mut add = |text: String| add(format!("clause {}", clause.id), text);
         if !seen.insert(&clause.id) {
-            add(format!("clause {}", clause.id), "duplicate id".into());
+            add("duplicate id".into());
         }
         if clause.capability().is_none() && clause.kind == ClauseKind::Rule {
-            add(
-                format!("clause {}", clause.id),
-                format!("the topic {} belongs to no capability: name one", clause.topic),
-            );
+            add(format!("the topic {} belongs to no capability: name one", clause.topic));
         }
         if !clause.held_in.is_empty() && clause.kind != ClauseKind::Data {
-            add(
-                format!("clause {}", clause.id),
-                "only a clause of kind data can have held_in".into(),
-            );
+            add("only a clause of kind data can have held_in".into());
         }
         for held in &clause.held_in {
             for text in held::problems(held, clause, rulebook, dictionary, &mut named) {
-                add(format!("clause {}", clause.id), text);
+                add(text);
             }
         }
     }
     let cited = |id: &crate::ClauseId| rulebook.clauses.iter().find(|clause| clause.id == *id);
-    for panel in &rulebook.panels {
-        let sessions = panel.sessions.iter().flat_map(|session| &session.clauses);
-        for id in panel.clauses.iter().chain(sessions) {
-            if cited(id).is_none() {
-                add(
-                    format!("panel {}", panel.code),
-                    format!("it cites {id}, which is not a clause of this edition"),
-                );
-            }
-        }
-    }
     for (place, clauses) in entries(rulebook) {
         for id in clauses {
             if cited(id).is_none() {
@@ -109,53 +93,44 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
     for (place, text) in schemas(rulebook) {
         add(place, text);
     }
-    let mut enforced = BTreeSet::new();
     for (index, rule) in rulebook.rules.iter().enumerate() {
-        let place = match rule.clauses.first() {
-            Some(id) => format!("rule {} ({id})", index + 1),
-            None => {
-                add(
-                    format!("rule {}", index + 1),
-                    "a rule must name the clauses that it implements".into(),
-                );
-                continue;
-            }
+        let number = index + 1;
+        let Some(first) = rule.clauses.first() else {
+            let text = "a rule must name the clauses that it implements";
+            add(format!("rule {number}"), text.into());
+            continue;
         };
+        let mut add = |text: String| add(format!("rule {number} ({first})"), text);
         for id in &rule.clauses {
-            match cited(id) {
-                None => add(
-                    place.clone(),
-                    format!("it cites {id}, which is not a clause of this edition"),
-                ),
-                Some(clause) if clause.kind != ClauseKind::Rule => {
-                    add(place.clone(), format!("it cites {id}, which is not of kind rule"));
-                }
-                Some(clause) => {
-                    enforced.insert(clause.id.clone());
-                }
+            match cited(id).map(|clause| clause.kind) {
+                None => add(format!("it cites {id}, which is not a clause of this edition")),
+                Some(ClauseKind::Rule) => {}
+                Some(_) => add(format!("it cites {id}, which is not of kind rule")),
             }
         }
         let mut facts: BTreeSet<FactName> = BTreeSet::new();
         rule.facts(&mut facts);
         for fact in facts {
             if fact != "as_of" && dictionary.get(fact.as_str()).is_none() {
-                add(
-                    place.clone(),
-                    format!("it reads the fact {fact}, which no dictionary defines"),
-                );
+                add(format!("it reads the fact {fact}, which no dictionary defines"));
             }
         }
-        let of_mechanism = rule.rule.problems(rulebook).into_iter();
-        for text in of_mechanism.chain(rule.result_problems()).chain(rule.step_problem()) {
-            add(place.clone(), text);
-        }
+        let of_mechanism = rule.rule.works().problems(rulebook).into_iter();
+        of_mechanism.chain(rule.result_problems()).chain(rule.step_problem()).for_each(add);
     }
     problems
 }
 
-/// The forms, trackers, reports and posts with the clauses that they cite.
+/// The panels, forms, trackers, reports and posts with the clauses that they cite.
 fn entries(rulebook: &Rulebook) -> Vec<(String, &[crate::ClauseId])> {
     let mut all: Vec<(String, &[crate::ClauseId])> = Vec::new();
+    for panel in &rulebook.panels {
+        let place = format!("panel {}", panel.code);
+        all.push((place.clone(), &panel.clauses));
+        for session in &panel.sessions {
+            all.push((place.clone(), &session.clauses));
+        }
+    }
     for form in &rulebook.forms {
         all.push((format!("form {}", form.code), &form.clauses));
     }
@@ -197,10 +172,8 @@ fn schemas(rulebook: &Rulebook) -> Vec<(String, String)> {
             problems.push((place.clone(), "its schema must list its properties".to_owned()));
         }
         if schema.get("additionalProperties") != Some(&serde_json::Value::Bool(false)) {
-            problems.push((
-                place,
-                "its schema must reject unknown members (additionalProperties: false)".to_owned(),
-            ));
+            let text = "its schema must reject unknown members (additionalProperties: false)";
+            problems.push((place, text.to_owned()));
         }
     }
     problems

@@ -184,11 +184,7 @@ fn collect(value: &Value, into: &mut BTreeSet<String>) {
         Value::String(text) => {
             into.insert(text.clone());
         }
-        Value::Array(entries) => {
-            for entry in entries {
-                collect(entry, into);
-            }
-        }
+        Value::Array(entries) => entries.iter().for_each(|entry| collect(entry, into)),
         Value::Object(members) => {
             for (name, value) in members {
                 into.insert(name.clone());

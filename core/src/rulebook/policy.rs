@@ -92,7 +92,7 @@ impl Policy {
         let mut dictionary =
             Dictionary::new(vocabulary, &rulebook.facts).with_older_forms(&rulebook.older_forms);
         for rule in &rulebook.rules {
-            for name in rule.rule.answers() {
+            for name in rule.rule.works().answers() {
                 dictionary.add_answer(name);
             }
         }
@@ -134,12 +134,12 @@ impl Policy {
                 if limit.as_ref().is_some_and(|it| it.is_drift && it.reads.contains("reviews")) {
                     reads.remove(REVIEWS_KNOWN_TO);
                 }
-                reads.extend(SURROUNDINGS.into_iter().filter_map(|name| FactName::new(name).ok()));
+                reads.extend(FactName::all(SURROUNDINGS));
             }
         }
         let results = rulebook.rules.iter().flat_map(|rule| {
             let stated = rule.complete.iter().map(|name| (name, Combined::All));
-            stated.chain(rule.rule.combined())
+            stated.chain(rule.rule.works().combined())
         });
         let combined = results.map(|(name, how)| (name.camel(), how)).collect();
         let mut policy = Self {
@@ -296,6 +296,6 @@ impl Rule {
         }
         into.extend(self.settled_by.iter().cloned());
         into.extend(self.step.and_then(|_| FactName::new(Step::TRACKED_FROM).ok()));
-        self.rule.facts(into);
+        self.rule.works().facts(into);
     }
 }

@@ -38,7 +38,7 @@ pub(super) fn of_its_papers(rulebook: &Rulebook, rule: &Rule) -> BTreeSet<FactNa
     };
     let mut facts = BTreeSet::new();
     for other in rulebook.rules.iter().filter(|other| is_asked(other)) {
-        other.rule.facts(&mut facts);
+        other.rule.works().facts(&mut facts);
         // Late papers are missing only from a checklist that applies.
         if let Mechanism::LatePapers(_) = rule.rule {
             other.facts(&mut facts);

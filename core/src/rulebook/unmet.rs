@@ -36,8 +36,7 @@ impl Unmet {
         };
         let applies = self.when.as_ref().is_none_or(|when| when.holds(context));
         if lacks && applies && answer.findings.is_empty() {
-            let finding =
-                context.finding(rule, &self.flag, Effect::Flag, |label| format!("{label}."));
+            let finding = context.labelled(rule, &self.flag, Effect::Flag);
             answer.findings.push(finding);
         }
     }

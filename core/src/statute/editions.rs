@@ -33,7 +33,6 @@ pub(super) struct Law {
 #[serde(deny_unknown_fields)]
 struct Provision {
     from: NaiveDate,
-    #[serde(default)]
     to: Option<NaiveDate>,
     /// Whether S.I. 2020/445 excused it where a review was not reasonably practicable.
     #[serde(default)]

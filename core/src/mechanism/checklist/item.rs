@@ -111,9 +111,7 @@ impl Item {
             }
         })
     }
-}
 
-impl Item {
     /// Whether a permitted role approved it, or nothing is known about its approval.
     fn is_approved(&self, context: &Context<'_>, list: &Checklist, code: &Code) -> bool {
         let Self::Detailed(DetailedItem { approval: Some(approval), .. }) = self else {
