@@ -27,7 +27,7 @@ use permanence_core::{ClauseAnswer, ClauseId, CodedRules, EvaluationError, Facts
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
-use crate::{CodedError, CouncilPlugin};
+use crate::{CodedError, CouncilPlugin, joined};
 
 /// A worked case.
 #[derive(Debug, Clone, PartialEq, Deserialize)]
@@ -232,7 +232,7 @@ pub fn answer<P: CouncilPlugin>(
     };
     let coded = InProcess::<P>::new(policy, &edition.rulebook.edition.id)?;
     let facts = Facts::read(&case.request().facts, edition.dictionary())
-        .map_err(|errors| errors.iter().map(ToString::to_string).collect::<Vec<_>>().join("; "))?;
+        .map_err(|errors| joined(&errors, "; "))?;
     let question = Question { as_of: case.as_of, facts };
     permanence_core::evaluate_clause(edition, &case.clause, &question, &coded)
         .map(Some)

@@ -18,6 +18,7 @@ use permanence_plugin_abi::{BATCH_LIMIT, operation, status};
 use crate::council::{CodedError, CouncilPlugin};
 use crate::forward::Forward;
 use crate::guard::{guard, report_panics_to};
+use crate::joined;
 
 /// The data of a plugin that [`crate::export_plugin!`] fills in.
 pub trait Exported: Send + Sync + 'static {
@@ -142,10 +143,8 @@ fn read_policy(rulebook: &str) -> Result<CouncilPolicy, String> {
     // The reader of `PolicyDocument::from_json` is optimised for speed, and makes a plugin larger.
     let document: PolicyDocument = serde_json::from_str(rulebook)
         .map_err(|error| format!("its rulebook cannot be read: {error}"))?;
-    CouncilPolicy::new(document).map_err(|problems| {
-        let problems: Vec<String> = problems.iter().map(ToString::to_string).collect();
-        format!("its rulebook contradicts itself: {}", problems.join("; "))
-    })
+    CouncilPolicy::new(document)
+        .map_err(|problems| format!("its rulebook contradicts itself: {}", joined(&problems, "; ")))
 }
 
 fn answer(

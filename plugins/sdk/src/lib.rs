@@ -27,3 +27,8 @@ pub use permanence_core::{ClauseAnswer, ClauseId, Code};
 pub use permanence_plugin_abi as abi;
 
 include!(concat!(env!("OUT_DIR"), "/versions.rs"));
+
+/// Several errors as one message.
+fn joined(errors: &[impl ToString], separator: &str) -> String {
+    errors.iter().map(ToString::to_string).collect::<Vec<_>>().join(separator)
+}

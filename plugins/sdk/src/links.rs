@@ -95,6 +95,8 @@ fn fits(schema: &Value, kind: &FactType, dictionary: &Dictionary) -> bool {
     let types = types(schema);
     let only = |wanted: &str| types == [wanted];
     let format = schema.get("format").and_then(Value::as_str);
+    let items = schema.get("items").filter(|_| only("array"));
+    let has_records = items.is_some_and(|items| self::types(items) == ["object"]);
     match kind {
         FactType::Answer => !types.contains(&"object"),
         FactType::OneOf(kinds) => kinds.iter().any(|kind| fits(schema, kind, dictionary)),
@@ -106,26 +108,15 @@ fn fits(schema: &Value, kind: &FactType, dictionary: &Dictionary) -> bool {
         FactType::Integer => only("integer"),
         FactType::Text => only("string"),
         FactType::Code(list) => only("string") && codes_fit(schema, list.as_ref(), dictionary),
-        FactType::List(of) => {
-            only("array") && schema.get("items").is_some_and(|items| fits(items, of, dictionary))
-        }
+        FactType::List(of) => items.is_some_and(|items| fits(items, of, dictionary)),
         FactType::Entries { list, .. } => {
-            only("array")
-                && schema.get("items").is_some_and(|items| {
-                    self::types(items) == ["object"] || codes_fit(items, list.as_ref(), dictionary)
-                })
+            has_records || items.is_some_and(|items| codes_fit(items, list.as_ref(), dictionary))
         }
         FactType::Dated { .. } => {
-            only("array")
-                && schema.get("items").is_some_and(|items| {
-                    self::types(items) == ["object"] || fits(items, &FactType::Date, dictionary)
-                })
+            has_records || items.is_some_and(|items| fits(items, &FactType::Date, dictionary))
         }
         FactType::Keyed { kind, .. } => {
-            only("array")
-                && schema.get("items").is_some_and(|items| {
-                    self::types(items) == ["object"] || fits(items, kind, dictionary)
-                })
+            has_records || items.is_some_and(|items| fits(items, kind, dictionary))
         }
         FactType::Record(_) => only("object"),
     }

@@ -10,6 +10,7 @@ use std::path::Path;
 use permanence_core::coverage::{self, By, Link};
 use permanence_core::evaluation::Answer;
 use permanence_core::rulebook::{Clause, ClauseKind, CouncilPolicy, Policy, Rule};
+use permanence_core::weekly::long_date;
 use permanence_core::{Code, Facts, Question};
 use serde_json::Value;
 
@@ -149,7 +150,7 @@ impl<P: CouncilPlugin> Page<'_, P> {
             return Ok(());
         };
         let answer = self.work_out(case)?;
-        let mut lines = vec![format!("Example for {}:\n", words::day(case.as_of))];
+        let mut lines = vec![format!("Example for {}:\n", long_date(case.as_of))];
         for (name, value) in &case.facts {
             lines.push(self.entry("Given", &self.meaning(name), value));
         }
@@ -160,7 +161,7 @@ impl<P: CouncilPlugin> Page<'_, P> {
             let mut says = format!("- {}: {}", words::effect(finding.effect), finding.message);
             let day = finding.due_on.map(|on| ("Due by", on));
             if let Some((what, on)) = day.or(finding.since.map(|on| ("Since", on))) {
-                let _ = write!(says, " {what} {}.", words::day(on));
+                let _ = write!(says, " {what} {}.", long_date(on));
             }
             lines.push(says);
         }

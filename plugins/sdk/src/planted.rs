@@ -11,6 +11,7 @@ use permanence_core::facts::FactType;
 use permanence_core::rulebook::{ClauseKind, CouncilPolicy, Held, Policy, PolicyDocument};
 use serde_json::{Value, json};
 
+use crate::joined;
 use crate::register::{self, Register};
 
 /// A name that no rulebook contains.
@@ -24,10 +25,7 @@ const NO_CLAUSE: &str = "ANY-GUIDANCE-99";
 /// # Errors
 /// A problem of the rulebook before any fault is planted.
 pub fn uncaught(document: &PolicyDocument, register: &Register) -> Result<Vec<String>, String> {
-    let policy = CouncilPolicy::new(document.clone()).map_err(|problems| {
-        let problems: Vec<String> = problems.iter().map(ToString::to_string).collect();
-        problems.join("\n")
-    })?;
+    let policy = CouncilPolicy::new(document.clone()).map_err(|all| joined(&all, "\n"))?;
     for edition in policy.editions() {
         if let Some(difference) = register::differences(edition, register).first() {
             return Err(difference.clone());
@@ -87,10 +85,7 @@ fn unmet(edition: &Policy) -> Result<Vec<String>, String> {
         // Links to the entries of a rule would make the rulebook invalid once the rule is removed.
         clause.held_in.clear();
     }
-    let bare = Policy::new(&edition.council, bare).map_err(|problems| {
-        let problems: Vec<String> = problems.iter().map(ToString::to_string).collect();
-        problems.join("\n")
-    })?;
+    let bare = Policy::new(&edition.council, bare).map_err(|all| joined(&all, "\n"))?;
     Ok(coverage::coverage(&bare)
         .into_iter()
         .filter(|met| met.kind != ClauseKind::Text && !met.by.is_empty())

@@ -17,7 +17,7 @@ use serde_json::{Map, Value};
 
 use crate::cases::{self, Case, InProcess};
 use crate::register::{self, Register};
-use crate::{CouncilPlugin, gaps, links, page, planted};
+use crate::{CouncilPlugin, gaps, joined, links, page, planted};
 
 /// The date of questions without facts; any date would do.
 const SOME_DAY: &str = "2026-11-22";
@@ -41,10 +41,7 @@ impl<P: CouncilPlugin> Proof<P> {
     }
 
     fn of(document: PolicyDocument, folder: PathBuf) -> Result<Self, String> {
-        let policy = CouncilPolicy::new(document.clone()).map_err(|problems| {
-            let problems: Vec<String> = problems.iter().map(ToString::to_string).collect();
-            problems.join("\n")
-        })?;
+        let policy = CouncilPolicy::new(document.clone()).map_err(|all| joined(&all, "\n"))?;
         Ok(Self { document, policy, folder, plugin: PhantomData })
     }
 
@@ -107,13 +104,8 @@ impl<P: CouncilPlugin> Proof<P> {
     ) -> Result<Answer, String> {
         let as_of = as_of.parse().map_err(|error| format!("{as_of} is not a date: {error}"))?;
         let edition = self.policy.on(as_of).ok_or("there is no edition")?;
-        let question = Question {
-            as_of,
-            facts: Facts::read(facts, edition.dictionary()).map_err(|errors| {
-                let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
-                errors.join("; ")
-            })?,
-        };
+        let facts = Facts::read(facts, edition.dictionary()).map_err(|all| joined(&all, "; "))?;
+        let question = Question { as_of, facts };
         let coded = InProcess::<P>::new(&self.policy, &edition.rulebook.edition.id)?;
         permanence_core::evaluate(edition, capability, &question, &coded)
             .map_err(|error| format!("{capability}: {error}"))

@@ -44,8 +44,7 @@ pub fn rulebook(folder: impl AsRef<Path>) {
     let written = compile(folder).and_then(|json| {
         let out =
             env::var_os("OUT_DIR").map(PathBuf::from).unwrap_or_default().join("rulebook.json");
-        fs::write(&out, json)
-            .map_err(|error| vec![RulebookProblem::new(&out, None, error.to_string())])
+        fs::write(&out, json).map_err(|error| vec![RulebookProblem::of(&out, error.to_string())])
     });
     if let Err(problems) = written {
         for problem in &problems {
@@ -63,38 +62,21 @@ pub fn rulebook(folder: impl AsRef<Path>) {
 /// All problems that were found.
 pub fn compile(folder: &Path) -> Result<String, Vec<RulebookProblem>> {
     let mut places = Places::default();
-    let (document, mut problems) = read(folder, &mut places)?;
-    if problems.is_empty() {
-        let json = serde_json::to_string(&document)
-            .map_err(|error| vec![RulebookProblem::new(folder, None, error.to_string())])?;
-        // The plugin will read this JSON and not the YAML files, so validate the JSON.
-        let read_back = PolicyDocument::from_json(&json).map_err(|error| {
-            vec![RulebookProblem::new(
-                folder,
-                None,
-                format!("the generated rulebook cannot be read again: {error}"),
-            )]
-        })?;
-        match CouncilPolicy::new(read_back) {
-            Ok(policy) => {
-                let mut document = document;
-                examples::add(&mut document, &policy, &examples::folder(folder));
-                return serde_json::to_string(&document)
-                    .map_err(|error| vec![RulebookProblem::new(folder, None, error.to_string())]);
-            }
-            Err(found) => {
-                problems.extend(found.iter().map(|problem| places.locate(folder, problem)))
-            }
-        }
-    }
-    Err(problems)
+    let mut document = read(folder, &mut places)?;
+    let failed = |text: String| vec![RulebookProblem::of(folder, text)];
+    let json = serde_json::to_string(&document).map_err(|error| failed(error.to_string()))?;
+    // The plugin will read this JSON and not the YAML files, so validate the JSON.
+    let read_back = PolicyDocument::from_json(&json)
+        .map_err(|error| failed(format!("the generated rulebook cannot be read again: {error}")))?;
+    let policy = CouncilPolicy::new(read_back).map_err(|found| {
+        found.iter().map(|problem| places.locate(folder, problem)).collect::<Vec<_>>()
+    })?;
+    examples::add(&mut document, &policy, &examples::folder(folder));
+    serde_json::to_string(&document).map_err(|error| failed(error.to_string()))
 }
 
 /// Reads all files of the folder and assembles the editions.
-fn read(
-    folder: &Path,
-    places: &mut Places,
-) -> Result<(PolicyDocument, Vec<RulebookProblem>), Vec<RulebookProblem>> {
+fn read(folder: &Path, places: &mut Places) -> Result<PolicyDocument, Vec<RulebookProblem>> {
     let mut problems = Vec::new();
     let mut council: Option<(PathBuf, Council)> = None;
     let mut editions: BTreeMap<PathBuf, Vec<(PathBuf, Part)>> = BTreeMap::new();
@@ -113,10 +95,8 @@ fn read(
             }
         }
         if !part.is_empty() {
-            editions
-                .entry(path.parent().unwrap_or(folder).to_owned())
-                .or_default()
-                .push((path, part));
+            let parent = path.parent().unwrap_or(folder).to_owned();
+            editions.entry(parent).or_default().push((path, part));
         }
     }
     if !problems.is_empty() {
@@ -132,15 +112,12 @@ fn read(
     rulebooks.sort_by_key(|rulebook: &Rulebook| rulebook.edition.effective_from);
     match council {
         Some((_, council)) if problems.is_empty() => {
-            Ok((PolicyDocument { council, editions: rulebooks }, problems))
+            Ok(PolicyDocument { council, editions: rulebooks })
         }
         Some(_) => Err(problems),
         None => {
-            problems.push(RulebookProblem::new(
-                folder,
-                None,
-                "no file says which council this is: add the entry council to one file",
-            ));
+            let text = "no file says which council this is: add the entry council to one file";
+            problems.push(RulebookProblem::of(folder, text));
             Err(problems)
         }
     }
@@ -164,11 +141,8 @@ fn assemble(
         }
     }
     let Some((_, edition)) = named else {
-        problems.push(RulebookProblem::new(
-            folder,
-            None,
-            "no file here says which edition this is: add the entry edition to one file",
-        ));
+        let text = "no file here says which edition this is: add the entry edition to one file";
+        problems.push(RulebookProblem::of(folder, text));
         return Err(problems);
     };
     let mut rulebook = Rulebook {
@@ -197,37 +171,30 @@ fn assemble(
         rulebook.reports.extend(part.reports);
         for (name, fact) in part.facts {
             if rulebook.facts.insert(name.clone(), fact).is_some() {
-                problems.push(RulebookProblem::new(
-                    &path,
-                    None,
-                    format!("the fact {name} is defined twice"),
-                ));
+                let text = format!("the fact {name} is defined twice");
+                problems.push(RulebookProblem::of(&path, text));
             }
         }
         older_names.extend(part.older_names.into_iter().map(|older| (path.clone(), older)));
         rulebook.older_forms.extend(part.older_forms);
         for (name, list) in part.codes {
             if rulebook.codes.insert(name.clone(), list).is_some() {
-                problems.push(RulebookProblem::new(
-                    &path,
-                    None,
-                    format!("the code list {name} is defined twice"),
-                ));
+                let text = format!("the code list {name} is defined twice");
+                problems.push(RulebookProblem::of(&path, text));
             }
         }
     }
     for name in rulebook.older_forms.keys().filter(|name| !rulebook.facts.contains_key(*name)) {
         let text = format!("{name} has older forms, but no file here defines this fact");
-        problems.push(RulebookProblem::new(folder, None, text));
+        problems.push(RulebookProblem::of(folder, text));
     }
     for (path, (name, older)) in older_names {
         match rulebook.facts.get_mut(&name) {
             Some(fact) => fact.aliases.extend(older),
-            None => problems.push(RulebookProblem::new(
-                &path,
-                None,
-                format!("{name} has older names, but no file here defines this fact"),
-            )),
+            None => {
+                let text = format!("{name} has older names, but no file here defines this fact");
+                problems.push(RulebookProblem::of(&path, text));
+            }
         }
     }
     if problems.is_empty() { Ok(rulebook) } else { Err(problems) }
@@ -239,7 +206,7 @@ fn files(folder: &Path) -> Result<Vec<PathBuf>, Vec<RulebookProblem>> {
     let mut folders = vec![folder.to_owned()];
     while let Some(current) = folders.pop() {
         let unreadable = |error: std::io::Error| {
-            vec![RulebookProblem::new(&current, None, format!("cannot be read: {error}"))]
+            vec![RulebookProblem::of(&current, format!("cannot be read: {error}"))]
         };
         for entry in fs::read_dir(&current).map_err(unreadable)? {
             let path = entry.map_err(unreadable)?.path();
@@ -255,19 +222,11 @@ fn files(folder: &Path) -> Result<Vec<PathBuf>, Vec<RulebookProblem>> {
     }
     files.sort();
     if files.is_empty() {
-        return Err(vec![RulebookProblem::new(
-            folder,
-            None,
-            "there is no YAML file in this folder",
-        )]);
+        return Err(vec![RulebookProblem::of(folder, "there is no YAML file in this folder")]);
     }
     Ok(files)
 }
 
 fn twice(path: &Path, entry: &str, first: &Path) -> RulebookProblem {
-    RulebookProblem::new(
-        path,
-        None,
-        format!("the entry {entry} is here and in {}", first.display()),
-    )
+    RulebookProblem::of(path, format!("the entry {entry} is here and in {}", first.display()))
 }

@@ -17,33 +17,22 @@ use super::problem::RulebookProblem;
 
 /// The possible content of one file: any part of an edition, and the council.
 #[derive(Debug, Default, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(default, deny_unknown_fields)]
 pub(super) struct Part {
     pub council: Option<Council>,
     pub edition: Option<Edition>,
-    #[serde(default)]
     pub silent: Vec<Silence>,
-    #[serde(default)]
     pub clauses: Vec<Spanned<Clause>>,
-    #[serde(default)]
     pub panels: Vec<Spanned<Panel>>,
-    #[serde(default)]
     pub rules: Vec<Spanned<Rule>>,
-    #[serde(default)]
     pub forms: Vec<Form>,
-    #[serde(default)]
     pub trackers: Vec<Tracker>,
-    #[serde(default)]
     pub reports: Vec<Report>,
-    #[serde(default)]
     pub facts: BTreeMap<FactName, FactDefinition>,
     /// Other names that questions may use for a fact.
-    #[serde(default)]
     pub older_names: BTreeMap<FactName, Vec<FactName>>,
     /// Other forms than its type in which questions may give a fact.
-    #[serde(default)]
     pub older_forms: BTreeMap<FactName, OlderForms>,
-    #[serde(default)]
     pub codes: BTreeMap<Code, CodeList>,
 }
 
@@ -54,9 +43,8 @@ pub(super) struct Places(HashMap<String, (PathBuf, u64)>);
 impl Part {
     /// Reads a file strictly: an unknown word is an error, so that no entry is silently ignored.
     pub fn read(path: &Path) -> Result<Self, RulebookProblem> {
-        let text = fs::read_to_string(path).map_err(|error| {
-            RulebookProblem::new(path, None, format!("cannot be read: {error}"))
-        })?;
+        let text = fs::read_to_string(path)
+            .map_err(|error| RulebookProblem::of(path, format!("cannot be read: {error}")))?;
         let options = serde_saphyr::options! {
             strict_booleans: true,
             reject_unsupported_tags: true,
@@ -111,7 +99,7 @@ impl Places {
         let entry = problem.place.split(" (").next().unwrap_or_default();
         match self.0.get(entry) {
             Some((path, line)) => RulebookProblem::new(path, Some(*line), text),
-            None => RulebookProblem::new(folder, None, text),
+            None => RulebookProblem::of(folder, text),
         }
     }
 }

@@ -18,6 +18,11 @@ impl RulebookProblem {
     pub(super) fn new(file: &Path, line: Option<u64>, text: impl Into<String>) -> Self {
         Self { file: file.to_owned(), line, text: text.into() }
     }
+
+    /// A problem of a whole file or folder.
+    pub(super) fn of(file: &Path, text: impl Into<String>) -> Self {
+        Self::new(file, None, text)
+    }
 }
 
 impl fmt::Display for RulebookProblem {

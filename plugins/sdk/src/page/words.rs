@@ -1,34 +1,20 @@
 //! Codes, dates and values as text for people.
 
 use chrono::NaiveDate;
+use permanence_core::code::snake;
 use permanence_core::evaluation::FollowUpKind;
+use permanence_core::weekly::long_date;
 use permanence_core::{Code, Effect};
 use serde_json::Value;
-
-/// `2 March 2026`.
-pub(super) fn day(day: NaiveDate) -> String {
-    day.format("%-d %B %Y").to_string()
-}
 
 /// Replaces the underscores of a snake-case name with spaces.
 pub(super) fn spaced(name: &str) -> String {
     name.replace('_', " ")
 }
 
-/// Splits a camel-case name into words.
+/// `dueOn` as `due on`.
 pub(super) fn uncameled(name: &str) -> String {
-    let mut words = String::with_capacity(name.len() + 8);
-    for letter in name.chars() {
-        if letter.is_ascii_uppercase() {
-            words.push(' ');
-            words.push(letter.to_ascii_lowercase());
-        } else if letter == '_' {
-            words.push(' ');
-        } else {
-            words.push(letter);
-        }
-    }
-    words
+    spaced(&snake(name))
 }
 
 /// The text with a capital first letter.
@@ -60,7 +46,7 @@ impl Values<'_> {
             Value::Bool(false) => "no".to_owned(),
             Value::Number(number) => number.to_string(),
             Value::String(text) => match (text.parse::<NaiveDate>(), Code::new(text.as_str())) {
-                (Ok(on), _) => day(on),
+                (Ok(on), _) => long_date(on),
                 (_, Ok(code)) => (self.0)(&code),
                 _ => text.clone(),
             },

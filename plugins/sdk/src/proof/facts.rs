@@ -10,8 +10,8 @@ use permanence_core::unused;
 use serde_json::{Map, Value};
 
 use super::{Proof, sentences};
-use crate::CouncilPlugin;
 use crate::cases::{self, Case};
+use crate::{CouncilPlugin, joined};
 
 impl<P: CouncilPlugin> Proof<P> {
     /// The names in `tests/accepted_names.txt` that no longer belong to their fact; empty if there is no such file.
@@ -19,13 +19,7 @@ impl<P: CouncilPlugin> Proof<P> {
     /// Entries have the form `fact=older,older` and are separated by spaces.
     #[must_use]
     pub fn lost_names(&self) -> Vec<String> {
-        let file = self.folder.join("tests").join("accepted_names.txt");
-        if !file.exists() {
-            return Vec::new();
-        }
-        let text =
-            fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()));
-        sentences(text.map(|text| {
+        sentences(self.test_file("accepted_names.txt").map(|text| {
             let lines = text.lines().filter(|line| !line.starts_with('#'));
             let entries: Vec<&str> = lines.flat_map(str::split_whitespace).collect();
             self.editions().flat_map(|edition| lost(edition, &entries)).collect()
@@ -37,16 +31,19 @@ impl<P: CouncilPlugin> Proof<P> {
     /// Each line contains the facts of one question as JSON, in a form that clients use.
     #[must_use]
     pub fn refused_forms(&self) -> Vec<String> {
-        let file = self.folder.join("tests").join("accepted_forms.jsonl");
-        if !file.exists() {
-            return Vec::new();
-        }
-        let text =
-            fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()));
-        sentences(text.map(|text| {
+        sentences(self.test_file("accepted_forms.jsonl").map(|text| {
             let of_edition = |edition| text.lines().filter_map(move |line| refused(edition, line));
             self.editions().flat_map(of_edition).collect()
         }))
+    }
+
+    /// The text of a file in the council's `tests`; empty if there is no such file.
+    fn test_file(&self, name: &str) -> Result<String, String> {
+        let file = self.folder.join("tests").join(name);
+        if !file.exists() {
+            return Ok(String::new());
+        }
+        fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()))
     }
 
     /// The facts without a description.
@@ -142,8 +139,7 @@ fn refused(edition: &Policy, line: &str) -> Option<String> {
         Err(error) => return Some(format!("{line}: {error}")),
     };
     let errors = Facts::read(&facts, edition.dictionary()).err()?;
-    let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
-    Some(format!("{line}: {}", errors.join("; ")))
+    Some(format!("{line}: {}", joined(&errors, "; ")))
 }
 
 /// The entries with a name that belongs to another fact or is unknown.
