@@ -8,7 +8,7 @@ use permanence_core::care::CollectionYear;
 use super::format::Table;
 use super::ledger::{Ledger, RowAt};
 use super::parts::Part;
-use super::records::{Cell, Cells, Row};
+use super::records::{Cells, Row};
 use super::report::{Action, Rule};
 use super::{cells, dates};
 
@@ -88,12 +88,7 @@ pub(super) fn involvement(cells: &mut Cells<'_>) -> Option<Part> {
     if !own.contains(&role.as_str()) {
         return cells.refuse(Rule::RoleNotAllocated, column);
     }
-    let Cell::Value(from) = cells.day(INVOLVED_FROM) else {
-        return cells.refuse(Rule::WorkerStartInvalid, INVOLVED_FROM);
-    };
-    match cells.day(INVOLVED_TO) {
-        Cell::Unusable => cells.refuse(Rule::WorkerEndInvalid, INVOLVED_TO),
-        Cell::Value(to) if to < from => cells.refuse(Rule::WorkerEndFirst, INVOLVED_TO),
-        _ => Some(Part::Nothing),
-    }
+    let from = cells.required_day(INVOLVED_FROM, Rule::WorkerStartInvalid)?;
+    cells.end_of(INVOLVED_TO, from, Rule::WorkerEndInvalid, Rule::WorkerEndFirst)?;
+    Some(Part::Nothing)
 }

@@ -51,20 +51,14 @@ pub(super) fn check(reference: &str, history: &CareHistory) -> Vec<Issue> {
 }
 
 fn line(reference: &str, rule: Rule, column: &str, episode: &Episode) -> Issue {
+    let file = episode.source.file.as_deref().unwrap_or_default();
+    let is_notice = rule == Rule::HistoryBeginsEarlier;
     Issue {
-        file: episode.source.file.clone().unwrap_or_default(),
         table: Some(super::format::Table::Episodes),
         row: episode.source.row,
-        column: Some(column.to_owned()),
-        rule,
-        severity: if rule == Rule::HistoryBeginsEarlier {
-            Severity::Notice
-        } else {
-            rule.severity()
-        },
-        action: Action::KeptAsItStands,
-        rows: None,
+        severity: if is_notice { Severity::Notice } else { rule.severity() },
         child: Some(reference.to_owned()),
+        ..Issue::of_file(file, rule, Action::KeptAsItStands).in_column(column)
     }
 }
 

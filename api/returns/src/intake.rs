@@ -29,7 +29,7 @@ pub(super) enum Next {
     Stop,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(super) struct Draft {
     pub(super) file: String,
     pub(super) table: Option<Table>,
@@ -49,6 +49,13 @@ pub(super) struct Refusal {
     pub(super) rule: Rule,
     pub(super) row: Option<u32>,
     pub(super) column: Option<&'static str>,
+}
+
+impl Draft {
+    /// Rows that belong to no known table.
+    fn unknown(file: String, rows: u32) -> Self {
+        Self { file, read: rows, not_used: rows, ..Self::default() }
+    }
 }
 
 impl From<Rule> for Refusal {
@@ -160,10 +167,7 @@ impl<'a> Intake<'a> {
             stated: self.stated,
             year_cell: year.map(str::to_owned),
             columns: columns.iter().map(column).collect(),
-            read: 0,
-            not_used: 0,
-            survey: Survey::default(),
-            refusal: None,
+            ..Draft::default()
         });
         self.drafts.len() - 1
     }
@@ -248,20 +252,9 @@ impl<'a> Intake<'a> {
 
     /// Counts rows that do not belong to a known table.
     pub(super) fn pass_over(&mut self, name: String, rule: Rule, rows: u32) {
-        let mut issue = Issue::of_file(&name, rule, Action::FileNotUsed);
-        issue.rows = Some(rows);
-        self.issues.push(issue);
-        self.drafts.push(Draft {
-            file: name,
-            table: None,
-            stated: None,
-            year_cell: None,
-            columns: Vec::new(),
-            read: rows,
-            not_used: rows,
-            survey: Survey::default(),
-            refusal: None,
-        });
+        let issue = Issue::of_file(&name, rule, Action::FileNotUsed);
+        self.issues.push(Issue { rows: Some(rows), ..issue });
+        self.drafts.push(Draft::unknown(name, rows));
     }
 
     /// Rejects a table that was started. Its rows are still counted, and skipped when the spool is read.

@@ -93,16 +93,13 @@ impl Laying<'_> {
     }
 
     fn line<T: Repeated>(&self, table: Table, record: &T, column: &str) -> Issue {
+        let file = record.source().file.as_deref().unwrap_or_default();
         Issue {
-            file: record.source().file.clone().unwrap_or_default(),
             table: Some(table),
             row: record.source().row,
             column: (!column.is_empty()).then(|| column.to_owned()),
-            rule: Rule::SourcesDiffer,
-            severity: Rule::SourcesDiffer.severity(),
-            action: Action::LaterValueKept,
-            rows: None,
             child: Some(self.reference.to_owned()),
+            ..Issue::of_file(file, Rule::SourcesDiffer, Action::LaterValueKept)
         }
     }
 }

@@ -203,6 +203,26 @@ impl Cells<'_> {
         cell.value()
     }
 
+    /// A date that every row needs. Returns `None` if the row was rejected because of it.
+    pub(super) fn required_day(&mut self, column: &str, rule: Rule) -> Option<NaiveDate> {
+        self.day(column).value().or_else(|| self.refuse(rule, column))
+    }
+
+    /// The end of a period, if it has one. Returns `None` if the row was rejected because of it.
+    pub(super) fn end_of(
+        &mut self,
+        column: &str,
+        started_on: NaiveDate,
+        invalid: Rule,
+        too_early: Rule,
+    ) -> Option<Option<NaiveDate>> {
+        match self.day(column) {
+            Cell::Unusable => self.refuse(invalid, column),
+            Cell::Value(end) if end < started_on => self.refuse(too_early, column),
+            cell => Some(cell.value()),
+        }
+    }
+
     /// A code as the return writes it. Returns `None` and reports the cell if there is no such code.
     fn code(&mut self, column: &str, rule: Rule, required: bool) -> Option<String> {
         self.code_in(column, column, rule, required)

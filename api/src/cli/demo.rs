@@ -9,7 +9,6 @@ use std::io::Write;
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 
-use actix_web::dev::ServerHandle;
 use clap::Args;
 
 use self::panel::Panel;
@@ -119,7 +118,9 @@ pub fn run(options: &Options, file: Option<&Path>, out: &mut impl Write) -> Resu
         }
         examples.replace_with(filled);
         what_to_try(&address, &token, &councils, out)?;
-        end(options, handle).await;
+        if options.once {
+            handle.stop(true).await;
+        }
         Ok(serving.await??)
     })
 }
@@ -135,12 +136,6 @@ async fn prepare(database: &str) -> Result<(), Failure> {
     }
     migrations::run(database).map_err(unusable)?;
     Ok(())
-}
-
-async fn end(options: &Options, handle: ServerHandle) {
-    if options.once {
-        handle.stop(true).await;
-    }
 }
 
 fn configuration(options: &Options, file: Option<&Path>, folder: &Path) -> Result<Config, Failure> {

@@ -79,7 +79,7 @@ pub fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure> {
         let bar = ProgressBar::new(0);
         let switches = [("dryRun", options.dry_run), ("confirm", options.confirm)];
         let import = remote
-            .import_with(&options.council, &switches, &files, |done, of| {
+            .import(&options.council, &switches, &files, |done, of| {
                 bar.set_length(of);
                 bar.set_position(done);
             })

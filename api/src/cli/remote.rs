@@ -83,18 +83,9 @@ impl Remote {
     }
 
     /// Imports files and returns the import when it has ended. `progress` receives the number of processed children and the total.
+    ///
+    /// Only the switches that are on are sent, because an older service does not know all of them.
     pub async fn import(
-        &self,
-        council: &str,
-        dry_run: bool,
-        files: &[FileToSend],
-        progress: impl FnMut(u64, u64),
-    ) -> Result<Value, Failure> {
-        self.import_with(council, &[("dryRun", dry_run)], files, progress).await
-    }
-
-    /// As [`Self::import`]. Only the switches that are on are sent, because an older service does not know all of them.
-    pub(super) async fn import_with(
         &self,
         council: &str,
         switches: &[(&'static str, bool)],

@@ -2,7 +2,7 @@
 
 use reqwest::Url;
 
-use super::{Config, ConfigError, Cors, Issuer, Server, bad};
+use super::{Config, ConfigError, Cors, Issuer, Server, bad, require};
 use crate::store::Location;
 
 impl Config {
@@ -10,33 +10,22 @@ impl Config {
     pub(super) fn check(&self) -> Result<(), ConfigError> {
         self.clock()?;
         self.calendar.changes()?;
-        if self.server.workers == 0 {
-            return Err(bad("server.workers", "must be at least 1"));
-        }
-        if self.auth.audience.is_empty() {
-            return Err(bad(
-                "auth.audience",
-                "must not be empty: it is the audience that tokens must name",
-            ));
-        }
+        require(self.server.workers > 0, "server.workers", "must be at least 1")?;
+        let cause = "must not be empty: it is the audience that tokens must name";
+        require(!self.auth.audience.is_empty(), "auth.audience", cause)?;
         for (at, issuer) in self.auth.issuers.iter().enumerate() {
             self.check_issuer(&format!("auth.issuers[{at}]"), issuer)?;
         }
-        if self.database.url.is_empty() {
-            return Err(bad("database.url", "must not be empty"));
-        }
+        require(!self.database.url.is_empty(), "database.url", "must not be empty")?;
         Location::parse(&self.database.url).map_err(|cause| bad("database.url", cause))?;
         Location::parse(&self.database.migration_url)
             .map_err(|cause| bad("database.migration_url", cause))?;
         for (at, folder) in self.imports.folders.iter().enumerate() {
-            if !folder.path.is_dir() {
-                let key = format!("imports.folders[{at}].path");
-                return Err(bad(&key, "this folder does not exist"));
-            }
+            let key = format!("imports.folders[{at}].path");
+            require(folder.path.is_dir(), &key, "this folder does not exist")?;
         }
-        if self.imports.look_every_seconds == 0 {
-            return Err(bad("imports.look_every_seconds", "must be at least 1"));
-        }
+        let seconds = self.imports.look_every_seconds;
+        require(seconds > 0, "imports.look_every_seconds", "must be at least 1")?;
         self.webhooks.check()?;
         if !is_published_path(self.server.published_path()) {
             return Err(bad(
@@ -61,37 +50,22 @@ impl Config {
                 _ => false,
             })
         };
-        if issuer.algorithms.is_empty() {
-            return Err(bad(&format!("{key}.algorithms"), "must name at least one algorithm"));
-        }
+        let check = |is_met: bool, member: &str, cause: &str| {
+            require(is_met, &format!("{key}.{member}"), cause)
+        };
+        check(!issuer.algorithms.is_empty(), "algorithms", "must name at least one algorithm")?;
         let is_one_word = |scope: &str| !scope.is_empty() && !scope.contains(char::is_whitespace);
-        if !issuer.required_scope.as_deref().is_none_or(is_one_word) {
-            return Err(bad(&format!("{key}.required_scope"), "must be one scope, without spaces"));
-        }
-        if issuer.councils.is_empty() && issuer.councils_claim.is_none() {
-            return Err(bad(
-                &format!("{key}.councils"),
-                "set councils or councils_claim, so that callers have access to a council",
-            ));
-        }
-        if issuer.jwks_url.is_none() && !is_safe(&issuer.issuer) {
-            return Err(bad(
-                &format!("{key}.issuer"),
-                "must be an https:// URL for discovery of the keys, unless jwks_url is set",
-            ));
-        }
-        if issuer.jwks_url.as_deref().is_some_and(|url| !is_safe(url)) {
-            return Err(bad(&format!("{key}.jwks_url"), "must be an https:// URL"));
-        }
-        let again =
-            self.auth.issuers.iter().filter(|other| other.issuer == issuer.issuer).count() > 1;
-        if again || issuer.issuer == crate::auth::DEVELOPMENT_ISSUER {
-            return Err(bad(
-                &format!("{key}.issuer"),
-                "this issuer is already configured or reserved",
-            ));
-        }
-        Ok(())
+        let is_one_scope = issuer.required_scope.as_deref().is_none_or(is_one_word);
+        check(is_one_scope, "required_scope", "must be one scope, without spaces")?;
+        let cause = "set councils or councils_claim, so that callers have access to a council";
+        check(!issuer.councils.is_empty() || issuer.councils_claim.is_some(), "councils", cause)?;
+        let cause = "must be an https:// URL for discovery of the keys, unless jwks_url is set";
+        check(issuer.jwks_url.is_some() || is_safe(&issuer.issuer), "issuer", cause)?;
+        let has_safe_keys = issuer.jwks_url.as_deref().is_none_or(is_safe);
+        check(has_safe_keys, "jwks_url", "must be an https:// URL")?;
+        let same = self.auth.issuers.iter().filter(|other| other.issuer == issuer.issuer);
+        let is_new = same.count() <= 1 && issuer.issuer != crate::auth::DEVELOPMENT_ISSUER;
+        check(is_new, "issuer", "this issuer is already configured or reserved")
     }
 }
 

@@ -32,7 +32,8 @@ impl Config {
         }
         let config: Self =
             serde_path_to_error::deserialize(Value::Table(whole)).map_err(|error| {
-                ConfigError::Key { key: error.path().to_string(), cause: plain(error.inner()) }
+                // The whole error would quote the file.
+                bad(&error.path().to_string(), error.inner().message())
             })?;
         config.check()?;
         Ok(config)
@@ -42,11 +43,6 @@ impl Config {
 fn table(text: &str, place: &str) -> Result<Table, ConfigError> {
     text.parse::<Table>()
         .map_err(|cause| ConfigError::NotToml { place: place.to_owned(), cause: cause.to_string() })
-}
-
-/// The message of a TOML error without the excerpt of the file.
-fn plain(error: &toml::de::Error) -> String {
-    error.message().to_owned()
 }
 
 fn overlay(under: &mut Table, over: Table) {

@@ -201,17 +201,13 @@ pub struct Issuer {
     /// Name of the issuer, as in the `iss` claim.
     pub issuer: String,
     /// URL of its keys; found by OpenID discovery if absent.
-    #[serde(default)]
     pub jwks_url: Option<String>,
     pub algorithms: Vec<SigningAlgorithm>,
     /// Audience of its tokens, if it differs from the service's audience.
-    #[serde(default)]
     pub audience: Option<String>,
     /// Required `tid` claim, for issuers that serve several tenants.
-    #[serde(default)]
     pub tenant: Option<String>,
     /// Scope that the tokens of users must have in `scp` or `scope`.
-    #[serde(default)]
     pub required_scope: Option<String>,
     /// Whether tokens that call themselves ID tokens are refused; otherwise the log has a warning.
     #[serde(default)]
@@ -220,7 +216,6 @@ pub struct Issuer {
     #[serde(default)]
     pub councils: Vec<CouncilCode>,
     /// Claim with the councils. If `councils` is also set, the claim can only restrict it.
-    #[serde(default)]
     pub councils_claim: Option<String>,
     /// Claim with the caller's permanent id.
     #[serde(default = "subject_claim")]
@@ -229,7 +224,6 @@ pub struct Issuer {
     pub roles_claim: String,
     /// Maps the issuer's role names to roles. Names that are not listed are ignored.
     pub roles: BTreeMap<String, Role>,
-    #[serde(default)]
     pub teams_claim: Option<String>,
 }
 
@@ -316,4 +310,8 @@ impl Config {
 
 fn bad(key: &str, cause: impl ToString) -> ConfigError {
     ConfigError::Key { key: key.to_owned(), cause: cause.to_string() }
+}
+
+fn require(is_met: bool, key: &str, cause: &str) -> Result<(), ConfigError> {
+    if is_met { Ok(()) } else { Err(bad(key, cause)) }
 }

@@ -3,7 +3,7 @@
 use reqwest::Url;
 use serde::Deserialize;
 
-use super::{ConfigError, bad};
+use super::{ConfigError, require};
 
 /// The entry of `allowed_hosts` for all public addresses.
 const ANY_PUBLIC: &str = "*";
@@ -46,20 +46,14 @@ impl Webhooks {
 
     pub(super) fn check(&self) -> Result<(), ConfigError> {
         const HOST: &str = "a host is a name or an address without a path or a wildcard, such as `systems.example.org`, `systems.example.org:8443` or `http://10.0.0.7:8080`";
-        if self.timeout_seconds == 0 {
-            return Err(bad("webhooks.timeout_seconds", "must be at least 1"));
-        }
-        if self.allowed_hosts.iter().any(|host| host != ANY_PUBLIC && origin(host).is_none()) {
-            return Err(bad("webhooks.allowed_hosts", HOST));
-        }
-        if self.no_proxy.iter().any(|host| origin(host).is_none()) {
-            return Err(bad("webhooks.no_proxy", HOST));
-        }
-        if !self.proxy.is_empty() && !Url::parse(&self.proxy).is_ok_and(|url| is_server(&url)) {
-            let cause = "must be a URL without a path, such as `http://proxy.example.org:3128`";
-            return Err(bad("webhooks.proxy", cause));
-        }
-        Ok(())
+        require(self.timeout_seconds > 0, "webhooks.timeout_seconds", "must be at least 1")?;
+        let is_host = |host: &String| origin(host).is_some();
+        let are_hosts = self.allowed_hosts.iter().all(|host| host == ANY_PUBLIC || is_host(host));
+        require(are_hosts, "webhooks.allowed_hosts", HOST)?;
+        require(self.no_proxy.iter().all(is_host), "webhooks.no_proxy", HOST)?;
+        let is_proxy = Url::parse(&self.proxy).is_ok_and(|url| is_server(&url));
+        let cause = "must be a URL without a path, such as `http://proxy.example.org:3128`";
+        require(self.proxy.is_empty() || is_proxy, "webhooks.proxy", cause)
     }
 }
 

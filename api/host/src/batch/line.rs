@@ -81,16 +81,12 @@ pub(super) fn judge(councils: &Councils, settings: &Settings, batch: Batch, text
     let mut answers: Vec<Option<Result<[Answer; 2], EvaluateError>>> =
         read.iter().map(|_| None).collect();
     for council in councils.iter() {
-        let of_council: Vec<usize> = (0..read.len())
-            .filter(|at| matches!(read.get(*at), Some(Ok((child, _))) if child.council == *council.code()))
-            .collect();
-        let asked: Vec<&Asked> = of_council
-            .iter()
-            .filter_map(|at| match read.get(*at) {
-                Some(Ok((_, asked))) => Some(asked),
-                _ => None,
-            })
-            .collect();
+        let lines =
+            read.iter().enumerate().filter_map(|(at, line)| Some((at, line.as_ref().ok()?)));
+        let (of_council, asked): (Vec<usize>, Vec<&Asked>) = lines
+            .filter(|(_, (child, _))| child.council == *council.code())
+            .map(|(at, (_, asked))| (at, asked))
+            .unzip();
         for (at, answer) in of_council.into_iter().zip(ask(council, settings, &asked)) {
             if let Some(slot) = answers.get_mut(at) {
                 *slot = Some(answer);

@@ -208,10 +208,7 @@ fn many_threads(library: &Library, instance: &Instance, policy: &CouncilPolicy) 
                 .all(|thread| matches!(thread.join(), Ok(Ok(answer)) if answer == expected))
         });
         if !all_agree {
-            return Err(misbehaves(format!(
-                "the rule {} returned different answers from several threads",
-                coded.name
-            )));
+            return Err(coded.misbehaves("returned different answers from several threads"));
         }
     }
     Ok(None)
@@ -226,10 +223,9 @@ fn batch_as_singles(instance: &Instance, policy: &CouncilPolicy) -> Outcome {
             singles.extend(ask(instance, &coded, std::slice::from_ref(day))?);
         }
         if batch != singles {
-            return Err(misbehaves(format!(
-                "the rule {} answers a batch differently from the individual questions",
-                coded.name
-            )));
+            return Err(
+                coded.misbehaves("answers a batch differently from the individual questions")
+            );
         }
     }
     Ok(None)
@@ -242,10 +238,8 @@ fn full_batch(instance: &Instance, policy: &CouncilPolicy) -> Outcome {
         let taken = started.elapsed();
         if taken > MAX_BATCH_DURATION {
             let (taken, limit) = (taken.as_millis(), MAX_BATCH_DURATION.as_millis());
-            return Err(misbehaves(format!(
-                "the rule {} took {taken} ms for a full batch; the limit is {limit} ms",
-                coded.name
-            )));
+            let how = format!("took {taken} ms for a full batch; the limit is {limit} ms");
+            return Err(coded.misbehaves(how));
         }
     }
     Ok(None)
@@ -264,6 +258,10 @@ fn coded(policy: &CouncilPolicy) -> Vec<Coded<'_>> {
 }
 
 impl Coded<'_> {
+    fn misbehaves(&self, how: impl Display) -> Vec<LoadProblem> {
+        misbehaves(format!("the rule {} {how}", self.name))
+    }
+
     fn batch(&self, days: &[NaiveDate]) -> CodedBatch {
         let question = |as_of: &NaiveDate| CodedQuestion { as_of: *as_of, facts: Map::new() };
         CodedBatch {
@@ -284,10 +282,9 @@ impl Coded<'_> {
             CodedReply::Refusal(refusal) => vec![&refusal.clause],
         };
         match cited.into_iter().find(|id| !self.rule.clauses.contains(id)) {
-            Some(id) => Err(misbehaves(format!(
-                "the rule {} cites {id}, which is not one of its clauses",
-                self.name
-            ))),
+            Some(id) => {
+                Err(self.misbehaves(format!("cites {id}, which is not one of its clauses")))
+            }
             None => Ok(()),
         }
     }
@@ -306,10 +303,7 @@ fn ask(
         })?;
     if replies.replies.len() != days.len() {
         let (asked, given) = (days.len(), replies.replies.len());
-        return Err(misbehaves(format!(
-            "the rule {} returned {given} answers to {asked} questions",
-            coded.name
-        )));
+        return Err(coded.misbehaves(format!("returned {given} answers to {asked} questions")));
     }
     Ok(replies.replies)
 }

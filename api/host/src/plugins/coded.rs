@@ -1,6 +1,6 @@
 //! Rules implemented by a council's own code: builds the request to the library and validates the response.
 
-use permanence_core::coded::{CodedBatch, CodedQuestion, CodedReplies, CodedReply};
+use permanence_core::coded::{CodedBatch, CodedQuestion, CodedReplies, CodedReply, Refusal};
 use permanence_core::evaluation::Question;
 use permanence_core::mechanism::{Coded, Context};
 use permanence_core::rulebook::{Policy, Rule};
@@ -79,13 +79,8 @@ impl Code<'_> {
             .enumerate()
             .filter(|(_, question)| applies(question))
             .map(|(index, question)| {
-                (
-                    index,
-                    CodedQuestion {
-                        as_of: question.as_of,
-                        facts: self.policy.facts_for(coded, &question.facts).to_json(),
-                    },
-                )
+                let facts = self.policy.facts_for(coded, &question.facts).to_json();
+                (index, CodedQuestion { as_of: question.as_of, facts })
             })
             .unzip();
         if wanted.is_empty() {
@@ -179,13 +174,9 @@ fn read_replies(
                 }
                 Ok(answer)
             }
-            CodedReply::Refusal(refusal) => {
-                may_cite(&refusal.clause)?;
-                Err(CallFault::Refused {
-                    code: refusal.code,
-                    message: refusal.message,
-                    clause: refusal.clause,
-                })
+            CodedReply::Refusal(Refusal { code, message, clause }) => {
+                may_cite(&clause)?;
+                Err(CallFault::Refused { code, message, clause })
             }
         })
         .collect()

@@ -14,24 +14,18 @@ use super::problem::RefusedLibrary;
 use super::source::{PinnedLibrary, Source};
 
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(default, deny_unknown_fields)]
 pub struct PluginsConfig {
-    #[serde(default)]
     pub libraries: Vec<LibraryConfig>,
     /// File with more libraries; empty for none.
-    #[serde(default)]
     pub list: PathBuf,
     /// Councils to load from `list`; empty for all.
-    #[serde(default)]
     pub councils: Vec<CouncilCode>,
     /// Development mode only: a folder whose council libraries are all loaded, if `libraries` is empty.
-    #[serde(default)]
     pub folder: PathBuf,
     /// Maximum duration of a plugin call in milliseconds.
-    #[serde(default = "default_call_budget_ms")]
     pub call_budget_ms: u64,
     /// Program that checks a library before it is loaded; empty for the running program.
-    #[serde(default)]
     pub probe_program: PathBuf,
 }
 
@@ -74,7 +68,7 @@ impl Default for PluginsConfig {
             list: PathBuf::new(),
             councils: Vec::new(),
             folder: PathBuf::new(),
-            call_budget_ms: default_call_budget_ms(),
+            call_budget_ms: 2_000,
             probe_program: PathBuf::new(),
         }
     }
@@ -123,10 +117,6 @@ impl PluginsConfig {
         }
         Ok(pinned)
     }
-}
-
-fn default_call_budget_ms() -> u64 {
-    2_000
 }
 
 #[cfg(test)]

@@ -88,10 +88,6 @@ impl Councils {
 impl FromIterator<Arc<Council>> for Councils {
     fn from_iter<I: IntoIterator<Item = Arc<Council>>>(councils: I) -> Self {
         let by_code = |council: Arc<Council>| (council.code().clone(), council);
-        Self {
-            by_code: Arc::new(councils.into_iter().map(by_code).collect()),
-            missing: Arc::default(),
-            not_loaded: Arc::default(),
-        }
+        Self { by_code: Arc::new(councils.into_iter().map(by_code).collect()), ..Self::default() }
     }
 }

@@ -1,5 +1,6 @@
 //! Reasons why a policy question has no answer.
 
+use permanence_core::coded::Refusal;
 use permanence_core::{ClauseId, Code};
 
 use super::host::ReplyFault;
@@ -55,18 +56,12 @@ impl From<CallFailure> for CallFault {
         let said = serde_json::from_slice::<ErrorBody>(&body)
             .map_or_else(|_| "no reason given".into(), |body| body.message);
         match status {
-            status::RULE_ERROR => {
-                match serde_json::from_slice::<permanence_core::coded::Refusal>(&body) {
-                    Ok(refusal) => Self::Refused {
-                        code: refusal.code,
-                        message: refusal.message,
-                        clause: refusal.clause,
-                    },
-                    Err(_) => Self::Plugin(
-                        "it refused the question without a code, message and clause".into(),
-                    ),
-                }
-            }
+            status::RULE_ERROR => match serde_json::from_slice::<Refusal>(&body) {
+                Ok(Refusal { code, message, clause }) => Self::Refused { code, message, clause },
+                Err(_) => Self::Plugin(
+                    "it refused the question without a code, message and clause".into(),
+                ),
+            },
             status::BAD_REQUEST => Self::Server(format!("it could not read the request: {said}")),
             status::UNSUPPORTED => {
                 Self::Plugin(format!("it does not support this operation: {said}"))

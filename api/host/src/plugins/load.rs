@@ -143,13 +143,8 @@ fn load_all<'a>(
         threads
             .into_iter()
             .map(|(path, council)| {
-                let failed = || {
-                    LoadProblem::new(
-                        LoadCode::ProbeUnavailable,
-                        "the checks of this library failed unexpectedly",
-                    )
-                    .into()
-                };
+                let message = "the checks of this library failed unexpectedly";
+                let failed = || LoadProblem::new(LoadCode::ProbeUnavailable, message).into();
                 (path, council.join().unwrap_or_else(|_| Err(failed())))
             })
             .collect()
@@ -228,14 +223,7 @@ fn read_rulebook(instance: &Instance) -> Result<CouncilPolicy, Vec<LoadProblem>>
     let document = PolicyDocument::from_json(text)
         .map_err(|error| bad(format!("its rulebook cannot be read: {error}")))?;
     CouncilPolicy::new(document).map_err(|problems| {
-        problems
-            .iter()
-            .map(|problem| {
-                LoadProblem::new(
-                    LoadCode::RulebookContradiction,
-                    format!("its rulebook: {problem}"),
-                )
-            })
-            .collect()
+        let texts = problems.iter().map(|problem| format!("its rulebook: {problem}"));
+        texts.map(|text| LoadProblem::new(LoadCode::RulebookContradiction, text)).collect()
     })
 }

@@ -22,10 +22,8 @@ pub struct Manifest {
     #[serde(default)]
     pub requires: Vec<String>,
     /// Version of the SDK that it was built with, if any.
-    #[serde(default)]
     pub sdk: Option<String>,
     /// Compiler version that it was built with, if known.
-    #[serde(default)]
     pub rustc: Option<String>,
 }
 

@@ -4,7 +4,8 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[error("{message}")]
 pub struct LoadProblem {
     pub code: LoadCode,
     /// Description of the problem and, if known, how to fix it.
@@ -56,12 +57,6 @@ impl LoadProblem {
     /// The message calls the library "it", because it is shown below the name of the file.
     pub fn new(code: LoadCode, message: impl Into<String>) -> Self {
         Self { code, message: message.into() }
-    }
-}
-
-impl fmt::Display for LoadProblem {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.message)
     }
 }
 

@@ -24,9 +24,7 @@ pub(crate) const DEPENDENTS: Dependents = &[
 
 /// The facts of a row. Returns `None` if the row cannot be used; the report then has an issue for it.
 pub(crate) fn adoption(cells: &mut Cells<'_>) -> Option<Facts> {
-    let Some(decided) = cells.day(DECIDED).value() else {
-        return cells.refuse(Rule::ListDecisionInvalid, DECIDED);
-    };
+    let decided = cells.required_day(DECIDED, Rule::ListDecisionInvalid)?;
     let reversed = cells.day(REVERSED);
     // An unreadable reversal date still means that the decision was reversed; otherwise the plan would look current.
     if reversed == Cell::Unusable || reversed.value().is_some_and(|day| day < decided) {

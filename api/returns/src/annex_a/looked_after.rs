@@ -47,9 +47,7 @@ pub(crate) const DEPENDENTS: Dependents = &[
 
 /// The facts of a row. Returns `None` if the row cannot be used; the report then has an issue for it.
 pub(crate) fn looked_after(cells: &mut Cells<'_>) -> Option<Facts> {
-    let Some(started) = cells.day(STARTED).value() else {
-        return cells.refuse(Rule::ListStartInvalid, STARTED);
-    };
+    let started = cells.required_day(STARTED, Rule::ListStartInvalid)?;
     let ceased = cells.day(CEASED);
     // An unreadable end date is not a missing one: the child would look as if still in care today.
     if ceased == Cell::Unusable {

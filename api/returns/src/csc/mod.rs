@@ -9,7 +9,7 @@ use serde_json::{Map, Value};
 use crate::annex_a::born;
 use crate::format::Table;
 use crate::parts::Part;
-use crate::records::{Cell, Cells};
+use crate::records::Cells;
 use crate::report::Rule;
 use crate::told::Facts;
 use crate::unread::Dependents;
@@ -60,19 +60,8 @@ fn objects(member: Option<&Value>) -> impl Iterator<Item = &Map<String, Value>> 
     list.iter().filter_map(Value::as_object)
 }
 
-/// Whether the row is used; if not, the report has an issue for it.
-fn is_kept(cells: &mut Cells<'_>) -> bool {
-    let purged = cells.text("PURGE").eq_ignore_ascii_case("true");
-    if purged {
-        let _: Option<Part> = cells.refuse(Rule::Purged, "PURGE");
-    }
-    !purged
-}
-
 pub(super) fn child(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
-    if !is_kept(cells) {
-        return None;
-    }
+    refuse_purged(cells)?;
     let mut facts = Facts::default();
     born(&mut facts, cells);
     let end = cells.day_or_none("UASC_END_DATE", Rule::AsylumEndInvalid);
@@ -80,20 +69,9 @@ pub(super) fn child(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
 }
 
 pub(super) fn placement(cells: &mut Cells<'_>) -> Option<Part> {
-    if !is_kept(cells) {
-        return None;
-    }
-    let Cell::Value(started_on) = cells.day("START_DATE") else {
-        return cells.refuse(Rule::StartInvalid, "START_DATE");
-    };
-    let end = cells.day("END_DATE");
-    if end == Cell::Unusable {
-        return cells.refuse(Rule::EndInvalid, "END_DATE");
-    }
-    let ended_on = end.value();
-    if ended_on.is_some_and(|end| end < started_on) {
-        return cells.refuse(Rule::EndBeforeStart, "END_DATE");
-    }
+    refuse_purged(cells)?;
+    let started_on = cells.required_day("START_DATE", Rule::StartInvalid)?;
+    let ended_on = cells.end_of("END_DATE", started_on, Rule::EndInvalid, Rule::EndBeforeStart)?;
     let reason = cells.coded_in("END_REASON", Rule::EndReasonInvalid);
     let episode = Episode {
         started_on,
@@ -121,9 +99,7 @@ pub(super) const ADOPTION: Dependents =
     &[("MATCHED_DATE", &["matched_on"]), ("PLACED_DATE", &["placed_for_adoption_on"])];
 
 pub(super) fn adoption(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
-    if !is_kept(cells) {
-        return None;
-    }
+    refuse_purged(cells)?;
     let mut facts = Facts::default();
     facts.days(ADOPTION, cells);
     let decided = cells.day_or_none("INITIAL_DECISION_DATE", Rule::AdoptionDecidedInvalid);
@@ -138,22 +114,17 @@ pub(super) fn adoption(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
 }
 
 pub(super) fn worker(cells: &mut Cells<'_>) -> Option<Part> {
-    if !is_kept(cells) {
-        return None;
-    }
-    let Cell::Value(started_on) = cells.day("START_DATE") else {
-        return cells.refuse(Rule::WorkerStartInvalid, "START_DATE");
-    };
-    let end = cells.day("END_DATE");
-    if end == Cell::Unusable || end.value().is_some_and(|end| end < started_on) {
-        return cells.refuse(Rule::WorkerEndInvalid, "END_DATE");
-    }
-    Some(Part::SocialWorker(Stretch {
-        started_on,
-        ended_on: end.value(),
-        kind: None,
-        source: cells.source(),
-    }))
+    refuse_purged(cells)?;
+    let started_on = cells.required_day("START_DATE", Rule::WorkerStartInvalid)?;
+    let invalid = Rule::WorkerEndInvalid;
+    let ended_on = cells.end_of("END_DATE", started_on, invalid, invalid)?;
+    Some(Part::SocialWorker(Stretch { started_on, ended_on, kind: None, source: cells.source() }))
+}
+
+/// Returns `None` if the row is marked for removal; the report then has an issue for it.
+fn refuse_purged(cells: &mut Cells<'_>) -> Option<()> {
+    let is_purged = cells.text("PURGE").eq_ignore_ascii_case("true");
+    if is_purged { cells.refuse(Rule::Purged, "PURGE") } else { Some(()) }
 }
 
 #[cfg(test)]

@@ -19,7 +19,7 @@ use super::{Input, text};
 use crate::cells;
 use crate::csc;
 use crate::format::{Format, Table};
-use crate::intake::{Intake, Refusal};
+use crate::intake::Intake;
 use crate::report::Rule;
 
 /// Maximum length of a member that identifies a child, as JSON. Each row of the child gets a copy.
@@ -158,8 +158,7 @@ impl Tables<'_, '_> {
         }
         if !is_complete {
             for (section, ..) in self.open.values() {
-                let refusal = Refusal { rule: Rule::FileUnreadable, row: None, column: None };
-                self.intake.refuse_section(*section, refusal);
+                self.intake.refuse_section(*section, Rule::FileUnreadable.into());
             }
         }
         for (list, rows) in self.unknown {

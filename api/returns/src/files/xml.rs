@@ -16,7 +16,7 @@ use super::limits::{MAX_COLUMNS, MAX_ROW_BYTES, MAX_ROWS, Metered, exceeded, sho
 use super::{Input, text};
 use crate::cells;
 use crate::format::{Format, Table};
-use crate::intake::{Intake, Refusal};
+use crate::intake::Intake;
 use crate::report::{Action, Issue, Rule};
 
 type Cells = BTreeMap<String, String>;
@@ -246,8 +246,7 @@ impl<'b, 'a> Tables<'b, 'a> {
         }
         if !is_complete {
             for (section, ..) in self.open.values() {
-                let refusal = Refusal { rule: Rule::FileUnreadable, row: None, column: None };
-                self.intake.refuse_section(*section, refusal);
+                self.intake.refuse_section(*section, Rule::FileUnreadable.into());
             }
         }
         for (table, column) in self.unknown {

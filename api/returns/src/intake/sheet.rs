@@ -9,7 +9,6 @@ use crate::cells;
 use crate::format::Format;
 use crate::heading::{self, Heading};
 use crate::report::{Action, Issue, Rule};
-use crate::survey::Survey;
 
 pub(crate) struct SheetIntake<'b, 'a> {
     intake: &'b mut Intake<'a>,
@@ -189,17 +188,7 @@ impl<'b, 'a> SheetIntake<'b, 'a> {
         issue.rows = Some(rows);
         issue.column = nearly.map(|(_, column)| column.to_owned());
         self.intake.issues.push(issue);
-        self.intake.drafts.push(Draft {
-            file: self.name,
-            table: None,
-            stated: None,
-            year_cell: None,
-            columns: Vec::new(),
-            read: rows,
-            not_used: rows,
-            survey: Survey::default(),
-            refusal: None,
-        });
+        self.intake.drafts.push(Draft::unknown(self.name, rows));
     }
 }
 

@@ -149,27 +149,15 @@ impl Teller<'_> {
                 self.fact("option", json!("permanent_fostering"));
                 (life, order)
             }
-            Story::AdoptiveNoApplication => {
-                let placed = self.weeks_ago(27, 38);
-                self.fact("adoption_application_lodged_on", Value::Null);
-                (self.adoptive(placed), placed)
-            }
-            Story::AdoptiveNoApplicationLong => {
-                let placed = self.weeks_ago(42, 60);
-                self.fact("adoption_application_lodged_on", Value::Null);
-                (self.adoptive(placed), placed)
-            }
+            Story::AdoptiveNoApplication => self.without_application(27, 38),
+            Story::AdoptiveNoApplicationLong => self.without_application(42, 60),
             Story::AdoptiveApplied => {
                 let placed = self.weeks_ago(30, 50);
                 let lodged = after(placed, self.chance.between(80, 150));
                 self.fact("adoption_application_lodged_on", json!(lodged));
                 (self.adoptive(placed), placed)
             }
-            Story::AdoptiveRecent => {
-                let placed = self.weeks_ago(3, 24);
-                self.fact("adoption_application_lodged_on", Value::Null);
-                (self.adoptive(placed), placed)
-            }
+            Story::AdoptiveRecent => self.without_application(3, 24),
             Story::ConnectedOverAYear => self.connected(13, 40),
             Story::ConnectedRecent => self.connected(1, 11),
             Story::SameCarersOverTwoYears => self.fostered(25, 40, false),
@@ -187,6 +175,13 @@ impl Teller<'_> {
             Story::GuardianAssessmentOverdue => self.guardians(),
             Story::SupportedAccommodation => self.supported(),
         }
+    }
+
+    /// With adopters for `low` to `high` weeks, who have not applied for an order.
+    fn without_application(&mut self, low: u64, high: u64) -> (Life, NaiveDate) {
+        let placed = self.weeks_ago(low, high);
+        self.fact("adoption_application_lodged_on", Value::Null);
+        (self.adoptive(placed), placed)
     }
 
     /// Adds the permanence plan, which a return does not contain: made in time, or missing.

@@ -38,6 +38,16 @@ impl Teller<'_> {
         self.facts.insert(name.to_owned(), value);
     }
 
+    fn begin(
+        &mut self,
+        born: NaiveDate,
+        day: NaiveDate,
+        law: LegalStatus,
+        home: Placement,
+    ) -> Life {
+        Life::begin(self.reference.clone(), born, day, law, home, self.chance)
+    }
+
     /// The child comes into care under an interim care order, which is later replaced by a full one.
     pub(super) fn under_care_order(
         &mut self,
@@ -47,14 +57,7 @@ impl Teller<'_> {
         first: Placement,
     ) -> Life {
         let born = self.born(day, young, old);
-        let mut life = Life::begin(
-            self.reference.clone(),
-            born,
-            day,
-            LegalStatus::InterimCareOrder,
-            first,
-            self.chance,
-        );
+        let mut life = self.begin(born, day, LegalStatus::InterimCareOrder, first);
         let order = after(day, self.chance.between(160, 230));
         if order < self.as_of {
             life.law(order, LegalStatus::CareOrder);
@@ -70,7 +73,7 @@ impl Teller<'_> {
         let foster = self
             .chance
             .pick(&[Placement::Foster, Placement::FosterEarlyPermanence], Placement::Foster);
-        let mut life = Life::begin(self.reference.clone(), born, day, status, foster, self.chance);
+        let mut life = self.begin(born, day, status, foster);
         if self.chance.once_in(4) {
             life.stays_away(after(day, 60), self.chance.between(4, 7), Placement::TemporaryShort);
         }
@@ -126,14 +129,7 @@ impl Teller<'_> {
         let (Some(status), Some(placement)) = (first.legal_status, first.placement) else {
             return told;
         };
-        let mut life = Life::begin(
-            self.reference.clone(),
-            told.born,
-            first.started_on,
-            status,
-            placement,
-            self.chance,
-        );
+        let mut life = self.begin(told.born, first.started_on, status, placement);
         for (on, status) in law.iter().copied().filter(|(on, _)| *on < day) {
             life.law(on, status);
         }
@@ -175,8 +171,7 @@ impl Teller<'_> {
         let born = self.born(day, 1, 7);
         let status = LegalStatus::InterimCareOrder;
         self.fact("special_guardianship_explored_on", Value::Null);
-        let mut life =
-            Life::begin(self.reference.clone(), born, day, status, Placement::Foster, self.chance);
+        let mut life = self.begin(born, day, status, Placement::Foster);
         let moved = after(day, self.chance.between(20, 60));
         life.moves(moved, Placement::Foster, self.chance);
         life.law(after(moved, self.chance.between(150, 240)), LegalStatus::CareOrder);
@@ -203,14 +198,7 @@ impl Teller<'_> {
         let letter = self.months_ago(low, high);
         let day = before(letter, self.chance.between(20, 60));
         let born = self.born(day, 0, 14);
-        let life = Life::begin(
-            self.reference.clone(),
-            born,
-            day,
-            LegalStatus::Section20,
-            Placement::Foster,
-            self.chance,
-        );
+        let life = self.begin(born, day, LegalStatus::Section20, Placement::Foster);
         self.fact("plo_letter_sent_on", json!(letter));
         self.fact("in_pre_proceedings", json!(true));
         self.fact("proceedings_issued_on", Value::Null);
@@ -233,6 +221,6 @@ impl Teller<'_> {
         let born = before(self.as_of, self.chance.between(16 * 366 + 320, 17 * 365 + 340));
         let status = LegalStatus::Section20;
         let placement = Placement::SupportedAccommodation;
-        (Life::begin(self.reference.clone(), born, day, status, placement, self.chance), day)
+        (self.begin(born, day, status, placement), day)
     }
 }

@@ -25,18 +25,9 @@ impl Cells<'_> {
     }
 
     pub(super) fn episode(&mut self) -> Option<Episode> {
-        let Cell::Value(started_on) = self.day("DECOM") else {
-            return self.refuse(Rule::StartInvalid, "DECOM");
-        };
-        let end = self.day("DEC");
+        let started_on = self.required_day("DECOM", Rule::StartInvalid)?;
         // An unreadable end date is not a missing one: the child would look as if still in care today.
-        if end == Cell::Unusable {
-            return self.refuse(Rule::EndInvalid, "DEC");
-        }
-        let ended_on = end.value();
-        if ended_on.is_some_and(|end| end < started_on) {
-            return self.refuse(Rule::EndBeforeStart, "DEC");
-        }
+        let ended_on = self.end_of("DEC", started_on, Rule::EndInvalid, Rule::EndBeforeStart)?;
         self.episode_dates(started_on, ended_on);
         let start = self.coded(Rule::StartReasonInvalid, true);
         let legal_status = self.coded(Rule::LegalStatusInvalid, true);
@@ -86,9 +77,7 @@ impl Cells<'_> {
     }
 
     pub(super) fn review(&mut self) -> Option<Review> {
-        let Cell::Value(held_on) = self.day("REVIEW") else {
-            return self.refuse(Rule::ReviewInvalid, "REVIEW");
-        };
+        let held_on = self.required_day("REVIEW", Rule::ReviewInvalid)?;
         if self.ledger.is_booked(self.at, held_on) {
             return self.refuse(Rule::ReviewBooked, "REVIEW");
         }
@@ -165,9 +154,7 @@ impl Cells<'_> {
     }
 
     pub(super) fn social_worker(&mut self) -> Option<Stretch> {
-        let Cell::Value(started_on) = self.day("SW_DECOM") else {
-            return self.refuse(Rule::WorkerStartInvalid, "SW_DECOM");
-        };
+        let started_on = self.required_day("SW_DECOM", Rule::WorkerStartInvalid)?;
         let ended_on =
             self.end_of("SW_DEC", started_on, Rule::WorkerEndInvalid, Rule::WorkerEndFirst)?;
         let kind = self.code("SW_REASON", Rule::WorkerReasonInvalid, false);
@@ -175,27 +162,10 @@ impl Cells<'_> {
     }
 
     pub(super) fn liberty_order(&mut self) -> Option<Stretch> {
-        let Cell::Value(started_on) = self.day("DOLO_START") else {
-            return self.refuse(Rule::LibertyStartInvalid, "DOLO_START");
-        };
+        let started_on = self.required_day("DOLO_START", Rule::LibertyStartInvalid)?;
         let ended_on =
             self.end_of("DOLO_END", started_on, Rule::LibertyEndInvalid, Rule::LibertyEndInvalid)?;
         Some(Stretch { started_on, ended_on, kind: None, source: self.ledger.source(self.at) })
-    }
-
-    /// The end of a period. Returns `None` if the row was rejected because of it.
-    fn end_of(
-        &mut self,
-        column: &str,
-        started_on: NaiveDate,
-        invalid: Rule,
-        too_early: Rule,
-    ) -> Option<Option<NaiveDate>> {
-        match self.day(column) {
-            Cell::Unusable => self.refuse(invalid, column),
-            Cell::Value(end) if end < started_on => self.refuse(too_early, column),
-            cell => Some(cell.value()),
-        }
     }
 }
 

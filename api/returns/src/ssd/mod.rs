@@ -27,14 +27,8 @@ pub(super) fn person(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
 
 /// The first and the last day of a period. Returns `None` if the row was rejected because of them.
 fn days(cells: &mut Cells<'_>, from: &str, to: &str) -> Option<(NaiveDate, Option<NaiveDate>)> {
-    let Cell::Value(first) = cells.day(from) else {
-        return cells.refuse(Rule::RowStartInvalid, from);
-    };
-    match cells.day(to) {
-        Cell::Unusable => cells.refuse(Rule::RowEndInvalid, to),
-        Cell::Value(last) if last < first => cells.refuse(Rule::RowEndInvalid, to),
-        last => Some((first, last.value())),
-    }
+    let first = cells.required_day(from, Rule::RowStartInvalid)?;
+    Some((first, cells.end_of(to, first, Rule::RowEndInvalid, Rule::RowEndInvalid)?))
 }
 
 pub(super) fn episode(cells: &mut Cells<'_>) -> Option<Part> {

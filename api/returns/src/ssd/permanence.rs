@@ -82,9 +82,7 @@ pub(crate) fn permanence(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
 /// The current care plan. A plan that has ended is ignored. If it has several options at once, `option` is not set.
 pub(crate) fn care_plan(cells: &mut Cells<'_>) -> Option<Facts> {
     let (from, to) = ("LACP_CLA_CARE_PLAN_START_DATE", "LACP_CLA_CARE_PLAN_END_DATE");
-    let Cell::Value(started) = cells.day(from) else {
-        return cells.refuse(Rule::RowStartInvalid, from);
-    };
+    let started = cells.required_day(from, Rule::RowStartInvalid)?;
     let ended = cells.day(to);
     if ended == Cell::Unusable {
         return cells.refuse(Rule::RowEndInvalid, to);

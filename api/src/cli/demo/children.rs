@@ -57,7 +57,7 @@ pub(super) async fn fill(
         bar.set_length(of);
         bar.set_position(done);
     };
-    remote.import(&council.code, false, &files.collect::<Vec<_>>(), progress).await?;
+    remote.import(&council.code, &[], &files.collect::<Vec<_>>(), progress).await?;
     let (cases, mut paths) = (format!("/v1/councils/{}/cases", council.code), Vec::new());
     let add = |case: Value| paths.push(format!("{cases}/{}", text(&case, "/id")));
     remote.each(&cases, "limit=200&status=open&sort=reference", add).await?;

@@ -258,10 +258,8 @@ async fn move_journal(store: &Store, journal: &Waiting) -> Result<usize, StoreEr
                 if !position_move_in_txn(tx, &council, id, position, after).await? {
                     return Ok::<_, StoreError>(false);
                 }
-                if !events.is_empty() {
-                    for event in events {
-                        audit_record_in_txn(tx, event);
-                    }
+                for event in events {
+                    audit_record_in_txn(tx, event);
                 }
                 Ok(true)
             })

@@ -98,7 +98,7 @@ impl Panel<'_> {
             content: Content::Bytes(text.clone().into_bytes()),
             year: Some(year.clone()),
         };
-        let import = self.remote.import(self.council, false, &[file], |_, _| ()).await?;
+        let import = self.remote.import(self.council, &[], &[file], |_, _| ()).await?;
         self.own("undoImport", "importId", at(&import, "/id"));
         let file = json!({ "name": "reviews.csv", "content": text, "collectionYear": year });
         self.body("createImport", json!({ "kind": "ssda903", "dryRun": true, "files": [file] }));
