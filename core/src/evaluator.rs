@@ -195,7 +195,6 @@ pub(crate) struct Part<'a> {
 }
 
 impl Part<'_> {
-    /// The same without its results.
     fn findings_alone(&self) -> Self {
         Self {
             clauses: self.clauses.clone(),

@@ -102,37 +102,27 @@ macro_rules! kinds {
 }
 
 kinds! {
-    /// A record of any kind.
     AnyKind, AnyId;
-    /// A child's case.
     CaseKind, CaseId;
-    /// An event in a child's care.
     CareEventKind, CareEventId;
-    /// A sitting of a panel.
     SittingKind, SittingId;
     /// A case booked for a sitting.
     BookingKind, BookingId;
     /// A paper submitted for a booking.
     PaperworkKind, PaperworkId;
-    /// A person's attendance at a sitting.
     AttendanceKind, AttendanceId;
-    /// Legal advice on a case.
     LegalAdviceKind, LegalAdviceId;
-    /// A decision.
     DecisionKind, DecisionId;
     /// An action that follows from a decision or a sitting.
     FollowUpKind, FollowUpId;
-    /// A submitted form.
     FormSubmissionKind, FormSubmissionId;
     /// A member of staff with a role on a panel.
     PanelMemberKind, PanelMemberId;
     /// A member of staff, a carer or another person whom records refer to.
     PersonKey, PersonId;
-    /// The minutes of a sitting.
     MinutesKind, MinutesId;
     /// A council's text for a letter.
     TemplateKind, TemplateId;
-    /// A letter as it was issued.
     IssuedLetterKind, IssuedLetterId;
     /// A person's access to a restricted case.
     CaseAccessKind, CaseAccessId;

@@ -62,7 +62,6 @@ impl Changes {
         }
     }
 
-    /// The bank holidays of a year with the changes applied.
     pub(super) fn apply(&self, year: i32, published: Vec<NaiveDate>) -> Vec<NaiveDate> {
         if self.is_empty() {
             return published;

@@ -29,9 +29,6 @@ pub trait CodedValue: Sized + Copy + 'static {
     fn code(self) -> &'static str;
 
     /// Parses a code, ignoring case and surrounding blanks.
-    ///
-    /// # Errors
-    /// When the code is not in the set.
     fn parse(text: &str) -> Result<Self, UnknownCareCode> {
         let wanted = text.trim();
         Self::ALL

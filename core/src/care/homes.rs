@@ -21,7 +21,6 @@ pub(super) enum GoesOn {
     Unknown,
 }
 
-/// The group of an episode's placement.
 pub(super) fn group(episode: &Episode) -> Option<PlacementGroup> {
     episode.placement.map(Placement::group)
 }

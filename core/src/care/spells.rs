@@ -173,12 +173,10 @@ impl<'a> Standing<'a> {
             .map(|(later, _)| *later)
     }
 
-    /// Whether the whole period of care is known, from its first day.
     pub(super) fn period_is_whole(&self) -> bool {
         self.care().is_some_and(|start| !start.may_be_earlier)
     }
 
-    /// Whether any episode of the period has this legal status.
     pub(super) fn period_has(&self, status: LegalStatus) -> bool {
         self.period().iter().any(|episode| episode.legal_status == Some(status))
     }

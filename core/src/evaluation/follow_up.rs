@@ -91,7 +91,6 @@ impl FollowUp {
         }
     }
 
-    /// The follow-up that a finding asks for.
     pub(crate) fn of_finding(kind: FollowUpKind, finding: &Finding) -> Self {
         Self {
             responsible_role: finding.responsible_role.clone(),

@@ -114,7 +114,6 @@ fn add_due_on(results: &mut Map<String, Value>) {
     }
 }
 
-/// Names of results that more than one rule returns.
 fn given_more_than_once<'a>(parts: &'a [Part<'_>]) -> HashSet<&'a str> {
     let mut known: HashSet<&str> = HashSet::new();
     let names = parts.iter().flat_map(|part| part.said.results.keys());

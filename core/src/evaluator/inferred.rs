@@ -25,7 +25,6 @@ pub(super) fn needs_every_yes(name: &str) -> bool {
     name.ends_with("omplete")
 }
 
-/// The follow-ups of an answer.
 pub(super) fn follow_ups(
     policy: &Policy,
     capability: Option<Capability>,

@@ -7,7 +7,6 @@ use crate::evaluation::ClauseAnswer;
 use crate::mechanism::Context;
 use crate::rulebook::Rule;
 
-/// The answer of a rule whose condition does not hold.
 pub(super) fn not_applicable(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
     rule.rule.works().not_applicable(&mut answer);
@@ -23,7 +22,6 @@ pub(super) fn not_applicable(context: &Context<'_>, rule: &Rule) -> ClauseAnswer
     answer
 }
 
-/// The answer of a rule that applies.
 pub(super) fn answer(
     context: &Context<'_>,
     rule: &Rule,

@@ -85,7 +85,6 @@ impl FactType {
         }
     }
 
-    /// Whether its values are lists.
     pub(super) fn is_list(&self) -> bool {
         matches!(
             self,

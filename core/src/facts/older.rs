@@ -136,12 +136,10 @@ fn answered(answers: BTreeMap<FactName, FactValue>) -> impl Iterator<Item = (Cod
     yes.filter_map(|(name, answer)| Some((Code::new(name.as_str()).ok()?, answer)))
 }
 
-/// Whether a value is the code of that name.
 fn is(value: &FactValue, name: &FactName) -> bool {
     value.as_code().is_some_and(|code| code.as_str() == name.as_str())
 }
 
-/// Whether a member of this type can hold this value.
 fn holds(kind: &FactType, value: &FactValue) -> bool {
     match (kind, value) {
         (FactType::OneOf(kinds), value) => kinds.iter().any(|kind| holds(kind, value)),

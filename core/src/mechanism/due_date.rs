@@ -114,7 +114,6 @@ pub struct Returns {
     pub latest_sitting: Option<FactName>,
 }
 
-/// The status of something with a due date.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Status {
     Open,

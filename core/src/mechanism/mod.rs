@@ -264,12 +264,10 @@ pub(crate) fn day(day: Option<chrono::NaiveDate>) -> serde_json::Value {
     day.map_or(serde_json::Value::Null, |day| day.to_string().into())
 }
 
-/// Days as a JSON list.
 pub(crate) fn days<'a>(days: impl IntoIterator<Item = &'a chrono::NaiveDate>) -> serde_json::Value {
     days.into_iter().map(|day| day.to_string()).collect::<Vec<_>>().into()
 }
 
-/// Codes as a JSON list.
 pub(crate) fn codes<'a>(codes: impl IntoIterator<Item = &'a Code>) -> serde_json::Value {
     codes.into_iter().map(|code| code.to_string()).collect::<Vec<_>>().into()
 }

@@ -37,7 +37,6 @@ const SLOT_STARTS_AT: &str = "slot_starts_at";
 const SLOT_ENDS_AT: &str = "slot_ends_at";
 const ITEM_STATUS: &str = "item_status";
 
-/// Maximum number of slots in one session.
 const MAX_SLOTS: i64 = 48;
 
 impl Slots {

@@ -41,7 +41,6 @@ pub struct Creates {
 }
 
 impl Creates {
-    /// Errors in it as a part of this rule.
     fn problems(&self, rule: &Rule) -> Vec<String> {
         let results = [("due", &self.due), ("if_given", &self.if_given), ("to", &self.to)];
         let mut problems: Vec<String> = results

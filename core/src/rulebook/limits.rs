@@ -70,7 +70,6 @@ impl Rule {
         self.step.filter(|own| *own == step).and_then(|_| facts.date(Step::TRACKED_FROM))
     }
 
-    /// The error in the key `step`.
     pub(super) fn step_problem(&self) -> Option<String> {
         (self.step == Some(Step::Repeating) && !matches!(self.rule, Mechanism::DueDate(_)))
             .then(|| "a repeating step needs the mechanism due_date".to_owned())

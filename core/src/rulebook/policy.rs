@@ -163,7 +163,6 @@ impl Policy {
         &self.names
     }
 
-    /// Whether one of these clauses has a topic.
     pub(crate) fn has_topic(&self, clauses: &[ClauseId], topic: &str) -> bool {
         clauses.iter().filter_map(|id| self.clause(id)).any(|clause| clause.topic == topic)
     }

@@ -18,7 +18,6 @@ use crate::rulebook::{Clause, Council, Edition, PolicyDocument, Rule, Rulebook};
 const RELAXED: [Option<NaiveDate>; 2] =
     [NaiveDate::from_ymd_opt(2020, 4, 24), NaiveDate::from_ymd_opt(2020, 9, 25)];
 
-/// The law as written in its file.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Law {
@@ -70,7 +69,6 @@ impl Provision {
 }
 
 impl Law {
-    /// The law as a policy, with its editions.
     pub(super) fn into_document(self) -> PolicyDocument {
         let editions = self.editions.into_iter().map(|edition| {
             let first_day = edition.effective_from.unwrap_or(NaiveDate::MIN);

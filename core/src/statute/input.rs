@@ -149,7 +149,6 @@ impl Input<'_> {
         self.past(name).filter(|day| began.is_none_or(|began| *day >= began))
     }
 
-    /// Whether a fact has this code.
     pub(super) fn is(&self, name: &str, code: &str) -> bool {
         self.sent.code(name).is_some_and(|sent| sent.as_str() == code)
     }

@@ -26,7 +26,6 @@ const FIRST: &str = "first_statutory_review_on";
 const SECOND: &str = "second_statutory_review_on";
 pub(super) const LAST: &str = "last_statutory_review_on";
 
-/// The reviews that are on record.
 pub(super) struct Reviews {
     /// The day from which they are counted.
     began: Option<NaiveDate>,

@@ -74,9 +74,6 @@ impl Case {
     }
 
     /// Reads all case files of a folder, in the order of their names.
-    ///
-    /// # Errors
-    /// A message with the file that cannot be read.
     pub fn read(folder: &Path) -> Result<Vec<Self>, String> {
         let mut files: Vec<_> = std::fs::read_dir(folder)
             .map_err(|error| format!("{}: {error}", folder.display()))?
@@ -173,9 +170,6 @@ pub struct InProcess<'a, P> {
 
 impl<'a, P: CouncilPlugin> InProcess<'a, P> {
     /// Starts the plugin for an edition.
-    ///
-    /// # Errors
-    /// The plugin's reason for not starting.
     pub fn new(policy: &'a CouncilPolicy, edition: &str) -> Result<Self, String> {
         let plugin = P::new(policy).map_err(|error| error.to_string())?;
         Ok(Self { policy, edition: edition.to_owned(), plugin })
@@ -220,9 +214,6 @@ impl<P: CouncilPlugin> CodedRules for InProcess<'_, P> {
 }
 
 /// The answer of the plugin's code to a case; `None` if no edition is in force on its date.
-///
-/// # Errors
-/// The reason why the case could not be evaluated.
 pub fn answer<P: CouncilPlugin>(
     policy: &CouncilPolicy,
     case: &Case,
@@ -240,9 +231,6 @@ pub fn answer<P: CouncilPlugin>(
 }
 
 /// Runs cases against a policy and a plugin's code, and returns a line for each difference.
-///
-/// # Errors
-/// The plugin's reason for not starting.
 pub fn run<P: CouncilPlugin>(
     policy: &CouncilPolicy,
     cases: &[Case],

@@ -31,9 +31,6 @@ fn line(one: &FollowUp) -> String {
 /// has `creates`, over every outcome of every request type.
 ///
 /// Each line is a follow-up; one that is only inferred begins with `-`, one that is only stated begins with `+`.
-///
-/// # Errors
-/// The reason why a question could not be evaluated.
 pub fn changes<P: CouncilPlugin>(
     proof: &Proof<P>,
     as_of: &str,

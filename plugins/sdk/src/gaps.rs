@@ -20,9 +20,6 @@ use crate::cases::{self, Case};
 pub type Silent = BTreeMap<(String, String), String>;
 
 /// The exceptions listed in a council's folder; empty if there is no `silent.csv`.
-///
-/// # Errors
-/// A message with the file that cannot be read, or with the first invalid line.
 pub fn listed(folder: &Path) -> Result<Silent, String> {
     let file = folder.join("silent.csv");
     if !file.exists() {
@@ -45,9 +42,6 @@ pub fn listed(folder: &Path) -> Result<Silent, String> {
 }
 
 /// A message for each clause that is too certain without a fact, and for each exception that is not needed.
-///
-/// # Errors
-/// The reason why a case could not be evaluated.
 pub fn too_sure<P: CouncilPlugin>(
     policy: &CouncilPolicy,
     cases: &[Case],

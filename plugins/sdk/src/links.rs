@@ -15,9 +15,6 @@ use crate::CouncilPlugin;
 use crate::cases::{self, Case};
 
 /// The linked entries that no worked case makes their rule return, with a message for each.
-///
-/// # Errors
-/// The case that cannot be evaluated.
 pub fn not_handed_out<P: CouncilPlugin>(
     policy: &CouncilPolicy,
     cases: &[Case],

@@ -18,9 +18,6 @@ use crate::CouncilPlugin;
 use crate::cases::{Case, InProcess};
 
 /// Generates the page of the newest edition.
-///
-/// # Errors
-/// A message about the case that cannot be evaluated.
 pub fn write<P: CouncilPlugin>(policy: &CouncilPolicy, cases: &[Case]) -> Result<String, String> {
     let edition = policy.editions().last().ok_or("there is no edition")?;
     let coded = InProcess::<P>::new(policy, &edition.rulebook.edition.id)?;

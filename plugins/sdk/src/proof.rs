@@ -32,9 +32,6 @@ pub struct Proof<P> {
 
 impl<P: CouncilPlugin> Proof<P> {
     /// The plugin with this rulebook. `folder` is the folder of its crate.
-    ///
-    /// # Errors
-    /// The reason why the rulebook is invalid.
     pub fn new(rulebook: &str, folder: &str) -> Result<Self, String> {
         let document = PolicyDocument::from_json(rulebook).map_err(|error| error.to_string())?;
         Self::of(document, PathBuf::from(folder))
@@ -46,9 +43,6 @@ impl<P: CouncilPlugin> Proof<P> {
     }
 
     /// The same plugin with another rulebook.
-    ///
-    /// # Errors
-    /// The reason why the rulebook is invalid.
     pub fn with(&self, rulebook: PolicyDocument) -> Result<Self, String> {
         Self::of(rulebook, self.folder.clone())
     }
@@ -66,9 +60,6 @@ impl<P: CouncilPlugin> Proof<P> {
     }
 
     /// The register, next to the rulebook.
-    ///
-    /// # Errors
-    /// A message with the file or line that cannot be read.
     pub fn register(&self) -> Result<Register, String> {
         let file = self.folder.join("register.csv");
         let text = std::fs::read_to_string(&file)
@@ -77,9 +68,6 @@ impl<P: CouncilPlugin> Proof<P> {
     }
 
     /// The worked cases, next to the rulebook.
-    ///
-    /// # Errors
-    /// A message with the file that cannot be read.
     pub fn cases(&self) -> Result<Vec<Case>, String> {
         Case::read(&self.folder.join("cases"))
     }
@@ -93,9 +81,6 @@ impl<P: CouncilPlugin> Proof<P> {
 
     /// The answer of all rules of a capability, by the edition that is in force on `as_of`. Names and forms of facts are those of
     /// the API.
-    ///
-    /// # Errors
-    /// The reason why the question could not be evaluated.
     pub fn ask(
         &self,
         capability: Capability,

@@ -12,9 +12,6 @@ use permanence_core::rulebook::{Clause, ClauseKind, Policy, Rulebook};
 pub type Register = BTreeMap<String, (String, String)>;
 
 /// Reads a register.
-///
-/// # Errors
-/// The first invalid line.
 pub fn read(csv: &str) -> Result<Register, String> {
     let mut register = Register::new();
     for line in csv.lines().skip(1).filter(|line| !line.is_empty()) {

@@ -10,7 +10,6 @@ use crate::facts::FactValue;
 use crate::mechanism::Context;
 use crate::vocabulary::Vocabulary;
 
-/// The member of an entry that says who approved it.
 const APPROVED_BY: &str = "approved_by";
 
 /// An entry of a checklist: a code, or a code with conditions, or alternatives.

@@ -75,7 +75,6 @@ pub fn compile(folder: &Path) -> Result<String, Vec<RulebookProblem>> {
     serde_json::to_string(&document).map_err(|error| failed(error.to_string()))
 }
 
-/// Reads all files of the folder and assembles the editions.
 fn read(folder: &Path, places: &mut Places) -> Result<PolicyDocument, Vec<RulebookProblem>> {
     let mut problems = Vec::new();
     let mut council: Option<(PathBuf, Council)> = None;

@@ -69,7 +69,6 @@ fn is_usual(name: &str, value: &Value) -> bool {
     name.to_lowercase().ends_with("assumed") && *value == false
 }
 
-/// What a finding does.
 pub(super) fn effect(effect: Effect) -> &'static str {
     match effect {
         Effect::Flag => "Flagged",
