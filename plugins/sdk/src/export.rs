@@ -40,7 +40,7 @@ pub struct Instance<E: Exported> {
 
 /// Exports a council's plugin. Every plugin library needs this one line.
 ///
-/// ```ignore
+/// ```text
 /// permanence_plugin::export_plugin!(Anytown, rulebook = include_str!(concat!(env!("OUT_DIR"), "/rulebook.json")));
 /// ```
 #[macro_export]

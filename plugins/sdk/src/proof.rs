@@ -236,13 +236,17 @@ pub fn told<P: CouncilPlugin>(
 
 /// Generates the tests that every council has. A council's `tests/register.rs` needs this one line.
 ///
-/// ```ignore
+/// ```no_run
+/// # type Anytown = permanence_plugin::RulebookOnly;
+/// # const RULEBOOK: &str = "";
 /// permanence_plugin::council_tests!(Anytown, rulebook = RULEBOOK);
 /// ```
 ///
 /// If some of the council's rules raise a finding even without facts, list these findings and name the test after them:
 ///
-/// ```ignore
+/// ```no_run
+/// # type Anytown = permanence_plugin::RulebookOnly;
+/// # const RULEBOOK: &str = "";
 /// permanence_plugin::council_tests!(
 ///     Anytown,
 ///     rulebook = RULEBOOK,

@@ -1,7 +1,7 @@
 //! Creates a separate SQLite or PostgreSQL database for each test, and runs each test on both.
 //!
 //! `PERMANENCE_TEST_POSTGRES` contains the URL of a cluster in which tests may create databases (`.ci/postgres start`).
-//! Without it the PostgreSQL half of every test fails; it is never skipped, because skipped tests go unnoticed.
+//! Tests that need it are marked `#[ignore]`, so `cargo test` names them and leaves them to `./test`, which runs all of them.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -263,7 +263,7 @@ fn administer(url: String, statement: String) {
 
 /// Runs each test on both databases, as `name::sqlite` and `name::postgres`.
 ///
-/// ```ignore
+/// ```text
 /// on_both_databases! {
 ///     async fn a_behaviour(database: &TestDatabase) { ... }
 /// }
@@ -283,6 +283,7 @@ macro_rules! on_both_databases {
             }
 
             #[tokio::test]
+            #[ignore = "needs PostgreSQL: run ./test"]
             async fn postgres() {
                 promise(&$crate::databases::TestDatabase::postgres()).await;
             }

@@ -71,6 +71,7 @@ async fn sqlite() {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test"]
 async fn postgres() {
     promise(TestDatabase::postgres(), TestDatabase::postgres()).await;
 }

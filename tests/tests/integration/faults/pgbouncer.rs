@@ -66,6 +66,7 @@ impl Drop for Pooler {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL and PgBouncer: run ./test"]
 async fn session_mode_works_and_keeps_the_time_limits() {
     let pooler = Pooler::start(&TestDatabase::empty_postgres(), "session");
     migrations::run(pooler.database.url()).expect("it migrates");
@@ -90,6 +91,7 @@ async fn session_mode_works_and_keeps_the_time_limits() {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL and PgBouncer: run ./test"]
 async fn transaction_mode_is_refused_at_the_start_with_the_reason() {
     let pooler = Pooler::start(&TestDatabase::postgres(), "transaction");
     let refused = Store::connect(pooler.database.url()).await.err().expect("a refusal");

@@ -40,7 +40,7 @@ fn an_endless_loop_at_the_start_is_ended_by_its_processor_time() {
 /// An upgrade that replaced only the libraries, or only their list, is found before anything runs.
 #[test]
 fn a_library_that_does_not_match_its_list_is_refused_until_both_are_replaced() {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = protected_folder();
     let home = folder.path().canonicalize().unwrap();
     let (library, list) = (home.join("libanytown.so"), home.join("plugins.toml"));
     // A new file, not new content: the old one is still loaded.
@@ -73,7 +73,7 @@ fn a_library_that_does_not_match_its_list_is_refused_until_both_are_replaced() {
 
 /// A folder with the good plugin, and one that does not load.
 fn one_of_two() -> Councils {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = protected_folder();
     for (name, from) in
         [("anytown", c_plugin(&[])), ("otherton", c_plugin(&["ABORT_IN_CONSTRUCTOR"]))]
     {

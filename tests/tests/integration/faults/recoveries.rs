@@ -188,6 +188,7 @@ async fn is_ready(day: &Day) {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test"]
 async fn nothing_misses_a_change_after_a_failover_to_a_lagging_replica() {
     let hba = format!("{}local replication all trust\n", Cluster::TRUSTING);
     let primary = Cluster::start("", &hba, &[]);
@@ -244,6 +245,7 @@ async fn nothing_misses_a_change_after_a_failover_to_a_lagging_replica() {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test"]
 async fn a_restored_dump_is_a_recovery_but_maintenance_is_not() {
     let database = TestDatabase::postgres();
     open(&serve(&database).await, "kept", 2).await;

@@ -15,24 +15,34 @@ mod sweep;
 
 use std::collections::BTreeSet;
 
-use crate::on_both_databases;
+use crate::databases::TestDatabase;
 use crate::support::Spec;
 use judge::World;
 
-on_both_databases! {
-    async fn no_operation_leaks_a_marker_or_discloses_without_an_event(database: &TestDatabase) {
-        let spec = Spec::of_this_build();
-        let mut untried: BTreeSet<String> = spec.operations().into_iter().map(|one| one.id).collect();
-        let mut faults = Vec::new();
-        // The second and the third have the operations that Derby's policy does not. The second has strict access.
-        for council in ["derby", "somerset", "bradford"] {
-            let mut world = World::new(database, council).await;
-            let told = story::tell(&mut world, &spec).await;
-            sweep::sweep(&mut world, &spec, &told, &untried).await;
-            untried.retain(|operation| !world.succeeded.contains(operation));
-            faults.extend(world.faults().await);
-        }
-        faults.extend(untried.iter().map(|operation| format!("{operation} never succeeded")));
-        assert!(faults.is_empty(), "{}", faults.join("\n"));
+async fn no_operation_leaks_a_marker_or_discloses_without_an_event(database: &TestDatabase) {
+    let spec = Spec::of_this_build();
+    let mut untried: BTreeSet<String> = spec.operations().into_iter().map(|one| one.id).collect();
+    let mut faults = Vec::new();
+    // The second and the third have the operations that Derby's policy does not. The second has strict access.
+    for council in ["derby", "somerset", "bradford"] {
+        let mut world = World::new(database, council).await;
+        let told = story::tell(&mut world, &spec).await;
+        sweep::sweep(&mut world, &spec, &told, &untried).await;
+        untried.retain(|operation| !world.succeeded.contains(operation));
+        faults.extend(world.faults().await);
     }
+    faults.extend(untried.iter().map(|operation| format!("{operation} never succeeded")));
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[tokio::test]
+#[ignore = "needs pdftotext: run ./test"]
+async fn sqlite() {
+    no_operation_leaks_a_marker_or_discloses_without_an_event(&TestDatabase::sqlite()).await;
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL and pdftotext: run ./test"]
+async fn postgres() {
+    no_operation_leaks_a_marker_or_discloses_without_an_event(&TestDatabase::postgres()).await;
 }

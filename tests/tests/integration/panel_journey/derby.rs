@@ -276,6 +276,7 @@ async fn sqlite() {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test"]
 async fn postgres() {
     journey(TestDatabase::postgres()).await;
 }

@@ -123,7 +123,7 @@ fn a_plugin_may_refuse_to_start() {
 
 #[test]
 fn a_file_that_is_not_a_library_is_rejected_with_the_reason() {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = protected_folder();
     let text = folder.path().join("libpermanence_council_text.so");
     std::fs::write(&text, "#!/bin/sh\nexit 0\n").unwrap();
     let problems = refusal(&text);
@@ -196,7 +196,7 @@ fn a_faulty_pinned_plugin_prevents_the_start_and_every_problem_is_listed() {
 
 #[test]
 fn faulty_plugins_in_a_folder_are_skipped_and_the_others_are_loaded() {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = protected_folder();
     for (name, from) in [("anytown", c_plugin(&[])), ("broken", c_plugin(&["NO_SYMBOL"]))] {
         std::fs::copy(from, folder.path().join(format!("libpermanence_council_{name}.so")))
             .unwrap();

@@ -13,7 +13,7 @@ use super::workshop::*;
 
 /// A copy of the good plugin in a new folder.
 fn placed() -> (TempDir, PathBuf) {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = protected_folder();
     let library = folder.path().join("libpermanence_council_anytown.so");
     fs::copy(c_plugin(&[]), &library).unwrap();
     set_mode(&library, 0o644);
@@ -40,7 +40,7 @@ fn a_file_that_its_group_can_write_is_rejected() {
 
 #[test]
 fn a_path_with_a_folder_that_others_can_write_is_rejected() {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = protected_folder();
     let below = folder.path().join("open/closed");
     fs::create_dir_all(&below).unwrap();
     let library = below.join("libpermanence_council_anytown.so");
@@ -90,7 +90,7 @@ fn a_path_with_a_symbolic_link_is_rejected() {
         LoadCode::FileRefused,
         "the path of the file contains a symbolic link; use the real path",
     );
-    let linked_folder = tempfile::tempdir().unwrap();
+    let linked_folder = protected_folder();
     let way = linked_folder.path().join("way");
     symlink(folder.path(), &way).unwrap();
     assert_refused(
@@ -122,6 +122,7 @@ fn a_file_that_does_not_match_the_pinned_hash_is_rejected() {
     let (_folder, library) = placed();
     let settings = settings(&[&library]);
     fs::copy(rust_plugin("panics_in_calls"), &library).unwrap();
+    set_mode(&library, 0o644);
     let (pinned, found) = (digest(&c_plugin(&[])), digest(&library));
     let refused = refusals(&settings);
     let message = format!("the configuration pins the SHA-256 {pinned}, but the file has {found}");

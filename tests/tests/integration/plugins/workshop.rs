@@ -11,13 +11,22 @@ use permanence_api::plugins::problem::{LoadCode, LoadProblem, RefusedLibrary};
 use permanence_api::plugins::{
     BreakerLimits, Council, Digest, LoadSettings, Loaded, PinnedLibrary, PoolLimits, Source, load,
 };
+use rustix::fs::Mode;
 use tempfile::TempDir;
+
+use crate::support;
 
 /// The built plugins, by name. Each is built once.
 type Built = BTreeMap<String, Arc<OnceLock<PathBuf>>>;
 
-static WORKSHOP: LazyLock<TempDir> = LazyLock::new(|| tempfile::tempdir().unwrap());
+static WORKSHOP: LazyLock<TempDir> = LazyLock::new(protected_folder);
 static BUILT: Mutex<Built> = Mutex::new(BTreeMap::new());
+
+/// A temporary folder that the server trusts, with everything that is created in it, whatever the umask of the user is.
+pub fn protected_folder() -> TempDir {
+    rustix::process::umask(Mode::WGRP | Mode::WOTH);
+    tempfile::tempdir().unwrap()
+}
 
 /// Builds `plugin.c`. A macro such as `WRONG_MAGIC` adds one fault; without macros the plugin is correct.
 pub fn c_plugin(macros: &[&str]) -> PathBuf {
@@ -48,12 +57,12 @@ pub fn c_plugin_that_starts_with(name: &str, code: &str) -> PathBuf {
 
 /// A plugin written with the SDK, from `bad-plugins/`.
 pub fn rust_plugin(name: &str) -> PathBuf {
-    built(&format!("examples/lib{name}.so"))
+    support::library(&format!("examples/lib{name}.so"))
 }
 
 /// The plugin of a released version, compiled unchanged against today's SDK: `released/plugin-31c073b/`.
 pub fn released_plugin() -> PathBuf {
-    built("libpermanence_released_plugin.so")
+    support::library("libpermanence_released_plugin.so")
 }
 
 /// The rulebook of these plugins.
@@ -63,16 +72,17 @@ pub fn rulebook() -> String {
 
 /// The `permanence` program, which loads libraries in a separate process first.
 pub fn program() -> PathBuf {
-    built("permanence")
+    support::library("permanence")
 }
 
 /// Settings for these libraries: short time limits, files of the current user are trusted, and unsafe permissions are
-/// an error.
+/// an error, except in the build folder, whose permissions the tests do not choose.
 pub fn settings(libraries: &[&Path]) -> LoadSettings {
     let pin = |file: &&Path| PinnedLibrary { file: file.to_path_buf(), sha256: digest(file) };
     let source = Source::Pinned(libraries.iter().map(pin).collect());
+    let only_warn = libraries.iter().any(|file| file.starts_with(support::build_folder()));
     LoadSettings {
-        trust: Trust { only_warn: false, ..Trust::development() },
+        trust: Trust { only_warn, ..Trust::development() },
         pool: PoolLimits {
             threads: 2,
             lost_threads: 2,
@@ -149,16 +159,4 @@ fn as_c_literal(text: &str) -> String {
 
 fn bad_plugins() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("bad-plugins")
-}
-
-/// A file that `cargo build --workspace --all-targets` creates. Tests run from a folder inside the build folder.
-fn built(name: &str) -> PathBuf {
-    let tests = std::env::current_exe().unwrap();
-    let file = tests.ancestors().nth(2).unwrap().join(name);
-    assert!(
-        file.exists(),
-        "{} is not there: cargo build --workspace --all-targets builds it",
-        file.display()
-    );
-    file
 }

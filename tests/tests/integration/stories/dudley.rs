@@ -236,6 +236,7 @@ async fn sqlite() {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test"]
 async fn postgres() {
     story(TestDatabase::postgres()).await;
 }

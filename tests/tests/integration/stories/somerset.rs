@@ -368,6 +368,7 @@ async fn sqlite() {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test"]
 async fn postgres() {
     story(TestDatabase::postgres()).await;
 }

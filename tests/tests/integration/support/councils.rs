@@ -1,24 +1,11 @@
-//! The councils' real libraries, as `cargo build --workspace` made them: loaded once for all tests.
+//! The councils' real libraries, loaded once for all tests.
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
 use std::sync::{Mutex, OnceLock};
 
 use permanence_api::plugins::{Councils, Digest, LoadSettings, Source, load};
 
-/// The folder that cargo builds into.
-fn target() -> PathBuf {
-    let test = std::env::current_exe().expect("this test has a path");
-    let folder = test.ancestors().nth(2).expect("it lies in target/<profile>/deps");
-    folder.to_owned()
-}
-
-/// A file that the workspace's build makes, such as the binary or a council's library.
-pub fn library(name: &str) -> PathBuf {
-    let path = target().join(name);
-    assert!(path.exists(), "{name} has not been built: run `cargo build --workspace` first");
-    path
-}
+use super::{build_folder, library};
 
 /// The setting `plugins.libraries` for one council alone, which starts faster than a folder with all of them.
 pub fn pinned(council: &str) -> String {
@@ -40,6 +27,6 @@ pub fn councils() -> Councils {
 
 /// The same, loaded for one test that gives a council settings.
 pub fn own_councils() -> Councils {
-    let settings = LoadSettings::new(Source::Folder(target()), true, library("permanence"));
+    let settings = LoadSettings::new(Source::Folder(build_folder()), true, library("permanence"));
     load(&settings).expect("the folder is there").councils
 }

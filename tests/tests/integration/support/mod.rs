@@ -1,6 +1,7 @@
 //! The service as its callers meet it: a server of its own for each test, on a port of its own, with a database of its own.
 
 mod app;
+mod built;
 mod councils;
 mod process;
 mod random;
@@ -8,7 +9,8 @@ mod request;
 mod spec;
 
 pub use app::{NOW, TestApp};
-pub use councils::{councils, library, own_councils, pinned};
+pub use built::{build_folder, library};
+pub use councils::{councils, own_councils, pinned};
 pub use process::{FaultyDisk, Process, kill};
 pub use random::Random;
 pub use request::{Answered, Asked};
@@ -16,7 +18,7 @@ pub use spec::{Operation, Spec};
 
 /// Runs each test against a server on SQLite and against one on PostgreSQL.
 ///
-/// ```ignore
+/// ```text
 /// on_both_servers! {
 ///     async fn a_stranger_is_refused(app: &TestApp) { .. }
 /// }
@@ -40,6 +42,7 @@ macro_rules! on_both_servers {
                 }
 
                 #[tokio::test]
+                #[ignore = "needs PostgreSQL: run ./test"]
                 async fn postgres() {
                     promise(&TestApp::on(TestDatabase::postgres()).await).await;
                 }

@@ -4,6 +4,7 @@ use std::io::{BufRead as _, BufReader};
 use std::process::{Command, Stdio};
 
 use calamine::{Data, DataType as _, Reader as _, Xlsx, open_workbook};
+use rustix::process::{Pid, Signal, kill_process};
 use tempfile::TempDir;
 
 use super::{CHILDREN, list_8};
@@ -118,9 +119,7 @@ fn an_interrupted_report_leaves_no_data_behind() {
     let mut lines = BufReader::new(running.stderr.take().unwrap()).lines().map(Result::unwrap);
     assert_eq!(lines.next().unwrap(), "Reading 2 files ...");
     assert_eq!(names(&folder).len(), 2);
-    assert!(
-        Command::new("kill").args(["-INT", &running.id().to_string()]).status().unwrap().success()
-    );
+    kill_process(Pid::from_child(&running), Signal::INT).unwrap();
     assert_eq!(running.wait().unwrap().code(), Some(1));
     assert_eq!(lines.last().unwrap(), "permanence: interrupted; nothing was written");
     assert_eq!(names(&folder), [LIST]);
