@@ -8,7 +8,7 @@ use futures_util::future::join;
 use permanence_api::auth::Role;
 use reqwest::Method;
 
-use crate::support::Process;
+use crate::support::{Process, wait_until};
 
 async fn run(mut command: Command) -> Output {
     let run = tokio::task::spawn_blocking(move || command.output());
@@ -74,15 +74,15 @@ async fn a_backup_of_a_busy_server_is_complete_and_can_be_restored() {
     restored.ask(Role::HeadOfService, Method::GET, &first).send().await.expect(200);
     restored.create_case("later").await.expect(201);
     // The read before the backup was in the database or in the journal, and both are in the backup.
-    let since = std::time::Instant::now();
-    loop {
+    wait_until(20, async || {
         let events = restored.ask(Role::Auditor, Method::GET, "/audit-events?limit=200");
-        let events = events.send().await.expect(200);
-        if events.text.contains(&request) {
-            break;
-        }
-        assert!(since.elapsed().as_secs() < 20, "{request} is not in {}", events.text);
-    }
+        let events = events.send().await.expect(200).text;
+        events
+            .contains(&request)
+            .then_some(())
+            .ok_or_else(|| format!("{request} is not in {events}"))
+    })
+    .await;
 }
 
 #[tokio::test]

@@ -1,29 +1,28 @@
 //! Files that a case system writes into a folder are imported automatically, once, with a report next to them.
 
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use permanence_api::auth::Role;
 use serde_json::json;
 
 use crate::databases::TestDatabase;
-use crate::support::{NOW, TestApp, councils};
+use crate::support::{NOW, TestApp, councils, wait_until};
 
 const EPISODES: &str = "CHILD,DECOM,RNE,LS,PLACE,DEC,REC\n731,05/05/2025,S,C2,U6,,\n";
 const REVIEWS: &str = "CHILD,REVIEW,REVIEW_CODE\n731,02/06/2025,PN1\n9945,02/06/2025,PN1\n";
 
 async fn report(folder: &Path) -> (PathBuf, String) {
-    for _ in 0..600 {
+    wait_until(60, async || {
         let done = std::fs::read_dir(folder.join("imported"));
         let reports = done.into_iter().flatten().map(|entry| entry.unwrap().path());
         for import in reports {
             if let Ok(text) = std::fs::read_to_string(import.join("report.txt")) {
-                return (import, text);
+                return Ok((import, text));
             }
         }
-        tokio::time::sleep(Duration::from_millis(100)).await;
-    }
-    panic!("no report was written");
+        Err("no report was written".to_owned())
+    })
+    .await
 }
 
 #[tokio::test]

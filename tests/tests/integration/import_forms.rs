@@ -10,7 +10,7 @@ use crate::imports::{
     IMPORTS, assert_adds_up, episodes, finished, import, issues, send, texts, untidy,
 };
 use crate::on_both_servers;
-use crate::support::{Answered, NOW, TestApp, councils};
+use crate::support::{Answered, NOW, TestApp, councils, wait_until};
 
 fn form(files: &[(&str, &str)]) -> Form {
     files.iter().fold(Form::new().text("kind", "ssda903"), |form, (name, content)| {
@@ -80,13 +80,11 @@ on_both_servers! {
         assert_eq!(done["result"]["rowsRead"], 59_999, "{done}");
         assert_eq!((&done["files"][0]["bytes"], &done["files"][1]["bytes"]), (&json!(table.len()), &json!(0)));
         // The chunks are deleted after the import has finished.
-        for _ in 0..200 {
-            if chunks(app).await.is_empty() {
-                return;
-            }
-            tokio::time::sleep(std::time::Duration::from_millis(25)).await;
-        }
-        panic!("the files are still in the database");
+        wait_until(20, async || match chunks(app).await.is_empty() {
+            true => Ok(()),
+            false => Err("the files are still in the database".to_owned()),
+        })
+        .await;
     }
 
     async fn a_key_gives_the_first_answer_again(app: &TestApp) {

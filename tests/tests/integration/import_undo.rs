@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::imports::{IMPORTS, episodes, import, send, texts};
 use crate::on_both_servers;
-use crate::support::{Answered, TestApp};
+use crate::support::{Answered, TestApp, wait_until};
 
 const IN_CARE: &str = "7,01/05/2023,S,C2,N1,U6,PR1,,\n8,01/05/2023,S,C2,N1,U6,PR1,,\n";
 const LEFT: &str = "7,01/05/2023,S,C2,N1,U6,PR1,20/11/2025,E4A\n9,01/06/2024,S,C2,N1,U6,PR1,,\n";
@@ -24,15 +24,14 @@ async fn undo(app: &TestApp, import: &Value) -> Answered {
 async fn undone(app: &TestApp, import: &Value) -> Value {
     let location = undo(app, import).await.expect(202).header("location").to_owned();
     let token = app.token("derby", Role::HeadOfService);
-    for _ in 0..600 {
+    let import = wait_until(60, async || {
         let import = app.get(&location).token(&token).send().await.expect(200).json();
-        if import["undo"]["finishedAt"].is_string() {
-            assert_eq!(import["undo"]["status"], "succeeded", "{import}");
-            return import["undo"].clone();
-        }
-        tokio::time::sleep(std::time::Duration::from_millis(25)).await;
-    }
-    panic!("undoing the import does not finish");
+        let is_finished = import["undo"]["finishedAt"].is_string();
+        is_finished.then_some(import).ok_or_else(|| "the import is not undone".to_owned())
+    })
+    .await;
+    assert_eq!(import["undo"]["status"], "succeeded", "{import}");
+    import["undo"].clone()
 }
 
 async fn read(app: &TestApp, path: &str) -> Value {

@@ -11,7 +11,7 @@ use permanence_core::CouncilCode;
 use serde_json::{Value, json};
 
 use crate::on_both_servers;
-use crate::support::{Answered, TestApp};
+use crate::support::{Answered, TestApp, wait_until};
 
 pub(crate) const IMPORTS: &str = "/v1/councils/derby/imports";
 
@@ -68,16 +68,20 @@ pub(crate) async fn import(app: &TestApp, files: Vec<Value>) -> Value {
 }
 
 pub(crate) async fn finished(app: &TestApp, location: &str) -> Value {
-    let token = app.token("derby", Role::HeadOfService);
+    finished_for(app, &app.token("derby", Role::HeadOfService), location).await
+}
+
+/// The import once it has succeeded or failed.
+pub(crate) async fn finished_for(app: &TestApp, token: &str, location: &str) -> Value {
     // Longer than the minute after which the import of a stopped worker continues.
-    for _ in 0..3600 {
-        let import = app.get(location).token(&token).send().await.expect(200).json();
-        if import["status"] == "succeeded" || import["status"] == "failed" {
-            return import;
+    wait_until(300, async || {
+        let import = app.get(location).token(token).send().await.expect(200).json();
+        match import["status"].as_str() {
+            Some("succeeded" | "failed") => Ok(import),
+            _ => Err(format!("the import does not finish: {import}")),
         }
-        tokio::time::sleep(std::time::Duration::from_millis(50)).await;
-    }
-    panic!("the import does not finish");
+    })
+    .await
 }
 
 pub(crate) async fn issues(app: &TestApp, import: &Value, query: &str) -> Vec<Value> {

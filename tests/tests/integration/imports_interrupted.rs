@@ -7,8 +7,11 @@ use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
 use crate::imports::{IMPORTS, assert_adds_up, finished, invented, issues, send};
-use crate::support::{Process, TestApp};
+use crate::support::{Process, TestApp, wait_until};
 use permanence_api::auth::Role;
+
+/// The seconds that a large import can take on a busy machine.
+const PATIENCE: u64 = 300;
 
 /// The report without ids, which differ between databases.
 async fn report(app: &TestApp, import: &Value) -> Vec<Value> {
@@ -28,7 +31,7 @@ async fn interrupted(database: &TestDatabase, body: &Value) -> String {
 /// Stops the server as soon as more children are stored than before, and returns their number.
 async fn stop_in_the_middle(app: TestApp, location: &str, before: u64) -> u64 {
     let token = app.token("derby", Role::HeadOfService);
-    loop {
+    wait_until(PATIENCE, async || {
         let import = app.get(location).token(&token).send().await.expect(200).json();
         assert_eq!(
             import["result"],
@@ -36,10 +39,10 @@ async fn stop_in_the_middle(app: TestApp, location: &str, before: u64) -> u64 {
             "the import finished before it could be interrupted"
         );
         let done = import["progress"]["childrenDone"].as_u64().expect("a number");
-        if done > before && import["stage"] == "writing" {
-            return done;
-        }
-    }
+        let is_in_the_middle = done > before && import["stage"] == "writing";
+        is_in_the_middle.then_some(done).ok_or_else(|| import.to_string())
+    })
+    .await
 }
 
 /// A worker is considered stopped if it has not updated the import for a minute.
@@ -89,13 +92,15 @@ async fn an_import_that_ended_the_server_twice_is_not_started_again() {
 
     let app = TestApp::on(database).await;
     let token = app.token("derby", Role::HeadOfService);
-    let import = loop {
+    let import = wait_until(PATIENCE, async || {
         let import = app.get(&location).token(&token).send().await.expect(200).json();
         if import["status"] == "failed" {
-            break import;
+            return Ok(import);
         }
         assert_eq!(import["status"], "running", "{import}");
-    };
+        Err(import.to_string())
+    })
+    .await;
     let problem = import["problem"].as_str().expect("a reason");
     assert!(problem.contains("stopped twice"), "{problem}");
     // Other imports are processed.
@@ -118,22 +123,28 @@ async fn a_planned_stop_returns_the_import_to_the_queue() {
             let request = server.ask(Role::HeadOfService, Method::GET, &path);
             request.send().await.expect(200).json()
         };
-        while ask().await["progress"]["childrenDone"].as_u64() < Some(1) {}
+        wait_until(PATIENCE, async || match ask().await["progress"]["childrenDone"].as_u64() {
+            Some(1..) => Ok(()),
+            _ => Err("no child is stored".to_owned()),
+        })
+        .await;
         assert_eq!(ask().await["status"], "running", "stop {stop} came too late");
         server.stop();
         server = Process::start(home.path(), &[]);
     }
-    let (since, mut first) = (Instant::now(), None);
-    loop {
+    let (since, mut first) = (Instant::now(), None::<Value>);
+    wait_until(PATIENCE, async || {
         let import = server.ask(Role::HeadOfService, Method::GET, &path).send().await.expect(200);
         let import = import.json();
         if import["status"] == "succeeded" {
-            break;
+            return Ok(());
         }
         assert_eq!(import["status"], "running", "{import}");
         // It does not wait until the former process counts as stopped.
         let done = &import["progress"]["childrenDone"];
         let has_resumed = done != first.get_or_insert_with(|| done.clone());
         assert!(has_resumed || since.elapsed() < Duration::from_secs(50), "{import}");
-    }
+        Err(import.to_string())
+    })
+    .await;
 }

@@ -8,6 +8,7 @@ use permanence_api::demo::{Invented, Story, Wanted, invent};
 use permanence_core::code::camel;
 use serde_json::{Value, json};
 
+use crate::imports::finished_for;
 use crate::on_both_servers;
 use crate::support::TestApp;
 
@@ -25,15 +26,7 @@ async fn fill(app: &TestApp, council: &str) -> Invented {
     let body = json!({ "kind": "ssda903", "files": files });
     let path = format!("/v1/councils/{council}/imports");
     let sent = app.post(&path).token(&token).json(&body).send().await.expect(202);
-    let import = loop {
-        let import = app.get(sent.header("location")).token(&token).send().await.expect(200).json();
-        match import["status"].as_str() {
-            Some("queued" | "running") => {
-                tokio::time::sleep(std::time::Duration::from_millis(50)).await
-            }
-            _ => break import,
-        }
-    };
+    let import = finished_for(app, &token, sent.header("location")).await;
     assert_eq!(import["status"], "succeeded");
     assert_eq!(
         (&import["result"]["errors"], &import["result"]["warnings"]),

@@ -8,6 +8,7 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
+use crate::imports::finished_for;
 use crate::support::{Answered, TestApp, councils, library, pinned};
 
 /// The child of the return, by the council's reference.
@@ -113,14 +114,7 @@ impl Day {
 
     /// Follows an import that was sent to its end.
     pub(crate) async fn follow(&self, sent: &Answered) -> Value {
-        let location = sent.header("location").to_owned();
-        let token = self.token(Role::IntegrationClient);
-        let mut import = sent.json();
-        while matches!(import["status"].as_str(), Some("queued" | "running")) {
-            tokio::time::sleep(std::time::Duration::from_millis(20)).await;
-            import = self.app.get(&location).token(&token).send().await.expect(200).json();
-        }
-        import
+        finished_for(&self.app, &self.token(Role::IntegrationClient), sent.header("location")).await
     }
 
     /// Step 3: the finding of this code on the child, as of today.

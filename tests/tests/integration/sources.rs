@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::on_both_databases;
 use crate::panel_journey::Day;
-use crate::support::Answered;
+use crate::support::{Answered, wait_until};
 
 const EPISODES: &str = "CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC,REASON_PLACE_CHANGE,HOME_POST,PL_POST,URN\r\n\
     A1,01/05/2023,S,V2,N1,U6,PR1,,,,,,SC1\r\nA2,01/05/2023,S,V2,N1,U6,PR1,01/02/2025,E4A,,,,SC2\r\n";
@@ -35,11 +35,13 @@ pub(crate) async fn undo(day: &Day, import: &Value) {
     let why = json!({ "reason": "The list of another team." });
     let sent = day.post(Role::IntegrationClient, &path, &why).await.expect(202);
     let token = day.token(Role::IntegrationClient);
-    let mut import = sent.json();
-    while import["undo"]["finishedAt"].is_null() {
-        tokio::time::sleep(std::time::Duration::from_millis(20)).await;
-        import = day.app.get(sent.header("location")).token(&token).send().await.expect(200).json();
-    }
+    let import = wait_until(60, async || {
+        let request = day.app.get(sent.header("location")).token(&token);
+        let import = request.send().await.expect(200).json();
+        let is_finished = import["undo"]["finishedAt"].is_string();
+        is_finished.then_some(import).ok_or_else(|| "the import is not undone".to_owned())
+    })
+    .await;
     assert_eq!(import["undo"]["status"], "succeeded", "{import}");
 }
 

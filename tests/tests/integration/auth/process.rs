@@ -3,12 +3,11 @@
 use std::io::{BufRead, BufReader};
 use std::process::{Child, Command, Stdio};
 use std::sync::{Arc, Mutex};
-use std::time::{Duration, Instant};
 
 use tempfile::TempDir;
 
 use crate::databases::TestDatabase;
-use crate::support::{Answered, library};
+use crate::support::{Answered, library, wait_until};
 
 /// A running `permanence serve` without councils.
 pub struct Served {
@@ -51,15 +50,11 @@ impl Served {
 
     /// Waits for a line of the log that contains this text.
     pub async fn logged(&self, text: &str) -> String {
-        let begun = Instant::now();
-        while begun.elapsed() < Duration::from_secs(60) {
+        wait_until(60, async || {
             let found = self.log().into_iter().find(|line| line.contains(text));
-            if let Some(line) = found {
-                return line;
-            }
-            tokio::time::sleep(Duration::from_millis(10)).await;
-        }
-        panic!("{text} is not in the log:\n{}", self.log().join("\n"));
+            found.ok_or_else(|| format!("{text} is not in the log:\n{}", self.log().join("\n")))
+        })
+        .await
     }
 
     /// The log so far.

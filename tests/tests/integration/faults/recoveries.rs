@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use super::postgres_cluster::{Cluster, programs};
 use crate::databases::TestDatabase;
 use crate::panel_journey::Day;
-use crate::support::{NOW, Process, TestApp, councils};
+use crate::support::{NOW, Process, TestApp, councils, wait_until};
 use crate::systems::receiver::Receiver;
 
 const PRIVATE: (&str, &str) = ("PERMANENCE__WEBHOOKS__ALLOW_PRIVATE_ADDRESSES", "true");
@@ -181,10 +181,11 @@ async fn overdue(day: &Day) -> [Value; 2] {
 }
 
 async fn is_ready(day: &Day) {
-    let since = std::time::Instant::now();
-    while day.app.get("/health/ready").send().await.status != 200 {
-        assert!(since.elapsed().as_secs() < 20, "the server does not find the new primary");
-    }
+    wait_until(20, async || match day.app.get("/health/ready").send().await.status {
+        200 => Ok(()),
+        _ => Err("the server does not find the new primary".to_owned()),
+    })
+    .await;
 }
 
 #[tokio::test]

@@ -1,14 +1,13 @@
 //! Makes the records of a story, with a marker in each text.
 
 use std::collections::BTreeMap;
-use std::time::{Duration, Instant};
 
 use permanence_api::auth::{Right, Role, reach};
 use serde::Deserialize;
 use serde_json::Value;
 
 use super::judge::{KEEPER, Marker, Request, Who, World, right_of};
-use crate::support::{Operation, Spec};
+use crate::support::{Operation, Spec, wait_until};
 
 /// A line of a story. In its texts, `<name>` is a value that an earlier step kept, and `<text>` is a new marker.
 #[derive(Deserialize, Default)]
@@ -78,21 +77,21 @@ async fn take(world: &mut World, step: &Step, who: Who, request: &Request) {
             world.send(other, request).await;
         }
     }
-    let begun = Instant::now();
-    loop {
+    let kept = wait_until(60, async || {
         let (status, text) = world.send(who, request).await;
         assert!(status < 300, "{name} for {:?}: {text}", request.child);
         let response: Value = serde_json::from_str(&text).unwrap_or_default();
         let kept = |(name, pointer): (&String, &String)| {
             Some((key(request.child, name), found(&response, pointer)?))
         };
-        if let Some(kept) = step.keep.iter().map(kept).collect::<Option<Vec<_>>>() {
-            return world.values.extend(kept);
-        }
-        let may_come = request.operation.method == "GET" && begun.elapsed().as_secs() < 60;
-        assert!(may_come, "{name} has no {:?}: {text}", step.keep);
-        tokio::time::sleep(Duration::from_millis(20)).await;
-    }
+        let kept = step.keep.iter().map(kept).collect::<Option<Vec<_>>>();
+        let missing = || format!("{name} has no {:?}: {text}", step.keep);
+        // Only a read can be repeated.
+        assert!(kept.is_some() || request.operation.method == "GET", "{}", missing());
+        kept.ok_or_else(missing)
+    })
+    .await;
+    world.values.extend(kept);
 }
 
 fn found(response: &Value, pointer: &str) -> Option<String> {

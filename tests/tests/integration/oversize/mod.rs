@@ -2,8 +2,6 @@
 
 mod workbooks;
 
-use std::time::{Duration, Instant};
-
 use permanence_api::auth::Role;
 use reqwest::Method;
 use reqwest::multipart::{Form, Part};
@@ -12,7 +10,7 @@ use serde_json::Value;
 use tempfile::TempDir;
 
 use self::workbooks::{Cell, declaring, ods, xls, xlsb, xlsx, zip};
-use crate::support::{Answered, Process};
+use crate::support::{Answered, Process, wait_until};
 
 const MIB: usize = 1 << 20;
 const HEADING: &str = "CHILD,DOB,REVIEW,REVIEW_CODE\n";
@@ -53,16 +51,15 @@ impl Limited {
         let request = self.server.ask(Role::IntegrationClient, Method::POST, "/imports");
         let sent = request.raw(|it| it.multipart(form)).send().await.expect(202).json();
         let path = format!("/imports/{}", sent["id"].as_str().expect("an id"));
-        let since = Instant::now();
-        let import = loop {
+        let import = wait_until(120, async || {
             let import = self.get(&path).await;
-            if import["status"] == "succeeded" {
-                break import;
+            match import["status"].as_str() {
+                Some("succeeded" | "failed") => Ok(import),
+                _ => Err(format!("{import}\n{}", self.server.log())),
             }
-            let is_in_time = since.elapsed() < Duration::from_secs(120);
-            assert!(is_in_time && import["status"] != "failed", "{import}\n{}", self.server.log());
-            tokio::time::sleep(Duration::from_millis(25)).await;
-        };
+        })
+        .await;
+        assert_eq!(import["status"], "succeeded", "{import}\n{}", self.server.log());
         let errors = self.get(&format!("{path}/issues?severity=error")).await;
         (import["result"]["rowsUsed"].clone(), errors["items"].as_array().expect("issues").clone())
     }

@@ -7,6 +7,7 @@ mod process;
 mod random;
 mod request;
 mod spec;
+mod wait;
 
 pub use app::{NOW, TestApp};
 pub use built::{build_folder, library};
@@ -15,6 +16,7 @@ pub use process::{FaultyDisk, Process, kill};
 pub use random::Random;
 pub use request::{Answered, Asked};
 pub use spec::{Operation, Spec};
+pub use wait::wait_until;
 
 /// Runs each test against a server on SQLite and against one on PostgreSQL.
 ///

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 
 use crate::on_both_databases;
 use crate::panel_journey::Day;
+use crate::support::wait_until;
 
 async fn case(day: &Day, reference: &str) -> String {
     let body = json!({ "reference": reference, "givenName": "Wren", "familyName": "Finch", "dateOfBirth": "2017-05-04",
@@ -63,15 +64,13 @@ on_both_databases! {
         assert!(page.text.contains("lcs-CH-1"), "the id in another system is not on the page: {}", page.text);
         day.get(Role::PanelAdministrator, &path).await.problem(403, "forbidden");
         // A background task moves the reads to the audit trail.
-        for attempt in 0.. {
+        wait_until(30, async || {
             let later = day.get(Role::HeadOfService, &path).await.expect(200).json();
             let readers = later["readers"].as_array().expect("readers");
-            if readers.iter().any(|one| one["role"] == "head_of_service" && one["people"] == 1) {
-                break;
-            }
-            assert!(attempt < 200, "{readers:?}");
-            tokio::time::sleep(std::time::Duration::from_millis(25)).await;
-        }
+            let is_there = readers.iter().any(|one| one["role"] == "head_of_service" && one["people"] == 1);
+            is_there.then_some(()).ok_or_else(|| format!("{readers:?}"))
+        })
+        .await;
     }
 
     /// Whoever imports the rows again has the same children with the same steps.

@@ -14,7 +14,7 @@ use super::provider::Provider;
 use super::receiver::{Delivered, Receiver};
 use crate::faults::postgres_cluster::Cluster;
 use crate::panel_journey::the_return;
-use crate::support::{Asked, Process, Random};
+use crate::support::{Asked, Process, Random, wait_until};
 
 /// The papers that Derby requires for a match.
 const PAPERS: [&str; 4] = [
@@ -101,14 +101,12 @@ impl Story {
 
     /// Sends a request until it succeeds, as a client does whose server or database is away.
     async fn insist(&self, request: impl Fn(&Self) -> Asked) -> Value {
-        for _ in 0..200 {
-            match request(self).try_send().await {
-                Some(answer) if answer.status < 300 => return answer.json(),
-                Some(answer) if answer.status != 503 => panic!("{}\n{}", answer.text, self.log()),
-                _ => tokio::time::sleep(Duration::from_millis(100)).await,
-            }
-        }
-        panic!("a request does not succeed\n{}", self.log());
+        wait_until(60, async || match request(self).try_send().await {
+            Some(answer) if answer.status < 300 => Ok(answer.json()),
+            Some(answer) if answer.status != 503 => panic!("{}\n{}", answer.text, self.log()),
+            _ => Err(format!("a request does not succeed\n{}", self.log())),
+        })
+        .await
     }
 
     fn log(&self) -> String {
@@ -166,15 +164,11 @@ async fn journey(provider: &Provider, mut random: Random) {
     let webhook = story.post("/webhooks", "webhook", &body).await;
 
     let import = id(&story.post("/imports", "return", &the_return()).await);
-    let mut status = json!("queued");
-    for _ in 0..300 {
-        status = story.get(&format!("/imports/{import}")).await["status"].clone();
-        if status == "succeeded" {
-            break;
-        }
-        tokio::time::sleep(Duration::from_millis(100)).await;
-    }
-    assert_eq!(status, "succeeded", "{}", story.log());
+    wait_until(60, async || {
+        let status = story.get(&format!("/imports/{import}")).await["status"].clone();
+        (status == "succeeded").then_some(()).ok_or_else(|| format!("{status}\n{}", story.log()))
+    })
+    .await;
     let overdue = story.get("/exceptions?code=sgo_exploration_due").await["items"][0].clone();
     let case = overdue["caseId"].as_str().expect("an overdue child").to_owned();
 

@@ -6,7 +6,6 @@ use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{SocketAddr, TcpListener, TcpStream};
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver as Incoming, channel};
-use std::time::{Duration, Instant};
 
 use jsonwebtoken::Algorithm;
 use permanence_api::auth::Role;
@@ -16,7 +15,7 @@ use serde_json::{Value, json};
 
 use super::receiver::Receiver;
 use crate::auth::provider::{Provider, SigningKey};
-use crate::support::{Answered, Process};
+use crate::support::{Answered, Process, wait_until};
 
 /// A server that handles each connection like this.
 fn mock(mut handle: impl FnMut(TcpStream) + Send + 'static) -> SocketAddr {
@@ -75,15 +74,11 @@ async fn first_delivery(server: &Process, url: &str) -> Value {
     let registered = register(server, url).await.expect(201).json();
     let path =
         format!("/webhooks/{}/deliveries", registered["webhook"]["id"].as_str().expect("an id"));
-    let since = Instant::now();
-    loop {
+    wait_until(40, async || {
         let page = server.ask(Role::IntegrationClient, Method::GET, &path).send().await.json();
-        if let Some(delivery) = page["items"].get(0) {
-            return delivery.clone();
-        }
-        assert!(since.elapsed() < Duration::from_secs(40), "{url}: {}", server.log());
-        tokio::time::sleep(Duration::from_millis(25)).await;
-    }
+        page["items"].get(0).cloned().ok_or_else(|| format!("{url}: {}", server.log()))
+    })
+    .await
 }
 
 #[tokio::test]

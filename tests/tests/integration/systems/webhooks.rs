@@ -11,7 +11,7 @@ use super::receiver::{Delivered, Receiver};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
 use crate::panel_journey::Day;
-use crate::support::{NOW, Process, TestApp, councils};
+use crate::support::{NOW, Process, TestApp, councils, wait_until};
 
 const PRIVATE: (&str, &str) = ("PERMANENCE__WEBHOOKS__ALLOW_PRIVATE_ADDRESSES", "true");
 const SOON: (&str, &str) = ("PERMANENCE__WEBHOOKS__RETRY_AFTER_SECONDS", "[1, 1, 1, 1, 1]");
@@ -43,17 +43,13 @@ fn is_signed(delivered: &Delivered, key: &Webhook) -> bool {
 async fn until(day: &Day, webhook: &Value, event: &str, status: &str) -> Value {
     let path =
         format!("/webhooks/{}/deliveries", webhook["webhook"]["id"].as_str().expect("an id"));
-    for _ in 0..400 {
+    wait_until(30, async || {
         let page = day.get(Role::IntegrationClient, &path).await.expect(200).json();
-        let items = page["items"].as_array().expect("deliveries").clone();
-        if let Some(one) =
-            items.into_iter().find(|one| one["eventId"] == event && one["status"] == status)
-        {
-            return one;
-        }
-        tokio::time::sleep(std::time::Duration::from_millis(25)).await;
-    }
-    panic!("the delivery did not become {status}");
+        let items = page["items"].as_array().expect("deliveries");
+        let found = items.iter().find(|one| one["eventId"] == event && one["status"] == status);
+        found.cloned().ok_or_else(|| format!("the delivery did not become {status}"))
+    })
+    .await
 }
 
 on_both_databases! {
