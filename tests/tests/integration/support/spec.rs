@@ -1,9 +1,11 @@
 //! The API's description, as tests walk over it.
 
+use std::sync::LazyLock;
+
 use serde_json::{Map, Value, json};
 
 /// The description that the routes give.
-pub struct Spec(Value);
+pub struct Spec(&'static Value);
 
 /// One operation of it.
 #[derive(Debug, Clone)]
@@ -23,12 +25,14 @@ pub struct Operation {
 impl Spec {
     /// That of this build.
     pub fn of_this_build() -> Self {
-        Self(permanence_api::openapi::document(permanence_api::routes::configure))
+        static DOCUMENT: LazyLock<Value> =
+            LazyLock::new(|| permanence_api::openapi::document(permanence_api::routes::configure));
+        Self(&DOCUMENT)
     }
 
     /// The whole document.
     pub fn document(&self) -> &Value {
-        &self.0
+        self.0
     }
 
     /// Every operation.
@@ -61,7 +65,9 @@ impl Spec {
     pub fn violations(&self, schema: &Value, value: &Value) -> Vec<String> {
         let mut whole: Map<String, Value> = schema.as_object().expect("a schema").clone();
         whole.insert("$schema".to_owned(), json!("https://json-schema.org/draft/2020-12/schema"));
-        whole.insert("components".to_owned(), self.0["components"].clone());
+        let mut used = Map::new();
+        self.collect_schemas(schema, &mut used);
+        whole.insert("components".to_owned(), json!({ "schemas": used }));
         let validator = jsonschema::options()
             .should_validate_formats(true)
             .build(&Value::Object(whole))
@@ -70,6 +76,26 @@ impl Spec {
             .iter_errors(value)
             .map(|error| format!("{}: {error}", error.instance_path()))
             .collect()
+    }
+
+    /// Adds the schemas that a value refers to, directly or not. A validator takes long to build with all of them.
+    fn collect_schemas(&self, value: &Value, used: &mut Map<String, Value>) {
+        match value {
+            Value::Array(items) => items.iter().for_each(|item| self.collect_schemas(item, used)),
+            Value::Object(members) => {
+                members.values().for_each(|member| self.collect_schemas(member, used));
+            }
+            Value::String(text) => {
+                if let Some(name) = text.strip_prefix("#/components/schemas/")
+                    && !used.contains_key(name)
+                {
+                    let schema = self.0["components"]["schemas"].get(name).expect("a schema");
+                    used.insert(name.to_owned(), schema.clone());
+                    self.collect_schemas(schema, used);
+                }
+            }
+            _ => {}
+        }
     }
 
     /// What a reference of the description leads to; anything else as it is.
