@@ -2,7 +2,7 @@
 //! another caller during the import.
 //!
 //! ```text
-//! cargo build --release --workspace --lib --bins --examples
+//! cargo build --release --workspace --features measure --lib --bins --examples
 //! target/release/examples/imports --database "$(.ci/postgres start --durable)" [--children 15000] [--years 5] [--dry-run]
 //! ```
 //!

@@ -1,7 +1,7 @@
 //! Measures the running server from loopback and compares it with two reference programs in the same run.
 //!
 //! ```text
-//! cargo build --release --workspace --lib --bins --examples
+//! cargo build --release --workspace --features measure --lib --bins --examples
 //! target/release/examples/load --database "$(.ci/postgres start --durable)" [--seconds 3] [--rounds 3] [--clients 16] [--only NAME]
 //! ```
 //!

@@ -280,7 +280,7 @@ fn built(name: &str) -> PathBuf {
     let file = program.ancestors().nth(2).map(|folder| folder.join(Path::new(name))).unwrap();
     assert!(
         file.exists(),
-        "{} is not there: cargo build --release --workspace --lib --bins --examples builds it",
+        "{} is not there: cargo build --release --workspace --features measure --lib --bins --examples builds it",
         file.display()
     );
     file
