@@ -11,4 +11,6 @@ mod exception_reports;
 mod filters;
 mod forms;
 mod members;
+mod replays;
+mod reverse_proxy;
 mod trackers;

@@ -4,6 +4,7 @@
 mod at_load;
 mod commands;
 mod councils;
+mod failing;
 mod in_calls;
 mod in_panic;
 mod logging;

@@ -80,13 +80,13 @@ on_both_servers! {
         let before = events(app, "limit=200").await;
         let (down, up) = if app.database().is_postgres() {
             (
-                include_str!("../../../migrations/postgres/2026-12-18-000004_imports_at_scale/down.sql"),
-                include_str!("../../../migrations/postgres/2026-12-18-000004_imports_at_scale/up.sql"),
+                include_str!("../../../../migrations/postgres/2026-12-18-000004_imports_at_scale/down.sql"),
+                include_str!("../../../../migrations/postgres/2026-12-18-000004_imports_at_scale/up.sql"),
             )
         } else {
             (
-                include_str!("../../../migrations/sqlite/2026-12-18-000004_imports_at_scale/down.sql"),
-                include_str!("../../../migrations/sqlite/2026-12-18-000004_imports_at_scale/up.sql"),
+                include_str!("../../../../migrations/sqlite/2026-12-18-000004_imports_at_scale/down.sql"),
+                include_str!("../../../../migrations/sqlite/2026-12-18-000004_imports_at_scale/up.sql"),
             )
         };
         app.database().run(down).await;

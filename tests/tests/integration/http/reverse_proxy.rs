@@ -15,7 +15,7 @@ use tempfile::TempDir;
 use crate::databases::TestDatabase;
 use crate::support::{Answered, NOW, TestApp, councils};
 
-const PAGE: &str = include_str!("../../../docs/reverse-proxy.md");
+const PAGE: &str = include_str!("../../../../docs/reverse-proxy.md");
 const CASES: &str = "/permanence/v1/councils/derby/cases";
 
 /// nginx with the configuration of the page, in front of a server with the configuration of the page.

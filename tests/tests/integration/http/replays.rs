@@ -97,7 +97,7 @@ async fn records(database: &TestDatabase) -> Vec<&'static str> {
 
 on_both_databases! {
     async fn a_repeated_creation_creates_one_record(database: &TestDatabase) {
-        let rulebook = include_str!("../../data/policies/brings-back.json");
+        let rulebook = include_str!("../../../data/policies/brings-back.json");
         let councils = tokio::task::spawn_blocking(|| {
             let library = c_plugin_with(&[], rulebook);
             std::iter::once(council(&settings(&[&library]))).collect::<Councils>()

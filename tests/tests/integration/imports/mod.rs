@@ -1,6 +1,17 @@
 //! Returns are imported completely, everything that is not used is reported, and importing the same files again changes
 //! nothing.
 
+mod folders;
+mod forms;
+mod history;
+mod interrupted;
+mod leaving_care;
+mod matching;
+mod oversize;
+mod refresh;
+mod sources;
+mod undo;
+
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use permanence_api::audit::store::{audit_check, audit_head};

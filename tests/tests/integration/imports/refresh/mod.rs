@@ -126,7 +126,7 @@ impl Council {
     }
 
     async fn undo(&self, report: &Report) {
-        crate::sources::undo(&self.0, &report.import).await;
+        crate::imports::sources::undo(&self.0, &report.import).await;
     }
 
     async fn list(&self, path: &str) -> Vec<Value> {

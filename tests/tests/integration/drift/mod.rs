@@ -1,0 +1,4 @@
+//! The children who are overdue.
+
+mod invented;
+mod known_findings;
