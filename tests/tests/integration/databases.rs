@@ -264,10 +264,12 @@ fn administer(url: String, statement: String) {
 /// Runs each test on both databases, as `name::sqlite` and `name::postgres`.
 ///
 /// ```text
-/// on_both_databases! {
+/// on_both_databases!(
 ///     async fn a_behaviour(database: &TestDatabase) { ... }
-/// }
+/// );
 /// ```
+///
+/// With parentheses rustfmt formats the tests; with braces it does not.
 #[macro_export]
 macro_rules! on_both_databases {
     ($($(#[$doc:meta])* async fn $name:ident($database:ident: &TestDatabase) $body:block)*) => {$(

@@ -49,18 +49,25 @@ fn only_the_listed_operations_are_public() {
     assert_eq!(public, PUBLIC);
 }
 
-on_both_servers! {
+on_both_servers!(
     async fn requests_without_a_valid_token_are_rejected(app: &TestApp) {
         let expired = app.mint("somebody", &["anytown"], Role::ALL, &[], -120);
         let good = app.mint("somebody", &["anytown"], Role::ALL, &[], 3600);
         let (start, _) = good.rsplit_once('.').expect("three parts");
         let forged = format!("{start}.{}", "A".repeat(86));
-        let unsigned = format!("eyJhbGciOiJub25lIiwidHlwIjoiSldUIn0.{}.", start.split('.').nth(1).expect("claims"));
+        let unsigned = format!(
+            "eyJhbGciOiJub25lIiwidHlwIjoiSldUIn0.{}.",
+            start.split('.').nth(1).expect("claims")
+        );
         for operation in guarded() {
             for token in [None, Some(&expired), Some(&forged), Some(&unsigned)] {
                 let answer = call(app, &operation, token.map(String::as_str)).await;
                 answer.problem(401, "unauthorized");
-                assert!(answer.header("www-authenticate").starts_with("Bearer"), "{}", operation.id);
+                assert!(
+                    answer.header("www-authenticate").starts_with("Bearer"),
+                    "{}",
+                    operation.id
+                );
             }
         }
     }
@@ -82,7 +89,14 @@ on_both_servers! {
                     answer.problem(403, "forbidden");
                 } else {
                     let refused = [401, 403].contains(&answer.status) || answer.status >= 500;
-                    assert!(!refused, "{} as {}: {} {}", operation.id, role.as_str(), answer.status, answer.text);
+                    assert!(
+                        !refused,
+                        "{} as {}: {} {}",
+                        operation.id,
+                        role.as_str(),
+                        answer.status,
+                        answer.text
+                    );
                 }
             }
         }
@@ -94,4 +108,4 @@ on_both_servers! {
             call(app, &operation, Some(&token)).await.problem(403, "forbidden");
         }
     }
-}
+);

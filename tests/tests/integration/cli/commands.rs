@@ -83,15 +83,23 @@ async fn a_configured_bank_holiday_applies_to_coded_rules() {
     assert!(complaint.contains("`calendar.added_bank_holidays`"), "{complaint}");
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn import_sends_a_return_and_prints_the_result(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let home = tempfile::tempdir().expect("a folder");
         let folder = home.path().join("returns");
         std::fs::create_dir_all(folder.join("2024-25")).expect("a folder");
         let reviews = folder.join("2024-25/reviews.csv");
-        std::fs::write(folder.join("header.csv"), "CHILD,SEX,DOB,ETHNIC\r\nA1,F,04/05/2017,WBRI\r\n").expect("a file");
-        std::fs::write(&reviews, "CHILD,DOB,REVIEW,REVIEW_CODE\r\nA1,04/05/2017,12/11/2024,PN1\r\n").expect("a file");
+        std::fs::write(
+            folder.join("header.csv"),
+            "CHILD,SEX,DOB,ETHNIC\r\nA1,F,04/05/2017,WBRI\r\n",
+        )
+        .expect("a file");
+        std::fs::write(
+            &reviews,
+            "CHILD,DOB,REVIEW,REVIEW_CODE\r\nA1,04/05/2017,12/11/2024,PN1\r\n",
+        )
+        .expect("a file");
         std::fs::write(folder.join("~$Annex A.xlsx"), "lock").expect("a file");
         let token = day.token(Role::IntegrationClient);
         let send = |token: &str| {
@@ -111,7 +119,12 @@ on_both_databases! {
         let output = send(&token).await;
         let said = text(&output.stdout);
         assert!(said.contains("2024-25/reviews.csv row 3 REVIEW: [166]"), "{said}");
-        assert_eq!(output.status.code(), Some(3), "a row of a child was not used: {}", text(&output.stderr));
+        assert_eq!(
+            output.status.code(),
+            Some(3),
+            "a row of a child was not used: {}",
+            text(&output.stderr)
+        );
 
         std::fs::remove_file(folder.join("header.csv")).expect("a file");
         std::fs::write(&reviews, "Name,Next step\r\nWren,Visit\r\n").expect("a file");
@@ -122,11 +135,15 @@ on_both_databases! {
         assert!(!text(&refused.stderr).is_empty());
     }
 
-    async fn jobs_run_for_every_council_and_an_unknown_council_is_an_error(database: &TestDatabase) {
+    async fn jobs_run_for_every_council_and_an_unknown_council_is_an_error(
+        database: &TestDatabase,
+    ) {
         let home = tempfile::tempdir().expect("a folder");
         let jobs = |council: Option<&str>| {
             let mut command = permanence(home.path(), &["jobs", "run", "--as-of", "2026-03-11"]);
-            command.env("PERMANENCE__DATABASE__URL", database.url()).env("PERMANENCE__DATABASE__READS", home.path());
+            command
+                .env("PERMANENCE__DATABASE__URL", database.url())
+                .env("PERMANENCE__DATABASE__READS", home.path());
             command.args(council.into_iter().flat_map(|code| ["--council", code]));
             run(command)
         };
@@ -140,6 +157,10 @@ on_both_databases! {
         }
         let unknown = jobs(Some("nowhere")).await;
         assert!(!unknown.status.success());
-        assert!(text(&unknown.stderr).contains("no council with this code is loaded"), "{}", text(&unknown.stderr));
+        assert!(
+            text(&unknown.stderr).contains("no council with this code is loaded"),
+            "{}",
+            text(&unknown.stderr)
+        );
     }
-}
+);

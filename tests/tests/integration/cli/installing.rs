@@ -48,7 +48,7 @@ fn exported_councils_load_from_their_list() {
     assert!(complaint.contains("`plugins.councils`") && complaint.contains(first), "{complaint}");
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn the_demo_fills_an_empty_database_and_refuses_one_with_cases(database: &TestDatabase) {
         let url = database.url().to_owned();
         let run = tokio::task::spawn_blocking(move || {
@@ -61,8 +61,22 @@ on_both_databases! {
             let name = format!("lib{id}.so");
             std::fs::copy(library(&name), plugins.join(&name)).unwrap();
             let variables = [("PERMANENCE__PLUGINS__FOLDER", plugins.to_str().unwrap())];
-            let demo = ["demo", "--once", "--children", "24", "--port", "0", "--folder", ".", "--database", &url];
-            (permanence(folder.path(), &demo, &variables), permanence(folder.path(), &demo, &variables))
+            let demo = [
+                "demo",
+                "--once",
+                "--children",
+                "24",
+                "--port",
+                "0",
+                "--folder",
+                ".",
+                "--database",
+                &url,
+            ];
+            (
+                permanence(folder.path(), &demo, &variables),
+                permanence(folder.path(), &demo, &variables),
+            )
         });
         let (first, second) = run.await.unwrap();
         assert!(first.status.success(), "{}", text(&first.stderr));
@@ -72,4 +86,4 @@ on_both_databases! {
         assert!(text(&second.stderr).contains("has cases already"), "{}", text(&second.stderr));
         assert_ne!(database.lines("SELECT count(*) || '' AS line FROM cases").await, ["0"]);
     }
-}
+);

@@ -46,7 +46,7 @@ async fn config_check_names_what_cannot_be_used() {
     assert!(is_good && !said.contains("failed"), "{said}");
 }
 
-on_both_servers! {
+on_both_servers!(
     async fn the_address_of_the_next_page_does_not_contain_a_name(app: &TestApp) {
         let token = app.token("derby", Role::HeadOfService);
         for number in 0..3 {
@@ -70,4 +70,4 @@ on_both_servers! {
         }
         assert_eq!(found.len(), 3, "{found:?}");
     }
-}
+);

@@ -103,14 +103,20 @@ async fn assert_named(
     }
 }
 
-on_both_servers! {
+on_both_servers!(
     async fn bradford_lists_the_overdue_children(app: &TestApp) {
         let invented = fill(app, "bradford").await;
         for (code, stories) in [
-            ("placement_order_not_placed_over_26_weeks", &[Story::PlacementOrderWaiting, Story::PlacementOrderWaitingLong][..]),
+            (
+                "placement_order_not_placed_over_26_weeks",
+                &[Story::PlacementOrderWaiting, Story::PlacementOrderWaitingLong][..],
+            ),
             ("tor_placement_order_over_40_weeks", &[Story::PlacementOrderWaitingLong]),
             ("placement_order_over_12_months", &[Story::PlacementOrderPlanChanged]),
-            ("adoptive_placement_over_26_weeks", &[Story::AdoptiveNoApplication, Story::AdoptiveNoApplicationLong]),
+            (
+                "adoptive_placement_over_26_weeks",
+                &[Story::AdoptiveNoApplication, Story::AdoptiveNoApplicationLong],
+            ),
             ("tor_adoptive_placement_over_40_weeks", &[Story::AdoptiveNoApplicationLong]),
             ("plo_over_4_months", &[Story::LetterOverFourMonths]),
             ("placed_with_parents_over_12_months", &[Story::WithParentsOverAYear]),
@@ -122,11 +128,14 @@ on_both_servers! {
     async fn derby_lists_the_overdue_children(app: &TestApp) {
         let invented = fill(app, "derby").await;
         for (code, stories) in [
-            ("sgo_exploration_due", &[Story::SameCarersOverTwoYears, Story::SameCarersSinceBeforeReturns][..]),
+            (
+                "sgo_exploration_due",
+                &[Story::SameCarersOverTwoYears, Story::SameCarersSinceBeforeReturns][..],
+            ),
             ("connected_order_overdue", &[Story::ConnectedOverAYear]),
             ("sgo_assessment_overdue", &[Story::GuardianAssessmentOverdue]),
         ] {
             assert_named(app, "derby", &invented, code, stories).await;
         }
     }
-}
+);

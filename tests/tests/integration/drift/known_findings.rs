@@ -61,21 +61,30 @@ async fn assert_found(day: &Day, clause: &str, expected: &[(&str, &str)]) {
     }
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn a_child_without_a_plan_is_listed_until_one_is_recorded(database: &TestDatabase) {
         let mut day = Day::at(database, "derby", NOW).await;
         for (council, clause) in [
-            ("derby", "DER-ROUTE-03"), ("bradford", "BRA-CHECKPOINT-03"),
-            ("east-riding", "ERY-CHECKPOINT-01"), ("somerset", "SOM-CHECKPOINT-01"),
+            ("derby", "DER-ROUTE-03"),
+            ("bradford", "BRA-CHECKPOINT-03"),
+            ("east-riding", "ERY-CHECKPOINT-01"),
+            ("somerset", "SOM-CHECKPOINT-01"),
         ] {
             day.council = council;
             import(&day).await;
             assert_found(&day, clause, &[("PLAN1", ""), ("WAIT1", ""), ("ADULT1", "")]).await;
             let known = format!("{clause}&certainty=certain&sort=ranOutOn");
             let listed = rows(&day, &known).await;
-            assert_eq!(listed.iter().map(|row| &row["reference"]).collect::<Vec<_>>(), ["OLD1", "NOPLAN1"], "{clause}");
+            assert_eq!(
+                listed.iter().map(|row| &row["reference"]).collect::<Vec<_>>(),
+                ["OLD1", "NOPLAN1"],
+                "{clause}"
+            );
             for row in listed {
-                let path = format!("/cases/{}/facts/permanencePlanOn", row["caseId"].as_str().expect("an id"));
+                let path = format!(
+                    "/cases/{}/facts/permanencePlanOn",
+                    row["caseId"].as_str().expect("an id")
+                );
                 let put = day.app.put(&day.path(&path)).token(&day.token(Role::HeadOfService));
                 put.json(&json!({ "value": "2026-06-30" })).send().await.expect(200);
             }
@@ -86,21 +95,29 @@ on_both_databases! {
     async fn a_finding_is_known_to_the_last_day_of_its_own_source(database: &TestDatabase) {
         let mut day = Day::at(database, "bradford", NOW).await;
         import(&day).await;
-        let with_parents = [("HOME1", "cannot_be_known 2026-03-31"), ("LOST1", "certain 2026-01-05"), ("ADULT1", "")];
+        let with_parents = [
+            ("HOME1", "cannot_be_known 2026-03-31"),
+            ("LOST1", "certain 2026-01-05"),
+            ("ADULT1", ""),
+        ];
         assert_found(&day, "BRA-EXCEPTION-07", &with_parents).await;
         day.council = "east-riding";
         import(&day).await;
-        assert_found(&day, "ERY-DEADLINE-01", &[("HOME1", "certain 2026-03-31"), ("WAIT1", "")]).await;
-        assert_found(&day, "ERY-FREQUENCY-01", &[("NOPLAN1", "certain 2026-06-28"), ("PLAN1", "")]).await;
+        assert_found(&day, "ERY-DEADLINE-01", &[("HOME1", "certain 2026-03-31"), ("WAIT1", "")])
+            .await;
+        assert_found(&day, "ERY-FREQUENCY-01", &[("NOPLAN1", "certain 2026-06-28"), ("PLAN1", "")])
+            .await;
     }
 
     async fn a_child_who_has_a_permanent_home_is_not_listed(database: &TestDatabase) {
         let mut day = Day::at(database, "somerset", NOW).await;
         import(&day).await;
-        assert_found(&day, "SOM-EXCEPTION-01", &[("WAIT1", "certain 2026-03-31"), ("PLACED1", "")]).await;
+        assert_found(&day, "SOM-EXCEPTION-01", &[("WAIT1", "certain 2026-03-31"), ("PLACED1", "")])
+            .await;
         day.council = "derby";
         import(&day).await;
-        assert_found(&day, "DER-DEADLINE-01", &[("KIN3", "certain 2026-03-31"), ("KIN1", "")]).await;
+        assert_found(&day, "DER-DEADLINE-01", &[("KIN3", "certain 2026-03-31"), ("KIN1", "")])
+            .await;
     }
 
     async fn a_step_that_was_due_before_tracking_began_is_not_listed(database: &TestDatabase) {
@@ -108,7 +125,12 @@ on_both_databases! {
         let app = TestApp::with(database.clone(), own_councils(), NOW, &setting).await;
         let day = Day { app, council: "east-riding" };
         import(&day).await;
-        assert_found(&day, "ERY-DEADLINE-02", &[("OLD1", ""), ("PLAN1", "cannot_be_known 2026-06-28")]).await;
+        assert_found(
+            &day,
+            "ERY-DEADLINE-02",
+            &[("OLD1", ""), ("PLAN1", "cannot_be_known 2026-06-28")],
+        )
+        .await;
         assert_eq!(rows(&day, "ERY-CHECKPOINT-01&certainty=certain").await.len(), 2);
     }
-}
+);

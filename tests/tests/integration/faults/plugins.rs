@@ -91,8 +91,10 @@ async fn day(database: &TestDatabase, councils: fn() -> Councils) -> Day {
     Day { app, council: "anytown" }
 }
 
-on_both_databases! {
-    async fn a_council_that_did_not_load_is_listed_and_the_others_are_served(database: &TestDatabase) {
+on_both_databases!(
+    async fn a_council_that_did_not_load_is_listed_and_the_others_are_served(
+        database: &TestDatabase,
+    ) {
         let councils = tokio::task::spawn_blocking(one_of_two).await.expect("the plugins load");
         let missing = councils.missing();
         assert_eq!(missing.len(), 1);
@@ -100,7 +102,13 @@ on_both_databases! {
         assert_eq!(missing[0].problems[0].code, LoadCode::Crashed);
         let day = day(database, one_of_two).await;
         day.get(Role::HeadOfService, "/cases").await.expect(200);
-        let other = day.app.mint("test", &["anytown", "otherton", "nowhere"], &[Role::HeadOfService], &[], 3600);
+        let other = day.app.mint(
+            "test",
+            &["anytown", "otherton", "nowhere"],
+            &[Role::HeadOfService],
+            &[],
+            3600,
+        );
         // All its operations are unavailable, also those that need no policy.
         for path in ["", "/clauses", "/cases", "/sittings"] {
             let get = async |council: &str| {
@@ -112,13 +120,18 @@ on_both_databases! {
             get("nowhere").await.problem(404, "not_found");
         }
         let listed = day.app.get("/v1/councils").token(&other).send().await.expect(200).json();
-        assert_eq!((&listed["items"][0]["code"], &listed["missing"]), (&json!("anytown"), &json!(["otherton"])));
+        assert_eq!(
+            (&listed["items"][0]["code"], &listed["missing"]),
+            (&json!("anytown"), &json!(["otherton"]))
+        );
         let health = day.app.get("/health/ready").send().await.expect(200).json();
         let missing = json!(["libpermanence_council_otherton", "otherton"]);
         assert_eq!(health, json!({ "status": "degraded", "missing": missing }));
     }
 
-    async fn calls_that_never_return_leave_the_rest_of_the_council_in_service(database: &TestDatabase) {
+    async fn calls_that_never_return_leave_the_rest_of_the_council_in_service(
+        database: &TestDatabase,
+    ) {
         let stuck = || {
             let mut settings = settings(&[&c_plugin(&[])]);
             settings.pool.budget = Duration::from_millis(200);
@@ -144,4 +157,4 @@ on_both_databases! {
         day.get(Role::HeadOfService, "/cases").await.expect(200);
         day.get(Role::HeadOfService, "/clauses/ANY-NEVER-01").await.expect(200);
     }
-}
+);

@@ -4,7 +4,7 @@ use reqwest::Method;
 
 use crate::on_both_servers;
 
-on_both_servers! {
+on_both_servers!(
     async fn the_health_checks_report_ok(app: &TestApp) {
         for path in ["/health/live", "/health/ready"] {
             let answer = app.get(path).send().await.expect(200);
@@ -30,7 +30,11 @@ on_both_servers! {
     }
 
     async fn an_unsupported_accept_header_gets_406(app: &TestApp) {
-        app.get("/health/live").header("accept", "text/csv").send().await.problem(406, "not_acceptable");
+        app.get("/health/live")
+            .header("accept", "text/csv")
+            .send()
+            .await
+            .problem(406, "not_acceptable");
         app.get("/health/live").header("accept", "text/csv, */*;q=0.1").send().await.expect(200);
     }
 
@@ -52,4 +56,4 @@ on_both_servers! {
         let head = app.ask(Method::HEAD, "/health/live").send().await.expect(200);
         assert_eq!((head.text.as_str(), head.header("content-length")), ("", "15"));
     }
-}
+);

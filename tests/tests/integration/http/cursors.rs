@@ -25,7 +25,7 @@ fn token(app: &TestApp, subject: &str) -> String {
     app.mint(subject, &["derby"], &[Role::IntegrationClient], &[], 3600)
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn another_caller_cannot_use_it(database: &TestDatabase) {
         let app = start(database).await;
         let first = app.get(EVENTS).token(&token(&app, "one")).send().await.expect(200).json();
@@ -34,11 +34,14 @@ on_both_databases! {
         app.get(&next).token(&token(&app, "other")).send().await.problem(400, "bad_cursor");
     }
 
-    async fn one_that_an_earlier_version_issued_without_a_caller_stays_valid(database: &TestDatabase) {
+    async fn one_that_an_earlier_version_issued_without_a_caller_stays_valid(
+        database: &TestDatabase,
+    ) {
         let app = start(database).await;
         let kept = URL_SAFE_NO_PAD.encode(r#"{"q":"QB5ympk2fdJR","k":1}"#);
-        let page = app.get(&format!("{EVENTS}&cursor={kept}")).token(&token(&app, "one")).send().await;
+        let page =
+            app.get(&format!("{EVENTS}&cursor={kept}")).token(&token(&app, "one")).send().await;
         let sequence = &page.expect(200).json()["items"][0]["sequence"];
         assert_eq!(sequence.as_str().expect("a text").parse(), Ok(2));
     }
-}
+);

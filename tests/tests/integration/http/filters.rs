@@ -21,25 +21,38 @@ fn faults(answer: &Answered) -> Vec<(String, String)> {
     answer.faults()
 }
 
-on_both_servers! {
+on_both_servers!(
     async fn a_clause_that_is_not_in_the_edition_is_rejected(app: &TestApp) {
         for clause in ["XYZ-NONE-01", "BRA-QUORUM-01", "DER-DEADLINE-99"] {
             let refused = ask(app, "derby", &format!("/exceptions?clause={clause}")).await;
-            assert_eq!(faults(&refused), [("/clause".to_owned(), "unknown_clause".to_owned())], "{clause}");
+            assert_eq!(
+                faults(&refused),
+                [("/clause".to_owned(), "unknown_clause".to_owned())],
+                "{clause}"
+            );
             assert!(!refused.text.contains(clause), "{}", refused.text);
         }
-        let refused = ask(app, "derby", "/exceptions?clause=DER-DEADLINE-01&clause=XYZ-NONE-01").await;
+        let refused =
+            ask(app, "derby", "/exceptions?clause=DER-DEADLINE-01&clause=XYZ-NONE-01").await;
         assert_eq!(faults(&refused).len(), 1);
         // One clause of the council and one of the statutory rules.
-        ask(app, "derby", "/exceptions?clause=DER-DEADLINE-01&clause=ENG-REVIEW-01").await.expect(200);
+        ask(app, "derby", "/exceptions?clause=DER-DEADLINE-01&clause=ENG-REVIEW-01")
+            .await
+            .expect(200);
     }
 
     async fn all_filters_are_validated_against_the_policy_together(app: &TestApp) {
-        let refused = ask(app, "derby", "/exceptions?clause=XYZ-NONE-01&responsibleRole=gardener&code=No").await;
+        let refused =
+            ask(app, "derby", "/exceptions?clause=XYZ-NONE-01&responsibleRole=gardener&code=No")
+                .await;
         let mut found = faults(&refused);
         found.sort();
         let fault = |pointer: &str, code: &str| (pointer.to_owned(), code.to_owned());
-        let all = [fault("/clause", "unknown_clause"), fault("/code", "bad_name"), fault("/responsibleRole", "unknown_code")];
+        let all = [
+            fault("/clause", "unknown_clause"),
+            fault("/code", "bad_name"),
+            fault("/responsibleRole", "unknown_code"),
+        ];
         assert_eq!(found, all);
         for (rest, pointer, code) in [
             ("/sittings?panel=garden_panel", "/panel", "unknown_code"),
@@ -79,9 +92,9 @@ on_both_servers! {
             ask(app, "derby", rest).await.expect(200);
         }
     }
-}
+);
 
-on_both_databases! {
+on_both_databases!(
     async fn forms_and_trackers_are_filtered_by_the_codes_of_the_policy(database: &TestDatabase) {
         let app = anytown(database).await;
         let token = token(&app, "head", Role::HeadOfService);
@@ -94,7 +107,8 @@ on_both_databases! {
         ] {
             get(&app, &token, &rest).await.expect(200);
         }
-        let refused = get(&app, &token, &format!("/cases/{case}/form-submissions?form=garden_report")).await;
+        let refused =
+            get(&app, &token, &format!("/cases/{case}/form-submissions?form=garden_report")).await;
         assert_eq!(faults(&refused), [("/form".to_owned(), "unknown_code".to_owned())]);
     }
-}
+);

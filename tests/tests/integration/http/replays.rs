@@ -95,7 +95,7 @@ async fn records(database: &TestDatabase) -> Vec<&'static str> {
     twice.seen
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn a_repeated_creation_creates_one_record(database: &TestDatabase) {
         let rulebook = include_str!("../../../data/policies/brings-back.json");
         let councils = tokio::task::spawn_blocking(|| {
@@ -108,7 +108,8 @@ on_both_databases! {
         let mut twice = Twice { day: &day, seen: Vec::new() };
 
         let body = json!({ "reference": "CH-1" });
-        let case = id(&twice.send("createCase", Role::HeadOfService, "/cases", None, &body, 201).await);
+        let case =
+            id(&twice.send("createCase", Role::HeadOfService, "/cases", None, &body, 201).await);
         let body = json!({ "kind": "review", "startedOn": "2026-02-02", "details": {} });
         let path = format!("/cases/{case}/care-events");
         twice.send("createCareEvent", Role::HeadOfService, &path, None, &body, 201).await;
@@ -116,38 +117,99 @@ on_both_databases! {
         let body = json!({ "kind": "ssda903", "dryRun": true, "files": [file] });
         twice.send("createImport", Role::IntegrationClient, "/imports", None, &body, 202).await;
         let body = json!({ "heldOn": "2026-03-02", "location": "Room 2" });
-        let made = twice.send("createSitting", Role::PanelAdministrator, "/sittings", None, &body, 201).await;
+        let made = twice
+            .send("createSitting", Role::PanelAdministrator, "/sittings", None, &body, 201)
+            .await;
         let (sitting, panel) = (id(&made["made"][0]), made["made"][0]["panel"].clone());
         let body = json!({ "caseId": case, "sittingId": sitting, "requestType": "staying_put", "requestedBy": "social_worker" });
-        let made = twice.send("createBooking", Role::PanelAdministrator, "/bookings", None, &body, 201).await;
+        let made = twice
+            .send("createBooking", Role::PanelAdministrator, "/bookings", None, &body, 201)
+            .await;
         let item = format!("/bookings/{}", id(&made["booking"]));
         let body = json!({ "document": "care_plan", "reference": "doc-1" });
-        twice.send("submitPaperwork", Role::PanelAdministrator, &format!("{item}/papers"), None, &body, 201).await;
+        twice
+            .send(
+                "submitPaperwork",
+                Role::PanelAdministrator,
+                &format!("{item}/papers"),
+                None,
+                &body,
+                201,
+            )
+            .await;
         let body = json!({ "givenBy": "local_authority_lawyer", "advice": "None is needed." });
-        twice.send("recordLegalAdvice", Role::LegalAdviser, &format!("{item}/legal-advice"), None, &body, 201).await;
-        let papers = json!({ "papers": [{ "bookingId": id(&made["booking"]), "document": "care_plan" }] });
+        twice
+            .send(
+                "recordLegalAdvice",
+                Role::LegalAdviser,
+                &format!("{item}/legal-advice"),
+                None,
+                &body,
+                201,
+            )
+            .await;
+        let papers =
+            json!({ "papers": [{ "bookingId": id(&made["booking"]), "document": "care_plan" }] });
         twice.send("submitPapers", Role::PanelAdministrator, "/papers", None, &papers, 200).await;
         let person = json!({ "reference": "sw-9", "name": "Rowan Ashdown", "kind": "staff" });
         twice.send("createPerson", Role::PanelAdministrator, "/people", None, &person, 201).await;
         let body = json!({ "url": "https://systems.example.org/permanence" });
         twice.send("createWebhook", Role::IntegrationClient, "/webhooks", None, &body, 201).await;
         let body = json!({ "description": "For the shared calendar.", "panel": panel });
-        twice.send("createCalendarFeed", Role::PanelAdministrator, "/calendar-feeds", None, &body, 201).await;
+        twice
+            .send(
+                "createCalendarFeed",
+                Role::PanelAdministrator,
+                "/calendar-feeds",
+                None,
+                &body,
+                201,
+            )
+            .await;
         let body = json!({ "outcome": "ratified", "rationale": "It is right for the child." });
         let version = etag(&day, &item).await;
         let path = format!("{item}/recommendation");
-        twice.send("recordRecommendation", Role::PanelChair, &path, Some(&version), &body, 201).await;
+        twice
+            .send("recordRecommendation", Role::PanelChair, &path, Some(&version), &body, 201)
+            .await;
         let version = etag(&day, &item).await;
-        let made = twice.send("recordDecision", Role::PanelChair, &format!("{item}/decision"), Some(&version), &body, 201).await;
+        let made = twice
+            .send(
+                "recordDecision",
+                Role::PanelChair,
+                &format!("{item}/decision"),
+                Some(&version),
+                &body,
+                201,
+            )
+            .await;
         let decision = format!("/decisions/{}", id(&made));
         let version = etag(&day, &decision).await;
         let body = json!({ "reason": "The reasons were incomplete.", "decision": body });
-        twice.send("correctDecision", Role::PanelChair, &format!("{decision}/correction"), Some(&version), &body, 201).await;
+        twice
+            .send(
+                "correctDecision",
+                Role::PanelChair,
+                &format!("{decision}/correction"),
+                Some(&version),
+                &body,
+                201,
+            )
+            .await;
         let body = json!({
             "caseId": case, "requestType": "placement_move", "decidedBy": "head_of_service", "outcome": "ratified",
             "reason": "It could not wait.", "rationale": "It is right for the child."
         });
-        let made = twice.send("recordUrgentDecision", Role::HeadOfService, "/urgent-decisions", None, &body, 201).await;
+        let made = twice
+            .send(
+                "recordUrgentDecision",
+                Role::HeadOfService,
+                "/urgent-decisions",
+                None,
+                &body,
+                201,
+            )
+            .await;
         let urgent = format!("/decisions/{}", id(&made));
         let body = json!({ "caseId": case, "sittingId": sitting, "requestType": "placement_move", "requestedBy": "social_worker" });
         let made = day.post(Role::PanelAdministrator, "/bookings", &body).await.expect(201).json();
@@ -157,7 +219,9 @@ on_both_databases! {
             "decision": { "outcome": "ratified", "rationale": "The panel agrees.", "decidedOn": "2026-03-02" }
         });
         let path = format!("{urgent}/ratification");
-        twice.send("ratifyUrgentDecision", Role::PanelChair, &path, Some(&version), &body, 201).await;
+        twice
+            .send("ratifyUrgentDecision", Role::PanelChair, &path, Some(&version), &body, 201)
+            .await;
 
         let path = format!("/sittings/{sitting}/minutes");
         twice.send("draftMinutes", Role::PanelAdministrator, &path, None, &json!({}), 201).await;
@@ -167,9 +231,27 @@ on_both_databases! {
         let put = day.app.put(&day.path(&path)).token(&day.token(Role::HeadOfService));
         put.if_match(&version).json(&body).send().await.expect(200);
         let body = json!({ "person": "sw-9", "reason": "Works with the child." });
-        twice.send("grantCaseAccess", Role::HeadOfService, &format!("/cases/{case}/access"), None, &body, 201).await;
+        twice
+            .send(
+                "grantCaseAccess",
+                Role::HeadOfService,
+                &format!("/cases/{case}/access"),
+                None,
+                &body,
+                201,
+            )
+            .await;
         let body = json!({ "reference": "CH-1", "reason": "The child is missing." });
-        twice.send("takeEmergencyAccess", Role::PanelAdministrator, "/emergency-access", None, &body, 201).await;
+        twice
+            .send(
+                "takeEmergencyAccess",
+                Role::PanelAdministrator,
+                "/emergency-access",
+                None,
+                &body,
+                201,
+            )
+            .await;
 
         let mut seen = twice.seen;
         drop(day);
@@ -177,7 +259,9 @@ on_both_databases! {
         let mut wanted: Vec<String> = Spec::of_this_build()
             .operations()
             .into_iter()
-            .filter(|operation| operation.said.to_string().to_lowercase().contains("\"name\":\"idempotency-key\""))
+            .filter(|operation| {
+                operation.said.to_string().to_lowercase().contains("\"name\":\"idempotency-key\"")
+            })
             .map(|operation| operation.id)
             .collect();
         wanted.sort();
@@ -195,6 +279,8 @@ on_both_databases! {
         let late = run_jobs(database, "derby", "2026-03-03T10:00:00Z", "2026-03-03").await;
         assert!(late.ends_with(" 1 expired keys deleted"), "{late}");
         let next = Day::at(database, "derby", "2026-03-03T10:00:00Z").await;
-        next.post_keyed(Role::PanelAdministrator, "/sittings", "one", &body).await.problem(409, "already_exists");
+        next.post_keyed(Role::PanelAdministrator, "/sittings", "one", &body)
+            .await
+            .problem(409, "already_exists");
     }
-}
+);

@@ -42,7 +42,7 @@ async fn report(app: &TestApp, import: &Value) -> Vec<Value> {
     lines
 }
 
-on_both_servers! {
+on_both_servers!(
     async fn a_form_gives_the_same_import_as_json(app: &TestApp) {
         let rows = episodes("7,01/05/2024,S,C2,N1,U6,PR1,,\n");
         let sent = post(app, form(&[("2024/episodes.csv", &rows)]), "").await.expect(202);
@@ -61,7 +61,8 @@ on_both_servers! {
         let trial = send(app, &trial).await.expect(202);
         let trial = finished(app, trial.header("location")).await;
         let token = app.token("derby", Role::HeadOfService);
-        let cases = app.get("/v1/councils/derby/cases").token(&token).send().await.expect(200).json();
+        let cases =
+            app.get("/v1/councils/derby/cases").token(&token).send().await.expect(200).json();
         assert_eq!(cases["items"], json!([]), "a dry run stores no cases");
         let real = import(app, files).await;
         assert_eq!(trial["result"], real["result"]);
@@ -71,14 +72,18 @@ on_both_servers! {
     }
 
     async fn large_files_arrive_complete_and_are_deleted_after_the_import(app: &TestApp) {
-        let rows: String = (1..60_000).map(|child| format!("{child},01/02/2024,03/02/2024\n")).collect();
+        let rows: String =
+            (1..60_000).map(|child| format!("{child},01/02/2024,03/02/2024\n")).collect();
         let table = format!("CHILD,DOLO_START,DOLO_END\n{rows}");
         assert!(table.len() > 1 << 20);
         let dry = form(&[("orders.csv", &table), ("empty.csv", "")]).text("dryRun", "true");
         let sent = post(app, dry, "").await.expect(202);
         let done = finished(app, sent.header("location")).await;
         assert_eq!(done["result"]["rowsRead"], 59_999, "{done}");
-        assert_eq!((&done["files"][0]["bytes"], &done["files"][1]["bytes"]), (&json!(table.len()), &json!(0)));
+        assert_eq!(
+            (&done["files"][0]["bytes"], &done["files"][1]["bytes"]),
+            (&json!(table.len()), &json!(0))
+        );
         // The chunks are deleted after the import has finished.
         wait_until(20, async || match chunks(app).await.is_empty() {
             true => Ok(()),
@@ -91,21 +96,34 @@ on_both_servers! {
         let dry = |content| form(&[("a.csv", content)]).text("dryRun", "true");
         let first = post(app, dry("CHILD,DOLO_START\n"), "k-1").await.expect(202);
         let again = post(app, dry("CHILD,DOLO_START\n"), "k-1").await.expect(202);
-        assert_eq!((first.json(), first.header("location")), (again.json(), again.header("location")));
+        assert_eq!(
+            (first.json(), first.header("location")),
+            (again.json(), again.header("location"))
+        );
         post(app, dry("CHILD,DOLO_END\n"), "k-1").await.problem(422, "key_reused");
     }
 
     async fn all_errors_of_a_form_are_returned_together(app: &TestApp) {
-        let wrong = form(&[("a.csv", "CHILD\n"), (&"b".repeat(1_001), "CHILD\n")]).text("dryRun", "perhaps").text("colour", "red");
+        let wrong = form(&[("a.csv", "CHILD\n"), (&"b".repeat(1_001), "CHILD\n")])
+            .text("dryRun", "perhaps")
+            .text("colour", "red");
         let refused = post(app, wrong, "").await;
         refused.problem(422, "invalid");
-        let pointers: Vec<String> = refused.faults().into_iter().map(|(pointer, _)| pointer).collect();
+        let pointers: Vec<String> =
+            refused.faults().into_iter().map(|(pointer, _)| pointer).collect();
         assert_eq!(pointers, ["/files/1/name", "/dryRun", ""]);
         post(app, form(&[("a.csv", "x"), ("a.csv", "y")]), "").await.problem(422, "invalid");
         post(app, Form::new().text("kind", "ssda903"), "").await.problem(422, "invalid");
-        post(app, Form::new().part("files", Part::text("x").file_name("a.csv")), "").await.problem(422, "invalid");
+        post(app, Form::new().part("files", Part::text("x").file_name("a.csv")), "")
+            .await
+            .problem(422, "invalid");
         let token = app.token("derby", Role::SocialWorker);
-        app.post(IMPORTS).token(&token).raw(|request| request.multipart(form(&[("a.csv", "x")]))).send().await.problem(403, "forbidden");
+        app.post(IMPORTS)
+            .token(&token)
+            .raw(|request| request.multipart(form(&[("a.csv", "x")])))
+            .send()
+            .await
+            .problem(403, "forbidden");
         assert!(chunks(app).await.is_empty(), "nothing of a rejected form is stored");
     }
 
@@ -118,7 +136,7 @@ on_both_servers! {
             assert_eq!(refused.faults()[0].0, "/files/0/name");
         }
     }
-}
+);
 
 #[tokio::test]
 async fn a_form_over_the_size_limit_is_rejected() {

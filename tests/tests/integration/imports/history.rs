@@ -38,7 +38,7 @@ async fn case(app: &TestApp, reference: &str) -> String {
     cases["items"][0]["id"].as_str().unwrap().to_owned()
 }
 
-on_both_servers! {
+on_both_servers!(
     async fn pages_of_any_size_contain_each_event_once(app: &TestApp) {
         import(app, texts(&[("2023.csv", &episodes(ROWS))])).await;
         let whole = events(app, "limit=200&operation=createImport").await;
@@ -57,12 +57,27 @@ on_both_servers! {
         import(app, texts(&[("2023.csv", &episodes(ROWS))])).await;
         let id = case(app, "7").await;
         let token = app.token("derby", Role::HeadOfService);
-        let read = async |path: &str| app.get(&format!("/v1/councils/derby/cases/{id}/{path}")).token(&token).send().await.expect(200).json();
+        let read = async |path: &str| {
+            app.get(&format!("/v1/councils/derby/cases/{id}/{path}"))
+                .token(&token)
+                .send()
+                .await
+                .expect(200)
+                .json()
+        };
         let history = read("history").await;
         let changes = history["items"].as_array().unwrap();
         assert_eq!(changes.len(), 4, "{history}");
-        let closing = changes.iter().find(|change| change["subjectKind"] == "case" && change["subjectVersion"] == 2).unwrap();
-        let pointers: Vec<&str> = closing["differences"].as_array().unwrap().iter().map(|one| one["pointer"].as_str().unwrap()).collect();
+        let closing = changes
+            .iter()
+            .find(|change| change["subjectKind"] == "case" && change["subjectVersion"] == 2)
+            .unwrap();
+        let pointers: Vec<&str> = closing["differences"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|one| one["pointer"].as_str().unwrap())
+            .collect();
         assert_eq!(pointers, ["/closedOn", "/closedReason", "/status"], "{closing}");
         let timeline = read("timeline?kind=import").await;
         assert_eq!(timeline["items"].as_array().map(Vec::len), Some(1), "{timeline}");
@@ -80,21 +95,30 @@ on_both_servers! {
         let before = events(app, "limit=200").await;
         let (down, up) = if app.database().is_postgres() {
             (
-                include_str!("../../../../migrations/postgres/2026-12-18-000004_imports_at_scale/down.sql"),
-                include_str!("../../../../migrations/postgres/2026-12-18-000004_imports_at_scale/up.sql"),
+                include_str!(
+                    "../../../../migrations/postgres/2026-12-18-000004_imports_at_scale/down.sql"
+                ),
+                include_str!(
+                    "../../../../migrations/postgres/2026-12-18-000004_imports_at_scale/up.sql"
+                ),
             )
         } else {
             (
-                include_str!("../../../../migrations/sqlite/2026-12-18-000004_imports_at_scale/down.sql"),
-                include_str!("../../../../migrations/sqlite/2026-12-18-000004_imports_at_scale/up.sql"),
+                include_str!(
+                    "../../../../migrations/sqlite/2026-12-18-000004_imports_at_scale/down.sql"
+                ),
+                include_str!(
+                    "../../../../migrations/sqlite/2026-12-18-000004_imports_at_scale/up.sql"
+                ),
             )
         };
         app.database().run(down).await;
-        let rows = app.database().lines("SELECT operation AS line FROM audit_events ORDER BY seq").await;
+        let rows =
+            app.database().lines("SELECT operation AS line FROM audit_events ORDER BY seq").await;
         assert!(rows.len() >= before.len(), "each event has its own row again");
         app.database().run(up).await;
         let after = events(app, "limit=200").await;
         assert_eq!(after[..before.len()], before[..]);
         assert!(is_intact(app).await);
     }
-}
+);

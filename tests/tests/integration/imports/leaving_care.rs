@@ -44,7 +44,7 @@ async fn lines(day: &Day, import: &Value, rule: &str) -> Value {
     day.get(Role::IntegrationClient, &path).await.expect(200).json()["items"].clone()
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn leaving_care_closes_the_case_and_ends_its_drift(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let first = import(&day, IN_CARE).await;
@@ -59,7 +59,11 @@ on_both_databases! {
         let gone = case(&day, "WENT").await;
         assert_eq!(told.as_array().map(Vec::len), Some(1), "{told}");
         assert_eq!((&told[0]["action"], &told[0]["caseId"]), (&json!("case_closed"), &gone["id"]));
-        assert_eq!((&gone["status"], &gone["closedOn"]), (&json!("closed"), &json!("2025-11-20")), "{gone}");
+        assert_eq!(
+            (&gone["status"], &gone["closedOn"]),
+            (&json!("closed"), &json!("2025-11-20")),
+            "{gone}"
+        );
         assert_eq!(case(&day, "STAYED").await["status"], "open");
         assert_eq!(drifting(&day).await, ["STAYED"]);
     }
@@ -70,8 +74,11 @@ on_both_databases! {
         let stayed = case(&day, "STAYED").await;
         let path = format!("/cases/{}", stayed["id"].as_str().expect("an id"));
         let closed = json!({ "reason": "Moved to another council." });
-let etag = day.get(Role::HeadOfService, &path).await.expect(200).etag().to_owned();
-        let put = day.app.put(&day.path(&format!("{path}/closure"))).token(&day.token(Role::HeadOfService));
+        let etag = day.get(Role::HeadOfService, &path).await.expect(200).etag().to_owned();
+        let put = day
+            .app
+            .put(&day.path(&format!("{path}/closure")))
+            .token(&day.token(Role::HeadOfService));
         put.if_match(&etag).json(&closed).send().await.expect(200);
 
         let back = import(&day, CAME_BACK).await;
@@ -79,7 +86,11 @@ let etag = day.get(Role::HeadOfService, &path).await.expect(200).etag().to_owned
         let told = lines(&day, &back, "in_care_again").await;
         assert_eq!(told[0]["action"], "case_reopened", "{told}");
         let again = case(&day, "WENT").await;
-        assert_eq!((&again["status"], &again["closedOn"]), (&json!("open"), &Value::Null), "{again}");
+        assert_eq!(
+            (&again["status"], &again["closedOn"]),
+            (&json!("open"), &Value::Null),
+            "{again}"
+        );
         assert_eq!(case(&day, "STAYED").await["status"], "closed");
     }
 
@@ -100,10 +111,19 @@ let etag = day.get(Role::HeadOfService, &path).await.expect(200).etag().to_owned
         assert_eq!(page["items"][0]["id"], second["id"], "{page}");
         assert_eq!(page["items"][0]["result"]["casesClosed"], 1);
         let cursor = page["nextCursor"].as_str().expect("there is more");
-        let rest = day.get(Role::HeadOfService, &format!("/imports?limit=1&cursor={cursor}")).await.expect(200).json();
-        assert_eq!((&rest["items"][0]["id"], &rest["nextCursor"]), (&first["id"], &Value::Null), "{rest}");
-        let failed = day.get(Role::HeadOfService, "/imports?status=failed").await.expect(200).json();
+        let rest = day
+            .get(Role::HeadOfService, &format!("/imports?limit=1&cursor={cursor}"))
+            .await
+            .expect(200)
+            .json();
+        assert_eq!(
+            (&rest["items"][0]["id"], &rest["nextCursor"]),
+            (&first["id"], &Value::Null),
+            "{rest}"
+        );
+        let failed =
+            day.get(Role::HeadOfService, "/imports?status=failed").await.expect(200).json();
         assert_eq!(failed["items"], json!([]));
         day.get(Role::SocialWorker, "/imports").await.problem(403, "forbidden");
     }
-}
+);

@@ -148,16 +148,22 @@ pub(crate) fn episodes(rows: &str) -> String {
     format!("{HEADING}{rows}")
 }
 
-on_both_servers! {
+on_both_servers!(
     async fn five_years_are_imported_completely_and_only_once(app: &TestApp) {
         let (files, rows) = invented(120);
         let first = import(app, files.clone()).await;
         assert_adds_up(app, &first).await;
         let result = &first["result"];
         assert_eq!((&result["rowsRead"], &result["rowsUsed"]), (&json!(rows), &json!(rows)));
-        assert_eq!(result["collectionYears"], json!(["2021-22", "2022-23", "2023-24", "2024-25", "2025-26"]));
+        assert_eq!(
+            result["collectionYears"],
+            json!(["2021-22", "2022-23", "2023-24", "2024-25", "2025-26"])
+        );
         assert_eq!(result["casesCreated"], result["children"]);
-        assert_eq!(first["progress"], json!({ "children": result["children"], "childrenDone": result["children"] }));
+        assert_eq!(
+            first["progress"],
+            json!({ "children": result["children"], "childrenDone": result["children"] })
+        );
 
         let again = import(app, files).await;
         assert_eq!(again["id"], first["id"], "the same content returns the existing import");
@@ -179,7 +185,10 @@ on_both_servers! {
     async fn the_usable_part_of_a_faulty_return_is_imported(app: &TestApp) {
         let done = import(app, untidy()).await;
         assert_adds_up(app, &done).await;
-        assert_eq!((&done["result"]["rowsRead"], &done["result"]["casesCreated"]), (&json!(18), &json!(3)));
+        assert_eq!(
+            (&done["result"]["rowsRead"], &done["result"]["casesCreated"]),
+            (&json!(18), &json!(3))
+        );
         let lines = issues(app, &done, "").await;
         for (file, row, rule) in [
             ("header.csv", json!(1), "column_unknown"),
@@ -195,7 +204,9 @@ on_both_servers! {
             ("rules.csv", Value::Null, "file_not_recognised"),
             ("oc2.csv", Value::Null, "table_not_kept"),
         ] {
-            let is_there = lines.iter().any(|line| line["file"] == file && line["row"] == row && line["rule"] == rule);
+            let is_there = lines
+                .iter()
+                .any(|line| line["file"] == file && line["row"] == row && line["rule"] == rule);
             assert!(is_there, "{file} {row} {rule}: {lines:#?}");
         }
     }
@@ -203,13 +214,17 @@ on_both_servers! {
     async fn importing_a_year_again_replaces_that_year(app: &TestApp) {
         let first = episodes("007,01/05/2023,S,V2,N1,U6,PR1,,\n8,01/05/2023,S,C2,N1,U6,PR1,,\n");
         let done = import(app, texts(&[("2023.csv", &first)])).await;
-        assert_eq!((&done["result"]["casesCreated"], &done["result"]["eventsCreated"]), (&json!(2), &json!(2)));
+        assert_eq!(
+            (&done["result"]["casesCreated"], &done["result"]["eventsCreated"]),
+            (&json!(2), &json!(2))
+        );
 
         let corrected = episodes("007,01/05/2023,S,C2,N1,U6,PR1,,\n");
         let body = json!({ "kind": "ssda903", "confirm": true, "files": texts(&[("2023.csv", &corrected)]) });
         let done = finished(app, send(app, &body).await.expect(202).header("location")).await;
-        let counts = ["casesCreated", "casesUpdated", "eventsCreated", "eventsChanged", "eventsWithdrawn"]
-            .map(|name| done["result"][name].as_u64().unwrap());
+        let counts =
+            ["casesCreated", "casesUpdated", "eventsCreated", "eventsChanged", "eventsWithdrawn"]
+                .map(|name| done["result"][name].as_u64().unwrap());
         assert_eq!(counts, [0, 0, 0, 1, 1]);
 
         let done = import(app, texts(&[("2023.csv", &first)])).await;
@@ -218,19 +233,38 @@ on_both_servers! {
         assert_eq!(counts, [0, 0, 2, 0], "the withdrawn event is active again");
 
         let token = app.token("derby", Role::HeadOfService);
-        let cases = app.get("/v1/councils/derby/cases?reference=007").token(&token).send().await.expect(200).json();
+        let cases = app
+            .get("/v1/councils/derby/cases?reference=007")
+            .token(&token)
+            .send()
+            .await
+            .expect(200)
+            .json();
         assert_eq!(cases["items"][0]["source"], "ssda903", "a reference is text");
     }
 
     async fn an_import_does_not_overwrite_what_a_person_recorded(app: &TestApp) {
         let token = app.token("derby", Role::HeadOfService);
         let case = json!({ "reference": "7", "dateOfBirth": "2015-02-01" });
-        let case = app.post("/v1/councils/derby/cases").token(&token).json(&case).send().await.expect(201).json();
+        let case = app
+            .post("/v1/councils/derby/cases")
+            .token(&token)
+            .json(&case)
+            .send()
+            .await
+            .expect(201)
+            .json();
         let header = "CHILD,SEX,DOB,ETHNIC\n7,F,02/01/2015,WBRI\n";
-        let files = texts(&[("header.csv", header), ("episodes.csv", &episodes("7,01/05/2024,S,C2,N1,U6,PR1,,\n"))]);
+        let files = texts(&[
+            ("header.csv", header),
+            ("episodes.csv", &episodes("7,01/05/2024,S,C2,N1,U6,PR1,,\n")),
+        ]);
         let done = import(app, files).await;
         let found = issues(app, &done, "&rule=203").await;
-        assert_eq!((&found[0]["caseId"], &found[0]["action"]), (&case["id"], &json!("value_not_used")));
+        assert_eq!(
+            (&found[0]["caseId"], &found[0]["action"]),
+            (&case["id"], &json!("value_not_used"))
+        );
         let path = format!("/v1/councils/derby/cases/{}", case["id"].as_str().unwrap());
         let kept = app.get(&path).token(&token).send().await.expect(200).json();
         assert_eq!((&kept["dateOfBirth"], &kept["sex"]), (&json!("2015-02-01"), &json!("female")));
@@ -245,23 +279,32 @@ on_both_servers! {
         let done = finished(app, answer.header("location")).await;
         assert_adds_up(app, &done).await;
         assert_eq!(done["result"]["casesCreated"], 1, "the totals are those of a real import");
-        let lines: Vec<_> = issues(app, &done, "").await.iter().map(|issue| (issue["row"].clone(), issue["rule"].clone())).collect();
+        let lines: Vec<_> = issues(app, &done, "")
+            .await
+            .iter()
+            .map(|issue| (issue["row"].clone(), issue["rule"].clone()))
+            .collect();
         assert_eq!(lines, [(json!(2), json!("144")), (json!(3), json!("child_missing"))]);
         assert!(issues(app, &done, "&severity=notice").await.is_empty());
         let token = app.token("derby", Role::HeadOfService);
-        let cases = app.get("/v1/councils/derby/cases").token(&token).send().await.expect(200).json();
+        let cases =
+            app.get("/v1/councils/derby/cases").token(&token).send().await.expect(200).json();
         assert_eq!(cases["items"], json!([]));
     }
 
     async fn a_key_gives_the_first_answer_again(app: &TestApp) {
         let token = app.token("derby", Role::IntegrationClient);
         let ask = async |content: &str| {
-            let body = json!({ "kind": "ssda903", "dryRun": true, "files": texts(&[("a.csv", content)]) });
+            let body =
+                json!({ "kind": "ssda903", "dryRun": true, "files": texts(&[("a.csv", content)]) });
             app.post(IMPORTS).token(&token).key("k-1").json(&body).send().await
         };
         let first = ask("CHILD,DOLO_START\n").await.expect(202);
         let again = ask("CHILD,DOLO_START\n").await.expect(202);
-        assert_eq!((first.json(), first.header("location")), (again.json(), again.header("location")));
+        assert_eq!(
+            (first.json(), first.header("location")),
+            (again.json(), again.header("location"))
+        );
         ask("CHILD,DOLO_END\n").await.problem(422, "key_reused");
     }
 
@@ -270,8 +313,16 @@ on_both_servers! {
         for (files, pointer, code) in [
             (json!([]), "/files", "too_few"),
             (json!([file, file]), "/files/1/name", "not_unique"),
-            (json!([{ "name": "a.csv", "content": "%", "encoding": "base64" }]), "/files/0/content", "not_base64"),
-            (json!([{ "name": "a.csv", "content": "x", "collectionYear": "2024-26" }]), "/files/0/collectionYear", "invalid_value"),
+            (
+                json!([{ "name": "a.csv", "content": "%", "encoding": "base64" }]),
+                "/files/0/content",
+                "not_base64",
+            ),
+            (
+                json!([{ "name": "a.csv", "content": "x", "collectionYear": "2024-26" }]),
+                "/files/0/collectionYear",
+                "invalid_value",
+            ),
         ] {
             let answer = send(app, &json!({ "kind": "ssda903", "files": files })).await;
             answer.problem(422, "invalid");
@@ -284,7 +335,11 @@ on_both_servers! {
         let token = app.token("derby", Role::SocialWorker);
         app.post(IMPORTS).token(&token).json(&json!({})).send().await.problem(403, "forbidden");
         let unknown = format!("{IMPORTS}/01980f0e-8a70-7c55-9d36-1b1f5a8f0c11");
-        app.get(&unknown).token(&app.token("derby", Role::HeadOfService)).send().await.problem(404, "not_found");
+        app.get(&unknown)
+            .token(&app.token("derby", Role::HeadOfService))
+            .send()
+            .await
+            .problem(404, "not_found");
     }
 
     async fn an_import_that_another_process_abandoned_is_finished(app: &TestApp) {
@@ -328,4 +383,4 @@ on_both_servers! {
         assert_adds_up(app, &done).await;
         assert_eq!(done["result"]["casesCreated"], 1);
     }
-}
+);

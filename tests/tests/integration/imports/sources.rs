@@ -57,11 +57,16 @@ async fn fact(day: &Day, reference: &str, name: &str) -> Answered {
     day.get(Role::HeadOfService, &format!("/cases/{id}/facts/{name}")).await
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn the_latest_source_is_in_effect_and_the_others_are_shown(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         import(&day, "episodes.csv", EPISODES).await;
-        list(&day, "2025-11-10", "A1,04/05/2017,01/05/2023,02/06/2025,C2,15/09/2025,,,01/05/2023,U6,PR1\r\n").await;
+        list(
+            &day,
+            "2025-11-10",
+            "A1,04/05/2017,01/05/2023,02/06/2025,C2,15/09/2025,,,01/05/2023,U6,PR1\r\n",
+        )
+        .await;
         let status = fact(&day, "A1", "legalStatus").await.expect(200).json();
         assert_eq!(
             (&status["value"], &status["source"], &status["knownOn"]),
@@ -71,8 +76,17 @@ on_both_databases! {
         assert_eq!(status["others"][0]["value"], "section_20", "{status}");
         assert_eq!(status["others"][0]["source"], "ssda903", "{status}");
         let id = case(&day, "A1").await["id"].as_str().expect("an id").to_owned();
-        let page = day.get(Role::HeadOfService, &format!("/cases/{id}/facts?limit=200")).await.expect(200).json();
-        let names: Vec<&str> = page["items"].as_array().expect("facts").iter().filter_map(|it| it["name"].as_str()).collect();
+        let page = day
+            .get(Role::HeadOfService, &format!("/cases/{id}/facts?limit=200"))
+            .await
+            .expect(200)
+            .json();
+        let names: Vec<&str> = page["items"]
+            .as_array()
+            .expect("facts")
+            .iter()
+            .filter_map(|it| it["name"].as_str())
+            .collect();
         assert!(names.contains(&"reviews") && names.is_sorted(), "{names:?}");
     }
 
@@ -88,7 +102,10 @@ on_both_databases! {
         };
         let said = put(listed.etag()).send().await.expect(200).json();
         assert_eq!((&said["value"], &said["source"]), (&json!("2023-04-28"), &json!("api")));
-        assert_eq!(said["others"], json!([{ "source": "annex_a", "value": "2023-05-01", "knownOn": "2025-11-10" }]));
+        assert_eq!(
+            said["others"],
+            json!([{ "source": "annex_a", "value": "2023-05-01", "knownOn": "2025-11-10" }])
+        );
         put(listed.etag()).send().await.problem(412, "version_conflict");
         list(&day, "2026-01-10", "A1,,01/05/2023,02/06/2025,C2,,,,01/05/2023,U6,PR1\r\n").await;
         let still = fact(&day, "A1", "becameLookedAfterOn").await.expect(200).json();
@@ -98,14 +115,22 @@ on_both_databases! {
     async fn a_source_replaces_only_its_own_data(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         import(&day, "episodes.csv", EPISODES).await;
-        let listed = list(&day, "2025-11-10", "A1,,01/05/2023,02/06/2025,C2,,,,01/05/2023,U6,PR1\r\n").await;
-        assert_eq!((&listed["result"]["eventsWithdrawn"], &listed["result"]["eventsChanged"]), (&json!(0), &json!(0)));
+        let listed =
+            list(&day, "2025-11-10", "A1,,01/05/2023,02/06/2025,C2,,,,01/05/2023,U6,PR1\r\n").await;
+        assert_eq!(
+            (&listed["result"]["eventsWithdrawn"], &listed["result"]["eventsChanged"]),
+            (&json!(0), &json!(0))
+        );
         // An older list is imported late, and then the return is imported again.
         list(&day, "2025-08-01", "A1,,01/05/2023,01/05/2023,V2,,,,01/05/2023,U6,PR1\r\n").await;
         let again = import(&day, "episodes.csv", &EPISODES.replace("SC1", "SC9")).await;
         assert_eq!(again["result"]["eventsWithdrawn"], 0, "{again}");
         let status = fact(&day, "A1", "legalStatus").await.expect(200).json();
-        assert_eq!((&status["value"], &status["knownOn"]), (&json!("care_order"), &json!("2025-11-10")), "{status}");
+        assert_eq!(
+            (&status["value"], &status["knownOn"]),
+            (&json!("care_order"), &json!("2025-11-10")),
+            "{status}"
+        );
         list(&day, "2026-02-01", "A1,,01/05/2023,20/01/2026,E1,,,,01/05/2023,U6,PR1\r\n").await;
         let status = fact(&day, "A1", "legalStatus").await.expect(200).json();
         assert_eq!(status["value"], "placement_order", "{status}");
@@ -114,14 +139,18 @@ on_both_databases! {
     async fn undoing_a_list_restores_what_was_known_before(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         import(&day, "episodes.csv", EPISODES).await;
-        let first = list(&day, "2025-08-01", "A1,,01/05/2023,02/06/2025,C2,,,,01/05/2023,U6,PR1\r\n").await;
+        let first =
+            list(&day, "2025-08-01", "A1,,01/05/2023,02/06/2025,C2,,,,01/05/2023,U6,PR1\r\n").await;
         let rows = "A1,,01/05/2023,20/10/2025,E1,,,,01/05/2023,U6,PR1\r\nA3,04/05/2017,01/05/2023,01/05/2023,C2,,,,01/05/2023,U4,PR1\r\n";
         let second = list(&day, "2025-11-10", rows).await;
         let status = async || {
             let fact = fact(&day, "A1", "legalStatus").await.expect(200).json();
             (fact["value"].clone(), fact["source"].clone(), fact["knownOn"].clone())
         };
-        assert_eq!(status().await, (json!("placement_order"), json!("annex_a"), json!("2025-11-10")));
+        assert_eq!(
+            status().await,
+            (json!("placement_order"), json!("annex_a"), json!("2025-11-10"))
+        );
         undo(&day, &second).await;
         assert_eq!(status().await, (json!("care_order"), json!("annex_a"), json!("2025-08-01")));
         assert_eq!(case(&day, "A3").await["closedReason"], "import_undone");
@@ -131,12 +160,38 @@ on_both_databases! {
         let chain = day.get(Role::Auditor, "/audit-chain").await.expect(200).json();
         assert_eq!(chain["intact"], true, "{chain}");
         let id = case(&day, "A1").await["id"].as_str().expect("an id").to_owned();
-        let history = day.get(Role::HeadOfService, &format!("/cases/{id}/history?limit=200")).await.expect(200).json();
-        let of_lists = history["items"].as_array().expect("changes").iter().filter(|change| change["subjectKind"] == "source_facts");
-        let operations: Vec<&str> = of_lists.filter_map(|change| change["operation"].as_str()).collect();
-        assert_eq!(operations, ["undoImport", "undoImport", "createImport", "createImport"], "{history}");
-        let undone = day.get(Role::HeadOfService, &format!("/cases/{id}/history?limit=1")).await.expect(200).json();
-        assert_eq!(undone["items"][0]["differences"].as_array().expect("differences").iter().find(|it| it["pointer"] == "/knownOn").expect("a difference")["before"], "2025-08-01", "{undone}");
+        let history = day
+            .get(Role::HeadOfService, &format!("/cases/{id}/history?limit=200"))
+            .await
+            .expect(200)
+            .json();
+        let of_lists = history["items"]
+            .as_array()
+            .expect("changes")
+            .iter()
+            .filter(|change| change["subjectKind"] == "source_facts");
+        let operations: Vec<&str> =
+            of_lists.filter_map(|change| change["operation"].as_str()).collect();
+        assert_eq!(
+            operations,
+            ["undoImport", "undoImport", "createImport", "createImport"],
+            "{history}"
+        );
+        let undone = day
+            .get(Role::HeadOfService, &format!("/cases/{id}/history?limit=1"))
+            .await
+            .expect(200)
+            .json();
+        assert_eq!(
+            undone["items"][0]["differences"]
+                .as_array()
+                .expect("differences")
+                .iter()
+                .find(|it| it["pointer"] == "/knownOn")
+                .expect("a difference")["before"],
+            "2025-08-01",
+            "{undone}"
+        );
     }
 
     async fn a_list_opens_closes_and_reopens_cases_like_a_return(database: &TestDatabase) {
@@ -146,10 +201,19 @@ on_both_databases! {
         let rows = "A1,,01/05/2023,01/05/2023,V2,,03/10/2025,E4A,01/05/2023,U6,PR1\r\n\
             A2,,05/09/2025,05/09/2025,V2,,,,05/09/2025,U6,PR1\r\nA3,04/05/2017,01/05/2023,01/05/2023,C2,,,,01/05/2023,U4,PR1\r\n";
         list(&day, "2025-11-10", rows).await;
-        let (left, back, new) = (case(&day, "A1").await, case(&day, "A2").await, case(&day, "A3").await);
-        assert_eq!((&left["status"], &left["closedOn"]), (&json!("closed"), &json!("2025-10-03")), "{left}");
+        let (left, back, new) =
+            (case(&day, "A1").await, case(&day, "A2").await, case(&day, "A3").await);
+        assert_eq!(
+            (&left["status"], &left["closedOn"]),
+            (&json!("closed"), &json!("2025-10-03")),
+            "{left}"
+        );
         assert_eq!(back["status"], "open", "{back}");
-        assert_eq!((&new["source"], &new["dateOfBirth"]), (&json!("annex_a"), &json!("2017-05-04")), "{new}");
+        assert_eq!(
+            (&new["source"], &new["dateOfBirth"]),
+            (&json!("annex_a"), &json!("2017-05-04")),
+            "{new}"
+        );
     }
 
     async fn an_import_of_any_source_is_in_the_history_and_can_be_undone(database: &TestDatabase) {
@@ -170,7 +234,11 @@ on_both_databases! {
         let changes = async || {
             let chain = day.get(Role::Auditor, "/audit-chain").await.expect(200).json();
             assert_eq!(chain["intact"], true, "{chain}");
-            let page = day.get(Role::HeadOfService, &format!("/cases/{id}/history?limit=200")).await.expect(200).json();
+            let page = day
+                .get(Role::HeadOfService, &format!("/cases/{id}/history?limit=200"))
+                .await
+                .expect(200)
+                .json();
             page["items"].as_array().expect("changes").len()
         };
         let mut before = changes().await;
@@ -185,7 +253,8 @@ on_both_databases! {
 
     async fn drift_is_evaluated_with_facts_from_a_list(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
-        list(&day, "2025-11-10", "A3,04/05/2017,01/05/2023,01/05/2023,C2,,,,01/05/2023,U4,PR1\r\n").await;
+        list(&day, "2025-11-10", "A3,04/05/2017,01/05/2023,01/05/2023,C2,,,,01/05/2023,U4,PR1\r\n")
+            .await;
         let page = day.get(Role::HeadOfService, "/exceptions?limit=200").await.expect(200).json();
         let items = page["items"].as_array().expect("exceptions");
         assert!(items.iter().any(|item| item["reference"] == "A3"), "{page}");
@@ -194,21 +263,47 @@ on_both_databases! {
     async fn records_of_a_data_extract_become_events_of_that_source(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         import(&day, "episodes.csv", EPISODES).await;
-        let first = import(&day, "extract 2025-11-10.json", &extract("2025-06-02").to_string()).await;
-        assert_eq!((&first["result"]["eventsCreated"], &first["result"]["eventsWithdrawn"]), (&json!(3), &json!(0)), "{first}");
+        let first =
+            import(&day, "extract 2025-11-10.json", &extract("2025-06-02").to_string()).await;
+        assert_eq!(
+            (&first["result"]["eventsCreated"], &first["result"]["eventsWithdrawn"]),
+            (&json!(3), &json!(0)),
+            "{first}"
+        );
         let id = case(&day, "A1").await["id"].as_str().expect("an id").to_owned();
-        let events = day.get(Role::HeadOfService, &format!("/cases/{id}/care-events?limit=200")).await.expect(200).json();
-        let of = |source: &str| events["items"].as_array().expect("events").iter().filter(|it| it["source"] == source).count();
+        let events = day
+            .get(Role::HeadOfService, &format!("/cases/{id}/care-events?limit=200"))
+            .await
+            .expect(200)
+            .json();
+        let of = |source: &str| {
+            events["items"]
+                .as_array()
+                .expect("events")
+                .iter()
+                .filter(|it| it["source"] == source)
+                .count()
+        };
         assert_eq!((of("ssda903"), of("ssd")), (1, 3), "{events}");
         // The return is imported again, followed by a later extract with a corrected date.
         let again = import(&day, "episodes.csv", &EPISODES.replace("SC1", "SC9")).await;
         assert_eq!(again["result"]["eventsWithdrawn"], 0, "{again}");
-        let corrected = import(&day, "extract 2026-01-10.json", &extract("2025-06-09").to_string()).await;
-        assert_eq!((&corrected["result"]["eventsCreated"], &corrected["result"]["eventsWithdrawn"]), (&json!(1), &json!(1)), "{corrected}");
-        let late = import(&day, "extract 2025-08-10.json", &extract("2025-06-02").to_string()).await;
-        assert_eq!((&late["result"]["eventsCreated"], &late["result"]["eventsWithdrawn"]), (&json!(0), &json!(0)), "{late}");
+        let corrected =
+            import(&day, "extract 2026-01-10.json", &extract("2025-06-09").to_string()).await;
+        assert_eq!(
+            (&corrected["result"]["eventsCreated"], &corrected["result"]["eventsWithdrawn"]),
+            (&json!(1), &json!(1)),
+            "{corrected}"
+        );
+        let late =
+            import(&day, "extract 2025-08-10.json", &extract("2025-06-02").to_string()).await;
+        assert_eq!(
+            (&late["result"]["eventsCreated"], &late["result"]["eventsWithdrawn"]),
+            (&json!(0), &json!(0)),
+            "{late}"
+        );
     }
-}
+);
 
 /// One child in the format of the department's API.
 fn payload() -> Value {

@@ -50,7 +50,7 @@ async fn assert_intact(app: &TestApp) {
     assert_eq!(chain["intact"], true, "{chain}");
 }
 
-on_both_servers! {
+on_both_servers!(
     async fn undo_restores_the_cases_and_the_history_shows_both_steps(app: &TestApp) {
         let first = import(app, texts(&[("2023.csv", &episodes(IN_CARE))])).await;
         let before = case(app, "7").await;
@@ -58,23 +58,41 @@ on_both_servers! {
         assert_eq!(case(app, "7").await["status"], "closed");
 
         let done = undone(app, &second).await;
-        let counts = ["cases", "casesDone", "casesClosed", "casesRestored"].map(|name| done[name].as_u64().unwrap());
+        let counts = ["cases", "casesDone", "casesClosed", "casesRestored"]
+            .map(|name| done[name].as_u64().unwrap());
         assert_eq!(counts, [2, 2, 1, 1], "{done}");
         assert_eq!(done["reason"], "The files of another council.");
         let after = case(app, "7").await;
-        assert_eq!((&after["status"], &after["closedOn"]), (&before["status"], &before["closedOn"]));
+        assert_eq!(
+            (&after["status"], &after["closedOn"]),
+            (&before["status"], &before["closedOn"])
+        );
         let opened = case(app, "9").await;
-        assert_eq!((&opened["status"], &opened["closedReason"]), (&json!("closed"), &json!("import_undone")));
+        assert_eq!(
+            (&opened["status"], &opened["closedReason"]),
+            (&json!("closed"), &json!("import_undone"))
+        );
 
         let history = read(app, &format!("cases/{}/history", after["id"].as_str().unwrap())).await;
-        let operations: Vec<&str> = history["items"].as_array().unwrap().iter().map(|change| change["operation"].as_str().unwrap()).collect();
-        assert!(operations.contains(&"undoImport") && operations.contains(&"createImport"), "{operations:?}");
+        let operations: Vec<&str> = history["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|change| change["operation"].as_str().unwrap())
+            .collect();
+        assert!(
+            operations.contains(&"undoImport") && operations.contains(&"createImport"),
+            "{operations:?}"
+        );
         assert_intact(app).await;
 
         // The same files can be imported again, and the earlier import can be undone now.
         let again = import(app, texts(&[("2025.csv", &episodes(LEFT))])).await;
         assert_ne!(again["id"], second["id"]);
-        assert_eq!(again["result"]["casesCreated"], 0, "the closed case of the child is reused: {again}");
+        assert_eq!(
+            again["result"]["casesCreated"], 0,
+            "the closed case of the child is reused: {again}"
+        );
         assert_eq!(case(app, "9").await["status"], "open");
         undone(app, &again).await;
         undone(app, &first).await;
@@ -95,21 +113,37 @@ on_both_servers! {
         let second = import(app, texts(&[("2025.csv", &episodes(LEFT))])).await;
         let refused = undo(app, &first).await;
         let problem = refused.problem(409, "conflict");
-        assert!(problem["detail"].as_str().unwrap().contains(second["id"].as_str().unwrap()), "{problem}");
+        assert!(
+            problem["detail"].as_str().unwrap().contains(second["id"].as_str().unwrap()),
+            "{problem}"
+        );
         undone(app, &second).await;
 
         let token = app.token("derby", Role::HeadOfService);
         let eight = case(app, "8").await;
         let address = format!("/v1/councils/derby/cases/{}", eight["id"].as_str().unwrap());
         let etag = app.get(&address).token(&token).send().await.expect(200).etag().to_owned();
-        let named = app.patch(&address).token(&token).if_match(&etag).merge_patch(&json!({ "givenName": "Wren" })).send().await.expect(200);
+        let named = app
+            .patch(&address)
+            .token(&token)
+            .if_match(&etag)
+            .merge_patch(&json!({ "givenName": "Wren" }))
+            .send()
+            .await
+            .expect(200);
         let problem = undo(app, &first).await.problem(409, "conflict");
         let fault = &problem["errors"][0];
         assert_eq!(fault["code"], "later_change");
         assert!(fault["message"].as_str().unwrap().contains("updateCase"), "{problem}");
         assert!(!problem.to_string().contains("Wren"));
         // After that change is reverted, the import can be undone.
-        app.patch(&address).token(&token).if_match(named.etag()).merge_patch(&json!({ "givenName": null })).send().await.expect(200);
+        app.patch(&address)
+            .token(&token)
+            .if_match(named.etag())
+            .merge_patch(&json!({ "givenName": null }))
+            .send()
+            .await
+            .expect(200);
         undone(app, &first).await;
     }
 
@@ -118,10 +152,22 @@ on_both_servers! {
         let sent = send(app, &dry).await.expect(202);
         let trial = crate::imports::finished(app, sent.header("location")).await;
         undo(app, &trial).await.problem(409, "conflict");
-        undo(app, &json!({ "id": "01980f0e-8a70-7c55-9d36-1b1f5a8f0c11" })).await.problem(404, "not_found");
+        undo(app, &json!({ "id": "01980f0e-8a70-7c55-9d36-1b1f5a8f0c11" }))
+            .await
+            .problem(404, "not_found");
         let token = app.token("derby", Role::SocialWorker);
-        app.post(&format!("{}/undo", path(&trial))).token(&token).json(&json!({ "reason": "x" })).send().await.problem(403, "forbidden");
+        app.post(&format!("{}/undo", path(&trial)))
+            .token(&token)
+            .json(&json!({ "reason": "x" }))
+            .send()
+            .await
+            .problem(403, "forbidden");
         let token = app.token("derby", Role::IntegrationClient);
-        app.post(&format!("{}/undo", path(&trial))).token(&token).json(&json!({ "reason": "" })).send().await.problem(422, "invalid");
+        app.post(&format!("{}/undo", path(&trial)))
+            .token(&token)
+            .json(&json!({ "reason": "" }))
+            .send()
+            .await
+            .problem(422, "invalid");
     }
-}
+);

@@ -10,7 +10,7 @@ use super::sitting::{ADMINISTRATOR, HEAD, Sitting, text};
 use crate::on_both_databases;
 use crate::support::NOW;
 
-on_both_databases! {
+on_both_databases!(
     async fn a_hidden_interest_follows_its_person_through_saves(database: &TestDatabase) {
         let sitting = Sitting::held(database).await;
         let interests = json!([{ "bookingId": sitting.bookings[0], "interest": "Her aunt.", "standsDown": true }]);
@@ -27,7 +27,11 @@ on_both_databases! {
 
         let list = sitting.save(ADMINISTRATOR, json!([other])).await;
         assert_eq!((&list[2]["absent"], &list[2]["interests"]), (&json!(true), &interests));
-        sitting.day.get(Role::PanelMember, &format!("/cases/{}", sitting.cases[1])).await.expect(404);
+        sitting
+            .day
+            .get(Role::PanelMember, &format!("/cases/{}", sitting.cases[1]))
+            .await
+            .expect(404);
 
         let list = sitting.save(ADMINISTRATOR, json!([aunt])).await;
         assert_eq!((list.as_array().map(Vec::len), &list[0]["interests"]), (Some(2), &interests));
@@ -40,20 +44,29 @@ on_both_databases! {
 
     async fn text_in_minutes_is_deleted_only_by_its_readers(database: &TestDatabase) {
         let sitting = Sitting::held(database).await;
-        let drafted = sitting.day.post(ADMINISTRATOR, &format!("{}/minutes", sitting.path), &json!({})).await;
+        let drafted =
+            sitting.day.post(ADMINISTRATOR, &format!("{}/minutes", sitting.path), &json!({})).await;
         let path = format!("/minutes/{}", text(&drafted.expect(201).json()["minutes"]["id"]));
         let entries = json!([
             { "bookingId": sitting.bookings[0], "discussion": "Her aunt spoke." },
             { "bookingId": sitting.bookings[1], "privileged": "Counsel advises." },
         ]);
         sitting.patch(HEAD, &path, json!({ "entries": entries })).await.expect(200);
-        let clear = json!({ "entries": [{ "bookingId": sitting.bookings[1], "privileged": null }] });
+        let clear =
+            json!({ "entries": [{ "bookingId": sitting.bookings[1], "privileged": null }] });
         let refused = sitting.patch(Role::PanelChair, &path, clear).await;
-        assert_eq!(refused.faults(), [("/entries/0/privileged".to_owned(), "not_allowed".to_owned())]);
+        assert_eq!(
+            refused.faults(),
+            [("/entries/0/privileged".to_owned(), "not_allowed".to_owned())]
+        );
 
         for booking in sitting.bookings.iter().map(|id| format!("/bookings/{id}")) {
             let reason = json!({ "reason": "Not ready." });
-            sitting.day.change(HEAD, &booking, &format!("{booking}/withdrawal"), &reason).await.expect(200);
+            sitting
+                .day
+                .change(HEAD, &booking, &format!("{booking}/withdrawal"), &reason)
+                .await
+                .expect(200);
         }
         sitting.patch(ADMINISTRATOR, &path, json!({ "refresh": true })).await.expect(200);
         let kept = sitting.day.get(HEAD, &path).await.text;
@@ -76,7 +89,9 @@ on_both_databases! {
             subject_id: booking.parse().ok(),
             subject_version: Some(2),
             case_id: case.parse().ok(),
-            after_document: Some(json!({ "bookingId": booking, "attendance": [{ "details": { "interests": interests } }] })),
+            after_document: Some(
+                json!({ "bookingId": booking, "attendance": [{ "details": { "interests": interests } }] }),
+            ),
             why: None,
             request_id: None,
         };
@@ -87,7 +102,8 @@ on_both_databases! {
         };
         store.write(write).await.expect("the event is written");
         for part in ["history", "as-of?at=2026-03-24T15:00:00Z", "export", "export/page"] {
-            let shown = sitting.day.get(HEAD, &format!("/cases/{case}/{part}")).await.expect(200).text;
+            let shown =
+                sitting.day.get(HEAD, &format!("/cases/{case}/{part}")).await.expect(200).text;
             assert!(shown.contains("His teacher.") && !shown.contains("Her aunt."), "{part}");
         }
     }
@@ -95,38 +111,72 @@ on_both_databases! {
     async fn an_auditor_finds_refusals_and_is_audited_too(database: &TestDatabase) {
         let Sitting { day, cases, bookings, .. } = Sitting::held(database).await;
         day.get(ADMINISTRATOR, &format!("/bookings/{}", bookings[0])).await.expect(404);
-        day.get(ADMINISTRATOR, &format!("/cases/{}/facts/complexNeeds", cases[1])).await.expect(404);
+        day.get(ADMINISTRATOR, &format!("/cases/{}/facts/complexNeeds", cases[1]))
+            .await
+            .expect(404);
         day.get(Role::PerformanceAnalyst, "/cases").await.expect(403);
         let refused = day.get(Role::Auditor, "/audit-events?refusedOnly=true").await.json();
-        let refused = refused["items"].as_array().expect("items").iter().map(|one| json!([one["operation"], one["caseId"]]));
-        assert_eq!(refused.collect::<Value>(), json!([["getBooking", cases[0]], ["listCases", null]]));
-        assert_eq!(day.get(HEAD, &format!("/cases/{}/export", cases[0])).await.json()["readers"], json!([]));
+        let refused = refused["items"]
+            .as_array()
+            .expect("items")
+            .iter()
+            .map(|one| json!([one["operation"], one["caseId"]]));
+        assert_eq!(
+            refused.collect::<Value>(),
+            json!([["getBooking", cases[0]], ["listCases", null]])
+        );
+        assert_eq!(
+            day.get(HEAD, &format!("/cases/{}/export", cases[0])).await.json()["readers"],
+            json!([])
+        );
 
         let (mut path, mut kinds) = (Some("/audit-events?limit=1".to_owned()), Vec::new());
         while let Some(next) = path {
             let page = day.get(Role::Auditor, &next).await.expect(200).json();
             kinds.push(text(&page["items"][0]["subjectKind"]));
             assert!(kinds.len() < 200, "the list has no end");
-            path = page["nextCursor"].as_str().map(|cursor| format!("/audit-events?limit=1&cursor={cursor}"));
+            path = page["nextCursor"]
+                .as_str()
+                .map(|cursor| format!("/audit-events?limit=1&cursor={cursor}"));
         }
         assert_eq!(kinds.last().map(String::as_str), Some("audit_log"));
     }
 
-    async fn a_hidden_case_named_by_its_reference_or_external_id_is_a_refused_attempt(database: &TestDatabase) {
+    async fn a_hidden_case_named_by_its_reference_or_external_id_is_a_refused_attempt(
+        database: &TestDatabase,
+    ) {
         let sitting = Sitting::held(database).await;
         let (day, hidden) = (&sitting.day, &sitting.cases[0]);
         let external = json!([{ "system": "case_system", "id": "4711" }]);
-        sitting.patch(HEAD, &format!("/cases/{hidden}"), json!({ "externalRefs": external })).await.expect(200);
+        sitting
+            .patch(HEAD, &format!("/cases/{hidden}"), json!({ "externalRefs": external }))
+            .await
+            .expect(200);
         for reference in ["CH-1", "CH-2", "CH-9"] {
             day.get(ADMINISTRATOR, &format!("/cases?reference={reference}")).await.expect(200);
-            day.post(ADMINISTRATOR, "/cases/searches", &json!({ "reference": reference })).await.expect(200);
+            day.post(ADMINISTRATOR, "/cases/searches", &json!({ "reference": reference }))
+                .await
+                .expect(200);
         }
-        day.post(ADMINISTRATOR, "/cases", &json!({ "reference": "CH-3", "externalRefs": external })).await.expect(409);
+        day.post(
+            ADMINISTRATOR,
+            "/cases",
+            &json!({ "reference": "CH-3", "externalRefs": external }),
+        )
+        .await
+        .expect(409);
         let refused = day.get(Role::Auditor, "/audit-events?refusedOnly=true").await.json();
-        let refused = refused["items"].as_array().expect("items").iter().map(|one| json!([one["operation"], one["caseId"]]));
-        assert_eq!(refused.collect::<Value>(), json!([["listCases", hidden], ["searchCases", hidden], ["createCase", hidden]]));
+        let refused = refused["items"]
+            .as_array()
+            .expect("items")
+            .iter()
+            .map(|one| json!([one["operation"], one["caseId"]]));
+        assert_eq!(
+            refused.collect::<Value>(),
+            json!([["listCases", hidden], ["searchCases", hidden], ["createCase", hidden]])
+        );
     }
-}
+);
 
 /// Timelines and facts rely on the first two pairs; the response to a change relies on the others.
 #[test]

@@ -33,7 +33,7 @@ async fn three_items(day: &Day) -> (Vec<(String, String)>, Vec<String>) {
     (sittings, bookings)
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn the_agenda_lists_current_items_in_the_order_of_their_slots(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let (sittings, bookings) = three_items(&day).await;
@@ -42,16 +42,27 @@ on_both_databases! {
         assert_eq!(references(&shown), ["CH-1", "CH-2", "CH-3"], "{shown}");
         assert_eq!(shown["sitting"]["heldOn"], "2026-03-25");
         let first = &shown["entries"][0];
-        assert_eq!((&first["slotStartTime"], &first["requestedBy"]), (&json!("10:00"), &json!("social_worker")));
-        assert_eq!((&first["socialWorker"], &first["papers"]), (&json!("test-social_worker"), &json!([])));
+        assert_eq!(
+            (&first["slotStartTime"], &first["requestedBy"]),
+            (&json!("10:00"), &json!("social_worker"))
+        );
+        assert_eq!(
+            (&first["socialWorker"], &first["papers"]),
+            (&json!("test-social_worker"), &json!([]))
+        );
         let paper = json!({ "document": "child_chronology" });
         let path = format!("/bookings/{}/papers", bookings[2]);
         day.post(Role::SocialWorker, &path, &paper).await.expect(201);
-        assert_eq!(agenda(&day, Role::PanelChair, sitting).await["entries"][0]["papers"], json!(["child_chronology"]));
+        assert_eq!(
+            agenda(&day, Role::PanelChair, sitting).await["entries"][0]["papers"],
+            json!(["child_chronology"])
+        );
 
         let path = format!("/bookings/{}", bookings[0]);
         let reason = json!({ "reason": "The plan changed." });
-        day.change(Role::PanelAdministrator, &path, &format!("{path}/withdrawal"), &reason).await.expect(200);
+        day.change(Role::PanelAdministrator, &path, &format!("{path}/withdrawal"), &reason)
+            .await
+            .expect(200);
         assert_eq!(references(&agenda(&day, Role::PanelChair, sitting).await), ["CH-1", "CH-3"]);
     }
 
@@ -61,7 +72,8 @@ on_both_databases! {
         let path = day.path(&format!("/sittings/{}/agenda", sittings[0].1));
         let own = agenda(&day, Role::SocialWorker, &sittings[0].1).await;
         assert_eq!(references(&own).len(), 3);
-        let other = day.app.mint("somebody-else", &["derby"], &[Role::SocialWorker], &["south"], 3600);
+        let other =
+            day.app.mint("somebody-else", &["derby"], &[Role::SocialWorker], &["south"], 3600);
         let shown = day.app.get(&path).token(&other).send().await.expect(200).json();
         assert_eq!(shown["entries"], json!([]), "{shown}");
     }
@@ -79,7 +91,11 @@ on_both_databases! {
         patch().if_match(gone.etag()).merge_patch(&cancel).send().await.problem(409, "conflict");
 
         for booking in &bookings {
-            let view = day.get(Role::PanelAdministrator, &format!("/bookings/{booking}")).await.expect(200).json();
+            let view = day
+                .get(Role::PanelAdministrator, &format!("/bookings/{booking}"))
+                .await
+                .expect(200)
+                .json();
             assert_eq!(view["booking"]["status"], "deferred", "{view}");
             assert_eq!(view["booking"]["statusReason"], "sitting_cancelled");
         }
@@ -90,8 +106,11 @@ on_both_databases! {
         day.post(Role::PanelAdministrator, "/bookings", &body).await.problem(409, "conflict");
         let path = format!("/bookings/{}", bookings[2]);
         let to = json!({ "sittingId": next, "reason": "The sitting was cancelled." });
-        let moved = day.change(Role::PanelAdministrator, &path, &format!("{path}/relocation"), &to).await.expect(200);
+        let moved = day
+            .change(Role::PanelAdministrator, &path, &format!("{path}/relocation"), &to)
+            .await
+            .expect(200);
         assert_eq!(moved.json()["booking"]["status"], "listed");
         assert_eq!(references(&agenda(&day, Role::PanelChair, next).await), ["CH-1"]);
     }
-}
+);

@@ -26,7 +26,7 @@ fn keys(found: &[Value]) -> Vec<(String, String)> {
     found.iter().map(|it| (text(&it["reference"]), text(&it["finding"]["code"]))).collect()
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn the_board_is_sorted_and_filtered_over_pages(database: &TestDatabase) {
         let day = Day::at(database, "bradford", "2026-03-02T09:30:00Z").await;
         let mut cases = Vec::new();
@@ -39,31 +39,48 @@ on_both_databases! {
         for (sort, descending) in [("ranOutOn", false), ("-ranOutOn", true)] {
             let sorted = board(&day, &format!("limit=2&sort={sort}")).await;
             assert_eq!(sorted.len(), all.len());
-            let days: Vec<&str> = sorted.iter().filter_map(|it| it["finding"]["ranOutOn"].as_str()).collect();
-            let in_order = |pair: &[&str]| if descending { pair[0] >= pair[1] } else { pair[0] <= pair[1] };
+            let days: Vec<&str> =
+                sorted.iter().filter_map(|it| it["finding"]["ranOutOn"].as_str()).collect();
+            let in_order =
+                |pair: &[&str]| if descending { pair[0] >= pair[1] } else { pair[0] <= pair[1] };
             assert!(days.len() > 3 && days.windows(2).all(in_order), "{days:?}");
         }
-        let longest = all.iter().filter_map(|it| it["finding"]["ranOutOn"].as_str()).min().expect("a date");
+        let longest =
+            all.iter().filter_map(|it| it["finding"]["ranOutOn"].as_str()).min().expect("a date");
         let until = board(&day, &format!("ranOutTo={longest}")).await;
-        assert!(!until.is_empty() && until.iter().all(|it| it["finding"]["ranOutOn"] == longest), "{until:?}");
+        assert!(
+            !until.is_empty() && until.iter().all(|it| it["finding"]["ranOutOn"] == longest),
+            "{until:?}"
+        );
         assert_eq!(board(&day, "ranOutFrom=2026-03-03").await, [] as [Value; 0]);
         assert_eq!(board(&day, "team=south").await, [] as [Value; 0]);
         assert_eq!(board(&day, "team=north&limit=200").await, all);
         assert_eq!(all[0]["socialWorker"], "test-social_worker");
 
         let none = day.app.put(&day.path(&format!("/cases/{}/facts/permanencePlanOn", cases[0])));
-        none.token(&day.token(Role::SocialWorker)).json(&json!({ "value": null })).send().await.expect(200);
+        none.token(&day.token(Role::SocialWorker))
+            .json(&json!({ "value": null }))
+            .send()
+            .await
+            .expect(200);
         let report = json!({ "code": "statutory_permanence_plan_overdue", "reasons": "The assessment took longer.",
             "plan": "It is finished this month." });
-        let made = day.post(Role::SocialWorker, &format!("/cases/{}/exception-reports", cases[0]), &report).await.expect(201).json();
+        let made = day
+            .post(Role::SocialWorker, &format!("/cases/{}/exception-reports", cases[0]), &report)
+            .await
+            .expect(201)
+            .json();
         let reported = board(&day, "reported=true").await;
-        assert_eq!(keys(&reported), [("B-1".to_owned(), "statutory_permanence_plan_overdue".to_owned())]);
+        assert_eq!(
+            keys(&reported),
+            [("B-1".to_owned(), "statutory_permanence_plan_overdue".to_owned())]
+        );
         assert_eq!(reported[0]["exceptionReportId"], made["id"]);
         assert_eq!(board(&day, "reported=false&limit=200").await.len(), all.len() - 1);
     }
-}
+);
 
-on_both_databases! {
+on_both_databases!(
     async fn a_change_through_another_server_is_on_the_board_at_once(database: &TestDatabase) {
         let one = Day::at(database, "bradford", "2026-03-02T09:30:00Z").await;
         let other = Day::at(database, "bradford", "2026-03-02T09:30:00Z").await;
@@ -71,9 +88,20 @@ on_both_databases! {
         let before = board(&one, "limit=200").await;
         assert_eq!(board(&other, "limit=200").await, before);
         let of = |found: &[Value], case: &str| {
-            found.iter().filter(|it| it["caseId"] == case).map(|it| it["finding"].clone()).collect::<Vec<_>>()
+            found
+                .iter()
+                .filter(|it| it["caseId"] == case)
+                .map(|it| it["finding"].clone())
+                .collect::<Vec<_>>()
         };
-        event(&other, &first, "permanence_plan", "2025-08-01", json!({ "option": "permanent_fostering" })).await;
+        event(
+            &other,
+            &first,
+            "permanence_plan",
+            "2025-08-01",
+            json!({ "option": "permanent_fostering" }),
+        )
+        .await;
         let after = board(&one, "limit=200").await;
         assert!(of(&after, &first).len() < of(&before, &first).len(), "{after:?}");
         assert_eq!(of(&after, &second), of(&before, &second));
@@ -81,4 +109,4 @@ on_both_databases! {
         let summary = one.get(Role::HeadOfService, "/exceptions/summary").await.expect(200).json();
         assert_eq!(summary["cases"], 2, "{summary}");
     }
-}
+);

@@ -25,54 +25,83 @@ fn episode(started_on: &str) -> Value {
     json!({ "kind": "episode", "startedOn": started_on, "details": { "start": "S", "legalStatus": "C2", "placement": "U6" } })
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn new_work_waits_until_the_case_is_reopened(database: &TestDatabase) {
         for (council, panel, request_type) in COUNCILS {
             let day = Day::at(database, council, "2026-03-02T09:30:00Z").await;
             let mut sittings = Vec::new();
             for held_on in ["2026-04-14", "2026-04-21"] {
                 let body = json!({ "panel": panel, "heldOn": held_on });
-                let made = day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+                let made =
+                    day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
                 sittings.push(id(&made["made"][0]));
             }
             let case = case(&day, "CH-1").await;
             let path = format!("/cases/{case}");
             let events = format!("{path}/care-events");
             let item = booking(&case, &sittings[0], request_type);
-            let made = day.post(Role::PanelAdministrator, "/bookings", &item).await.expect(201).json();
+            let made =
+                day.post(Role::PanelAdministrator, "/bookings", &item).await.expect(201).json();
             let item = format!("/bookings/{}", id(&made["booking"]));
             let closure = json!({ "closedOn": "2026-02-20", "reason": "Adopted." });
             let etag = day.get(Role::HeadOfService, &path).await.etag().to_owned();
-            let put = day.app.put(&day.path(&format!("{path}/closure"))).token(&day.token(Role::HeadOfService));
+            let put = day
+                .app
+                .put(&day.path(&format!("{path}/closure")))
+                .token(&day.token(Role::HeadOfService));
             put.if_match(&etag).json(&closure).send().await.expect(200);
 
             let again = booking(&case, &sittings[1], request_type);
             refused(&day.post(Role::PanelAdministrator, "/bookings", &again).await, "");
             let to = json!({ "sittingId": sittings[1], "reason": "Later." });
-            refused(&day.change(Role::PanelAdministrator, &item, &format!("{item}/relocation"), &to).await, "");
-            refused(&day.post(Role::SocialWorker, &events, &episode("2026-02-21")).await, "/startedOn");
-            refused(&day.post(Role::PanelAdministrator, &format!("{path}/tracker-entries"), &json!({})).await, "");
+            refused(
+                &day.change(Role::PanelAdministrator, &item, &format!("{item}/relocation"), &to)
+                    .await,
+                "",
+            );
+            refused(
+                &day.post(Role::SocialWorker, &events, &episode("2026-02-21")).await,
+                "/startedOn",
+            );
+            refused(
+                &day.post(Role::PanelAdministrator, &format!("{path}/tracker-entries"), &json!({}))
+                    .await,
+                "",
+            );
             // Its past can be corrected, and what was booked before can be settled.
             day.post(Role::SocialWorker, &events, &episode("2026-02-20")).await.expect(201);
             let why = json!({ "reason": "The child was adopted." });
-            day.change(Role::PanelAdministrator, &item, &format!("{item}/withdrawal"), &why).await.expect(200);
+            day.change(Role::PanelAdministrator, &item, &format!("{item}/withdrawal"), &why)
+                .await
+                .expect(200);
             let page = day.get(Role::HeadOfService, "/exceptions").await.expect(200).json();
             assert_eq!(page["items"], json!([]), "{page}");
 
             let why = json!({ "reason": "The adoption order was refused." });
             let reopening = format!("{path}/reopening");
-            let open = day.change(Role::SocialWorker, &path, &reopening, &why).await.expect(200).json();
-            assert_eq!((&open["status"], &open["closedOn"], &open["closedReason"]), (&json!("open"), &json!(null), &json!(null)));
+            let open =
+                day.change(Role::SocialWorker, &path, &reopening, &why).await.expect(200).json();
+            assert_eq!(
+                (&open["status"], &open["closedOn"], &open["closedReason"]),
+                (&json!("open"), &json!(null), &json!(null))
+            );
             day.change(Role::SocialWorker, &path, &reopening, &why).await.problem(409, "conflict");
             day.post(Role::PanelAdministrator, "/bookings", &again).await.expect(201);
             day.post(Role::SocialWorker, &events, &episode("2026-02-21")).await.expect(201);
 
             let done = operations(&day, &case).await;
-            assert!(done.iter().any(|one| one == "closeCase") && done.iter().any(|one| one == "reopenCase"), "{done:?}");
-            let history = day.get(Role::HeadOfService, &format!("{path}/history?limit=200")).await.expect(200);
+            assert!(
+                done.iter().any(|one| one == "closeCase")
+                    && done.iter().any(|one| one == "reopenCase"),
+                "{done:?}"
+            );
+            let history = day
+                .get(Role::HeadOfService, &format!("{path}/history?limit=200"))
+                .await
+                .expect(200);
             for reason in ["Adopted.", "The adoption order was refused."] {
                 assert!(history.text.contains(reason), "{}", history.text);
             }
         }
     }
-}
+);

@@ -41,18 +41,24 @@ async fn act(
     asked.if_match(&format!("\"v{version}\"")).json(body).send().await
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn a_letter_can_be_sent_once_and_only_when_it_is_complete(database: &TestDatabase) {
         let (day, made) = decided(database).await;
         let letter = id(follow_ups(&made, "letter")[0]);
-        let (draft, issue) = (format!("/letters/{letter}/draft"), format!("/letters/{letter}/issue"));
+        let (draft, issue) =
+            (format!("/letters/{letter}/draft"), format!("/letters/{letter}/issue"));
         let sending = json!({ "sentTo": ["foster_carer"], "note": "By secure mail." });
         let early = act(&day, reqwest::Method::POST, &issue, 1, &sending).await;
         refused(&early, "letter_field_missing", "DER-LETTER-02");
 
-        let mut says = json!({ "facts": { "childName": "Wren Finch" }, "text": "Dear carers, ..." });
+        let mut says =
+            json!({ "facts": { "childName": "Wren Finch" }, "text": "Dear carers, ..." });
         let kept = act(&day, reqwest::Method::PUT, &draft, 1, &says).await.expect(200).json();
-        assert_eq!(kept["details"]["draft"]["missing"], json!(["addressee_names", "panel_chair_name"]), "{kept}");
+        assert_eq!(
+            kept["details"]["draft"]["missing"],
+            json!(["addressee_names", "panel_chair_name"]),
+            "{kept}"
+        );
         assert_eq!(kept["status"], "open");
         let still = act(&day, reqwest::Method::POST, &issue, 2, &sending).await;
         refused(&still, "letter_field_missing", "DER-LETTER-02");
@@ -63,11 +69,16 @@ on_both_databases! {
         says["facts"] = json!({ "childName": "Wren Finch", "addresseeNames": ["Robin Heath"], "panelChairName": "Jo Marsh" });
         let kept = act(&day, reqwest::Method::PUT, &draft, 2, &says).await.expect(200).json();
         assert_eq!(kept["details"]["draft"]["missing"], json!([]), "{kept}");
-        act(&day, reqwest::Method::POST, &issue, 2, &sending).await.problem(412, "version_conflict");
+        act(&day, reqwest::Method::POST, &issue, 2, &sending)
+            .await
+            .problem(412, "version_conflict");
         let sent = act(&day, reqwest::Method::POST, &issue, 3, &sending).await.expect(200).json();
         assert_eq!(sent["status"], "completed_on_time", "{sent}");
         assert_eq!(sent["completedOn"], "2026-03-25");
-        assert!(sent["completedBy"].as_str().is_some_and(|by| by.contains("test-panel_administrator")), "{sent}");
+        assert!(
+            sent["completedBy"].as_str().is_some_and(|by| by.contains("test-panel_administrator")),
+            "{sent}"
+        );
         assert_eq!(sent["details"]["sentTo"], json!(["foster_carer"]));
         act(&day, reqwest::Method::POST, &issue, 4, &sending).await.problem(409, "conflict");
         act(&day, reqwest::Method::PUT, &draft, 4, &says).await.problem(409, "conflict");
@@ -83,7 +94,10 @@ on_both_databases! {
         assert_eq!(refused.faults(), [("/completedOn".to_owned(), "in_the_future".to_owned())]);
         let done = json!({ "reference": "DOC-20931" });
         let record = act(&day, reqwest::Method::POST, &path, 1, &done).await.expect(200).json();
-        assert_eq!((&record["kind"], &record["status"]), (&json!("record"), &json!("completed_on_time")));
+        assert_eq!(
+            (&record["kind"], &record["status"]),
+            (&json!("record"), &json!("completed_on_time"))
+        );
         assert_eq!(record["details"]["reference"], "DOC-20931");
         act(&day, reqwest::Method::POST, &path, 2, &done).await.problem(409, "conflict");
 
@@ -93,7 +107,12 @@ on_both_databases! {
         let path = format!("/distribution/{round}/completion");
         let nobody = json!({ "sentTo": ["no_such_role"] });
         let refused = act(&day, reqwest::Method::POST, &path, 1, &nobody).await;
-        assert_eq!(refused.faults(), [("/sentTo/0".to_owned(), "unknown_code".to_owned())], "{}", refused.text);
+        assert_eq!(
+            refused.faults(),
+            [("/sentTo/0".to_owned(), "unknown_code".to_owned())],
+            "{}",
+            refused.text
+        );
         let sent = json!({ "sentTo": ["team_manager", "social_worker"] });
         let view = act(&day, reqwest::Method::POST, &path, 1, &sent).await.expect(200).json();
         assert_eq!(view["details"]["sentTo"], json!(["team_manager", "social_worker"]));
@@ -104,4 +123,4 @@ on_both_databases! {
         let history = day.get(Role::HeadOfService, &path).await.expect(200).text;
         assert!(history.contains("completeRecord") && history.contains("completeDistribution"));
     }
-}
+);

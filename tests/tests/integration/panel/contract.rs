@@ -95,12 +95,15 @@ fn three_with_the_chair(more: &Value) -> Vec<Value> {
     conditions.map(rule).to_vec()
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn the_stricter_of_two_quorums_counts(database: &TestDatabase) {
         let hearing = Hearing::new(database, "quorum", vec![seats(3), seats(4)]).await;
         assert_eq!(hearing.attended_by(&THREE).await, "not_quorate");
         refused(&hearing.decide("approved").await, "fewer_than_three_members", "ANY-RULE-02");
-        assert_eq!(hearing.attended_by(&[THREE[0], THREE[1], THREE[2], "court_consultant"]).await, "quorate");
+        assert_eq!(
+            hearing.attended_by(&[THREE[0], THREE[1], THREE[2], "court_consultant"]).await,
+            "quorate"
+        );
         assert_eq!(hearing.decide("approved").await.expect(201).json()["quorum"], "quorate");
     }
 
@@ -112,8 +115,11 @@ on_both_databases! {
         assert_eq!(hearing.decide("deferred").await.expect(201).json()["quorum"], "not_quorate");
     }
 
-    async fn a_quorum_that_blocks_stops_the_decision_and_not_the_attendance(database: &TestDatabase) {
-        let rules = three_with_the_chair(&json!({ "flag": "fewer_than_three_members", "effect": "block" }));
+    async fn a_quorum_that_blocks_stops_the_decision_and_not_the_attendance(
+        database: &TestDatabase,
+    ) {
+        let rules =
+            three_with_the_chair(&json!({ "flag": "fewer_than_three_members", "effect": "block" }));
         let hearing = Hearing::new(database, "quorum", rules).await;
         refused(&hearing.decide("approved").await, "fewer_than_three_members", "ANY-RULE-01");
         assert_eq!(hearing.attended_by(&THREE[..1]).await, "not_quorate");
@@ -122,7 +128,12 @@ on_both_databases! {
         hearing.decide("approved").await.expect(201);
 
         assert_eq!(hearing.attended_by(&THREE[..2]).await, "not_quorate");
-        let actions = hearing.day.get(Role::PanelChair, "/actions?code=confirm_decision").await.expect(200).json();
+        let actions = hearing
+            .day
+            .get(Role::PanelChair, "/actions?code=confirm_decision")
+            .await
+            .expect(200)
+            .json();
         assert_eq!(actions["items"][0]["clauses"], json!(["ANY-RULE-02"]), "{actions}");
     }
 
@@ -132,8 +143,11 @@ on_both_databases! {
         let hearing = Hearing::new(database, "paperwork", vec![rule]).await;
         let before = hearing.read().await;
         assert_eq!(before["checklist"][0]["document"], "final_care_plan", "{before}");
-        assert_eq!((&before["checklist"][0]["required"], &before["papersComplete"]), (&json!(true), &json!(false)));
+        assert_eq!(
+            (&before["checklist"][0]["required"], &before["papersComplete"]),
+            (&json!(true), &json!(false))
+        );
         submit(&hearing.day, &id(&before["booking"]), &["final_care_plan"]).await;
         assert_eq!(hearing.read().await["papersComplete"], true);
     }
-}
+);

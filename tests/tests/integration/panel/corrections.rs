@@ -38,18 +38,29 @@ async fn change(day: &Day, made: &Value, what: &str, body: &Value) -> Answered {
     day.change(Role::PanelChair, &path, &format!("{path}/{what}"), body).await
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn a_withdrawn_decision_leaves_its_booking_to_be_decided_again(database: &TestDatabase) {
         let (day, made) = decided(database).await;
         let action = follow_ups(&made, "action")[0].clone();
-        let done = day.app.post(&day.path(&format!("/actions/{}/completion", id(&action)))).token(&day.token(Role::PanelAdministrator));
+        let done = day
+            .app
+            .post(&day.path(&format!("/actions/{}/completion", id(&action))))
+            .token(&day.token(Role::PanelAdministrator));
         done.if_match("\"v1\"").json(&json!({})).send().await.expect(200);
 
         let reason = json!({ "reason": "It was recorded on the wrong child." });
         let gone = change(&day, &made, "withdrawal", &reason).await.expect(200).json();
-        assert_eq!((&gone["status"], &gone["withdrawal"]["withdrawnOn"]), (&json!("withdrawn"), &json!("2026-03-26")));
+        assert_eq!(
+            (&gone["status"], &gone["withdrawal"]["withdrawnOn"]),
+            (&json!("withdrawn"), &json!("2026-03-26"))
+        );
         assert_eq!(gone["withdrawal"]["reason"], reason["reason"]);
-        let states: Vec<&Value> = gone["followUps"].as_array().expect("follow-ups").iter().map(|one| &one["status"]).collect();
+        let states: Vec<&Value> = gone["followUps"]
+            .as_array()
+            .expect("follow-ups")
+            .iter()
+            .map(|one| &one["status"])
+            .collect();
         assert_eq!(states[0], "completed_on_time", "what was done stays done: {gone}");
         assert!(states[1..].iter().all(|status| *status == "cancelled"), "{gone}");
         assert_eq!(status_of(&day, &made).await, (json!("listed"), Value::Null));
@@ -59,19 +70,28 @@ on_both_databases! {
         assert!(!known.contains("panelDecisions"), "a withdrawn decision states no fact: {known}");
 
         let list = async |query: &str| {
-            let page = day.get(Role::PanelChair, &format!("/decisions{query}")).await.expect(200).json();
+            let page =
+                day.get(Role::PanelChair, &format!("/decisions{query}")).await.expect(200).json();
             page["items"].as_array().expect("items").len()
         };
         assert_eq!((list("").await, list("?status=withdrawn").await), (0, 1));
         let path = format!("/bookings/{}", made["bookingId"].as_str().expect("a booking"));
         let again = json!({ "outcome": "rejected", "rationale": "The carers withdrew." });
-        let again = day.change(Role::PanelChair, &path, &format!("{path}/decision"), &again).await.expect(201).json();
+        let again = day
+            .change(Role::PanelChair, &path, &format!("{path}/decision"), &again)
+            .await
+            .expect(201)
+            .json();
         assert_eq!(status_of(&day, &made).await, (json!("decided"), again["id"].clone()));
         assert_eq!((list("").await, list("?status=withdrawn&status=in_force").await), (1, 2));
 
         let path = format!("/cases/{}/history?limit=200", made["caseId"].as_str().expect("a case"));
         let history = day.get(Role::HeadOfService, &path).await.expect(200).json();
-        let why = history["items"].as_array().expect("changes").iter().find(|one| one["operation"] == "withdrawDecision");
+        let why = history["items"]
+            .as_array()
+            .expect("changes")
+            .iter()
+            .find(|one| one["operation"] == "withdrawDecision");
         assert_eq!(why.expect("an event")["why"], reason["reason"], "{history}");
     }
 
@@ -91,7 +111,11 @@ on_both_databases! {
         assert_eq!((&new["corrects"], &new["outcome"]), (&made["id"], &json!("deferred")));
         assert!(follow_ups(&new, "action").iter().all(|one| one["status"] == "open"), "{new}");
         assert_eq!(status_of(&day, &made).await, (json!("decided"), new["id"].clone()));
-        let old = day.get(Role::PanelChair, &format!("/decisions/{}", id(&made))).await.expect(200).json();
+        let old = day
+            .get(Role::PanelChair, &format!("/decisions/{}", id(&made)))
+            .await
+            .expect(200)
+            .json();
         assert_eq!(old["withdrawal"]["correctedBy"], new["id"]);
         change(&day, &made, "correction", &body).await.problem(409, "conflict");
     }
@@ -104,10 +128,13 @@ on_both_databases! {
         let outside = json!({ "id": urgent });
         change(&day, &outside, "withdrawal", &reason).await.problem(409, "conflict");
         change(&day, &made, "withdrawal", &reason).await.expect(200);
-        let view = day.get(Role::PanelChair, &format!("/decisions/{urgent}")).await.expect(200).json();
+        let view =
+            day.get(Role::PanelChair, &format!("/decisions/{urgent}")).await.expect(200).json();
         assert_eq!(view["ratification"]["status"], "awaited", "{view}");
         assert_eq!(view["ratification"]["ratifiedOn"], Value::Null);
-        let action = follow_ups(&view, "action").into_iter().find(|one| one["code"] == "ratify_urgent_decision");
+        let action = follow_ups(&view, "action")
+            .into_iter()
+            .find(|one| one["code"] == "ratify_urgent_decision");
         assert_eq!(action.expect("an action")["status"], "open");
         ratify(&day, &urgent, &item, "refused").await.expect(201);
     }
@@ -125,8 +152,11 @@ on_both_databases! {
         let complete = format!("/actions/{}/completion", id(&letter));
         act(complete.clone(), 1, &json!({ "note": "Told at home." })).await.expect(200);
         let open = act(reopen.clone(), 2, &reason).await.expect(200).json();
-        assert_eq!((&open["status"], &open["completedOn"], &open["note"]), (&json!("open"), &Value::Null, &Value::Null));
+        assert_eq!(
+            (&open["status"], &open["completedOn"], &open["note"]),
+            (&json!("open"), &Value::Null, &Value::Null)
+        );
         act(reopen, 2, &reason).await.problem(412, "version_conflict");
         act(complete, 3, &json!({})).await.expect(200);
     }
-}
+);

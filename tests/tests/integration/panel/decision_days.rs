@@ -7,21 +7,28 @@ use super::{MATCH_PAPERS, book, booking, case, id, submit};
 use crate::on_both_databases;
 use crate::panel_journey::{Day, refused};
 
-on_both_databases! {
+on_both_databases!(
     async fn a_decision_is_not_dated_before_its_sitting(database: &TestDatabase) {
         let before = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let sittings = before.make_sittings("2026-03-01", "2026-03-31").await;
-        let body = booking(&case(&before, "CH-1").await, &sittings[0].1, "permanent_fostering_match");
+        let body =
+            booking(&case(&before, "CH-1").await, &sittings[0].1, "permanent_fostering_match");
         let item = id(&book(&before, &body).await);
         submit(&before, &item, &MATCH_PAPERS).await;
         let (path, decide) = (format!("/bookings/{item}"), format!("/bookings/{item}/decision"));
-        let mut body = json!({ "outcome": "approved", "rationale": "The carers meet the child's needs." });
+        let mut body =
+            json!({ "outcome": "approved", "rationale": "The carers meet the child's needs." });
         let fault = |code: &str| vec![("/decidedOn".to_owned(), code.to_owned())];
         // The sitting is ahead, so no date is right.
         for on in [json!(null), json!("2025-11-26"), json!("2026-03-02"), json!("2026-03-25")] {
             body["decidedOn"] = on;
             let wrong = before.change(Role::PanelChair, &path, &decide, &body).await;
-            assert_eq!((wrong.status, wrong.faults()), (422, fault("in_the_future")), "{}", wrong.text);
+            assert_eq!(
+                (wrong.status, wrong.faults()),
+                (422, fault("in_the_future")),
+                "{}",
+                wrong.text
+            );
         }
         let sitting = format!("/sittings/{}", sittings[0].1);
         let shown = before.get(Role::PanelChair, &sitting).await.expect(200).json();
@@ -47,12 +54,17 @@ on_both_databases! {
             "decidedBy": "head_of_childrens_social_care", "outcome": "supported",
             "rationale": "The child has lived there for two years."
         });
-        let made = day.post(Role::HeadOfService, "/urgent-decisions", &body).await.expect(201).json();
+        let made =
+            day.post(Role::HeadOfService, "/urgent-decisions", &body).await.expect(201).json();
         assert_eq!((&made["outcome"], &made["kind"]), (&json!("supported"), &json!("urgent")));
         body["decidedBy"] = "team_manager".into();
         let wrong = day.post(Role::HeadOfService, "/urgent-decisions", &body).await;
         refused(&wrong, "decision_maker_not_authorised", "ERY-DECISION-02");
-        assert!(wrong.faults().iter().any(|(pointer, _)| pointer == "/decidedBy"), "{}", wrong.text);
+        assert!(
+            wrong.faults().iter().any(|(pointer, _)| pointer == "/decidedBy"),
+            "{}",
+            wrong.text
+        );
         body["decidedBy"] = "head_of_childrens_social_care".into();
         body["requestType"] = "special_guardianship_support".into();
         let wrong = day.post(Role::HeadOfService, "/urgent-decisions", &body).await;
@@ -61,7 +73,8 @@ on_both_databases! {
 
     async fn a_timescale_is_a_date_or_a_text(database: &TestDatabase) {
         let day = Day::at(database, "somerset", "2026-03-26T16:00:00Z").await;
-        let made = json!({ "heldOn": "2026-03-26", "startTime": "14:00", "reason": "An extra one." });
+        let made =
+            json!({ "heldOn": "2026-03-26", "startTime": "14:00", "reason": "An extra one." });
         let made = day.post(Role::PanelAdministrator, "/sittings", &made).await.expect(201).json();
         let sitting = id(&made["made"][0]);
         for (reference, timescale) in [("CH-1", "Before the summer."), ("CH-2", "2026-06-30")] {
@@ -77,4 +90,4 @@ on_both_databases! {
             assert_eq!(made["timescale"], timescale);
         }
     }
-}
+);

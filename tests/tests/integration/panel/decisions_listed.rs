@@ -32,7 +32,7 @@ async fn decided_on(day: &Day, days: &[&str]) -> Vec<(String, String)> {
     made
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn a_booking_refers_to_its_decision_in_every_response(database: &TestDatabase) {
         let day = anytown(database, TODAY).await;
         let (outside, item) = waiting(&day).await;
@@ -43,13 +43,17 @@ on_both_databases! {
         let made = ratify(&day, &outside, &item, "ratified").await.expect(201).json();
         let decision = made["id"].as_str().expect("an id");
         let booked = day.get(Role::PanelChair, &path).await.expect(200).json()["booking"].clone();
-        assert_eq!((&booked["decisionId"], &booked["status"]), (&json!(decision), &json!("decided")));
+        assert_eq!(
+            (&booked["decisionId"], &booked["status"]),
+            (&json!(decision), &json!("decided"))
+        );
         let list = day.get(Role::PanelChair, "/bookings").await.expect(200).json();
         assert_eq!(list["items"][0]["decisionId"], decision, "{list}");
         let agenda = format!("/sittings/{}/agenda", booked["sittingId"].as_str().expect("an id"));
         let agenda = day.get(Role::PanelChair, &agenda).await.expect(200).json();
         assert_eq!(agenda["entries"][0]["decisionId"], decision, "{agenda}");
-        let read = day.get(Role::PanelChair, &format!("/decisions/{decision}")).await.expect(200).json();
+        let read =
+            day.get(Role::PanelChair, &format!("/decisions/{decision}")).await.expect(200).json();
         assert_eq!(read["bookingId"], item.as_str());
     }
 
@@ -59,7 +63,8 @@ on_both_databases! {
         let of_panel = id(&ratify(&day, &outside, &item, "ratified").await.expect(201).json());
         let made = decided_on(&day, &["2026-02-27", "2026-02-20"]).await;
         let [(case, later), (_, earlier)] = made.as_slice() else { panic!("two") };
-        let (later, earlier, outside, of_panel) = (later.as_str(), earlier.as_str(), outside.as_str(), of_panel.as_str());
+        let (later, earlier, outside, of_panel) =
+            (later.as_str(), earlier.as_str(), outside.as_str(), of_panel.as_str());
 
         let page = day.get(Role::PanelChair, "/decisions").await.expect(200).json();
         assert_eq!(ids(&page), [earlier, later, outside, of_panel], "{page}");
@@ -67,9 +72,15 @@ on_both_databases! {
         assert_eq!(listed(&day, "sort=-decidedOn").await, [of_panel, outside, later, earlier]);
         let shown = |at: usize, name: &str| page["items"][at][name].clone();
         assert_eq!((shown(2, "kind"), shown(2, "bookingId")), (json!("urgent"), Value::Null));
-        assert_eq!((shown(2, "ratificationStatus"), shown(3, "ratificationStatus")), (json!("ratified"), Value::Null));
+        assert_eq!(
+            (shown(2, "ratificationStatus"), shown(3, "ratificationStatus")),
+            (json!("ratified"), Value::Null)
+        );
         assert_eq!((shown(3, "kind"), shown(3, "bookingId")), (json!("panel"), json!(item)));
-        assert_eq!((shown(0, "outcome"), shown(0, "decidedOn")), (json!("noted"), json!("2026-02-20")));
+        assert_eq!(
+            (shown(0, "outcome"), shown(0, "decidedOn")),
+            (json!("noted"), json!("2026-02-20"))
+        );
 
         let sitting = shown(3, "sittingId");
         let sitting = sitting.as_str().expect("a sitting");
@@ -96,9 +107,11 @@ on_both_databases! {
         let made = decided_on(&day, &["2026-02-27", "2026-02-20", "2026-02-27"]).await;
         let mut order = vec![made[1].1.clone(), made[0].1.clone(), made[2].1.clone()];
         for sort in ["decidedOn", "-decidedOn"] {
-            let (mut found, mut next) = (Vec::new(), day.path(&format!("/decisions?limit=1&sort={sort}")));
+            let (mut found, mut next) =
+                (Vec::new(), day.path(&format!("/decisions?limit=1&sort={sort}")));
             loop {
-                let page = day.app.get(&next).token(&day.token(Role::PanelChair)).send().await.expect(200);
+                let page =
+                    day.app.get(&next).token(&day.token(Role::PanelChair)).send().await.expect(200);
                 found.extend(ids(&page.json()));
                 match page.header("link").strip_prefix('<').and_then(|link| link.split_once('>')) {
                     Some((link, _)) => next = link.to_owned(),
@@ -113,7 +126,9 @@ on_both_databases! {
     async fn a_decision_is_hidden_from_callers_who_cannot_see_its_case(database: &TestDatabase) {
         let day = anytown(database, TODAY).await;
         let made = decided_on(&day, &["2026-02-27"]).await;
-        let token = |subject: &str, role: Role, team: &str| day.app.mint(subject, &["anytown"], &[role], &[team], 3600);
+        let token = |subject: &str, role: Role, team: &str| {
+            day.app.mint(subject, &["anytown"], &[role], &[team], 3600)
+        };
         for (token, sees) in [
             (token("test-social_worker", Role::SocialWorker, "south"), true),
             (token("somebody-else", Role::SocialWorker, "north"), false),
@@ -121,7 +136,8 @@ on_both_databases! {
             (token("a-manager", Role::TeamManager, "south"), false),
             (token("a-member", Role::PanelMember, "north"), false),
         ] {
-            let page = day.app.get(&day.path("/decisions")).token(&token).send().await.expect(200).json();
+            let page =
+                day.app.get(&day.path("/decisions")).token(&token).send().await.expect(200).json();
             assert_eq!(ids(&page).len(), usize::from(sees), "{page}");
             let one = day.path(&format!("/decisions/{}", made[0].1));
             let read = day.app.get(&one).token(&token).send().await;
@@ -135,7 +151,12 @@ on_both_databases! {
     async fn panel_members_see_the_decisions_on_items_of_their_sittings(database: &TestDatabase) {
         let day = anytown(database, TODAY).await;
         let (outside, item) = waiting(&day).await;
-        let booked = day.get(Role::PanelChair, &format!("/bookings/{item}")).await.expect(200).json()["booking"].clone();
+        let booked = day
+            .get(Role::PanelChair, &format!("/bookings/{item}"))
+            .await
+            .expect(200)
+            .json()["booking"]
+            .clone();
         let other = case(&day, "CH-2").await;
         let body = urgent(&other, "placement_move", "noted");
         day.post(Role::HeadOfService, "/urgent-decisions", &body).await.expect(201);
@@ -160,4 +181,4 @@ on_both_databases! {
         assert_eq!(read, cases);
         assert!(!read.contains(&unread));
     }
-}
+);

@@ -49,12 +49,15 @@ async fn booked(database: &TestDatabase) -> (String, String) {
     (sittings[0].1.clone(), id(&book(&day, &body).await))
 }
 
-on_both_databases! {
-    async fn every_councils_answers_are_the_same_before_and_after_the_jobs(database: &TestDatabase) {
+on_both_databases!(
+    async fn every_councils_answers_are_the_same_before_and_after_the_jobs(
+        database: &TestDatabase,
+    ) {
         for (council, panel, held_on, request_type) in SITTINGS {
             let day = Day::at(database, council, "2026-03-02T09:30:00Z").await;
             let body = json!({ "panel": panel, "heldOn": held_on, "startTime": "14:00", "reason": "An extra one." });
-            let made = day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+            let made =
+                day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
             let sitting = id(&made["made"][0]);
             let child = case(&day, "CH-1").await;
             let item = id(&book(&day, &booking(&child, &sitting, request_type)).await);
@@ -75,19 +78,30 @@ on_both_databases! {
         let (sitting, item) = booked(database).await;
         let day = Day::at(database, "derby", "2026-03-02T10:00:00Z").await;
         let notices = async || {
-            let page = day.get(Role::PanelAdministrator, "/notices?status=open").await.expect(200).json();
+            let page =
+                day.get(Role::PanelAdministrator, "/notices?status=open").await.expect(200).json();
             page["items"].as_array().expect("notices").len()
         };
         // Asked twice, because the answer is kept until something changes.
         assert_eq!((notices().await, notices().await), (0, 0));
         let path = format!("/sittings/{sitting}");
         let etag = day.get(Role::PanelAdministrator, &path).await.expect(200).etag().to_owned();
-        let patch = day.app.patch(&day.path(&path)).token(&day.token(Role::PanelAdministrator)).if_match(&etag);
-        patch.merge_patch(&json!({ "heldOn": "2026-03-11", "reason": "The room is taken." })).send().await.expect(200);
+        let patch = day
+            .app
+            .patch(&day.path(&path))
+            .token(&day.token(Role::PanelAdministrator))
+            .if_match(&etag);
+        patch
+            .merge_patch(&json!({ "heldOn": "2026-03-11", "reason": "The room is taken." }))
+            .send()
+            .await
+            .expect(200);
         assert_eq!(notices().await, 1, "the reminder is due two weeks before the panel");
         let item = format!("/bookings/{item}");
         let reason = json!({ "reason": "The plan has changed." });
-        day.change(Role::PanelAdministrator, &item, &format!("{item}/withdrawal"), &reason).await.expect(200);
+        day.change(Role::PanelAdministrator, &item, &format!("{item}/withdrawal"), &reason)
+            .await
+            .expect(200);
         assert_eq!(notices().await, 0);
     }
 
@@ -95,12 +109,18 @@ on_both_databases! {
         let (sitting, item) = booked(database).await;
         let path = format!("/bookings/{item}");
         let due = Day::at(database, "derby", "2026-03-18T20:00:00Z").await;
-        let page = due.get(Role::PanelAdministrator, "/bookings?status=listed").await.expect(200).json();
-        assert_eq!(page["items"].as_array().map(Vec::len), Some(1), "the last day is in time: {page}");
+        let page =
+            due.get(Role::PanelAdministrator, "/bookings?status=listed").await.expect(200).json();
+        assert_eq!(
+            page["items"].as_array().map(Vec::len),
+            Some(1),
+            "the last day is in time: {page}"
+        );
         drop(due);
 
         let past = Day::at(database, "derby", "2026-03-19T07:00:00Z").await;
-        let agenda = past.get(Role::PanelAdministrator, &format!("/sittings/{sitting}/agenda")).await;
+        let agenda =
+            past.get(Role::PanelAdministrator, &format!("/sittings/{sitting}/agenda")).await;
         assert_eq!(agenda.expect(200).json()["entries"], json!([]));
         let view = past.get(Role::PanelAdministrator, &path).await.expect(200).json();
         assert_eq!(view["booking"]["status"], "removed_from_list", "{view}");
@@ -114,14 +134,20 @@ on_both_databases! {
         drop(past);
 
         let panel = Day::at(database, "derby", "2026-03-25T16:00:00Z").await;
-        let decision = json!({ "outcome": "approved", "rationale": "The carers meet the child's needs." });
+        let decision =
+            json!({ "outcome": "approved", "rationale": "The carers meet the child's needs." });
         let decide = format!("{path}/decision");
         let refused = panel.change(Role::PanelChair, &path, &decide, &decision).await;
         let problem = refused.problem(409, "conflict");
-        assert!(problem["detail"].as_str().is_some_and(|text| text.contains("papers were missing")), "{problem}");
+        assert!(
+            problem["detail"].as_str().is_some_and(|text| text.contains("papers were missing")),
+            "{problem}"
+        );
     }
 
-    async fn a_paper_that_was_received_in_time_counts_although_it_is_recorded_later(database: &TestDatabase) {
+    async fn a_paper_that_was_received_in_time_counts_although_it_is_recorded_later(
+        database: &TestDatabase,
+    ) {
         let (_, item) = booked(database).await;
         let path = format!("/bookings/{item}");
         let late = Day::at(database, "derby", "2026-03-20T09:00:00Z").await;
@@ -134,7 +160,11 @@ on_both_databases! {
             last = made.expect(201).json();
         }
         assert_eq!(last["booking"]["status"], "listed", "{last}");
-        let removal = last["notices"].as_array().expect("notices").iter().find(|one| one["code"] == "removed_from_list");
+        let removal = last["notices"]
+            .as_array()
+            .expect("notices")
+            .iter()
+            .find(|one| one["code"] == "removed_from_list");
         assert_eq!(removal.expect("a notice")["status"], "cancelled", "{last}");
     }
 
@@ -148,10 +178,14 @@ on_both_databases! {
         });
         let over = format!("{path}/removal-override");
         let view = day.change(Role::PanelChair, &path, &over, &ask).await.expect(200).json();
-        assert_eq!((&view["booking"]["status"], &view["booking"]["maintainedByChair"]), (&json!("listed"), &json!(true)));
+        assert_eq!(
+            (&view["booking"]["status"], &view["booking"]["maintainedByChair"]),
+            (&json!("listed"), &json!(true))
+        );
         // Another slot of the same sitting changes nothing.
         let to = json!({ "sittingId": sitting, "slotStartTime": "11:00", "slotEndTime": "11:30", "reason": "Later." });
-        let moved = day.change(Role::PanelAdministrator, &path, &format!("{path}/relocation"), &to).await;
+        let moved =
+            day.change(Role::PanelAdministrator, &path, &format!("{path}/relocation"), &to).await;
         assert_eq!(moved.expect(200).json()["booking"]["status"], "listed");
         drop(day);
         run_jobs(database, "derby", "2026-03-24T07:00:00Z", "2026-03-24").await;
@@ -165,7 +199,8 @@ on_both_databases! {
         let path = format!("/bookings/{item}");
         let day = Day::at(database, "derby", "2026-03-19T09:00:00Z").await;
         let to = json!({ "sittingId": sitting, "slotStartTime": "11:00", "slotEndTime": "11:30", "reason": "Later." });
-        let moved = day.change(Role::PanelAdministrator, &path, &format!("{path}/relocation"), &to).await;
+        let moved =
+            day.change(Role::PanelAdministrator, &path, &format!("{path}/relocation"), &to).await;
         assert_eq!(moved.expect(200).json()["booking"]["status"], "removed_from_list");
     }
 
@@ -175,7 +210,12 @@ on_both_databases! {
         let day = Day::at(database, "derby", "2026-03-19T09:00:00Z").await;
         let over = format!("{path}/removal-override");
         for (requested_by, decided_by, pointer, code) in [
-            ("social_worker", "head_of_service_specialist_services", "/requestedBy", "role_not_authorised"),
+            (
+                "social_worker",
+                "head_of_service_specialist_services",
+                "/requestedBy",
+                "role_not_authorised",
+            ),
             ("team_manager", "team_manager", "/decidedBy", "decision_maker_not_authorised"),
         ] {
             let ask = json!({ "requestedBy": requested_by, "decidedBy": decided_by, "reason": "It is promised." });
@@ -185,13 +225,17 @@ on_both_databases! {
         }
     }
 
-    async fn a_case_can_be_added_on_the_day_after_the_attendance_was_recorded(database: &TestDatabase) {
+    async fn a_case_can_be_added_on_the_day_after_the_attendance_was_recorded(
+        database: &TestDatabase,
+    ) {
         for (council, panel, held_on, request_type) in SITTINGS {
             let day = Day::at(database, council, &format!("{held_on}T15:00:00Z")).await;
             let body = json!({ "panel": panel, "heldOn": held_on, "startTime": "14:00", "reason": "An extra one." });
-            let made = day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+            let made =
+                day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
             let sitting = id(&made["made"][0]);
-            let there = json!({ "present": [{ "role": "social_worker", "capacity": "presenter" }] });
+            let there =
+                json!({ "present": [{ "role": "social_worker", "capacity": "presenter" }] });
             assert_eq!(attend(&day, &sitting, &there).await["sitting"]["status"], "held");
             let child = case(&day, "CH-1").await;
             let item = book(&day, &booking(&child, &sitting, request_type)).await;
@@ -201,7 +245,9 @@ on_both_databases! {
             if council == "bradford" {
                 let path = format!("/bookings/{}", id(&item));
                 let decision = json!({ "outcome": "approved", "rationale": "It fits." });
-                let wrong = day.change(Role::PanelChair, &path, &format!("{path}/decision"), &decision).await;
+                let wrong = day
+                    .change(Role::PanelChair, &path, &format!("{path}/decision"), &decision)
+                    .await;
                 refused(&wrong, "fewer_than_three_members", "BRA-QUORUM-01");
             }
             drop(day);
@@ -218,7 +264,11 @@ on_both_databases! {
         submit(&day, &item, &MATCH_PAPERS).await;
         drop(day);
         let panel = Day::at(database, "derby", "2026-03-25T09:00:00Z").await;
-        let view = panel.get(Role::PanelAdministrator, &format!("/bookings/{item}")).await.expect(200).json();
+        let view = panel
+            .get(Role::PanelAdministrator, &format!("/bookings/{item}"))
+            .await
+            .expect(200)
+            .json();
         assert_eq!(view["booking"]["status"], "listed", "{view}");
     }
-}
+);

@@ -41,7 +41,7 @@ async fn import(day: &Day) {
     assert_eq!(import["status"], "succeeded", "{import}");
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn a_booking_and_drift_use_the_same_facts_of_an_imported_child(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         import(&day).await;
@@ -52,10 +52,16 @@ on_both_databases! {
         let policy = councils.get("derby").unwrap().policy().on(as_of).unwrap();
         let store = database.store().await;
         for (reference, is_in_the_later_return) in [("STAYED", true), ("LOST", false)] {
-            let page = day.get(Role::HeadOfService, &format!("/cases?reference={reference}")).await.expect(200).json();
+            let page = day
+                .get(Role::HeadOfService, &format!("/cases?reference={reference}"))
+                .await
+                .expect(200)
+                .json();
             let case = id(&page["items"][0]);
-            let booked = book(&day, &booking(&case, &sittings[0].1, "permanent_fostering_match")).await;
-            let (case, booked): (Uuid, Uuid) = (case.parse().unwrap(), id(&booked).parse().unwrap());
+            let booked =
+                book(&day, &booking(&case, &sittings[0].1, "permanent_fostering_match")).await;
+            let (case, booked): (Uuid, Uuid) =
+                (case.parse().unwrap(), id(&booked).parse().unwrap());
             let (child, item) = store
                 .read(async |conn: &mut Conn| {
                     let scope = CaseScope::all();
@@ -78,4 +84,4 @@ on_both_databases! {
             }
         }
     }
-}
+);

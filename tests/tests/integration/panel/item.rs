@@ -38,11 +38,12 @@ async fn decide(day: &Day, role: Role, item: &str, more: Value) -> Answered {
     day.change(role, &path, &format!("{path}/decision"), &json!(body)).await
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn who_stands_down_does_not_count_for_that_case(database: &TestDatabase) {
         let (day, sitting, items) = on_the_day(database, &["CH-1", "CH-2"]).await;
         let mut lawyer = member("iro_manager");
-        lawyer["interests"] = json!([{ "bookingId": items[0], "interest": "Knows the carers.", "standsDown": true }]);
+        lawyer["interests"] =
+            json!([{ "bookingId": items[0], "interest": "Knows the carers.", "standsDown": true }]);
         let list = json!({
             "chair": "head_of_service",
             "present": [member("head_of_service"), member("through_care_service_manager"), lawyer],
@@ -62,10 +63,20 @@ on_both_databases! {
 
         let elsewhere = json!({ "present": [{ "role": "iro_manager", "capacity": "member",
             "interests": [{ "bookingId": sitting, "interest": "None.", "standsDown": false }] }] });
-        let etag = day.get(Role::PanelAdministrator, &format!("/sittings/{sitting}")).await.etag().to_owned();
-        let put = day.app.put(&day.path(&format!("/sittings/{sitting}/attendance"))).token(&day.token(Role::PanelAdministrator));
+        let etag = day
+            .get(Role::PanelAdministrator, &format!("/sittings/{sitting}"))
+            .await
+            .etag()
+            .to_owned();
+        let put = day
+            .app
+            .put(&day.path(&format!("/sittings/{sitting}/attendance")))
+            .token(&day.token(Role::PanelAdministrator));
         let wrong = put.if_match(&etag).json(&elsewhere).send().await;
-        assert_eq!(wrong.faults(), [("/present/0/interests/0/bookingId".to_owned(), "not_found".to_owned())]);
+        assert_eq!(
+            wrong.faults(),
+            [("/present/0/interests/0/bookingId".to_owned(), "not_found".to_owned())]
+        );
     }
 
     async fn a_corrected_attendance_corrects_the_quorum_of_decisions(database: &TestDatabase) {
@@ -74,22 +85,37 @@ on_both_databases! {
         attend(&day, &sitting, &json!({ "chair": "head_of_service", "present": three })).await;
         let made = decide(&day, Role::PanelChair, &items[0], json!({})).await.expect(201).json();
         assert_eq!(made["quorum"], "quorate");
-        decide(&day, Role::PanelChair, &items[1], json!({ "outcome": "deferred" })).await.expect(201);
+        decide(&day, Role::PanelChair, &items[1], json!({ "outcome": "deferred" }))
+            .await
+            .expect(201);
 
         let reason = "One member had left before the panel began.";
-        attend(&day, &sitting, &json!({ "chair": "head_of_service", "present": three[..2], "reason": reason })).await;
+        attend(
+            &day,
+            &sitting,
+            &json!({ "chair": "head_of_service", "present": three[..2], "reason": reason }),
+        )
+        .await;
         let path = format!("/decisions/{}", id(&made));
         let seen = async || day.get(Role::PanelChair, &path).await.expect(200).json();
         let open = async || {
-            let page = day.get(Role::PanelChair, "/actions?code=confirm_decision&status=open").await.expect(200).json();
+            let page = day
+                .get(Role::PanelChair, "/actions?code=confirm_decision&status=open")
+                .await
+                .expect(200)
+                .json();
             page["items"].as_array().expect("actions").clone()
         };
         assert_eq!(seen().await["quorum"], "not_quorate");
         let actions = open().await;
         assert_eq!(actions.len(), 1, "a postponement needs no quorum: {actions:?}");
         assert_eq!(actions[0]["decisionId"], made["id"]);
-        assert!(actions[0]["clauses"].as_array().expect("clauses").contains(&json!("BRA-QUORUM-01")), "{actions:?}");
-        let history = format!("/cases/{}/history?limit=200", made["caseId"].as_str().expect("a case"));
+        assert!(
+            actions[0]["clauses"].as_array().expect("clauses").contains(&json!("BRA-QUORUM-01")),
+            "{actions:?}"
+        );
+        let history =
+            format!("/cases/{}/history?limit=200", made["caseId"].as_str().expect("a case"));
         let history = day.get(Role::HeadOfService, &history).await.expect(200).json();
         let why = |kind: &str| {
             let changes = history["items"].as_array().expect("changes");
@@ -97,7 +123,12 @@ on_both_databases! {
         };
         assert_eq!((why("decision"), why("attendance")), (json!(reason), json!(reason)));
 
-        attend(&day, &sitting, &json!({ "chair": "head_of_service", "present": three, "reason": "They were there." })).await;
+        attend(
+            &day,
+            &sitting,
+            &json!({ "chair": "head_of_service", "present": three, "reason": "They were there." }),
+        )
+        .await;
         assert_eq!((seen().await["quorum"].clone(), open().await.len()), (json!("quorate"), 0));
     }
 
@@ -105,23 +136,47 @@ on_both_databases! {
         let (day, _, items) = on_the_day(database, &["CH-1"]).await;
         let path = format!("/bookings/{}", items[0]);
         let body = json!({ "reason": "The carers' report has to be read first.", "heard": "The plan was presented." });
-        let view = day.change(Role::PanelAdministrator, &path, &format!("{path}/adjournment"), &body).await.expect(200).json();
+        let view = day
+            .change(Role::PanelAdministrator, &path, &format!("{path}/adjournment"), &body)
+            .await
+            .expect(200)
+            .json();
         assert_eq!(view["booking"]["status"], "deferred");
         let adjourned = &view["adjournments"][0];
-        assert_eq!((&adjourned["adjournedOn"], &adjourned["heard"]), (&json!("2026-03-24"), &body["heard"]));
+        assert_eq!(
+            (&adjourned["adjournedOn"], &adjourned["heard"]),
+            (&json!("2026-03-24"), &body["heard"])
+        );
         let next = json!({ "heldOn": "2026-03-31", "startTime": "13:00" });
-        let next = id(&day.post(Role::PanelAdministrator, "/sittings", &next).await.expect(201).json()["made"][0]);
+        let next = id(&day
+            .post(Role::PanelAdministrator, "/sittings", &next)
+            .await
+            .expect(201)
+            .json()["made"][0]);
         let to = json!({ "sittingId": next, "reason": "To go on with it." });
-        let view = day.change(Role::PanelAdministrator, &path, &format!("{path}/relocation"), &to).await.expect(200).json();
-        assert_eq!((&view["booking"]["status"], &view["adjournments"][0]["heard"]), (&json!("listed"), &body["heard"]));
+        let view = day
+            .change(Role::PanelAdministrator, &path, &format!("{path}/relocation"), &to)
+            .await
+            .expect(200)
+            .json();
+        assert_eq!(
+            (&view["booking"]["status"], &view["adjournments"][0]["heard"]),
+            (&json!("listed"), &body["heard"])
+        );
         // A sitting that has not begun cannot adjourn anything.
-        day.change(Role::PanelAdministrator, &path, &format!("{path}/adjournment"), &body).await.problem(409, "conflict");
+        day.change(Role::PanelAdministrator, &path, &format!("{path}/adjournment"), &body)
+            .await
+            .problem(409, "conflict");
     }
 
     async fn siblings_are_one_item_with_a_decision_each(database: &TestDatabase) {
         let before = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let sitting = json!({ "heldOn": "2026-03-25", "startTime": "13:00", "endTime": "13:30", "slotMinutes": 30 });
-        let sitting = id(&before.post(Role::PanelAdministrator, "/sittings", &sitting).await.expect(201).json()["made"][0]);
+        let sitting = id(&before
+            .post(Role::PanelAdministrator, "/sittings", &sitting)
+            .await
+            .expect(201)
+            .json()["made"][0]);
         let first = book(&before, &booking(&case(&before, "CH-1").await, &sitting, MATCH)).await;
         let mut body = booking(&case(&before, "CH-2").await, &sitting, MATCH);
         before.post(Role::PanelAdministrator, "/bookings", &body).await.problem(409, "conflict");
@@ -129,7 +184,11 @@ on_both_databases! {
         let second = book(&before, &body).await;
         assert_eq!(second["slotStartTime"], first["slotStartTime"]);
         assert!(second["itemId"].is_string(), "{second}");
-        let first = before.get(Role::PanelAdministrator, &format!("/bookings/{}", id(&first))).await.expect(200).json();
+        let first = before
+            .get(Role::PanelAdministrator, &format!("/bookings/{}", id(&first)))
+            .await
+            .expect(200)
+            .json();
         assert_eq!(first["booking"]["itemId"], second["itemId"]);
         for item in [id(&first["booking"]), id(&second)] {
             submit(&before, &item, &MATCH_PAPERS).await;
@@ -140,24 +199,37 @@ on_both_databases! {
         let item = id(&first["booking"]);
         let made = decide(&day, Role::PanelChair, &item, json!({ "forSiblings": true })).await;
         let made = made.expect(201).json();
-        let all = day.get(Role::PanelChair, &format!("/decisions?sittingId={sitting}")).await.expect(200).json();
+        let all = day
+            .get(Role::PanelChair, &format!("/decisions?sittingId={sitting}"))
+            .await
+            .expect(200)
+            .json();
         let all = all["items"].as_array().expect("decisions").clone();
         assert_eq!(all.len(), 2, "{all:?}");
         let references: Vec<&Value> = all.iter().map(|one| &one["child"]["reference"]).collect();
-        assert!(references.contains(&&json!("CH-1")) && references.contains(&&json!("CH-2")), "{references:?}");
+        assert!(
+            references.contains(&&json!("CH-1")) && references.contains(&&json!("CH-2")),
+            "{references:?}"
+        );
         // Each decision is corrected alone.
         let path = format!("/decisions/{}", id(&made));
         let body = json!({ "reason": "Only one of them.", "decision": {
             "outcome": "rejected", "rationale": "The carers withdrew.", "forSiblings": true } });
         let wrong = day.change(Role::PanelChair, &path, &format!("{path}/correction"), &body).await;
-        assert_eq!(wrong.faults(), [("/decision/forSiblings".to_owned(), "not_allowed".to_owned())]);
+        assert_eq!(
+            wrong.faults(),
+            [("/decision/forSiblings".to_owned(), "not_allowed".to_owned())]
+        );
     }
 
     async fn a_decision_for_siblings_passes_over_a_restricted_one(database: &TestDatabase) {
         let before = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
-        let sitting = before.post(Role::PanelAdministrator, "/sittings", &json!({ "heldOn": "2026-03-25" })).await;
+        let sitting = before
+            .post(Role::PanelAdministrator, "/sittings", &json!({ "heldOn": "2026-03-25" }))
+            .await;
         let sitting = id(&sitting.expect(201).json()["made"][0]);
-        let open = id(&book(&before, &booking(&case(&before, "CH-1").await, &sitting, MATCH)).await);
+        let open =
+            id(&book(&before, &booking(&case(&before, "CH-1").await, &sitting, MATCH)).await);
         let child = case(&before, "CH-2").await;
         let mut body = booking(&child, &sitting, MATCH);
         body["withBookingId"] = json!(open);
@@ -165,13 +237,22 @@ on_both_databases! {
         for item in [&open, &hidden] {
             submit(&before, item, &MATCH_PAPERS).await;
         }
-        let restrict = before.app.put(&before.path(&format!("/cases/{child}/restriction"))).token(&before.token(Role::HeadOfService));
-        restrict.if_match("*").json(&json!({ "restricted": true, "reason": "A colleague's niece." })).send().await.expect(200);
+        let restrict = before
+            .app
+            .put(&before.path(&format!("/cases/{child}/restriction")))
+            .token(&before.token(Role::HeadOfService));
+        restrict
+            .if_match("*")
+            .json(&json!({ "restricted": true, "reason": "A colleague's niece." }))
+            .send()
+            .await
+            .expect(200);
         drop(before);
 
         let day = Day::at(database, "derby", "2026-03-25T15:00:00Z").await;
         decide(&day, Role::PanelChair, &open, json!({ "forSiblings": true })).await.expect(201);
-        let sibling = day.get(Role::SocialWorker, &format!("/bookings/{hidden}")).await.expect(200).json();
+        let sibling =
+            day.get(Role::SocialWorker, &format!("/bookings/{hidden}")).await.expect(200).json();
         assert_eq!(sibling["booking"]["status"], "listed");
     }
 
@@ -186,14 +267,31 @@ on_both_databases! {
         let advice = json!({ "outcome": "approved", "rationale": "The panel recommends it." });
         let recommend = format!("{item}/recommendation");
         let wrong = day.change(Role::PanelAdministrator, &item, &recommend, &advice).await;
-        assert_eq!(wrong.faults(), [("/onBehalfOf".to_owned(), "required".to_owned())], "{}", wrong.text);
+        assert_eq!(
+            wrong.faults(),
+            [("/onBehalfOf".to_owned(), "required".to_owned())],
+            "{}",
+            wrong.text
+        );
         let mut named = advice.clone();
         named["onBehalfOf"] = "Rowan Ashdown".into();
-        let advised = day.change(Role::PanelAdministrator, &item, &recommend, &named).await.expect(201).json();
-        assert_eq!((&advised["kind"], &advised["onBehalfOf"]), (&json!("recommendation"), &json!("Rowan Ashdown")));
-        day.change(Role::PanelAdministrator, &item, &recommend, &named).await.problem(409, "conflict");
+        let advised = day
+            .change(Role::PanelAdministrator, &item, &recommend, &named)
+            .await
+            .expect(201)
+            .json();
+        assert_eq!(
+            (&advised["kind"], &advised["onBehalfOf"]),
+            (&json!("recommendation"), &json!("Rowan Ashdown"))
+        );
+        day.change(Role::PanelAdministrator, &item, &recommend, &named)
+            .await
+            .problem(409, "conflict");
         let view = day.get(Role::PanelChair, &item).await.expect(200).json();
-        assert_eq!((&view["booking"]["status"], &view["booking"]["decisionId"]), (&json!("listed"), &Value::Null));
+        assert_eq!(
+            (&view["booking"]["status"], &view["booking"]["decisionId"]),
+            (&json!("listed"), &Value::Null)
+        );
 
         let wrong = decide(&day, Role::PanelAdministrator, &items[0], json!({})).await;
         assert_eq!(wrong.faults(), [("/onBehalfOf".to_owned(), "required".to_owned())]);
@@ -202,14 +300,22 @@ on_both_databases! {
         assert_eq!(wrong.faults(), [("/reviewOn".to_owned(), "out_of_order".to_owned())]);
         let more = json!({ "onBehalfOf": "Rowan Ashdown", "reviewOn": "2026-09-24" });
         let made = decide(&day, Role::PanelAdministrator, &items[0], more).await.expect(201).json();
-        assert_eq!((&made["recommendationId"], &made["onBehalfOf"]), (&advised["id"], &json!("Rowan Ashdown")));
-        assert_eq!(made["recordedBy"], json!({ "id": "test-panel_administrator", "role": "panel_administrator", "name": "Ellis Marlow" }));
-        let review = follow_ups(&made, "action").into_iter().find(|one| one["code"] == "review_decision");
+        assert_eq!(
+            (&made["recommendationId"], &made["onBehalfOf"]),
+            (&advised["id"], &json!("Rowan Ashdown"))
+        );
+        assert_eq!(
+            made["recordedBy"],
+            json!({ "id": "test-panel_administrator", "role": "panel_administrator", "name": "Ellis Marlow" })
+        );
+        let review =
+            follow_ups(&made, "action").into_iter().find(|one| one["code"] == "review_decision");
         assert_eq!(review.expect("an action")["dueOn"], "2026-09-24");
         assert_eq!(made["operations"], json!([]), "an administrator cannot withdraw it: {made}");
 
         let list = async |query: &str| {
-            let page = day.get(Role::PanelChair, &format!("/decisions{query}")).await.expect(200).json();
+            let page =
+                day.get(Role::PanelChair, &format!("/decisions{query}")).await.expect(200).json();
             page["items"].as_array().expect("items").iter().map(id).collect::<Vec<_>>()
         };
         assert_eq!(list("").await, [id(&made)]);
@@ -236,10 +342,22 @@ on_both_databases! {
         let mut body = booking(&child, &sittings[1].1, MATCH);
         body["continuesId"] = json!(item);
         let early = day.post(Role::PanelAdministrator, "/bookings", &body).await;
-        assert_eq!(early.faults(), [("/continuesId".to_owned(), "not_postponed".to_owned())], "{}", early.text);
-        let first = decide(&day, Role::PanelChair, &item, json!({ "outcome": "deferred" })).await.expect(201).json();
+        assert_eq!(
+            early.faults(),
+            [("/continuesId".to_owned(), "not_postponed".to_owned())],
+            "{}",
+            early.text
+        );
+        let first = decide(&day, Role::PanelChair, &item, json!({ "outcome": "deferred" }))
+            .await
+            .expect(201)
+            .json();
         let view = day.post(Role::PanelAdministrator, "/bookings", &body).await.expect(201).json();
-        assert_eq!((&view["papersComplete"], &view["booking"]["continuesId"]), (&json!(true), &json!(item)), "{view}");
+        assert_eq!(
+            (&view["papersComplete"], &view["booking"]["continuesId"]),
+            (&json!(true), &json!(item)),
+            "{view}"
+        );
         assert_eq!(view["papers"].as_array().map(Vec::len), Some(4));
         let next = id(&view["booking"]);
         drop(day);
@@ -253,20 +371,32 @@ on_both_databases! {
         let sittings = day.make_sittings("2026-03-01", "2026-03-31").await;
         let mut items = Vec::new();
         for reference in ["CH-1", "CH-2"] {
-            items.push(id(&book(&day, &booking(&case(&day, reference).await, &sittings[0].1, MATCH)).await));
+            items.push(id(&book(
+                &day,
+                &booking(&case(&day, reference).await, &sittings[0].1, MATCH),
+            )
+            .await));
         }
         submit(&day, &items[0], &["child_chronology"]).await;
-        let read = async |item: &str| day.get(Role::PanelAdministrator, &format!("/bookings/{item}")).await.expect(200).json();
+        let read = async |item: &str| {
+            day.get(Role::PanelAdministrator, &format!("/bookings/{item}")).await.expect(200).json()
+        };
         let paper = read(&items[0]).await["papers"][0].clone();
         let body = json!({ "reason": "It is about another child.", "rightBookingId": items[1] });
         let withdraw = async |body: &Value| {
-            let post = day.app.post(&day.path(&format!("/papers/{}/withdrawal", id(&paper)))).token(&day.token(Role::PanelAdministrator));
+            let post = day
+                .app
+                .post(&day.path(&format!("/papers/{}/withdrawal", id(&paper))))
+                .token(&day.token(Role::PanelAdministrator));
             post.if_match(paper["etag"].as_str().expect("a version")).json(body).send().await
         };
         let view = withdraw(&body).await.expect(200).json();
         assert_eq!(view["papers"], json!([]), "{view}");
         let other = read(&items[1]).await;
-        assert_eq!((&other["papers"][0]["document"], &other["papers"][0]["receivedAt"]), (&paper["document"], &paper["receivedAt"]));
+        assert_eq!(
+            (&other["papers"][0]["document"], &other["papers"][0]["receivedAt"]),
+            (&paper["document"], &paper["receivedAt"])
+        );
         assert_ne!(withdraw(&body).await.status, 200, "it is withdrawn once");
     }
-}
+);

@@ -17,7 +17,7 @@ async fn discharge(day: &Day) -> (String, String) {
     (case, format!("/bookings/{}", id(&booked)))
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn remote_advice_needs_a_reason_and_its_text_is_not_repeated(database: &TestDatabase) {
         let day = Day::at(database, "bradford", "2026-03-02T09:30:00Z").await;
         let (case, path) = discharge(&day).await;
@@ -25,20 +25,33 @@ on_both_databases! {
         let place = format!("{path}/legal-advice");
         let made = day.post(Role::LegalAdviser, &place, &advice).await.expect(201);
         assert!(!made.text.contains(SECRET), "{}", made.text);
-        assert!(codes(&made.json()["findings"]).contains(&"remote_without_exceptional_reason"), "{}", made.text);
+        assert!(
+            codes(&made.json()["findings"]).contains(&"remote_without_exceptional_reason"),
+            "{}",
+            made.text
+        );
 
         advice["exceptionalReason"] = "The lawyer was in court.".into();
         let made = day.post(Role::LegalAdviser, &place, &advice).await.expect(201);
-        assert!(!codes(&made.json()["findings"]).contains(&"remote_without_exceptional_reason"), "{}", made.text);
+        assert!(
+            !codes(&made.json()["findings"]).contains(&"remote_without_exceptional_reason"),
+            "{}",
+            made.text
+        );
 
-        let history = day.get(Role::HeadOfService, &format!("/cases/{case}/history?limit=200")).await.expect(200);
+        let history = day
+            .get(Role::HeadOfService, &format!("/cases/{case}/history?limit=200"))
+            .await
+            .expect(200);
         assert!(history.text.contains("recordLegalAdvice"));
         assert!(!history.text.contains(SECRET), "privileged text is in the history");
         let seen = day.get(Role::PanelAdministrator, &path).await.expect(200);
         assert!(!seen.text.contains(SECRET), "{}", seen.text);
     }
 
-    async fn privileged_advice_is_read_with_its_permission_and_each_read_is_audited(database: &TestDatabase) {
+    async fn privileged_advice_is_read_with_its_permission_and_each_read_is_audited(
+        database: &TestDatabase,
+    ) {
         let day = Day::at(database, "bradford", "2026-03-02T09:30:00Z").await;
         let (case, path) = discharge(&day).await;
         let place = format!("{path}/legal-advice");
@@ -57,14 +70,27 @@ on_both_databases! {
         for (name, said) in first.as_object().expect("members") {
             assert_eq!(shown[name], *said, "{name}: {page}");
         }
-        assert_eq!((&shown["caseId"], &shown["bookingId"]), (&json!(case), &json!(path.trim_start_matches("/bookings/"))));
-        assert_eq!((&page["items"][1]["kind"], &page["items"][1]["advice"]), (&json!("advice_at_meeting"), &json!(null)));
+        assert_eq!(
+            (&shown["caseId"], &shown["bookingId"]),
+            (&json!(case), &json!(path.trim_start_matches("/bookings/")))
+        );
+        assert_eq!(
+            (&page["items"][1]["kind"], &page["items"][1]["advice"]),
+            (&json!("advice_at_meeting"), &json!(null))
+        );
         assert_eq!(page["items"].as_array().map(Vec::len), Some(2));
 
-        let half = day.get(Role::LegalAdviser, &format!("{place}?limit=1")).await.expect(200).json();
-        let rest = format!("{place}?limit=1&cursor={}", half["nextCursor"].as_str().expect("a second page"));
+        let half =
+            day.get(Role::LegalAdviser, &format!("{place}?limit=1")).await.expect(200).json();
+        let rest = format!(
+            "{place}?limit=1&cursor={}",
+            half["nextCursor"].as_str().expect("a second page")
+        );
         let rest = day.get(Role::LegalAdviser, &rest).await.expect(200).json();
-        assert_eq!(([&half["items"][0], &rest["items"][0]], &rest["nextCursor"]), ([shown, &page["items"][1]], &json!(null)));
+        assert_eq!(
+            ([&half["items"][0], &rest["items"][0]], &rest["nextCursor"]),
+            ([shown, &page["items"][1]], &json!(null))
+        );
         assert_eq!(reads(&day, "listLegalAdvice", 4).await, [case.as_str(); 4]);
     }
 
@@ -75,8 +101,13 @@ on_both_databases! {
         let advice = json!({ "givenBy": "local_authority_lawyer", "kind": "advice_at_meeting", "advice": SECRET });
         day.post(Role::LegalAdviser, &place, &advice).await.expect(201);
         for role in [
-            Role::SocialWorker, Role::TeamManager, Role::IndependentReviewingOfficer, Role::PanelMember,
-            Role::PanelAdministrator, Role::IntegrationClient, Role::Auditor,
+            Role::SocialWorker,
+            Role::TeamManager,
+            Role::IndependentReviewingOfficer,
+            Role::PanelMember,
+            Role::PanelAdministrator,
+            Role::IntegrationClient,
+            Role::Auditor,
         ] {
             let refused = day.get(role, &place).await;
             refused.problem(403, "forbidden");
@@ -109,7 +140,9 @@ on_both_databases! {
         assert_eq!(refused.faults(), [("/givenOn".to_owned(), "in_the_future".to_owned())]);
 
         let reason = json!({ "reason": "No longer requested." });
-        day.change(Role::SocialWorker, &path, &format!("{path}/withdrawal"), &reason).await.expect(200);
+        day.change(Role::SocialWorker, &path, &format!("{path}/withdrawal"), &reason)
+            .await
+            .expect(200);
         day.post(Role::LegalAdviser, &place, &advice).await.problem(409, "conflict");
     }
-}
+);

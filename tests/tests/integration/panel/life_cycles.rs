@@ -113,15 +113,27 @@ fn decision() -> Value {
         "actions": [{ "action": "tell_the_child", "dueOn": "2026-04-01" }] })
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn a_booking_changes_only_as_its_table_says(database: &TestDatabase) {
         let panel = Panel::on(database).await;
-        let moves = [BookingMove::Withdraw, BookingMove::Defer, BookingMove::Adjourn, BookingMove::Relocate, BookingMove::Decide,
-            BookingMove::Reopen, BookingMove::Keep, BookingMove::Relocate, BookingMove::Decide];
+        let moves = [
+            BookingMove::Withdraw,
+            BookingMove::Defer,
+            BookingMove::Adjourn,
+            BookingMove::Relocate,
+            BookingMove::Decide,
+            BookingMove::Reopen,
+            BookingMove::Keep,
+            BookingMove::Relocate,
+            BookingMove::Decide,
+        ];
         let mut made = 0;
         for seed in 1..=4 {
             let path = format!("/bookings/{}", panel.book(&format!("CH-{seed}")).await);
-            let state = async || match panel.read(&path).await["booking"]["status"].as_str().expect("a status") {
+            let state = async || match panel.read(&path).await["booking"]["status"]
+                .as_str()
+                .expect("a status")
+            {
                 "listed" => BookingState::Listed,
                 "removed_from_list" => BookingState::RemovedFromList,
                 "deferred" => BookingState::Deferred,
@@ -135,15 +147,27 @@ on_both_databases! {
                     BookingMove::Withdraw => ("withdrawal", reason),
                     BookingMove::Defer => ("deferral", reason),
                     BookingMove::Adjourn => ("adjournment", reason),
-                    BookingMove::Relocate => ("relocation", json!({ "sittingId": panel.sitting, "reason": "There is room." })),
+                    BookingMove::Relocate => (
+                        "relocation",
+                        json!({ "sittingId": panel.sitting, "reason": "There is room." }),
+                    ),
                     BookingMove::Decide => ("decision", decision()),
-                    BookingMove::Keep => ("removal-override", json!({ "requestedBy": "team_manager", "decidedBy": "head_of_service",
-                        "reason": "The papers are on their way." })),
+                    BookingMove::Keep => (
+                        "removal-override",
+                        json!({ "requestedBy": "team_manager", "decidedBy": "head_of_service",
+                        "reason": "The papers are on their way." }),
+                    ),
                     _ => {
                         let decided = panel.read(&path).await["booking"]["decisionId"].clone();
                         let Some(decided) = decided.as_str() else { return 409 };
                         let decided = format!("/decisions/{decided}");
-                        return panel.send(&decided, (Method::POST, format!("{decided}/withdrawal")), &reason).await;
+                        return panel
+                            .send(
+                                &decided,
+                                (Method::POST, format!("{decided}/withdrawal")),
+                                &reason,
+                            )
+                            .await;
                     }
                 };
                 panel.send(&path, (Method::POST, format!("{path}/{what}")), &body).await
@@ -153,12 +177,26 @@ on_both_databases! {
         assert!(made >= 8, "only {made} moves were made");
     }
 
-    async fn decisions_actions_papers_and_minutes_change_only_as_their_tables_say(database: &TestDatabase) {
+    async fn decisions_actions_papers_and_minutes_change_only_as_their_tables_say(
+        database: &TestDatabase,
+    ) {
         let panel = Panel::on(database).await;
         let reason = json!({ "reason": "It was a mistake." });
         let path = format!("/decisions/{}", panel.decide().await);
-        let action = async || follow_ups(&panel.read(&path).await, "action").into_iter().find(|one| one["code"] == "tell_the_child").cloned().expect("the action");
-        let moves = [FollowUpMove::Edit, FollowUpMove::Complete, FollowUpMove::Reopen, FollowUpMove::Cancel, FollowUpMove::Complete];
+        let action = async || {
+            follow_ups(&panel.read(&path).await, "action")
+                .into_iter()
+                .find(|one| one["code"] == "tell_the_child")
+                .cloned()
+                .expect("the action")
+        };
+        let moves = [
+            FollowUpMove::Edit,
+            FollowUpMove::Complete,
+            FollowUpMove::Reopen,
+            FollowUpMove::Cancel,
+            FollowUpMove::Complete,
+        ];
         let state = async || match action().await["status"].as_str().expect("a status") {
             "open" | "overdue" => FollowUpState::Open,
             "cancelled" => FollowUpState::Cancelled,
@@ -168,10 +206,19 @@ on_both_databases! {
             let action = action().await;
             let (id, etag) = (text(&action["id"]), text(&action["etag"]));
             let (call, body) = match wanted {
-                FollowUpMove::Edit => ((Method::PATCH, format!("/follow-ups/{id}")), json!({ "remindOn": "2026-03-27" })),
-                FollowUpMove::Complete => ((Method::POST, format!("/actions/{id}/completion")), json!({})),
-                FollowUpMove::Cancel => ((Method::POST, format!("/follow-ups/{id}/cancellation")), reason.clone()),
-                FollowUpMove::Reopen => ((Method::POST, format!("/follow-ups/{id}/reopening")), reason.clone()),
+                FollowUpMove::Edit => (
+                    (Method::PATCH, format!("/follow-ups/{id}")),
+                    json!({ "remindOn": "2026-03-27" }),
+                ),
+                FollowUpMove::Complete => {
+                    ((Method::POST, format!("/actions/{id}/completion")), json!({}))
+                }
+                FollowUpMove::Cancel => {
+                    ((Method::POST, format!("/follow-ups/{id}/cancellation")), reason.clone())
+                }
+                FollowUpMove::Reopen => {
+                    ((Method::POST, format!("/follow-ups/{id}/reopening")), reason.clone())
+                }
             };
             panel.send_as(&etag, call, &body).await
         })
@@ -179,20 +226,39 @@ on_both_databases! {
         assert!(made >= 3, "only {made} moves were made");
 
         let minutes = json!({});
-        let minutes = panel.day.post(Role::PanelAdministrator, &format!("/sittings/{}/minutes", panel.sitting), &minutes).await.expect(201).json();
+        let minutes = panel
+            .day
+            .post(
+                Role::PanelAdministrator,
+                &format!("/sittings/{}/minutes", panel.sitting),
+                &minutes,
+            )
+            .await
+            .expect(201)
+            .json();
         let at = format!("/minutes/{}", text(&minutes["minutes"]["id"]));
-        let state = async || match panel.read(&at).await["minutes"]["status"].as_str().expect("a status") {
-            "draft" => MinutesState::Draft,
-            "approved" => MinutesState::Approved,
-            "distributed" => MinutesState::Distributed,
-            _ => MinutesState::Superseded,
-        };
+        let state =
+            async || match panel.read(&at).await["minutes"]["status"].as_str().expect("a status") {
+                "draft" => MinutesState::Draft,
+                "approved" => MinutesState::Approved,
+                "distributed" => MinutesState::Distributed,
+                _ => MinutesState::Superseded,
+            };
         let moves = [MinutesMove::Edit, MinutesMove::Distribute, MinutesMove::Approve];
         let made = walk(2, 10, &moves, state, async |wanted| {
             let (call, body) = match wanted {
-                MinutesMove::Edit => ((Method::PATCH, at.clone()), json!({ "closing": "The chair thanked everyone." })),
-                MinutesMove::Approve => ((Method::POST, format!("{at}/approval")), json!({ "onBehalfOf": "Rowan Ashdown" })),
-                _ => ((Method::POST, format!("{at}/distribution")), json!({ "sentTo": ["social_worker"] })),
+                MinutesMove::Edit => (
+                    (Method::PATCH, at.clone()),
+                    json!({ "closing": "The chair thanked everyone." }),
+                ),
+                MinutesMove::Approve => (
+                    (Method::POST, format!("{at}/approval")),
+                    json!({ "onBehalfOf": "Rowan Ashdown" }),
+                ),
+                _ => (
+                    (Method::POST, format!("{at}/distribution")),
+                    json!({ "sentTo": ["social_worker"] }),
+                ),
             };
             panel.send(&at, call, &body).await
         })
@@ -204,27 +270,36 @@ on_both_databases! {
             _ => DecisionState::InForce,
         };
         let item = text(&panel.read(&path).await["bookingId"]);
-        let made = walk(1, 5, &[DecisionMove::Withdraw, DecisionMove::Ratify], state, async |wanted| {
-            let (what, body) = match wanted {
-                DecisionMove::Withdraw => ("withdrawal", reason.clone()),
-                DecisionMove::Ratify => ("ratification", json!({ "bookingId": item, "decision": decision() })),
-            };
-            panel.send(&path, (Method::POST, format!("{path}/{what}")), &body).await
-        })
-        .await;
+        let made =
+            walk(1, 5, &[DecisionMove::Withdraw, DecisionMove::Ratify], state, async |wanted| {
+                let (what, body) = match wanted {
+                    DecisionMove::Withdraw => ("withdrawal", reason.clone()),
+                    DecisionMove::Ratify => {
+                        ("ratification", json!({ "bookingId": item, "decision": decision() }))
+                    }
+                };
+                panel.send(&path, (Method::POST, format!("{path}/{what}")), &body).await
+            })
+            .await;
         assert_eq!(made, 1);
 
         let item = format!("/bookings/{item}");
         let paper = json!({ "document": "long_term_fostering_matching_report", "submittedBy": "social_worker" });
-        let view = panel.day.post(Role::PanelAdministrator, &format!("{item}/papers"), &paper).await.expect(201).json();
+        let view = panel
+            .day
+            .post(Role::PanelAdministrator, &format!("{item}/papers"), &paper)
+            .await
+            .expect(201)
+            .json();
         let paper = text(&view["papers"][0]["id"]);
-        let state = async || match panel.read(&item).await["papers"].as_array().expect("papers").len() {
-            0 => PaperState::Withdrawn,
-            _ => PaperState::Received,
-        };
+        let state =
+            async || match panel.read(&item).await["papers"].as_array().expect("papers").len() {
+                0 => PaperState::Withdrawn,
+                _ => PaperState::Received,
+            };
         let call = async |_| {
             panel.send_as("*", (Method::POST, format!("/papers/{paper}/withdrawal")), &reason).await
         };
         assert_eq!(walk(1, 3, &[PaperMove::Withdraw], state, call).await, 1);
     }
-}
+);

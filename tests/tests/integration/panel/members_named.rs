@@ -14,7 +14,7 @@ fn named(answer: &Answered, pointer: &str, code: &str) {
     assert!(answer.faults().contains(&(pointer, code)), "{}", answer.text);
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn an_end_time_before_the_start_time_is_reported(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let mut body = json!({ "heldOn": "2026-03-26", "startTime": "16:00", "endTime": "10:00", "reason": "Urgent." });
@@ -23,7 +23,10 @@ on_both_databases! {
         body["endTime"] = "17:00".into();
         let made = day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
         let sitting = id(&made["made"][0]);
-        let patch = day.app.patch(&day.path(&format!("/sittings/{sitting}"))).token(&day.token(Role::PanelAdministrator));
+        let patch = day
+            .app
+            .patch(&day.path(&format!("/sittings/{sitting}")))
+            .token(&day.token(Role::PanelAdministrator));
         let wrong = patch.if_match("*").merge_patch(&json!({ "startTime": "18:00" })).send().await;
         named(&wrong, "/endTime", "out_of_order");
         let case = case(&day, "CH-1").await;
@@ -50,8 +53,16 @@ on_both_databases! {
         let action = follow_ups(&made, "action")[0].clone();
         let listed = day.get(Role::PanelAdministrator, "/actions?limit=1").await.expect(200).json();
         assert_eq!(listed["items"][0]["etag"], action["etag"]);
-        let done = day.app.post(&day.path(&format!("/actions/{}/completion", id(&action)))).token(&day.token(Role::SocialWorker));
-        let done = done.if_match(action["etag"].as_str().expect("a version")).json(&json!({})).send().await.expect(200);
+        let done = day
+            .app
+            .post(&day.path(&format!("/actions/{}/completion", id(&action))))
+            .token(&day.token(Role::SocialWorker));
+        let done = done
+            .if_match(action["etag"].as_str().expect("a version"))
+            .json(&json!({}))
+            .send()
+            .await
+            .expect(200);
         assert_eq!(done.json()["etag"], "\"v2\"");
     }
 
@@ -74,21 +85,37 @@ on_both_databases! {
             "caseId": case, "requestType": "permanent_fostering_match", "decidedBy": "head_of_service",
             "outcome": "ratified", "rationale": "A good match."
         });
-        let wrong = day.post(Role::PanelChair, "/urgent-decisions", &body).await.problem(422, "rule_refused");
+        let wrong = day
+            .post(Role::PanelChair, "/urgent-decisions", &body)
+            .await
+            .problem(422, "rule_refused");
         let errors = wrong["errors"].as_array().expect("errors");
-        let unknown = errors.iter().find(|error| error["code"] == "carers_not_approved_long_term").expect("a refusal");
+        let unknown = errors
+            .iter()
+            .find(|error| error["code"] == "carers_not_approved_long_term")
+            .expect("a refusal");
         let message = unknown["message"].as_str().unwrap_or_default();
         assert!(message.ends_with("Missing facts: carersApprovedLongTerm."), "{message}");
     }
 
-    async fn either_of_two_alternative_papers_completes_the_checklist_entry(database: &TestDatabase) {
+    async fn either_of_two_alternative_papers_completes_the_checklist_entry(
+        database: &TestDatabase,
+    ) {
         let day = Day::at(database, "dudley", "2026-03-02T09:30:00Z").await;
         let case = case(&day, "CH-1").await;
-        let period = json!({ "panel": "early_permanence_panel", "from": "2026-03-16", "to": "2026-03-31" });
-        let made = day.post(Role::PanelAdministrator, "/sittings", &period).await.expect(201).json();
-        let item = id(&book(&day, &booking(&case, &id(&made["made"][0]), "early_permanence_consideration")).await);
+        let period =
+            json!({ "panel": "early_permanence_panel", "from": "2026-03-16", "to": "2026-03-31" });
+        let made =
+            day.post(Role::PanelAdministrator, "/sittings", &period).await.expect(201).json();
+        let item = id(&book(
+            &day,
+            &booking(&case, &id(&made["made"][0]), "early_permanence_consideration"),
+        )
+        .await);
         let papers = format!("/bookings/{item}/papers");
-        let view = day.post(Role::SocialWorker, &papers, &json!({ "document": "placement_referral_form" })).await;
+        let view = day
+            .post(Role::SocialWorker, &papers, &json!({ "document": "placement_referral_form" }))
+            .await;
         let view = view.expect(201).json();
         let either = "legal_gateway_referral|placement_referral_form";
         let entries: Vec<(&Value, &Value)> = view["checklist"]
@@ -98,10 +125,13 @@ on_both_databases! {
             .map(|entry| (&entry["document"], &entry["status"]))
             .collect();
         assert!(entries.contains(&(&json!(either), &json!("received"))), "{view}");
-        assert!(!entries.iter().any(|(document, _)| **document == "placement_referral_form"), "{view}");
+        assert!(
+            !entries.iter().any(|(document, _)| **document == "placement_referral_form"),
+            "{view}"
+        );
         assert_eq!(view["papersComplete"], true);
     }
-}
+);
 
 /// Books a match into Derby's sitting of 25 March. Returns the server, the sitting and the item.
 async fn listed(database: &crate::databases::TestDatabase) -> (Day, String, String) {

@@ -76,11 +76,16 @@ fn minutes(made: &Value) -> Value {
     found.expect("minutes").clone()
 }
 
-on_both_databases! {
-    async fn derbys_minutes_are_distributed_only_after_the_chair_approved_them(database: &TestDatabase) {
+on_both_databases!(
+    async fn derbys_minutes_are_distributed_only_after_the_chair_approved_them(
+        database: &TestDatabase,
+    ) {
         let (day, made) = decided(database, decisions()[0].clone()).await;
         let copies = follow_ups(&made, "distribution")[0].clone();
-        let (send, sent) = (format!("/distribution/{}/completion", id(&copies)), json!({ "sentTo": ["social_worker"] }));
+        let (send, sent) = (
+            format!("/distribution/{}/completion", id(&copies)),
+            json!({ "sentTo": ["social_worker"] }),
+        );
         let early = act(&day, &send, &copies, &sent).await;
         refused(&early, "distribution_before_approval", "DER-DISTRIBUTION-01");
         assert_eq!(early.faults()[0].0, "/completedOn", "{}", early.text);
@@ -89,9 +94,17 @@ on_both_databases! {
         let approve = format!("/records/{}/approval", id(&minutes));
         for (on, code) in [("2026-03-28", "in_the_future"), ("2026-03-24", "out_of_order")] {
             let wrong = act(&day, &approve, &minutes, &json!({ "approvedOn": on })).await;
-            assert_eq!(wrong.faults(), [("/approvedOn".to_owned(), code.to_owned())], "{}", wrong.text);
+            assert_eq!(
+                wrong.faults(),
+                [("/approvedOn".to_owned(), code.to_owned())],
+                "{}",
+                wrong.text
+            );
         }
-        let approved = act(&day, &approve, &minutes, &json!({ "approvedOn": "2026-03-26" })).await.expect(200).json();
+        let approved = act(&day, &approve, &minutes, &json!({ "approvedOn": "2026-03-26" }))
+            .await
+            .expect(200)
+            .json();
         assert_eq!(approved["details"]["approvedByChairOn"], "2026-03-26", "{approved}");
         assert_eq!(approved["status"], "open");
         act(&day, &approve, &approved, &json!({})).await.problem(409, "conflict");
@@ -108,14 +121,23 @@ on_both_databases! {
         let none = day.get(Role::PanelAdministrator, files).await.expect(200).json();
         assert_eq!(none["items"], json!([]));
         let minutes = minutes(&made);
-        act(&day, &format!("/records/{}/approval", id(&minutes)), &minutes, &json!({})).await.expect(200);
+        act(&day, &format!("/records/{}/approval", id(&minutes)), &minutes, &json!({}))
+            .await
+            .expect(200);
         let found = day.get(Role::PanelAdministrator, files).await.expect(200).json();
         assert_eq!(codes(&found["items"]), ["add_minutes_to_child_file"], "{found}");
         let record = &found["items"][0];
         assert_eq!((&record["status"], &record["decisionId"]), (&json!("open"), &made["id"]));
         assert_eq!(record["clauses"], json!(["SOM-RECORD-01"]));
         assert_eq!(record["responsibleRole"], "panel_administrator");
-        act(&day, &format!("/records/{}/completion", id(record)), record, &json!({ "reference": "LCS-7" })).await.expect(200);
+        act(
+            &day,
+            &format!("/records/{}/completion", id(record)),
+            record,
+            &json!({ "reference": "LCS-7" }),
+        )
+        .await
+        .expect(200);
     }
 
     async fn every_follow_up_can_be_completed_after_the_approval(database: &TestDatabase) {
@@ -124,17 +146,30 @@ on_both_databases! {
             let (day, made) = decided(database, decision).await;
             for one in follow_ups(&made, "record") {
                 if one["code"] == "minutes" {
-                    act(&day, &format!("/records/{}/approval", id(one)), one, &json!({})).await.expect(200);
+                    act(&day, &format!("/records/{}/approval", id(one)), one, &json!({}))
+                        .await
+                        .expect(200);
                 }
             }
-            let read = day.get(Role::PanelChair, &format!("/decisions/{}", id(&made))).await.expect(200).json();
-            for (kind, place) in [("action", "actions"), ("record", "records"), ("distribution", "distribution")] {
+            let read = day
+                .get(Role::PanelChair, &format!("/decisions/{}", id(&made)))
+                .await
+                .expect(200)
+                .json();
+            for (kind, place) in
+                [("action", "actions"), ("record", "records"), ("distribution", "distribution")]
+            {
                 for one in follow_ups(&read, kind) {
-                    let body = if kind == "distribution" { json!({ "sentTo": ["social_worker"] }) } else { json!({}) };
-                    let done = act(&day, &format!("/{place}/{}/completion", id(one)), one, &body).await;
+                    let body = if kind == "distribution" {
+                        json!({ "sentTo": ["social_worker"] })
+                    } else {
+                        json!({})
+                    };
+                    let done =
+                        act(&day, &format!("/{place}/{}/completion", id(one)), one, &body).await;
                     assert_eq!(done.status, 200, "{council} {one}: {}", done.text);
                 }
             }
         }
     }
-}
+);

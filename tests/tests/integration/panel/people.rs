@@ -18,7 +18,7 @@ async fn change(day: &Day, one: &Value, path: &str, body: &Value) -> Answered {
     }
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn an_action_is_given_to_a_person_who_finds_it(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let person = json!({ "reference": "test-social_worker", "name": "Rowan Ashdown", "kind": "staff", "roles": ["social_worker"], "team": "north" });
@@ -26,7 +26,12 @@ on_both_databases! {
         day.post(Role::PanelAdministrator, "/people", &person).await.problem(409, "already_exists");
         let wrong = json!({ "name": "Nobody", "kind": "staff", "roles": ["caretaker"] });
         let wrong = day.post(Role::PanelAdministrator, "/people", &wrong).await;
-        assert_eq!(wrong.faults(), [("/roles/0".to_owned(), "unknown_code".to_owned())], "{}", wrong.text);
+        assert_eq!(
+            wrong.faults(),
+            [("/roles/0".to_owned(), "unknown_code".to_owned())],
+            "{}",
+            wrong.text
+        );
 
         let child = case(&day, "CH-1").await;
         let body = json!({ "caseId": child, "requestType": "special_guardianship_support", "decidedBy": "head_of_service",
@@ -39,12 +44,18 @@ on_both_databases! {
         let before = mine(Role::SocialWorker).await;
         let page = day.get(Role::PanelAdministrator, "/tasks?limit=200").await.expect(200).json();
         let all = page["items"].as_array().expect("tasks");
-        let is_free = |task: &&Value| task["followUp"]["kind"] == "action" && task["followUp"]["responsibleRole"] != "social_worker"
-            && task["followUp"]["code"] != "ratify_urgent_decision";
+        let is_free = |task: &&Value| {
+            task["followUp"]["kind"] == "action"
+                && task["followUp"]["responsibleRole"] != "social_worker"
+                && task["followUp"]["code"] != "ratify_urgent_decision"
+        };
         let task = all.iter().find(is_free).expect("an action of another role")["followUp"].clone();
         let given = json!({ "assigneeRef": "test-social_worker", "remindOn": "2026-03-04" });
         let task = change(&day, &task, "", &given).await.expect(200).json();
-        assert_eq!((&task["assigneeId"], &task["assigneeName"]), (&made["id"], &json!("Rowan Ashdown")));
+        assert_eq!(
+            (&task["assigneeId"], &task["assigneeName"]),
+            (&made["id"], &json!("Rowan Ashdown"))
+        );
         let now = mine(Role::SocialWorker).await;
         assert_eq!(now.len(), before.len() + 1);
         assert!(now.iter().any(|one| one["followUp"]["id"] == task["id"]));
@@ -56,19 +67,34 @@ on_both_databases! {
 
         let later = Day::at(database, "derby", "2026-03-04T09:30:00Z").await;
         let notices = async || {
-            let page = later.get(Role::PanelAdministrator, "/notices?limit=200").await.expect(200).json();
+            let page =
+                later.get(Role::PanelAdministrator, "/notices?limit=200").await.expect(200).json();
             page["items"].as_array().expect("notices").clone()
         };
-        let reminders = |all: &[Value]| all.iter().filter(|one| one["code"] == "follow_up_reminder").count();
+        let reminders =
+            |all: &[Value]| all.iter().filter(|one| one["code"] == "follow_up_reminder").count();
         assert_eq!((reminders(&notices().await), reminders(&notices().await)), (1, 1), "once");
         let why = json!({ "to": "head_of_service", "reason": "The team has no one for it." });
         let task = change(&later, &task, "/escalation", &why).await.expect(200).json();
         assert_eq!(task["details"]["escalations"][0]["to"], "head_of_service");
-        assert!(notices().await.iter().any(|one| one["code"] == "escalated" && one["responsibleRole"] == "head_of_service"));
-        let gone = change(&later, &task, "/cancellation", &json!({ "reason": "No longer needed." })).await.expect(200).json();
+        assert!(
+            notices().await.iter().any(
+                |one| one["code"] == "escalated" && one["responsibleRole"] == "head_of_service"
+            )
+        );
+        let gone =
+            change(&later, &task, "/cancellation", &json!({ "reason": "No longer needed." }))
+                .await
+                .expect(200)
+                .json();
         assert_eq!(gone["status"], "cancelled");
-        assert!(!notices().await.iter().any(|one| one["status"] == "open" && one["details"]["followUpId"] == task["id"]));
+        assert!(
+            !notices()
+                .await
+                .iter()
+                .any(|one| one["status"] == "open" && one["details"]["followUpId"] == task["id"])
+        );
         let wrong = change(&later, &gone, "/escalation", &why).await;
         wrong.problem(409, "conflict");
     }
-}
+);

@@ -14,7 +14,7 @@ fn number(said: &str, what: &str) -> u32 {
     digits.parse().expect("a number")
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn concurrent_bookings_of_one_slot_create_one_booking(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let sittings = day.make_sittings("2026-03-01", "2026-03-31").await;
@@ -48,7 +48,8 @@ on_both_databases! {
         }
         drop(first);
         // Reminders are due from 11 March. On 19 March items with missing papers are removed from the list.
-        for (as_of, what) in [("2026-03-11", " notices"), ("2026-03-19", " removed from the list")] {
+        for (as_of, what) in [("2026-03-11", " notices"), ("2026-03-19", " removed from the list")]
+        {
             let now = format!("{as_of}T07:00:00Z");
             let (one, other) = tokio::join!(
                 run_jobs(database, "derby", &now, as_of),
@@ -70,4 +71,4 @@ on_both_databases! {
         let items = page["items"].as_array().expect("events");
         assert_eq!(items.iter().filter(removed).count(), 5, "{page}");
     }
-}
+);

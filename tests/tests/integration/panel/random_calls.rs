@@ -164,7 +164,7 @@ async fn slots(day: &Day, sitting: &str) -> BTreeMap<String, String> {
     items.iter().filter_map(decided).collect()
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn no_slot_is_given_twice_and_no_decision_is_lost(database: &TestDatabase) {
         let one = Day::at(database, "bradford", NOW).await;
         let other = match database.is_postgres() {
@@ -185,12 +185,21 @@ on_both_databases! {
         }
         assert_eq!(decided, *known.decided.lock().expect("decisions"));
         for decision in decided.values() {
-            let view = one.get(Role::PanelChair, &format!("/decisions/{decision}")).await.expect(200).json();
+            let view = one
+                .get(Role::PanelChair, &format!("/decisions/{decision}"))
+                .await
+                .expect(200)
+                .json();
             assert_eq!(view["status"], "in_force");
         }
         let calls = known.calls.lock().expect("calls").clone();
-        for (what, status) in [("book", 201), ("book", 409), ("move", 200), ("withdraw", 200), ("decide", 201)] {
-            assert!(known.count_of(what, status) > 0, "no {what} had the status {status}: {calls:?}");
+        for (what, status) in
+            [("book", 201), ("book", 409), ("move", 200), ("withdraw", 200), ("decide", 201)]
+        {
+            assert!(
+                known.count_of(what, status) > 0,
+                "no {what} had the status {status}: {calls:?}"
+            );
         }
         let chain = one.get(Role::Auditor, "/audit-chain").await.expect(200).json();
         assert_eq!(chain["intact"], true, "{chain}");
@@ -198,7 +207,11 @@ on_both_databases! {
             // A connection reports its counts at the latest when it closes.
             drop((one, other));
             let count = "SELECT deadlocks::text AS line FROM pg_stat_database WHERE datname = current_database()";
-            assert_eq!(database.lines(count).await, ["0"], "each deadlock holds up a sitting for a second");
+            assert_eq!(
+                database.lines(count).await,
+                ["0"],
+                "each deadlock holds up a sitting for a second"
+            );
         }
     }
-}
+);

@@ -55,38 +55,78 @@ fn figure(report: &Value, code: &str) -> Value {
 
 const PERIOD: &str = "periodFrom=2026-03-01&periodTo=2026-03-31";
 
-on_both_databases! {
+on_both_databases!(
     async fn the_activity_of_a_panel_is_counted(database: &TestDatabase) {
         let day = decided(database).await;
         let path = format!("/reports/panel_activity?{PERIOD}");
-        let report = day.get(Role::HeadOfService, &format!("{path}&children=true")).await.expect(200).json();
+        let report =
+            day.get(Role::HeadOfService, &format!("{path}&children=true")).await.expect(200).json();
         let count = |code: &str| figure(&report, code)["count"].clone();
-        for (code, wanted) in [("sittings_held", 1), ("bookings_decided", 7), ("outcome_approved", 6), ("outcome_rejected", 1),
-            ("request_permanent_fostering_match", 7), ("children_began", 0), ("children_moved", 1), ("children_at_end", 7)]
-        {
+        for (code, wanted) in [
+            ("sittings_held", 1),
+            ("bookings_decided", 7),
+            ("outcome_approved", 6),
+            ("outcome_rejected", 1),
+            ("request_permanent_fostering_match", 7),
+            ("children_began", 0),
+            ("children_moved", 1),
+            ("children_at_end", 7),
+        ] {
             assert_eq!(count(code), wanted, "{code}: {report}");
         }
         let turned_down = figure(&report, "outcome_rejected");
         assert_eq!(turned_down["children"][0]["child"]["reference"], "CH-1");
-        let other = day.get(Role::HeadOfService, "/reports/panel_activity?periodFrom=2026-01-01&periodTo=2026-02-28").await.expect(200).json();
+        let other = day
+            .get(
+                Role::HeadOfService,
+                "/reports/panel_activity?periodFrom=2026-01-01&periodTo=2026-02-28",
+            )
+            .await
+            .expect(200)
+            .json();
         assert_eq!(figure(&other, "bookings_decided")["count"], 0);
-        let year = day.get(Role::HeadOfService, "/reports/panel_activity?periodFrom=2025-04-01&periodTo=2026-03-31").await.expect(200).json();
+        let year = day
+            .get(
+                Role::HeadOfService,
+                "/reports/panel_activity?periodFrom=2025-04-01&periodTo=2026-03-31",
+            )
+            .await
+            .expect(200)
+            .json();
         assert_eq!(figure(&year, "children_began")["count"], 7);
 
-        let analyst = day.get(Role::PerformanceAnalyst, &format!("{path}&children=true")).await.expect(200);
+        let analyst =
+            day.get(Role::PerformanceAnalyst, &format!("{path}&children=true")).await.expect(200);
         let seen = analyst.json();
-        assert_eq!((&figure(&seen, "outcome_rejected")["count"], &figure(&seen, "outcome_approved")["count"]), (&Value::Null, &Value::Null),
-            "the larger number would give the small one away");
+        assert_eq!(
+            (
+                &figure(&seen, "outcome_rejected")["count"],
+                &figure(&seen, "outcome_approved")["count"]
+            ),
+            (&Value::Null, &Value::Null),
+            "the larger number would give the small one away"
+        );
         assert_eq!(figure(&seen, "bookings_decided")["count"], 7);
         assert_eq!(figure(&seen, "sittings_held")["count"], 1, "sittings are not children");
         assert!(!analyst.text.contains("CH-"), "{}", analyst.text);
 
-        let table = day.get(Role::PerformanceAnalyst, &format!("/reports/panel_activity/table?{PERIOD}")).await.expect(200);
+        let table = day
+            .get(Role::PerformanceAnalyst, &format!("/reports/panel_activity/table?{PERIOD}"))
+            .await
+            .expect(200);
         assert!(table.header("content-type").starts_with("text/csv"));
         assert!(table.text.contains("Cases on the agenda,Decided,7,"), "{}", table.text);
-        let page = day.get(Role::PerformanceAnalyst, &format!("/reports/panel_activity/page?{PERIOD}")).await.expect(200);
-        assert!(page.text.contains("1 March 2026 to 31 March 2026") && !page.text.contains("CH-"), "{}", page.text);
-        let wrong = day.get(Role::HeadOfService, "/reports/panel_activity?periodTo=2026-04-02").await;
+        let page = day
+            .get(Role::PerformanceAnalyst, &format!("/reports/panel_activity/page?{PERIOD}"))
+            .await
+            .expect(200);
+        assert!(
+            page.text.contains("1 March 2026 to 31 March 2026") && !page.text.contains("CH-"),
+            "{}",
+            page.text
+        );
+        let wrong =
+            day.get(Role::HeadOfService, "/reports/panel_activity?periodTo=2026-04-02").await;
         wrong.problem(400, "bad_query");
         assert_eq!(wrong.faults(), [("/periodTo".to_owned(), "in_the_future".to_owned())]);
         day.get(Role::HeadOfService, "/reports/no_such_report").await.problem(404, "not_found");
@@ -96,23 +136,42 @@ on_both_databases! {
     async fn the_reports_of_a_policy_are_calculated_by_its_rules(database: &TestDatabase) {
         let day = decided(database).await;
         let get = async |report: &str, period: &str| {
-            day.get(Role::HeadOfService, &format!("/reports/{report}?{period}&children=true")).await.expect(200).json()
+            day.get(Role::HeadOfService, &format!("/reports/{report}?{period}&children=true"))
+                .await
+                .expect(200)
+                .json()
         };
         let annual = get("annual_panel_report", "periodFrom=2025-04-01&periodTo=2026-03-31").await;
         let agreed = figure(&annual, "agreed.permanent_fostering_match");
-        assert_eq!((&agreed["count"], agreed["children"].as_array().map(Vec::len)), (&json!(6), Some(6)), "{annual}");
+        assert_eq!(
+            (&agreed["count"], agreed["children"].as_array().map(Vec::len)),
+            (&json!(6), Some(6)),
+            "{annual}"
+        );
         assert_eq!(annual["clauses"], json!(["DER-REPORT-01", "DER-REPORT-02"]));
         let monthly = get("decision_indicator", PERIOD).await;
         let with = figure(&monthly, "withDecision");
-        assert_eq!((&with["count"], &with["label"]), (&json!(6), &json!("Children in long-term care who have a permanence decision")));
+        assert_eq!(
+            (&with["count"], &with["label"]),
+            (&json!(6), &json!("Children in long-term care who have a permanence decision"))
+        );
         let without = figure(&monthly, "withoutDecision");
-        assert_eq!((&without["count"], &without["children"][0]["child"]["reference"]), (&json!(1), &json!("CH-1")), "{monthly}");
-        let undecided = get("undecided_children", "periodFrom=2025-10-01&periodTo=2026-03-31").await;
+        assert_eq!(
+            (&without["count"], &without["children"][0]["child"]["reference"]),
+            (&json!(1), &json!("CH-1")),
+            "{monthly}"
+        );
+        let undecided =
+            get("undecided_children", "periodFrom=2025-10-01&periodTo=2026-03-31").await;
         assert_eq!(figure(&undecided, "count")["count"], 1);
         assert_eq!(undecided["findings"][0]["code"], "rationale_missing", "{undecided}");
         let moves = get("stability_indicator", PERIOD).await;
         let moved = figure(&moves, "movesInMonth");
-        assert_eq!((&moved["count"], &moved["children"][0]["child"]["reference"]), (&json!(1), &json!("CH-7")), "{moves}");
+        assert_eq!(
+            (&moved["count"], &moved["children"][0]["child"]["reference"]),
+            (&json!(1), &json!("CH-7")),
+            "{moves}"
+        );
     }
 
     async fn every_report_of_every_council_can_be_calculated(database: &TestDatabase) {
@@ -122,10 +181,15 @@ on_both_databases! {
             let all = day.get(Role::HeadOfService, "/reports?limit=200").await.expect(200).json();
             for report in all["items"].as_array().expect("reports") {
                 let path = format!("/reports/{}", report["code"].as_str().expect("a code"));
-                let said = day.get(Role::HeadOfService, &format!("{path}?periodFrom=2026-01-01&periodTo=2026-03-31")).await;
+                let said = day
+                    .get(
+                        Role::HeadOfService,
+                        &format!("{path}?periodFrom=2026-01-01&periodTo=2026-03-31"),
+                    )
+                    .await;
                 assert_eq!(said.status, 200, "{council} {path}: {}", said.text);
                 day.get(Role::HeadOfService, &format!("{path}/page")).await.expect(200);
             }
         }
     }
-}
+);

@@ -7,7 +7,7 @@ use super::{book, booking, case, id};
 use crate::on_both_databases;
 use crate::panel_journey::Day;
 
-on_both_databases! {
+on_both_databases!(
     async fn a_restricted_case_is_hidden_unless_granted(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let sittings = day.make_sittings("2026-03-01", "2026-03-31").await;
@@ -19,52 +19,108 @@ on_both_databases! {
         let etag = day.get(Role::HeadOfService, &restriction).await.expect(200).etag().to_owned();
         let set = async |role, etag: &str, restricted: bool| {
             let body = json!({ "restricted": restricted, "reason": "The child's aunt works for the council." });
-            day.app.put(&day.path(&restriction)).token(&day.token(role)).if_match(etag).json(&body).send().await
+            day.app
+                .put(&day.path(&restriction))
+                .token(&day.token(role))
+                .if_match(etag)
+                .json(&body)
+                .send()
+                .await
         };
         set(Role::PanelAdministrator, &etag, true).await.problem(403, "forbidden");
         let now = set(Role::HeadOfService, &etag, true).await.expect(200);
-        assert_eq!(now.json()["access"][0]["person"], "test-social_worker", "who works with the child keeps access");
+        assert_eq!(
+            now.json()["access"][0]["person"],
+            "test-social_worker",
+            "who works with the child keeps access"
+        );
 
         let agenda = format!("/sittings/{}/agenda", sittings[0].1);
         for role in [Role::PanelAdministrator, Role::HeadOfService, Role::PanelChair] {
             day.get(role, &format!("/bookings/{item}")).await.problem(404, "not_found");
-            for list in ["/bookings?limit=200", "/tasks?limit=200", "/notices?limit=200", "/decisions", &agenda] {
+            for list in [
+                "/bookings?limit=200",
+                "/tasks?limit=200",
+                "/notices?limit=200",
+                "/decisions",
+                &agenda,
+            ] {
                 let text = day.get(role, list).await.expect(200).text;
                 assert!(!text.contains(&child) && !text.contains("CH-1"), "{list}: {text}");
             }
         }
         day.get(Role::PanelAdministrator, &path).await.problem(404, "not_found");
-        let page = day.get(Role::PanelAdministrator, &format!("{agenda}/page")).await.expect(200).text;
+        let page =
+            day.get(Role::PanelAdministrator, &format!("{agenda}/page")).await.expect(200).text;
         assert!(!page.contains("CH-1"), "{page}");
         assert!(day.get(Role::SocialWorker, &path).await.expect(200).json()["restricted"] == true);
 
-        let grant = json!({ "person": "test-panel_administrator", "reason": "Prepares the sitting." });
-        day.post(Role::PanelAdministrator, &format!("{path}/access"), &grant).await.problem(403, "forbidden");
-        let access = day.post(Role::HeadOfService, &format!("{path}/access"), &grant).await.expect(201).json();
+        let grant =
+            json!({ "person": "test-panel_administrator", "reason": "Prepares the sitting." });
+        day.post(Role::PanelAdministrator, &format!("{path}/access"), &grant)
+            .await
+            .problem(403, "forbidden");
+        let access = day
+            .post(Role::HeadOfService, &format!("{path}/access"), &grant)
+            .await
+            .expect(201)
+            .json();
         day.get(Role::PanelAdministrator, &path).await.expect(200);
         assert!(day.get(Role::PanelAdministrator, &agenda).await.expect(200).text.contains("CH-1"));
-        let revoke = day.app.post(&day.path(&format!("/case-access/{}/revocation", id(&access)))).token(&day.token(Role::HeadOfService));
-        revoke.if_match(access["etag"].as_str().unwrap()).json(&json!({ "reason": "It is over." })).send().await.expect(200);
+        let revoke = day
+            .app
+            .post(&day.path(&format!("/case-access/{}/revocation", id(&access))))
+            .token(&day.token(Role::HeadOfService));
+        revoke
+            .if_match(access["etag"].as_str().unwrap())
+            .json(&json!({ "reason": "It is over." }))
+            .send()
+            .await
+            .expect(200);
         day.get(Role::PanelAdministrator, &path).await.problem(404, "not_found");
 
         let need = json!({ "reference": "CH-1", "reason": "The child is missing tonight." });
-        let taken = day.post(Role::PanelAdministrator, "/emergency-access", &need).await.expect(201).json();
-        assert_eq!((&taken["emergency"], &taken["untilAt"]), (&json!(true), &json!("2026-03-03T09:30:00Z")));
+        let taken =
+            day.post(Role::PanelAdministrator, "/emergency-access", &need).await.expect(201).json();
+        assert_eq!(
+            (&taken["emergency"], &taken["untilAt"]),
+            (&json!(true), &json!("2026-03-03T09:30:00Z"))
+        );
         day.get(Role::PanelAdministrator, &path).await.expect(200);
-        day.post(Role::PanelAdministrator, "/emergency-access", &need).await.problem(409, "conflict");
+        day.post(Role::PanelAdministrator, "/emergency-access", &need)
+            .await
+            .problem(409, "conflict");
         let nobody = json!({ "reference": "CH-9", "reason": "A guess." });
-        day.post(Role::PanelAdministrator, "/emergency-access", &nobody).await.problem(404, "not_found");
-        let logged = day.get(Role::Auditor, "/audit-events?operation=takeEmergencyAccess").await.expect(200).json();
-        assert_eq!((&logged["items"][0]["caseId"], &logged["items"][0]["actor"]), (&json!(child), &json!("test-panel_administrator")));
-        let list = day.get(Role::HeadOfService, "/case-access?emergency=true").await.expect(200).json();
-        assert_eq!((list["items"].as_array().map(Vec::len), &list["items"][0]["reason"]), (Some(1), &need["reason"]));
+        day.post(Role::PanelAdministrator, "/emergency-access", &nobody)
+            .await
+            .problem(404, "not_found");
+        let logged = day
+            .get(Role::Auditor, "/audit-events?operation=takeEmergencyAccess")
+            .await
+            .expect(200)
+            .json();
+        assert_eq!(
+            (&logged["items"][0]["caseId"], &logged["items"][0]["actor"]),
+            (&json!(child), &json!("test-panel_administrator"))
+        );
+        let list =
+            day.get(Role::HeadOfService, "/case-access?emergency=true").await.expect(200).json();
+        assert_eq!(
+            (list["items"].as_array().map(Vec::len), &list["items"][0]["reason"]),
+            (Some(1), &need["reason"])
+        );
         drop(day);
         let later = Day::at(database, "derby", "2026-03-03T09:31:00Z").await;
         later.get(Role::PanelAdministrator, &path).await.problem(404, "not_found");
         let etag = later.get(Role::HeadOfService, &restriction).await.expect(200).etag().to_owned();
-        let open = later.app.put(&later.path(&restriction)).token(&later.token(Role::HeadOfService));
-        let open = open.if_match(&etag).json(&json!({ "restricted": false, "reason": "She has left." })).send().await;
+        let open =
+            later.app.put(&later.path(&restriction)).token(&later.token(Role::HeadOfService));
+        let open = open
+            .if_match(&etag)
+            .json(&json!({ "restricted": false, "reason": "She has left." }))
+            .send()
+            .await;
         assert_eq!(open.expect(200).json()["restricted"], Value::Bool(false));
         later.get(Role::PanelAdministrator, &path).await.expect(200);
     }
-}
+);

@@ -7,7 +7,7 @@ use super::case;
 use crate::on_both_databases;
 use crate::panel_journey::Day;
 
-on_both_databases! {
+on_both_databases!(
     async fn open_work_of_all_kinds_is_one_list(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let child = case(&day, "T-1").await;
@@ -19,9 +19,11 @@ on_both_databases! {
             page["items"].as_array().unwrap().clone()
         };
         let all = list(Role::HeadOfService, "").await;
-        let kinds: std::collections::BTreeSet<&str> = all.iter().filter_map(|it| it["followUp"]["kind"].as_str()).collect();
+        let kinds: std::collections::BTreeSet<&str> =
+            all.iter().filter_map(|it| it["followUp"]["kind"].as_str()).collect();
         assert!(kinds.contains("action") && kinds.contains("record"), "{kinds:?}");
-        let due: Vec<Option<&str>> = all.iter().map(|it| it["followUp"]["dueOn"].as_str()).collect();
+        let due: Vec<Option<&str>> =
+            all.iter().map(|it| it["followUp"]["dueOn"].as_str()).collect();
         let key = |day: &Option<&str>| (day.is_none(), day.unwrap_or_default().to_owned());
         assert!(due.is_sorted_by_key(key), "{due:?}");
         assert!(all.iter().all(|it| it["reference"] == "T-1"));
@@ -31,16 +33,21 @@ on_both_databases! {
         assert!(own.iter().all(|it| role(it) == "panel_chair"), "{own:?}");
         assert_eq!(own.len(), all.iter().filter(|it| role(it) == "panel_chair").count());
         let named = all.iter().map(role).find(Value::is_string).expect("a responsible role");
-        let of_role = list(Role::HeadOfService, &format!("&role={}", named.as_str().unwrap())).await;
+        let of_role =
+            list(Role::HeadOfService, &format!("&role={}", named.as_str().unwrap())).await;
         assert!(!of_role.is_empty() && of_role.iter().all(|it| role(it) == named));
 
         let task = all.iter().find(|it| it["followUp"]["kind"] == "action").unwrap();
         assert_eq!(task["operation"], "completeAction");
         let path = format!("/actions/{}/completion", task["followUp"]["id"].as_str().unwrap());
         let done = day.app.post(&day.path(&path)).token(&day.token(Role::HeadOfService));
-        done.if_match(task["followUp"]["etag"].as_str().unwrap()).json(&json!({})).send().await.expect(200);
+        done.if_match(task["followUp"]["etag"].as_str().unwrap())
+            .json(&json!({}))
+            .send()
+            .await
+            .expect(200);
         let rest = list(Role::HeadOfService, "").await;
         assert_eq!(rest.len(), all.len() - 1);
         assert!(list(Role::HeadOfService, "&overdue=true").await.is_empty());
     }
-}
+);

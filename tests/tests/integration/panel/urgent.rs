@@ -88,14 +88,22 @@ pub(super) async fn waiting(day: &Day) -> (String, String) {
     (id(&made), id(&item))
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn the_policy_defines_who_decides_what_and_for_which_reason(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let case = case(&day, "CH-1").await;
         let mut body = urgent(&case, "special_guardianship_support", "approved");
-        let made = day.post(Role::HeadOfService, "/urgent-decisions", &body).await.expect(201).json();
-        assert_eq!((&made["kind"], &made["decidedBy"]), (&json!("urgent"), &json!("head_of_service")));
-        assert_eq!(made["ratification"], Value::Null, "this policy requires no ratification: {made}");
+        let made =
+            day.post(Role::HeadOfService, "/urgent-decisions", &body).await.expect(201).json();
+        assert_eq!(
+            (&made["kind"], &made["decidedBy"]),
+            (&json!("urgent"), &json!("head_of_service"))
+        );
+        assert_eq!(
+            made["ratification"],
+            Value::Null,
+            "this policy requires no ratification: {made}"
+        );
 
         let other = urgent(&case, "staying_put", "approved");
         let answer = day.post(Role::HeadOfService, "/urgent-decisions", &other).await;
@@ -116,7 +124,9 @@ on_both_databases! {
         asked.json(&ratification).send().await.problem(409, "conflict");
     }
 
-    async fn a_decision_to_be_ratified_is_listed_with_its_due_date_until_it_is(database: &TestDatabase) {
+    async fn a_decision_to_be_ratified_is_listed_with_its_due_date_until_it_is(
+        database: &TestDatabase,
+    ) {
         let day = anytown(database, TODAY).await;
         let (decision, item) = waiting(&day).await;
         let (view, _) = read(&day, &decision).await;
@@ -142,7 +152,9 @@ on_both_databases! {
         ratify(&day, &decision, &item, "ratified").await.problem(409, "conflict");
     }
 
-    async fn another_outcome_refuses_the_decision_and_a_postponement_leaves_it_open(database: &TestDatabase) {
+    async fn another_outcome_refuses_the_decision_and_a_postponement_leaves_it_open(
+        database: &TestDatabase,
+    ) {
         let day = anytown(database, TODAY).await;
         let (decision, item) = waiting(&day).await;
         let answer = ratify(&day, &decision, &item, "approved").await;
@@ -158,7 +170,12 @@ on_both_databases! {
         let sitting = id(&page["items"][0]);
         let wrong = id(&book(&day, &booking(case, &sitting, "staying_put")).await);
         let answer = ratify(&day, &decision, &wrong, "refused").await;
-        assert_eq!(answer.faults(), [("/bookingId".to_owned(), "not_found".to_owned())], "{}", answer.text);
+        assert_eq!(
+            answer.faults(),
+            [("/bookingId".to_owned(), "not_found".to_owned())],
+            "{}",
+            answer.text
+        );
         let again = id(&book(&day, &booking(case, &sitting, "placement_move")).await);
         ratify(&day, &decision, &again, "refused").await.expect(201);
         let (view, _) = read(&day, &decision).await;
@@ -171,9 +188,10 @@ on_both_databases! {
         let (decision, _) = waiting(&day).await;
         drop(day);
         let later = anytown(database, "2026-03-13T09:30:00Z").await;
-        let late = later.get(Role::PanelAdministrator, "/actions?overdue=true").await.expect(200).json();
+        let late =
+            later.get(Role::PanelAdministrator, "/actions?overdue=true").await.expect(200).json();
         assert_eq!(late["items"][0]["decisionId"], decision.as_str(), "{late}");
         assert_eq!(late["items"][0]["status"], "overdue");
         assert_eq!(codes(&late["items"]), ["ratify_urgent_decision"]);
     }
-}
+);

@@ -30,20 +30,26 @@ async fn health(day: &Day) -> serde_json::Value {
     day.app.get("/health/ready").send().await.expect(200).json()
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn a_failed_call_returns_a_problem_and_the_next_call_works(database: &TestDatabase) {
         let day = anytown(database).await;
         for clause in ["ANY-PANICS-01", "ANY-PANICSLOUDLY-01"] {
             let failed = ask(&day, clause).await;
             failed.problem(503, "plugin_failed");
-            assert!(!failed.text.contains("planned"), "the panic message is only logged: {}", failed.text);
+            assert!(
+                !failed.text.contains("planned"),
+                "the panic message is only logged: {}",
+                failed.text
+            );
             let well = ask(&day, "ANY-GOOD-01").await.expect(200).json();
             assert_eq!(well["results"]["answered"], true);
             assert_eq!(health(&day).await, json!({ "status": "ok" }));
         }
     }
 
-    async fn a_plugin_that_keeps_failing_is_taken_out_of_service_and_reported(database: &TestDatabase) {
+    async fn a_plugin_that_keeps_failing_is_taken_out_of_service_and_reported(
+        database: &TestDatabase,
+    ) {
         let day = anytown(database).await;
         for _ in 0..3 {
             ask(&day, "ANY-PANICS-01").await.problem(503, "plugin_failed");
@@ -54,4 +60,4 @@ on_both_databases! {
         day.get(Role::HeadOfService, "/cases").await.expect(200);
         day.app.get("/health/live").send().await.expect(200);
     }
-}
+);

@@ -114,8 +114,10 @@ async fn decide(app: &TestApp, booking: &str, more: Value) -> Answered {
     decide.json(&body).send().await
 }
 
-on_both_databases! {
-    async fn a_question_is_evaluated_with_the_edition_of_its_date_or_the_one_it_names(database: &TestDatabase) {
+on_both_databases!(
+    async fn a_question_is_evaluated_with_the_edition_of_its_date_or_the_one_it_names(
+        database: &TestDatabase,
+    ) {
         let app = server(database, &new_library(), "2026-03-02T09:30:00Z").await;
         let facts = json!({ "becameLookedAfterOn": "2025-11-15", "permanencePlanOn": null });
         for (as_of, edition, due, flagged) in [
@@ -123,40 +125,63 @@ on_both_databases! {
             ("2026-03-01", "2026", "2026-02-15", true),
             ("1999-01-01", "2024", "", false),
         ] {
-            let answer = ask(&app, json!({ "asOf": as_of, "facts": facts })).await.expect(200).json();
+            let answer =
+                ask(&app, json!({ "asOf": as_of, "facts": facts })).await.expect(200).json();
             assert_eq!(answer["edition"], edition, "{as_of}");
             assert_eq!(answer["results"]["planDueOn"].as_str().unwrap_or_default(), due, "{as_of}");
-            let own = answer["findings"].as_array().expect("findings").iter().any(|it| it["code"] == "permanence_plan_missing");
+            let own = answer["findings"]
+                .as_array()
+                .expect("findings")
+                .iter()
+                .any(|it| it["code"] == "permanence_plan_missing");
             assert_eq!(own, flagged, "{as_of}");
         }
-        let named = ask(&app, json!({ "asOf": "2026-03-05", "edition": "2024", "facts": facts })).await.expect(200).json();
-        assert_eq!((&named["edition"], &named["results"]["planDueOn"]), (&json!("2024"), &json!("2026-03-15")));
+        let named = ask(&app, json!({ "asOf": "2026-03-05", "edition": "2024", "facts": facts }))
+            .await
+            .expect(200)
+            .json();
+        assert_eq!(
+            (&named["edition"], &named["results"]["planDueOn"]),
+            (&json!("2024"), &json!("2026-03-15"))
+        );
         let today = ask(&app, json!({ "facts": facts })).await.expect(200).json();
         assert_eq!((&today["edition"], &today["asOf"]), (&json!("2026"), &json!("2026-03-02")));
         let unknown = ask(&app, json!({ "edition": "2025", "facts": facts })).await;
         unknown.problem(422, "invalid");
         assert_eq!(unknown.faults(), [("/edition".to_owned(), "unknown_edition".to_owned())]);
         let token = app.token("anytown", Role::CouncilOfficer);
-        let clause = |edition: &str| app.get(&format!("/v1/councils/anytown/clauses/ANY-DECISION-01?edition={edition}")).token(&token).send();
+        let clause = |edition: &str| {
+            app.get(&format!("/v1/councils/anytown/clauses/ANY-DECISION-01?edition={edition}"))
+                .token(&token)
+                .send()
+        };
         assert_eq!(clause("2024").await.expect(200).json()["edition"], "2024");
         let unknown = clause("2025").await;
         unknown.problem(400, "bad_query");
         assert_eq!(unknown.faults(), [("/edition".to_owned(), "unknown_edition".to_owned())]);
     }
 
-    async fn a_newer_edition_changes_no_stored_decision_and_no_past_answer(database: &TestDatabase) {
+    async fn a_newer_edition_changes_no_stored_decision_and_no_past_answer(
+        database: &TestDatabase,
+    ) {
         let (old, new) = (old_library(), new_library());
         let facts = json!({ "becameLookedAfterOn": "2025-11-15", "permanencePlanOn": null });
         let past = json!({ "asOf": "2026-02-24", "facts": facts });
         let before = server(database, &old, "2026-02-10T09:30:00Z").await;
         let mut children = Vec::new();
         for number in 1..=3 {
-            let case = make(&before, "/cases", json!({ "reference": format!("CH-{number}") })).await;
+            let case =
+                make(&before, "/cases", json!({ "reference": format!("CH-{number}") })).await;
             children.push(case["id"].as_str().expect("an id").to_owned());
         }
-        let made = make(&before, "/sittings", json!({ "from": "2026-02-24", "to": "2026-03-03" })).await;
-        let sittings: Vec<String> = made["made"].as_array().expect("sittings").iter()
-            .map(|sitting| sitting["id"].as_str().expect("an id").to_owned()).collect();
+        let made =
+            make(&before, "/sittings", json!({ "from": "2026-02-24", "to": "2026-03-03" })).await;
+        let sittings: Vec<String> = made["made"]
+            .as_array()
+            .expect("sittings")
+            .iter()
+            .map(|sitting| sitting["id"].as_str().expect("an id").to_owned())
+            .collect();
         let first = book(&before, &children[0], &sittings[0]).await;
         let late = book(&before, &children[1], &sittings[0]).await;
         let later = book(&before, &children[2], &sittings[1]).await;
@@ -168,12 +193,14 @@ on_both_databases! {
         assert_eq!(judged_by["edition"], "2024");
         assert_eq!(judged_by["pluginDigest"], digest(&old).to_string());
         assert_eq!((&judged_by["plugin"], &judged_by["pluginVersion"]), (&json!("c"), &json!("1")));
-        let path = format!("/v1/councils/anytown/decisions/{}", decided["id"].as_str().expect("an id"));
+        let path =
+            format!("/v1/councils/anytown/decisions/{}", decided["id"].as_str().expect("an id"));
         let read = async |app: &TestApp| {
             let token = app.token("anytown", Role::PanelChair);
             app.get(&path).token(&token).send().await.expect(200).json()
         };
-        let (stored, answered) = (read(&panel).await, ask(&panel, past.clone()).await.expect(200).json());
+        let (stored, answered) =
+            (read(&panel).await, ask(&panel, past.clone()).await.expect(200).json());
         drop(panel);
 
         let after = server(database, &new, "2026-03-03T16:00:00Z").await;
@@ -186,8 +213,11 @@ on_both_databases! {
         let refused = decide(&after, &later, json!({})).await;
         let problem = refused.problem(422, "rule_refused");
         assert_eq!(problem["errors"][0]["clauses"], json!(["ANY-DECISION-01"]));
-        let decided = decide(&after, &later, json!({ "conditions": ["Contact is settled."] })).await.expect(201).json();
+        let decided = decide(&after, &later, json!({ "conditions": ["Contact is settled."] }))
+            .await
+            .expect(201)
+            .json();
         assert_eq!(decided["judgedBy"]["edition"], "2026");
         assert_eq!(read(&after).await["judgedBy"], judged_by);
     }
-}
+);

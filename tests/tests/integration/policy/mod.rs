@@ -53,16 +53,23 @@ async fn all(app: &TestApp, token: &str, path: &str) -> Vec<Value> {
     }
 }
 
-on_both_servers! {
+on_both_servers!(
     async fn callers_see_only_their_own_council(app: &TestApp) {
         for code in codes() {
             let token = app.token(&code, Role::CouncilOfficer);
             let listed = all(app, &token, "/v1/councils").await;
             assert_eq!(listed.len(), 1);
             assert_eq!(listed[0]["code"], json!(code));
-            let council = app.get(&format!("/v1/councils/{code}")).token(&token).send().await.expect(200);
-            assert_eq!(council.json()["editions"][0]["id"].as_str().map(str::is_empty), Some(false));
-            let held = app.get(&format!("/v1/councils/{code}")).token(&token).header("if-none-match", council.etag());
+            let council =
+                app.get(&format!("/v1/councils/{code}")).token(&token).send().await.expect(200);
+            assert_eq!(
+                council.json()["editions"][0]["id"].as_str().map(str::is_empty),
+                Some(false)
+            );
+            let held = app
+                .get(&format!("/v1/councils/{code}"))
+                .token(&token)
+                .header("if-none-match", council.etag());
             assert_eq!(held.send().await.expect(304).text, "");
         }
         let unknown = app.token("atlantis", Role::CouncilOfficer);
@@ -75,7 +82,8 @@ on_both_servers! {
         let large = all(app, &token, &format!("/v1/councils/{code}/clauses?limit=200")).await;
         let small = all(app, &token, &format!("/v1/councils/{code}/clauses?limit=7")).await;
         assert_eq!(large, small);
-        let rules = all(app, &token, &format!("/v1/councils/{code}/clauses?kind=rule&limit=200")).await;
+        let rules =
+            all(app, &token, &format!("/v1/councils/{code}/clauses?kind=rule&limit=200")).await;
         assert!(!rules.is_empty() && rules.len() < large.len());
         assert!(rules.iter().all(|clause| clause["kind"] == "rule"));
         let lists = all(app, &token, &format!("/v1/councils/{code}/codes")).await;
@@ -87,18 +95,25 @@ on_both_servers! {
         let (ask, read) = (spec.operation("evaluateClause"), spec.operation("getClause"));
         for code in codes() {
             let token = app.token(&code, Role::CouncilOfficer);
-            let rules = all(app, &token, &format!("/v1/councils/{code}/clauses?kind=rule&limit=200")).await;
+            let rules =
+                all(app, &token, &format!("/v1/councils/{code}/clauses?kind=rule&limit=200")).await;
             for rule in rules {
                 let id = rule["id"].as_str().expect("an id");
                 let place = [("council", code.as_str()), ("clauseId", id)];
-                let clause = app.get(&read.at(&place)).token(&token).send().await.expect(200).json();
+                let clause =
+                    app.get(&read.at(&place)).token(&token).send().await.expect(200).json();
                 assert_eq!(spec.faults(&read, 200, &clause), Vec::<String>::new(), "{id}");
                 let question = json!({"asOf": "2026-03-02", "facts": {}});
                 let answer = app.post(&ask.at(&place)).token(&token).json(&question).send().await;
                 let body = answer.expect(200).json();
                 assert_eq!(spec.faults(&ask, 200, &body), Vec::<String>::new(), "{id}");
                 for finding in body["findings"].as_array().expect("findings") {
-                    assert!(finding["clauses"].as_array().is_some_and(|clauses| clauses.contains(&json!(id))), "{id}: {finding}");
+                    assert!(
+                        finding["clauses"]
+                            .as_array()
+                            .is_some_and(|clauses| clauses.contains(&json!(id))),
+                        "{id}: {finding}"
+                    );
                 }
             }
         }
@@ -108,12 +123,17 @@ on_both_servers! {
         let spec = Spec::of_this_build();
         let code = codes().remove(0);
         let token = app.token(&code, Role::CouncilOfficer);
-        let rules = all(app, &token, &format!("/v1/councils/{code}/clauses?kind=rule&limit=1")).await;
+        let rules =
+            all(app, &token, &format!("/v1/councils/{code}/clauses?kind=rule&limit=1")).await;
         let clause = rules[0]["id"].as_str().expect("an id");
-        let stateless = |tag: &Value| ["Service", "Councils", "Policy"].iter().any(|known| tag == known);
-        for operation in spec.operations().iter().filter(|operation| stateless(&operation.said["tags"][0])) {
+        let stateless =
+            |tag: &Value| ["Service", "Councils", "Policy"].iter().any(|known| tag == known);
+        for operation in
+            spec.operations().iter().filter(|operation| stateless(&operation.said["tags"][0]))
+        {
             let path = operation.at(&[("council", &code), ("clauseId", clause)]);
-            let method = reqwest::Method::from_bytes(operation.method.as_bytes()).expect("a method");
+            let method =
+                reqwest::Method::from_bytes(operation.method.as_bytes()).expect("a method");
             let mut asked = app.ask(method, &path);
             if operation.scope.is_some() {
                 asked = asked.token(&token);
@@ -122,7 +142,12 @@ on_both_servers! {
                 asked = asked.json(&example);
             }
             let answer = asked.send().await.expect(200);
-            assert_eq!(spec.faults(operation, 200, &answer.json()), Vec::<String>::new(), "{}", operation.id);
+            assert_eq!(
+                spec.faults(operation, 200, &answer.json()),
+                Vec::<String>::new(),
+                "{}",
+                operation.id
+            );
         }
     }
 
@@ -132,8 +157,16 @@ on_both_servers! {
             let path = format!("/v1/councils/{code}/evaluations/exceptions");
             let cases = [
                 (json!({"facts": {"xyz": 1}}), "/facts/xyz", "unknown_fact"),
-                (json!({"facts": {"becameLookedAfterOn": 7}}), "/facts/becameLookedAfterOn", "wrong_type"),
-                (json!({"facts": {"becameLookedAfterOn": "2026-02-30"}}), "/facts/becameLookedAfterOn", "wrong_type"),
+                (
+                    json!({"facts": {"becameLookedAfterOn": 7}}),
+                    "/facts/becameLookedAfterOn",
+                    "wrong_type",
+                ),
+                (
+                    json!({"facts": {"becameLookedAfterOn": "2026-02-30"}}),
+                    "/facts/becameLookedAfterOn",
+                    "wrong_type",
+                ),
                 (json!({"facts": {}, "xyz": 1}), "/xyz", "unknown_member"),
                 (json!({}), "/facts", "missing_member"),
                 (json!({"facts": []}), "/facts", "wrong_type"),
@@ -167,7 +200,8 @@ on_both_servers! {
     async fn a_clause_that_computes_nothing_cannot_be_evaluated(app: &TestApp) {
         let code = codes().remove(0);
         let token = app.token(&code, Role::CouncilOfficer);
-        let shown = all(app, &token, &format!("/v1/councils/{code}/clauses?kind=text&limit=1")).await;
+        let shown =
+            all(app, &token, &format!("/v1/councils/{code}/clauses?kind=text&limit=1")).await;
         let id = shown[0]["id"].as_str().expect("an id");
         let ask = |id: &str| {
             let path = format!("/v1/councils/{code}/clauses/{id}/evaluations");
@@ -184,12 +218,14 @@ on_both_servers! {
         for capability in CAPABILITIES {
             let path = format!("/v1/councils/{{council}}/evaluations/{capability}");
             let operations = spec.operations();
-            let operation = operations.iter().find(|known| known.path == path).expect("an operation");
+            let operation =
+                operations.iter().find(|known| known.path == path).expect("an operation");
             let example = operation.body_example().expect("an example");
             let mut unused_everywhere: Option<Vec<Value>> = None;
             for code in codes() {
                 let token = app.token(&code, Role::CouncilOfficer);
-                let asked = app.post(&operation.at(&[("council", &code)])).token(&token).json(&example);
+                let asked =
+                    app.post(&operation.at(&[("council", &code)])).token(&token).json(&example);
                 let answer = asked.send().await.expect(200).json();
                 let unused = answer["unusedFacts"].as_array().cloned().unwrap_or_default();
                 unused_everywhere = Some(match unused_everywhere {
@@ -197,7 +233,9 @@ on_both_servers! {
                     Some(known) => known.into_iter().filter(|fact| unused.contains(fact)).collect(),
                 });
             }
-            never_used.extend(unused_everywhere.into_iter().flatten().map(|fact| format!("{capability}: {fact}")));
+            never_used.extend(
+                unused_everywhere.into_iter().flatten().map(|fact| format!("{capability}: {fact}")),
+            );
         }
         assert_eq!(never_used, Vec::<String>::new(), "facts that no council uses");
     }
@@ -214,22 +252,32 @@ on_both_servers! {
                 ("evaluateReports", "reports"),
             ] {
                 let operation = spec.operation(operation);
-                let rules = format!("/v1/councils/{code}/clauses?kind=rule&capability={capability}&limit=1");
+                let rules = format!(
+                    "/v1/councils/{code}/clauses?kind=rule&capability={capability}&limit=1"
+                );
                 let has_rules = !all(app, &token, &rules).await.is_empty();
                 let example = operation.body_example().expect("an example");
-                let asked = app.post(&operation.at(&[("council", &code)])).token(&token).json(&example);
+                let asked =
+                    app.post(&operation.at(&[("council", &code)])).token(&token).json(&example);
                 let answer = asked.send().await.expect(200).json();
                 assert_eq!(spec.faults(&operation, 200, &answer), Vec::<String>::new());
-                let silent = answer["silent"].as_array().expect("topics").contains(&json!(capability));
+                let silent =
+                    answer["silent"].as_array().expect("topics").contains(&json!(capability));
                 let empty = answer["results"] == json!({}) && answer["findings"] == json!([]);
                 if silent {
-                    assert!(!has_rules && empty, "{code} has rules on {capability}, but reports none");
+                    assert!(
+                        !has_rules && empty,
+                        "{code} has rules on {capability}, but reports none"
+                    );
                     silences += 1;
                 } else {
-                    assert!(has_rules || !empty, "{code} has no rules on {capability}, but does not report it");
+                    assert!(
+                        has_rules || !empty,
+                        "{code} has no rules on {capability}, but does not report it"
+                    );
                 }
             }
         }
         assert!(silences > 0, "every council has rules on every topic: this test proves nothing");
     }
-}
+);

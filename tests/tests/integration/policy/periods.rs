@@ -36,14 +36,20 @@ fn too_long(answer: &Answered, pointer: &str) {
     );
 }
 
-on_both_servers! {
+on_both_servers!(
     async fn the_longest_period_is_accepted_and_one_day_more_is_rejected(app: &TestApp) {
         for council in codes() {
             for question in ["sittings", "reports"] {
                 let facts = |to: String| json!({ "from": FROM, "to": to });
                 ask(app, &council, question, facts(after(Period::LONGEST_DAYS))).await.expect(200);
-                too_long(&ask(app, &council, question, facts(after(Period::LONGEST_DAYS + 1))).await, "/facts/to");
-                too_long(&ask(app, &council, question, json!({ "from": "0001-01-01" })).await, "/facts/from");
+                too_long(
+                    &ask(app, &council, question, facts(after(Period::LONGEST_DAYS + 1))).await,
+                    "/facts/to",
+                );
+                too_long(
+                    &ask(app, &council, question, json!({ "from": "0001-01-01" })).await,
+                    "/facts/from",
+                );
             }
         }
     }
@@ -63,7 +69,8 @@ on_both_servers! {
 
     async fn dates_long_ago_do_not_cause_errors(app: &TestApp) {
         let facts = json!({ "weeksChecked": ["0001-01-01"], "weekStarting": "0001-01-01" });
-        let known: Vec<&str> = facts.as_object().expect("facts").keys().map(String::as_str).collect();
+        let known: Vec<&str> =
+            facts.as_object().expect("facts").keys().map(String::as_str).collect();
         let token = app.token("dudley", Role::CouncilOfficer);
         for name in known {
             let body = json!({ "asOf": "9999-12-31", "facts": { name: facts[name] } });
@@ -73,7 +80,9 @@ on_both_servers! {
         }
     }
 
-    async fn sittings_are_created_within_the_limits_and_an_empty_result_is_explained(app: &TestApp) {
+    async fn sittings_are_created_within_the_limits_and_an_empty_result_is_explained(
+        app: &TestApp,
+    ) {
         let token = app.token("derby", Role::PanelAdministrator);
         let make = async |from: &str, to: &str| {
             let body = json!({ "from": from, "to": to });
@@ -93,8 +102,12 @@ on_both_servers! {
         let problem = none.problem(422, "rule_refused");
         assert_eq!(none.faults(), [("/to".to_owned(), "no_sitting_in_period".to_owned())]);
         let clauses = problem["errors"][0]["clauses"].as_array().expect("clauses");
-        assert!(clauses.iter().any(|id| id.as_str().is_some_and(|id| id.starts_with("DER-"))), "{problem}");
-        let listed = app.get("/v1/councils/derby/sittings").token(&token).send().await.expect(200).json();
+        assert!(
+            clauses.iter().any(|id| id.as_str().is_some_and(|id| id.starts_with("DER-"))),
+            "{problem}"
+        );
+        let listed =
+            app.get("/v1/councils/derby/sittings").token(&token).send().await.expect(200).json();
         assert_eq!(listed["items"], json!([]));
 
         let made = make("2026-03-01", "2026-03-25").await.expect(201).json();
@@ -102,7 +115,7 @@ on_both_servers! {
         let again = make("2026-03-01", "2026-03-25").await.expect(201).json();
         assert_eq!((&again["made"], &again["existing"]), (&json!([]), &json!(["2026-03-25"])));
     }
-}
+);
 
 #[test]
 fn the_specification_states_the_limits() {

@@ -12,20 +12,25 @@ fn ids(items: &[Value], member: &str) -> BTreeSet<String> {
     items.iter().map(|item| item[member].as_str().expect("an id").to_owned()).collect()
 }
 
-on_both_servers! {
+on_both_servers!(
     async fn every_text_clause_is_shown_once_as_guidance(app: &TestApp) {
         for code in codes() {
             let token = app.token(&code, Role::SocialWorker);
-            let texts = all(app, &token, &format!("/v1/councils/{code}/clauses?kind=text&limit=200")).await;
+            let texts =
+                all(app, &token, &format!("/v1/councils/{code}/clauses?kind=text&limit=200")).await;
             let path = format!("/v1/councils/{code}/guidance?limit=");
             let shown = all(app, &token, &format!("{path}7")).await;
             assert_eq!(shown, all(app, &token, &format!("{path}200")).await);
             assert_eq!(ids(&shown, "clause"), ids(&texts, "id"));
             assert_eq!(shown.len(), texts.len());
-            let order: Vec<_> = shown.iter().map(|view| (view["topic"].as_str(), view["clause"].as_str())).collect();
+            let order: Vec<_> = shown
+                .iter()
+                .map(|view| (view["topic"].as_str(), view["clause"].as_str()))
+                .collect();
             assert!(order.is_sorted(), "{order:?}");
             for view in &shown {
-                let clause = texts.iter().find(|text| text["id"] == view["clause"]).expect("the clause");
+                let clause =
+                    texts.iter().find(|text| text["id"] == view["clause"]).expect("the clause");
                 assert_eq!((&view["says"], &view["values"]), (&clause["says"], &clause["values"]));
             }
         }
@@ -41,7 +46,10 @@ on_both_servers! {
             for filter in ["topic", "shape"] {
                 for wanted in ids(&shown, filter) {
                     let found = all(app, &token, &format!("{path}&{filter}={wanted}")).await;
-                    assert!(!found.is_empty() && found.iter().all(|view| view[filter] == json!(wanted)), "{filter} {wanted}");
+                    assert!(
+                        !found.is_empty() && found.iter().all(|view| view[filter] == json!(wanted)),
+                        "{filter} {wanted}"
+                    );
                 }
             }
             let about = all(app, &token, &format!("{path}&about=adoption")).await;
@@ -51,7 +59,11 @@ on_both_servers! {
         let code = codes().remove(0);
         let token = app.token(&code, Role::SocialWorker);
         let path = format!("/v1/councils/{code}/guidance");
-        app.get(&format!("{path}?edition=none")).token(&token).send().await.problem(400, "bad_query");
+        app.get(&format!("{path}?edition=none"))
+            .token(&token)
+            .send()
+            .await
+            .problem(400, "bad_query");
         app.get(&format!("{path}?shape=poem")).token(&token).send().await.problem(400, "bad_query");
     }
 
@@ -74,4 +86,4 @@ on_both_servers! {
         }
         assert!(reports > 0, "no council has a report: this test proves nothing");
     }
-}
+);

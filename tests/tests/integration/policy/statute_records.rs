@@ -73,7 +73,7 @@ async fn law(day: &Day, reference: &str) -> Vec<String> {
     lines
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn a_return_shows_which_law_applies_to_each_child(database: &TestDatabase) {
         let day = Day::at(database, "bradford", NOW).await;
         import_return(&day).await;
@@ -97,15 +97,21 @@ on_both_databases! {
     async fn lists_settle_what_a_return_leaves_open(database: &TestDatabase) {
         let day = Day::at(database, "derby", NOW).await;
         import_return(&day).await;
-        let looked_after = format!("{LIST_8}\
+        let looked_after = format!(
+            "{LIST_8}\
             PLACED1,02/04/2025,15/12/2025,E1,01/12/2025,,15/12/2025,A6,Adoption\n\
             ORDER1,02/04/2025,05/12/2025,E1,02/03/2026,,02/04/2025,U6,Adoption\n\
             LISTED1,02/04/2025,01/05/2025,C1,01/12/2025,,02/04/2025,U6,Adoption\n\
             OLD1,01/02/2018,01/08/2018,C2,01/12/2025,,01/02/2018,U6,\n\
-            TEN1,02/04/2024,,,10/12/2025,,,,Adoption\n");
+            TEN1,02/04/2024,,,10/12/2025,,,,Adoption\n"
+        );
         let adoptions = format!("{LIST_10}TEN1,01/05/2025,01/07/2025,20/11/2025,\n");
-        import(&day, json!([{ "name": "list 8 2026-04-01.csv", "content": looked_after },
-            { "name": "list 10 2026-04-01.csv", "content": adoptions }])).await;
+        import(
+            &day,
+            json!([{ "name": "list 8 2026-04-01.csv", "content": looked_after },
+            { "name": "list 10 2026-04-01.csv", "content": adoptions }]),
+        )
+        .await;
         for (child, expected) in [
             ("PLACED1", &["ENG-ADOPTION-03 2026-01-12 at_least"][..]),
             ("ORDER1", &[]),
@@ -117,7 +123,9 @@ on_both_databases! {
         }
     }
 
-    async fn datasets_and_care_events_start_the_reviews_of_an_adoptive_placement(database: &TestDatabase) {
+    async fn datasets_and_care_events_start_the_reviews_of_an_adoptive_placement(
+        database: &TestDatabase,
+    ) {
         let day = Day::at(database, "derby", NOW).await;
         let tables = json!({
             "ssd_cla_episodes": [{ "clae_person_id": "SSD1", "clae_cla_id": "1", "clae_cla_episode_start_date": "2025-04-02",
@@ -126,7 +134,8 @@ on_both_databases! {
             "ssd_permanence": [{ "perm_person_id": "SSD1", "perm_adm_decision_date": "2025-08-01",
                 "perm_decision_reversed_date": null, "perm_placement_order_date": "2025-10-20", "perm_placed_for_adoption_date": "2025-12-15" }],
         });
-        import(&day, json!([{ "name": "ssd 2026-04-01.json", "content": tables.to_string() }])).await;
+        import(&day, json!([{ "name": "ssd 2026-04-01.json", "content": tables.to_string() }]))
+            .await;
         assert_eq!(law(&day, "SSD1").await, ["ENG-ADOPTION-03 2026-01-12 certain"]);
 
         let case = json!({ "reference": "TYPED", "dateOfBirth": "2024-05-04" });
@@ -140,4 +149,4 @@ on_both_databases! {
         }
         assert_eq!(law(&day, "TYPED").await, ["ENG-ADOPTION-04 2026-03-10 certain"]);
     }
-}
+);

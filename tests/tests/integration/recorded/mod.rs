@@ -227,7 +227,7 @@ impl<'a> Walk<'a> {
     }
 }
 
-on_both_servers! {
+on_both_servers!(
     async fn everything_that_a_policy_requires_is_recorded_and_read_back(app: &TestApp) {
         let mut all = 0;
         let mut faults = Vec::new();
@@ -239,7 +239,7 @@ on_both_servers! {
         assert!(all > 0, "no council states where its records are stored");
         assert!(faults.is_empty(), "{} of {all}:\n{}", faults.len(), faults.join("\n"));
     }
-}
+);
 
 /// Every kind of link must fail if its target does not exist; otherwise the test above would prove nothing.
 #[tokio::test]

@@ -61,10 +61,11 @@ async fn broken_at(store: &Store) -> Option<i64> {
         .unwrap()
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn concurrent_events_get_consecutive_numbers(database: &TestDatabase) {
         let store = database.store().await;
-        let many: Vec<_> = (0..20).map(|_| append(&store, event(AnyId::generate(), None))).collect();
+        let many: Vec<_> =
+            (0..20).map(|_| append(&store, event(AnyId::generate(), None))).collect();
         futures(many).await;
         assert_eq!(head(&store).await.map(|head| head.seq), Some(20));
         assert_eq!(broken_at(&store).await, None);
@@ -80,7 +81,9 @@ on_both_databases! {
             .unwrap();
         assert_eq!((stretch.good_until.seq, stretch.reached_end), (2_000, false));
         let rest = store
-            .list(async move |conn: &mut Conn| audit_check(conn, &council(), Some(stretch.good_until), 2_000).await)
+            .list(async move |conn: &mut Conn| {
+                audit_check(conn, &council(), Some(stretch.good_until), 2_000).await
+            })
             .await
             .unwrap();
         assert_eq!((rest.good_until.seq, rest.reached_end, rest.broken_at), (2_500, true, None));
@@ -101,7 +104,10 @@ on_both_databases! {
 
     async fn each_council_has_its_own_chain(database: &TestDatabase) {
         let store = database.store().await;
-        let elsewhere = || Event { council: "north-anytown".parse().unwrap(), ..event(AnyId::generate(), None) };
+        let elsewhere = || Event {
+            council: "north-anytown".parse().unwrap(),
+            ..event(AnyId::generate(), None)
+        };
         append_all(&store, vec![elsewhere(), event(AnyId::generate(), None), elsewhere()]).await;
         assert_eq!(head(&store).await.map(|head| head.seq), Some(1));
         let other = store
@@ -117,23 +123,36 @@ on_both_databases! {
         append(&store, event(AnyId::generate(), None)).await;
         for statement in ["UPDATE audit_events SET why = 'another'", "DELETE FROM audit_events"] {
             let refused = database.try_run(statement).await;
-            assert!(refused.clone().is_err_and(|text| text.contains("append-only")), "{statement}: {refused:?}");
+            assert!(
+                refused.clone().is_err_and(|text| text.contains("append-only")),
+                "{statement}: {refused:?}"
+            );
         }
         if database.is_postgres() {
-            assert!(database.try_run("TRUNCATE audit_events").await.is_err_and(|text| text.contains("append-only")));
+            assert!(
+                database
+                    .try_run("TRUNCATE audit_events")
+                    .await
+                    .is_err_and(|text| text.contains("append-only"))
+            );
         }
     }
 
     async fn tampering_is_detected(database: &TestDatabase) {
         let store = database.store().await;
         for _ in 0..5 {
-            append(&store, event(AnyId::generate(), Some(serde_json::json!({ "team": "north" })))).await;
+            append(&store, event(AnyId::generate(), Some(serde_json::json!({ "team": "north" }))))
+                .await;
         }
         assert_eq!(broken_at(&store).await, None);
         database.unguard().await;
-        database.run("UPDATE audit_events SET document = '{\"team\":\"south\"}' WHERE seq = 3").await;
+        database
+            .run("UPDATE audit_events SET document = '{\"team\":\"south\"}' WHERE seq = 3")
+            .await;
         assert_eq!(broken_at(&store).await, Some(3));
-        database.run("UPDATE audit_events SET document = '{\"team\":\"north\"}' WHERE seq = 3").await;
+        database
+            .run("UPDATE audit_events SET document = '{\"team\":\"north\"}' WHERE seq = 3")
+            .await;
         assert_eq!(broken_at(&store).await, None);
         database.run("UPDATE audit_events SET actor_role = NULL, operation = 'panel_administratorupdateCase' WHERE seq = 4").await;
         assert_eq!(broken_at(&store).await, Some(4));
@@ -152,11 +171,17 @@ on_both_databases! {
             let state = serde_json::json!({ "day": day });
             append(&store, Event { occurred_at: at, ..event(thing, Some(state)) }).await;
             append(&store, Event { occurred_at: at, ..event(thing, None) }).await;
-            append(&store, Event { occurred_at: at, ..event(AnyId::generate(), Some(serde_json::json!({}))) }).await;
+            append(
+                &store,
+                Event { occurred_at: at, ..event(AnyId::generate(), Some(serde_json::json!({}))) },
+            )
+            .await;
         }
         let as_of = async |at| {
             store
-                .read(async |conn: &mut Conn| audit_state_as_of(conn, &council(), "case", thing, at).await)
+                .read(async |conn: &mut Conn| {
+                    audit_state_as_of(conn, &council(), "case", thing, at).await
+                })
                 .await
                 .unwrap()
                 .and_then(|event| event.document)
@@ -188,13 +213,15 @@ on_both_databases! {
         assert_eq!(list(AuditFilter::default(), Some(2), false).await, [3]);
         assert_eq!(list(AuditFilter::default(), None, true).await, [3, 2]);
         assert_eq!(list(AuditFilter::default(), Some(2), true).await, [1]);
-        let of_thing = AuditFilter { subject: Some(("case".to_owned(), thing)), ..AuditFilter::default() };
+        let of_thing =
+            AuditFilter { subject: Some(("case".to_owned(), thing)), ..AuditFilter::default() };
         assert_eq!(list(of_thing.clone(), None, false).await, [1, 3]);
         assert_eq!(list(AuditFilter { changes_only: true, ..of_thing }, None, false).await, [1]);
-        let later = AuditFilter { from: Some(moment() + TimeDelta::days(1)), ..AuditFilter::default() };
+        let later =
+            AuditFilter { from: Some(moment() + TimeDelta::days(1)), ..AuditFilter::default() };
         assert!(list(later, None, false).await.is_empty());
     }
-}
+);
 
 async fn futures<T>(many: Vec<impl Future<Output = T>>) -> Vec<T> {
     futures_util::future::join_all(many).await

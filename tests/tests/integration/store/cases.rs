@@ -69,13 +69,16 @@ async fn page(
         .unwrap()
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn a_stored_case_is_read_back_unchanged(database: &TestDatabase) {
         let store = database.store().await;
         let case = create(&store, case("A-1", "Finch")).await.unwrap();
         let id = case.id;
         let read = async move |scope: CaseScope| {
-            store.read(async |conn: &mut Conn| case_get(conn, &council(), &scope, id).await).await.unwrap()
+            store
+                .read(async |conn: &mut Conn| case_get(conn, &council(), &scope, id).await)
+                .await
+                .unwrap()
         };
         assert_eq!(read(CaseScope::all()).await, Some(case.clone()));
         assert_eq!(read(CaseScope::default()).await, None);
@@ -87,7 +90,10 @@ on_both_databases! {
         assert_eq!(read(worker("sw-1", "south")).await, Some(case.clone()));
         assert_eq!(read(worker("sw-2", "north")).await, Some(case));
         assert_eq!(read(worker("sw-2", "south")).await, None);
-        assert_eq!(read(CaseScope { person: Some("p-1".to_owned()), ..CaseScope::default() }).await, None);
+        assert_eq!(
+            read(CaseScope { person: Some("p-1".to_owned()), ..CaseScope::default() }).await,
+            None
+        );
     }
 
     async fn a_reference_is_unique(database: &TestDatabase) {
@@ -108,7 +114,11 @@ on_both_databases! {
                 .unwrap()
         };
         let (east, west) = tokio::join!(change("east"), change("west"));
-        assert_eq!(usize::from(east.is_some()) + usize::from(west.is_some()), 1, "exactly one of the changes succeeds");
+        assert_eq!(
+            usize::from(east.is_some()) + usize::from(west.is_some()),
+            1,
+            "exactly one of the changes succeeds"
+        );
         let winner = east.or(west).unwrap();
         assert_eq!(winner.version, 2);
         let id = first.id;
@@ -131,7 +141,12 @@ on_both_databases! {
             .await;
         assert!(matches!(failed, Err(StoreError::Abandoned)));
         let read = async || {
-            store.read(async |conn: &mut Conn| case_get(conn, &council(), &CaseScope::all(), id).await).await.unwrap()
+            store
+                .read(async |conn: &mut Conn| {
+                    case_get(conn, &council(), &CaseScope::all(), id).await
+                })
+                .await
+                .unwrap()
         };
         assert_eq!(read().await, None);
         create(&store, super::case("A-1", "Finch")).await.unwrap();
@@ -139,22 +154,43 @@ on_both_databases! {
 
     async fn pages_are_stable_while_cases_are_added(database: &TestDatabase) {
         let store = database.store().await;
-        for (reference, name) in [("C", "Finch"), ("A", "finch"), ("D", "Heron"), ("B", "Finch"), ("E", "Avocet")] {
+        for (reference, name) in
+            [("C", "Finch"), ("A", "finch"), ("D", "Heron"), ("B", "Finch"), ("E", "Avocet")]
+        {
             create(&store, case(reference, name)).await.unwrap();
         }
-        for sort in [CaseSort::Created, CaseSort::Reference, CaseSort::FamilyName, CaseSort::Updated] {
+        for sort in
+            [CaseSort::Created, CaseSort::Reference, CaseSort::FamilyName, CaseSort::Updated]
+        {
             for descending in [false, true] {
-                let first = page(&store, CaseScope::all(), CaseFilter::default(), sort, descending, None).await;
+                let first =
+                    page(&store, CaseScope::all(), CaseFilter::default(), sort, descending, None)
+                        .await;
                 let cursor = CaseCursor::at(&first[2], sort);
                 // A new case that belongs before the cursor must not affect the items after it.
                 let early = Case {
-                    updated_at: if descending { moment() + chrono::TimeDelta::days(1) } else { moment() - chrono::TimeDelta::days(1) },
-                    ..case(if descending { "ZZ" } else { "AA" }, if descending { "Zitting" } else { "Aardvark" })
+                    updated_at: if descending {
+                        moment() + chrono::TimeDelta::days(1)
+                    } else {
+                        moment() - chrono::TimeDelta::days(1)
+                    },
+                    ..case(
+                        if descending { "ZZ" } else { "AA" },
+                        if descending { "Zitting" } else { "Aardvark" },
+                    )
                 };
                 let early = create(&store, early).await.unwrap();
-                let rest =
-                    page(&store, CaseScope::all(), CaseFilter::default(), sort, descending, Some(cursor)).await;
-                let mut seen: Vec<_> = first.iter().chain(&rest).map(|case| case.reference.clone()).collect();
+                let rest = page(
+                    &store,
+                    CaseScope::all(),
+                    CaseFilter::default(),
+                    sort,
+                    descending,
+                    Some(cursor),
+                )
+                .await;
+                let mut seen: Vec<_> =
+                    first.iter().chain(&rest).map(|case| case.reference.clone()).collect();
                 // When sorted by creation, the new case comes last.
                 seen.retain(|reference| *reference != early.reference);
                 assert_eq!(seen.len(), 5, "{sort:?} {descending}: {seen:?}");
@@ -169,28 +205,64 @@ on_both_databases! {
         }
     }
 
-    async fn filters_restrict_the_list_and_names_match_in_upper_and_lower_case(database: &TestDatabase) {
+    async fn filters_restrict_the_list_and_names_match_in_upper_and_lower_case(
+        database: &TestDatabase,
+    ) {
         let store = database.store().await;
         create(&store, case("A", "O'Finch")).await.unwrap();
-        create(&store, Case { status: CaseStatus::Closed, team: None, ..case("B", "Ó Finch") }).await.unwrap();
+        create(&store, Case { status: CaseStatus::Closed, team: None, ..case("B", "Ó Finch") })
+            .await
+            .unwrap();
         let found = async |filter: CaseFilter| {
-            let cases = page(&store, CaseScope::all(), filter, CaseSort::Reference, false, None).await;
+            let cases =
+                page(&store, CaseScope::all(), filter, CaseSort::Reference, false, None).await;
             cases.into_iter().map(|case| case.reference).collect::<Vec<_>>()
         };
-        assert_eq!(found(CaseFilter { family_name: Some("o'f".to_owned()), ..CaseFilter::default() }).await, ["A"]);
-        assert_eq!(found(CaseFilter { family_name: Some("ó".to_owned()), ..CaseFilter::default() }).await, ["B"]);
-        assert_eq!(found(CaseFilter { status: vec![CaseStatus::Open], ..CaseFilter::default() }).await, ["A"]);
-        assert_eq!(found(CaseFilter { team: vec!["north".to_owned()], ..CaseFilter::default() }).await, ["A"]);
-        let born = CaseFilter { date_of_birth: NaiveDate::from_ymd_opt(2017, 5, 4), ..CaseFilter::default() };
+        assert_eq!(
+            found(CaseFilter { family_name: Some("o'f".to_owned()), ..CaseFilter::default() })
+                .await,
+            ["A"]
+        );
+        assert_eq!(
+            found(CaseFilter { family_name: Some("ó".to_owned()), ..CaseFilter::default() }).await,
+            ["B"]
+        );
+        assert_eq!(
+            found(CaseFilter { status: vec![CaseStatus::Open], ..CaseFilter::default() }).await,
+            ["A"]
+        );
+        assert_eq!(
+            found(CaseFilter { team: vec!["north".to_owned()], ..CaseFilter::default() }).await,
+            ["A"]
+        );
+        let born = CaseFilter {
+            date_of_birth: NaiveDate::from_ymd_opt(2017, 5, 4),
+            ..CaseFilter::default()
+        };
         assert_eq!(found(born).await, ["A", "B"]);
-        let worker = CaseScope { worker: Some("sw-9".to_owned()), teams: vec!["north".to_owned()], ..CaseScope::default() };
-        assert_eq!(page(&store, worker, CaseFilter::default(), CaseSort::Created, false, None).await.len(), 1);
+        let worker = CaseScope {
+            worker: Some("sw-9".to_owned()),
+            teams: vec!["north".to_owned()],
+            ..CaseScope::default()
+        };
+        assert_eq!(
+            page(&store, worker, CaseFilter::default(), CaseSort::Created, false, None).await.len(),
+            1
+        );
         let nobody = CaseScope { worker: Some("sw-9".to_owned()), ..CaseScope::default() };
-        assert_eq!(page(&store, nobody, CaseFilter::default(), CaseSort::Created, false, None).await.len(), 0);
+        assert_eq!(
+            page(&store, nobody, CaseFilter::default(), CaseSort::Created, false, None).await.len(),
+            0
+        );
         let sittings = CaseScope { person: Some("p-1".to_owned()), ..CaseScope::default() };
-        assert_eq!(page(&store, sittings, CaseFilter::default(), CaseSort::Created, false, None).await.len(), 0);
+        assert_eq!(
+            page(&store, sittings, CaseFilter::default(), CaseSort::Created, false, None)
+                .await
+                .len(),
+            0
+        );
     }
-}
+);
 
 /// Deletes a case directly in the database, so that each round starts with the same data.
 async fn delete(_store: &Store, database: &crate::databases::TestDatabase, case: &Case) {

@@ -45,7 +45,7 @@ async fn ask(
         .await
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn the_first_response_is_returned_again_byte_for_byte(database: &TestDatabase) {
         let store = database.store().await;
         assert_eq!(ask(&store, "one", moment()).await.unwrap(), Claimed::New);
@@ -58,7 +58,8 @@ on_both_databases! {
         let many: Vec<_> = (0..10).map(|_| ask(&store, "one", moment())).collect();
         let claimed = futures_util::future::join_all(many).await;
         let news = claimed.iter().filter(|claimed| matches!(claimed, Ok(Claimed::New))).count();
-        let repeats = claimed.iter().filter(|claimed| matches!(claimed, Ok(Claimed::Again(_)))).count();
+        let repeats =
+            claimed.iter().filter(|claimed| matches!(claimed, Ok(Claimed::Again(_)))).count();
         assert_eq!((news, repeats), (1, 9), "{claimed:?}");
     }
 
@@ -82,9 +83,11 @@ on_both_databases! {
         assert!(matches!(ask(&store, "one", just_before).await.unwrap(), Claimed::Again(_)));
         assert_eq!(ask(&store, "two", late).await.unwrap(), Claimed::New);
         let forgotten = store
-            .write(async move |tx: &mut Tx| idempotency_forget_in_txn(tx, &council(), late + KEPT_FOR).await)
+            .write(async move |tx: &mut Tx| {
+                idempotency_forget_in_txn(tx, &council(), late + KEPT_FOR).await
+            })
             .await
             .unwrap();
         assert_eq!(forgotten, 1);
     }
-}
+);

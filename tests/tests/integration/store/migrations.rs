@@ -14,7 +14,7 @@ fn both_databases_have_the_same_migrations() {
     assert_eq!(sqlite, postgres);
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn a_migrated_database_opens_and_needs_no_further_migration(database: &TestDatabase) {
         assert!(Store::connect(database.url()).await.is_ok());
         let mut said = Vec::new();
@@ -30,7 +30,7 @@ on_both_databases! {
         assert_eq!(up, down);
         assert!(Store::connect(database.url()).await.is_ok());
     }
-}
+);
 
 /// Every table, index and trigger of a database.
 async fn objects(database: &TestDatabase) -> Vec<String> {

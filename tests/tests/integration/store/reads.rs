@@ -45,7 +45,7 @@ fn journals(folder: &Path) -> usize {
     std::fs::read_dir(folder).unwrap().count()
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn recorded_reads_are_moved_to_the_audit_once_and_in_order(database: &TestDatabase) {
         let store = database.store().await;
         let folder = tempfile::tempdir().unwrap();
@@ -83,7 +83,8 @@ on_both_databases! {
                 gone.record(&council(), &read(request)).unwrap();
             }
         }
-        let (one, two) = (ReadJournal::open(folder.path()).unwrap(), ReadJournal::open(folder.path()).unwrap());
+        let (one, two) =
+            (ReadJournal::open(folder.path()).unwrap(), ReadJournal::open(folder.path()).unwrap());
         let (one, two) = tokio::join!(one.drain(&store), two.drain(&store));
         assert_eq!(one.unwrap() + two.unwrap(), 3_000);
         let expected: Vec<String> = (0..3_000).map(|request| format!("r-{request}")).collect();
@@ -110,7 +111,7 @@ on_both_databases! {
         assert_eq!(journal.drain(&store).await.unwrap(), 2);
         assert_eq!(audited(&store, council()).await, ["r-0", "r-1"]);
     }
-}
+);
 
 #[test]
 #[expect(clippy::print_stdout, reason = "the test that kills this process reads its output")]

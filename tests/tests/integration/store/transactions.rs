@@ -20,7 +20,7 @@ async fn is_there(store: &Store, id: CaseId) -> bool {
     found.unwrap().is_some()
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn a_cancelled_caller_leaves_a_complete_transaction_or_none(database: &TestDatabase) {
         let store = database.store().await;
         let (first, second) = (case("A-1", "Finch"), case("A-2", "Heron"));
@@ -40,7 +40,10 @@ on_both_databases! {
         // The future has been dropped. If the transaction runs on a separate thread, it still finishes there.
         go_on.notify_one();
         let again = create(&store, case("A-3", "Avocet"));
-        tokio::time::timeout(Duration::from_secs(20), again).await.expect("the store still works").unwrap();
+        tokio::time::timeout(Duration::from_secs(20), again)
+            .await
+            .expect("the store still works")
+            .unwrap();
         let kept = (is_there(&store, first_id).await, is_there(&store, second_id).await);
         assert_eq!(kept.0, kept.1, "half a transaction was stored");
         assert_eq!(kept.0, !database.is_postgres());
@@ -91,7 +94,7 @@ on_both_databases! {
         let made = futures_util::future::join_all(many).await;
         assert!(made.iter().all(Result::is_ok));
     }
-}
+);
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL: run ./test"]

@@ -21,10 +21,12 @@ pub use wait::wait_until;
 /// Runs each test against a server on SQLite and against one on PostgreSQL.
 ///
 /// ```text
-/// on_both_servers! {
+/// on_both_servers!(
 ///     async fn a_stranger_is_refused(app: &TestApp) { .. }
-/// }
+/// );
 /// ```
+///
+/// With parentheses rustfmt formats the tests; with braces it does not.
 #[macro_export]
 macro_rules! on_both_servers {
     ($($(#[$meta:meta])* async fn $name:ident($app:ident: &TestApp) $body:block)*) => {

@@ -23,29 +23,46 @@ fn marks(export: &Value, kind: &str) -> (Value, Value) {
     (found["restricted"].clone(), found["thirdParty"].clone())
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn everything_about_a_child_is_exported_with_marks(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-02-02T09:30:00Z").await;
         let child = case(&day, "CH-1").await;
         let other = case(&day, "CH-2").await;
-        let made = day.post(Role::PanelAdministrator, "/sittings", &json!({ "heldOn": "2026-03-02" })).await.expect(201).json();
+        let made = day
+            .post(Role::PanelAdministrator, "/sittings", &json!({ "heldOn": "2026-03-02" }))
+            .await
+            .expect(201)
+            .json();
         let sitting = made["made"][0]["id"].as_str().expect("an id");
         let mut bookings = Vec::new();
         for case in [&child, &other] {
             let body = json!({ "caseId": case, "sittingId": sitting, "requestType": "permanent_fostering_match", "requestedBy": "social_worker" });
-            let made = day.post(Role::PanelAdministrator, "/bookings", &body).await.expect(201).json();
+            let made =
+                day.post(Role::PanelAdministrator, "/bookings", &body).await.expect(201).json();
             let id = made["booking"]["id"].as_str().expect("an id").to_owned();
-            for document in ["updated_single_assessment", "child_chronology", "last_statutory_review_minutes", "agency_ssw_report"] {
+            for document in [
+                "updated_single_assessment",
+                "child_chronology",
+                "last_statutory_review_minutes",
+                "agency_ssw_report",
+            ] {
                 let paper = json!({ "document": document, "submittedBy": "social_worker" });
-                day.post(Role::PanelAdministrator, &format!("/bookings/{id}/papers"), &paper).await.expect(201);
+                day.post(Role::PanelAdministrator, &format!("/bookings/{id}/papers"), &paper)
+                    .await
+                    .expect(201);
             }
             bookings.push(id);
         }
-        let body = json!({ "givenBy": "local_authority_lawyer", "advice": "The aunt should be asked." });
-        day.post(Role::LegalAdviser, &format!("/bookings/{}/legal-advice", bookings[0]), &body).await.expect(201);
+        let body =
+            json!({ "givenBy": "local_authority_lawyer", "advice": "The aunt should be asked." });
+        day.post(Role::LegalAdviser, &format!("/bookings/{}/legal-advice", bookings[0]), &body)
+            .await
+            .expect(201);
         drop(day);
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
-        day.post(Role::PanelAdministrator, &format!("/sittings/{sitting}/minutes"), &json!({})).await.expect(201);
+        day.post(Role::PanelAdministrator, &format!("/sittings/{sitting}/minutes"), &json!({}))
+            .await
+            .expect(201);
 
         let path = format!("/cases/{child}/export");
         let export = day.get(Role::HeadOfService, &path).await.expect(200);
@@ -58,16 +75,22 @@ on_both_databases! {
         assert_eq!((restricted, others), (json!(["", "/advice"]), json!(["/advice"])));
         marks(&export, "booking");
         marks(&export, "minutes_item");
-        let page = day.app.get(&day.path(&format!("{path}/page"))).token(&day.token(Role::HeadOfService));
+        let page =
+            day.app.get(&day.path(&format!("{path}/page"))).token(&day.token(Role::HeadOfService));
         let page = page.header("accept", "text/html").send().await.expect(200);
         assert!(page.text.contains("Restricted") && page.text.contains("Wren"), "{}", page.text);
-        assert!(page.text.contains("lcs-CH-1"), "the id in another system is not on the page: {}", page.text);
+        assert!(
+            page.text.contains("lcs-CH-1"),
+            "the id in another system is not on the page: {}",
+            page.text
+        );
         day.get(Role::PanelAdministrator, &path).await.problem(403, "forbidden");
         // A background task moves the reads to the audit trail.
         wait_until(30, async || {
             let later = day.get(Role::HeadOfService, &path).await.expect(200).json();
             let readers = later["readers"].as_array().expect("readers");
-            let is_there = readers.iter().any(|one| one["role"] == "head_of_service" && one["people"] == 1);
+            let is_there =
+                readers.iter().any(|one| one["role"] == "head_of_service" && one["people"] == 1);
             is_there.then_some(()).ok_or_else(|| format!("{readers:?}"))
         })
         .await;
@@ -80,34 +103,99 @@ on_both_databases! {
         case(&day, "C3").await;
         let event = |kind: &str, from: &str, to: Value, details: Value| json!({ "kind": kind, "startedOn": from, "endedOn": to, "details": details });
         for (case, event) in [
-            (&placed, event("episode", "2025-01-10", json!("2025-06-01"), json!({ "start": "S", "legalStatus": "C2", "placement": "U6", "end": "X1" }))),
+            (
+                &placed,
+                event(
+                    "episode",
+                    "2025-01-10",
+                    json!("2025-06-01"),
+                    json!({ "start": "S", "legalStatus": "C2", "placement": "U6", "end": "X1" }),
+                ),
+            ),
             (&placed, event("placed_for_adoption", "2025-05-01", json!(null), json!({}))),
-            (&placed, event("episode", "2025-06-01", json!(null), json!({ "start": "L", "legalStatus": "E1", "placement": "U6" }))),
-            (&reversed, event("placed_for_adoption", "2025-04-01", json!("2025-08-01"), json!({ "reversalReason": "RD2" }))),
+            (
+                &placed,
+                event(
+                    "episode",
+                    "2025-06-01",
+                    json!(null),
+                    json!({ "start": "L", "legalStatus": "E1", "placement": "U6" }),
+                ),
+            ),
+            (
+                &reversed,
+                event(
+                    "placed_for_adoption",
+                    "2025-04-01",
+                    json!("2025-08-01"),
+                    json!({ "reversalReason": "RD2" }),
+                ),
+            ),
         ] {
-            day.post(Role::HeadOfService, &format!("/cases/{case}/care-events"), &event).await.expect(201);
+            day.post(Role::HeadOfService, &format!("/cases/{case}/care-events"), &event)
+                .await
+                .expect(201);
         }
         let rows = day.get(Role::IntegrationClient, "/exports/ssd-permanence").await.expect(200);
-        let lines: Vec<Vec<&str>> = rows.text.trim_start_matches('\u{feff}').lines().map(|line| line.split(',').collect()).collect();
+        let lines: Vec<Vec<&str>> = rows
+            .text
+            .trim_start_matches('\u{feff}')
+            .lines()
+            .map(|line| line.split(',').collect())
+            .collect();
         assert_eq!(lines.len(), 3, "{}", rows.text);
         let cell = |line: usize, name: &str| {
             let column = lines[0].iter().position(|column| *column == name).expect("the column");
             lines[line][column]
         };
-        assert_eq!([cell(1, "perm_person_id"), cell(1, "perm_adm_decision_date"), cell(1, "perm_placement_order_date")], ["A1", "2025-05-01", "2025-06-01"]);
-        assert_eq!([cell(2, "perm_person_id"), cell(2, "perm_decision_reversed_date"), cell(2, "perm_decision_reversed_reason")], ["B2", "2025-08-01", "RD2"]);
+        assert_eq!(
+            [
+                cell(1, "perm_person_id"),
+                cell(1, "perm_adm_decision_date"),
+                cell(1, "perm_placement_order_date")
+            ],
+            ["A1", "2025-05-01", "2025-06-01"]
+        );
+        assert_eq!(
+            [
+                cell(2, "perm_person_id"),
+                cell(2, "perm_decision_reversed_date"),
+                cell(2, "perm_decision_reversed_reason")
+            ],
+            ["B2", "2025-08-01", "RD2"]
+        );
 
-        let adoptions = day.get(Role::IntegrationClient, "/exports/csc-adoptions").await.expect(200).json();
-        assert_eq!(adoptions["children"], json!([
-            { "la_child_id": "A1", "social_care_episodes": [{ "adoption": { "initial_decision_date": "2025-05-01", "purge": false } }] },
-            { "la_child_id": "B2", "social_care_episodes": [{ "adoption": { "purge": true } }] },
-        ]));
+        let adoptions =
+            day.get(Role::IntegrationClient, "/exports/csc-adoptions").await.expect(200).json();
+        assert_eq!(
+            adoptions["children"],
+            json!([
+                { "la_child_id": "A1", "social_care_episodes": [{ "adoption": { "initial_decision_date": "2025-05-01", "purge": false } }] },
+                { "la_child_id": "B2", "social_care_episodes": [{ "adoption": { "purge": true } }] },
+            ])
+        );
         let none = day.get(Role::SocialWorker, "/exports/csc-adoptions").await.expect(200).json();
         assert_eq!(none["children"].as_array().map(Vec::len), Some(2), "the caller's own cases");
         let file = json!({ "name": "ssd_permanence.csv", "content": rows.text });
-        let sent = day.post(Role::IntegrationClient, "/imports", &json!({ "kind": "ssda903", "dryRun": true, "files": [file] })).await;
+        let sent = day
+            .post(
+                Role::IntegrationClient,
+                "/imports",
+                &json!({ "kind": "ssda903", "dryRun": true, "files": [file] }),
+            )
+            .await;
         let import = day.follow(&sent.expect(202)).await;
-        let issues = day.get(Role::IntegrationClient, &format!("/imports/{}/issues", import["id"].as_str().expect("an id"))).await;
-        assert_eq!((&import["status"], &import["result"]["rowsUsed"]), (&json!("succeeded"), &json!(2)), "{}", issues.text);
+        let issues = day
+            .get(
+                Role::IntegrationClient,
+                &format!("/imports/{}/issues", import["id"].as_str().expect("an id")),
+            )
+            .await;
+        assert_eq!(
+            (&import["status"], &import["result"]["rowsUsed"]),
+            (&json!("succeeded"), &json!(2)),
+            "{}",
+            issues.text
+        );
     }
-}
+);

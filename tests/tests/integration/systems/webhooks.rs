@@ -52,7 +52,7 @@ async fn until(day: &Day, webhook: &Value, event: &str, status: &str) -> Value {
     .await
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn a_change_is_delivered_with_a_valid_signature(database: &TestDatabase) {
         let day = start(database).await;
         open(&day, "CH-0").await;
@@ -63,19 +63,36 @@ on_both_databases! {
         assert!(delivered.iter().all(|one| is_signed(one, &key(&made))));
         let events: Vec<Value> = delivered.iter().map(Delivered::json).collect();
         assert_eq!(events[0]["type"], "permanence.webhook.created");
-        assert_eq!([&events[1]["subject"], &events[2]["subject"]], [&cases[0]["id"], &cases[1]["id"]]);
+        assert_eq!(
+            [&events[1]["subject"], &events[2]["subject"]],
+            [&cases[0]["id"], &cases[1]["id"]]
+        );
         assert_eq!(delivered[1].headers["content-type"], "application/cloudevents+json");
         assert!(!delivered.iter().any(|one| one.body.contains("CH-") || one.body.contains("Wren")));
         let feed = day.get(Role::IntegrationClient, "/events").await.expect(200).json();
-        assert_eq!(feed["items"].as_array().expect("events")[1..], events, "the feed has the same events");
-        let etag = day.get(Role::IntegrationClient, &format!("/webhooks/{}", made["webhook"]["id"].as_str().expect("an id"))).await;
+        assert_eq!(
+            feed["items"].as_array().expect("events")[1..],
+            events,
+            "the feed has the same events"
+        );
+        let etag = day
+            .get(
+                Role::IntegrationClient,
+                &format!("/webhooks/{}", made["webhook"]["id"].as_str().expect("an id")),
+            )
+            .await;
         assert!(!etag.text.contains("whsec_"), "the key is returned only once");
     }
 
     async fn a_failed_delivery_is_repeated_with_the_same_id(database: &TestDatabase) {
         let day = start(database).await;
-        let receiver = Receiver::start(&[Some((503, "retry-after: 1\r\n")), Some((302, "location: /other\r\n")), None]);
-        let made = register(&day, &json!({ "url": receiver.address(), "recordKinds": ["case"] })).await;
+        let receiver = Receiver::start(&[
+            Some((503, "retry-after: 1\r\n")),
+            Some((302, "location: /other\r\n")),
+            None,
+        ]);
+        let made =
+            register(&day, &json!({ "url": receiver.address(), "recordKinds": ["case"] })).await;
         open(&day, "CH-1").await;
         // Refused, redirected, not answered, and at last accepted.
         let attempts = receiver.take(4);
@@ -84,7 +101,10 @@ on_both_databases! {
         let done = until(&day, &made, &attempts[0].id(), "delivered").await;
         assert_eq!((&done["attempts"], &done["problem"]), (&json!(4), &json!(null)), "{done}");
 
-        let path = day.path(&format!("/webhook-deliveries/{}/redelivery", done["id"].as_str().expect("an id")));
+        let path = day.path(&format!(
+            "/webhook-deliveries/{}/redelivery",
+            done["id"].as_str().expect("an id")
+        ));
         let again = day.app.post(&path).token(&day.token(Role::IntegrationClient)).send().await;
         again.expect(200);
         assert_eq!(receiver.next().id(), attempts[0].id());
@@ -100,15 +120,27 @@ on_both_databases! {
         let created = receiver.next().id();
         let done = until(&day, &made, &created, "delivered").await;
         // The client sets another address, and does not get the access of the head of service with it.
-        let webhook = day.path(&format!("/webhooks/{}", made["webhook"]["id"].as_str().expect("an id")));
-        let moved = day.app.patch(&webhook).token(&day.token(Role::IntegrationClient)).if_match("*");
-        moved.merge_patch(&json!({ "url": format!("{}/new", receiver.address()) })).send().await.expect(200);
-        let restrict = day.app.put(&day.path(&format!("{case}/restriction"))).token(&day.token(Role::HeadOfService));
+        let webhook =
+            day.path(&format!("/webhooks/{}", made["webhook"]["id"].as_str().expect("an id")));
+        let moved =
+            day.app.patch(&webhook).token(&day.token(Role::IntegrationClient)).if_match("*");
+        moved
+            .merge_patch(&json!({ "url": format!("{}/new", receiver.address()) }))
+            .send()
+            .await
+            .expect(200);
+        let restrict = day
+            .app
+            .put(&day.path(&format!("{case}/restriction")))
+            .token(&day.token(Role::HeadOfService));
         let body = json!({ "restricted": true, "people": ["test-head_of_service"], "reason": "A colleague's niece." });
         restrict.if_match("*").json(&body).send().await.expect(200);
         assert_eq!(receiver.next().json()["data"]["restricted"], true);
 
-        let again = day.path(&format!("/webhook-deliveries/{}/redelivery", done["id"].as_str().expect("an id")));
+        let again = day.path(&format!(
+            "/webhook-deliveries/{}/redelivery",
+            done["id"].as_str().expect("an id")
+        ));
         day.app.post(&again).token(&day.token(Role::IntegrationClient)).send().await.expect(200);
         assert_eq!(until(&day, &made, &created, "failed").await["problem"], "withheld");
         assert!(receiver.rest().is_empty());
@@ -131,9 +163,12 @@ on_both_databases! {
     async fn a_new_key_replaces_the_old_one_gradually(database: &TestDatabase) {
         let day = start(database).await;
         let receiver = Receiver::start(&[]);
-        let made = register(&day, &json!({ "url": receiver.address(), "recordKinds": ["case"] })).await;
+        let made =
+            register(&day, &json!({ "url": receiver.address(), "recordKinds": ["case"] })).await;
         let path = format!("/webhooks/{}", made["webhook"]["id"].as_str().expect("an id"));
-        let rotated = day.change(Role::HeadOfService, &path, &format!("{path}/secret-rotation"), &json!({})).await;
+        let rotated = day
+            .change(Role::HeadOfService, &path, &format!("{path}/secret-rotation"), &json!({}))
+            .await;
         let rotated = rotated.expect(200).json();
         open(&day, "CH-1").await;
         let delivered = receiver.next();
@@ -144,18 +179,27 @@ on_both_databases! {
     async fn a_receiver_can_end_a_webhook(database: &TestDatabase) {
         let day = start(database).await;
         let receiver = Receiver::start(&[Some((410, ""))]);
-        let made = register(&day, &json!({ "url": receiver.address(), "recordKinds": ["case"] })).await;
+        let made =
+            register(&day, &json!({ "url": receiver.address(), "recordKinds": ["case"] })).await;
         open(&day, "CH-1").await;
         let ended = receiver.next();
         until(&day, &made, &ended.id(), "retrying").await;
         let path = format!("/webhooks/{}", made["webhook"]["id"].as_str().expect("an id"));
         let now = day.get(Role::IntegrationClient, &path).await.expect(200);
         assert_eq!(now.json()["status"], "disabled", "{}", now.text);
-        let trail = day.get(Role::Auditor, "/audit-events?operation=deliverWebhooks").await.expect(200).json();
+        let trail = day
+            .get(Role::Auditor, "/audit-events?operation=deliverWebhooks")
+            .await
+            .expect(200)
+            .json();
         assert_eq!(trail["items"][0]["subjectId"], made["webhook"]["id"], "{trail}");
         // Changes are kept for it until it is active again.
         open(&day, "CH-2").await;
-        let patch = day.app.patch(&day.path(&path)).token(&day.token(Role::IntegrationClient)).if_match(now.etag());
+        let patch = day
+            .app
+            .patch(&day.path(&path))
+            .token(&day.token(Role::IntegrationClient))
+            .if_match(now.etag());
         patch.merge_patch(&json!({ "status": "active" })).send().await.expect(200);
         let events: BTreeSet<String> = receiver.take(2).iter().map(Delivered::id).collect();
         assert!(events.contains(&ended.id()) && events.len() == 2);
@@ -184,13 +228,19 @@ on_both_databases! {
             ("https://me:word@systems.example.org/hook", "has_password"),
             ("systems", "invalid_value"),
         ] {
-            let refused = day.post(Role::IntegrationClient, "/webhooks", &json!({ "url": url })).await;
-            assert_eq!(refused.faults(), [("/url".to_owned(), code.to_owned())], "{url}: {}", refused.text);
+            let refused =
+                day.post(Role::IntegrationClient, "/webhooks", &json!({ "url": url })).await;
+            assert_eq!(
+                refused.faults(),
+                [("/url".to_owned(), code.to_owned())],
+                "{url}: {}",
+                refused.text
+            );
         }
         let body = json!({ "url": "https://systems.example.org/hook" });
         day.post(Role::PanelAdministrator, "/webhooks", &body).await.problem(403, "forbidden");
     }
-}
+);
 
 #[tokio::test]
 async fn deliveries_begin_without_a_restart_once_the_machine_has_ca_certificates() {

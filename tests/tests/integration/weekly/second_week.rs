@@ -6,7 +6,7 @@ use serde_json::json;
 use super::{CHILDREN, PLAN, first_week, import, on, page, references};
 use crate::on_both_databases;
 
-on_both_databases! {
+on_both_databases!(
     async fn new_and_resolved_compare_with_the_list_that_people_saw(database: &TestDatabase) {
         drop(first_week(database).await);
         let day = on(database, "2026-03-09").await;
@@ -28,7 +28,9 @@ on_both_databases! {
         assert_eq!(references(&page(&day, Role::SocialWorker, "list=resolved").await), ["0071"]);
     }
 
-    async fn before_the_first_import_the_dates_in_the_files_say_what_is_new(database: &TestDatabase) {
+    async fn before_the_first_import_the_dates_in_the_files_say_what_is_new(
+        database: &TestDatabase,
+    ) {
         let day = first_week(database).await;
         let new = page(&day, Role::HeadOfService, "list=new&since=2026-02-01").await;
         assert_eq!(references(&new), ["0071"]);
@@ -38,25 +40,32 @@ on_both_databases! {
         let day = first_week(database).await;
         let row = page(&day, Role::SocialWorker, "").await["items"][0].clone();
         let path = format!("/cases/{}/exception-reports", row["caseId"].as_str().unwrap());
-        let until = |date: &str| json!({ "code": row["reason"]["code"], "acceptedUntil": date,
-            "reasons": "The child is in hospital.", "plan": "The review follows the discharge." });
+        let until = |date: &str| {
+            json!({ "code": row["reason"]["code"], "acceptedUntil": date,
+            "reasons": "The child is in hospital.", "plan": "The review follows the discharge." })
+        };
         day.post(Role::SocialWorker, &path, &until("2026-03-16")).await.problem(403, "forbidden");
         for date in ["2026-03-02", "2027-03-03"] {
             let refused = day.post(Role::TeamManager, &path, &until(date)).await.expect(422);
             assert_eq!(refused.faults()[0].0, "/acceptedUntil");
         }
-        let report = day.post(Role::TeamManager, &path, &until("2026-03-16")).await.expect(201).json();
+        let report =
+            day.post(Role::TeamManager, &path, &until("2026-03-16")).await.expect(201).json();
         assert_eq!(report["acceptedUntil"], "2026-03-16");
 
         let day = on(database, "2026-03-15").await;
         import(&day, "2026-03-13", &CHILDREN).await;
         let accepted = page(&day, Role::SocialWorker, "list=accepted&since=2026-03-02").await;
         assert_eq!(accepted["items"][0]["reason"]["acceptedUntil"], "2026-03-16");
-        assert_eq!([&accepted["summary"]["overdue"], &accepted["summary"]["resolvedSince"]], [0, 0]);
+        assert_eq!(
+            [&accepted["summary"]["overdue"], &accepted["summary"]["resolvedSince"]],
+            [0, 0]
+        );
 
         let day = on(database, "2026-03-16").await;
         assert_eq!(references(&page(&day, Role::SocialWorker, "list=new").await), ["0071"]);
-        let reported = day.get(Role::SocialWorker, "/exceptions?reported=true").await.expect(200).json();
+        let reported =
+            day.get(Role::SocialWorker, "/exceptions?reported=true").await.expect(200).json();
         assert_eq!(reported["items"], json!([]));
     }
-}
+);

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::{CASES, id, open, references};
 use crate::on_both_servers;
 
-on_both_servers! {
+on_both_servers!(
     async fn social_workers_see_their_own_cases_and_managers_those_of_their_team(app: &TestApp) {
         let all = app.token("derby", Role::IntegrationClient);
         let made = open(app, &all, "CH-1", "Finch").await;
@@ -15,18 +15,30 @@ on_both_servers! {
         let stranger = app.mint("sw-2", &["derby"], &[Role::SocialWorker], &["north"], 3600);
         let manager = app.mint("tm-1", &["derby"], &[Role::TeamManager], &["north"], 3600);
         let member = app.mint("pm-1", &["derby"], &[Role::PanelMember], &[], 3600);
-        for (token, sees) in [(&own, true), (&stranger, false), (&manager, true), (&member, false)] {
+        for (token, sees) in [(&own, true), (&stranger, false), (&manager, true), (&member, false)]
+        {
             let read = app.get(place).token(token).send().await;
             let listed = app.get(CASES).token(token).send().await.expect(200);
-            assert_eq!((read.status == 200, references(&listed.json()).len()), (sees, usize::from(sees)));
+            assert_eq!(
+                (read.status == 200, references(&listed.json()).len()),
+                (sees, usize::from(sees))
+            );
             if !sees {
                 read.problem(404, "not_found");
             }
         }
         // The scope is checked before the version, so that a 412 never reveals that a record exists.
-        let change = app.patch(place).token(&stranger).if_match("\"v9\"").merge_patch(&json!({ "team": "x" }));
+        let change = app
+            .patch(place)
+            .token(&stranger)
+            .if_match("\"v9\"")
+            .merge_patch(&json!({ "team": "x" }));
         change.send().await.problem(404, "not_found");
-        let change = app.patch(place).token(&own).if_match("\"v1\"").merge_patch(&json!({ "socialWorker": "sw-2" }));
+        let change = app
+            .patch(place)
+            .token(&own)
+            .if_match("\"v1\"")
+            .merge_patch(&json!({ "socialWorker": "sw-2" }));
         let refused = change.send().await;
         refused.problem(422, "invalid");
         assert_eq!(refused.faults(), [("/socialWorker".to_owned(), "out_of_scope".to_owned())]);
@@ -34,7 +46,13 @@ on_both_servers! {
 
     async fn a_case_that_a_social_worker_creates_is_assigned_to_them(app: &TestApp) {
         let own = app.mint("sw-1", &["derby"], &[Role::SocialWorker], &[], 3600);
-        let made = app.post(CASES).token(&own).json(&json!({ "reference": "CH-1" })).send().await.expect(201);
+        let made = app
+            .post(CASES)
+            .token(&own)
+            .json(&json!({ "reference": "CH-1" }))
+            .send()
+            .await
+            .expect(201);
         assert_eq!(made.json()["socialWorker"], "sw-1");
         let given_away = json!({ "reference": "CH-2", "socialWorker": "sw-2" });
         app.post(CASES).token(&own).json(&given_away).send().await.problem(422, "invalid");
@@ -46,7 +64,12 @@ on_both_servers! {
         let made = open(app, &all, "CH-1", "Finch").await;
         let case = id(&made.json());
         let own = app.mint("sw-1", &["derby"], &[Role::SocialWorker], &[], 3600);
-        app.get(made.header("location")).token(&own).header("x-request-id", "req-7").send().await.expect(200);
+        app.get(made.header("location"))
+            .token(&own)
+            .header("x-request-id", "req-7")
+            .send()
+            .await
+            .expect(200);
         app.get(CASES).token(&own).send().await.expect(200);
         let search = json!({ "familyName": "finch" });
         app.post(&format!("{CASES}/searches")).token(&own).json(&search).send().await.expect(200);
@@ -61,11 +84,21 @@ on_both_servers! {
             }
         }
         let items = page["items"].as_array().expect("items");
-        let operations: Vec<_> = items.iter().map(|event| event["operation"].as_str().expect("text")).collect();
+        let operations: Vec<_> =
+            items.iter().map(|event| event["operation"].as_str().expect("text")).collect();
         assert_eq!(operations, ["getCase", "listCases", "searchCases"]);
-        assert_eq!((&items[0]["requestId"], &items[0]["actorRole"]), (&json!("req-7"), &json!("social_worker")));
+        assert_eq!(
+            (&items[0]["requestId"], &items[0]["actorRole"]),
+            (&json!("req-7"), &json!("social_worker"))
+        );
         assert!(!page.to_string().contains("Finch"));
-        let chain = app.get("/v1/councils/derby/audit-chain").token(&auditor).send().await.expect(200).json();
+        let chain = app
+            .get("/v1/councils/derby/audit-chain")
+            .token(&auditor)
+            .send()
+            .await
+            .expect(200)
+            .json();
         assert_eq!((&chain["intact"], &chain["brokenAtSeq"]), (&json!(true), &json!(null)));
         assert_eq!(chain["goodCount"], 4);
     }
@@ -98,4 +131,4 @@ on_both_servers! {
         let auditor = app.token("derby", Role::Auditor);
         app.get(CASES).token(&auditor).send().await.problem(403, "forbidden");
     }
-}
+);

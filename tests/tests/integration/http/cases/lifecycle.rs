@@ -6,36 +6,55 @@ use serde_json::json;
 use super::{CASES, id, open};
 use crate::on_both_servers;
 
-on_both_servers! {
+on_both_servers!(
     async fn a_case_is_created_and_read(app: &TestApp) {
         let token = app.token("derby", Role::IntegrationClient);
         let made = open(app, &token, "CH-1", "Finch").await;
         let body = made.json();
         assert_eq!(made.header("location"), format!("{CASES}/{}", id(&body)));
         assert_eq!(made.etag(), "\"v1\"");
-        assert_eq!((&body["status"], &body["createdAt"]), (&json!("open"), &json!("2026-03-02T09:30:00Z")));
+        assert_eq!(
+            (&body["status"], &body["createdAt"]),
+            (&json!("open"), &json!("2026-03-02T09:30:00Z"))
+        );
         let read = app.get(made.header("location")).token(&token).send().await.expect(200);
         assert_eq!(read.json(), body);
-        let held = app.get(made.header("location")).token(&token).header("if-none-match", read.etag()).send().await;
+        let held = app
+            .get(made.header("location"))
+            .token(&token)
+            .header("if-none-match", read.etag())
+            .send()
+            .await;
         assert_eq!((held.status, held.text.as_str()), (304, ""));
     }
 
     async fn a_reference_is_unique(app: &TestApp) {
         let token = app.token("derby", Role::IntegrationClient);
         let first = open(app, &token, "CH-1", "Finch").await;
-        let again = app.post(CASES).token(&token).json(&json!({ "reference": "CH-1" })).send().await;
+        let again =
+            app.post(CASES).token(&token).json(&json!({ "reference": "CH-1" })).send().await;
         again.problem(409, "already_exists");
         assert_eq!(again.header("location"), first.header("location"));
         let stranger = app.mint("sw-9", &["derby"], &[Role::SocialWorker], &[], 3600);
-        let blind = app.post(CASES).token(&stranger).json(&json!({ "reference": "CH-1" })).send().await;
+        let blind =
+            app.post(CASES).token(&stranger).json(&json!({ "reference": "CH-1" })).send().await;
         blind.problem(409, "already_exists");
         assert_eq!(blind.header("location"), "");
         let other = open(app, &token, "CH-2", "Heron").await;
         let renamed = app.patch(other.header("location")).token(&token).if_match(other.etag());
-        renamed.merge_patch(&json!({ "reference": "CH-1" })).send().await.problem(409, "already_exists");
+        renamed
+            .merge_patch(&json!({ "reference": "CH-1" }))
+            .send()
+            .await
+            .problem(409, "already_exists");
         let elsewhere = app.token("bradford", Role::IntegrationClient);
         let path = "/v1/councils/bradford/cases";
-        app.post(path).token(&elsewhere).json(&json!({ "reference": "CH-1" })).send().await.expect(201);
+        app.post(path)
+            .token(&elsewhere)
+            .json(&json!({ "reference": "CH-1" }))
+            .send()
+            .await
+            .expect(201);
     }
 
     async fn a_retry_with_the_same_key_gets_the_first_response(app: &TestApp) {
@@ -54,7 +73,9 @@ on_both_servers! {
 
     async fn concurrent_retries_create_one_case(app: &TestApp) {
         let token = app.token("derby", Role::IntegrationClient);
-        let ask = || app.post(CASES).token(&token).key("k-1").json(&json!({ "reference": "CH-1" })).send();
+        let ask = || {
+            app.post(CASES).token(&token).key("k-1").json(&json!({ "reference": "CH-1" })).send()
+        };
         let answers = futures_util::future::join_all((0..8).map(|_| ask())).await;
         let first = &answers[0].text;
         assert!(answers.iter().all(|answer| answer.status == 201 && answer.text == *first));
@@ -71,11 +92,22 @@ on_both_servers! {
         assert_eq!(changed.json()["team"], "south");
         assert_eq!(changed.json()["familyName"], "Finch");
         patch().if_match("\"v1\"").merge_patch(&body).send().await.problem(412, "version_conflict");
-        let cleared = patch().if_match("\"v2\"").merge_patch(&json!({ "team": null })).send().await.expect(200);
+        let cleared = patch()
+            .if_match("\"v2\"")
+            .merge_patch(&json!({ "team": null }))
+            .send()
+            .await
+            .expect(200);
         assert_eq!(cleared.json()["team"], json!(null));
-        let same = patch().if_match("\"v3\"").merge_patch(&json!({ "team": null })).send().await.expect(200);
+        let same = patch()
+            .if_match("\"v3\"")
+            .merge_patch(&json!({ "team": null }))
+            .send()
+            .await
+            .expect(200);
         assert_eq!(same.etag(), cleared.etag(), "nothing changed");
-        let unknown = patch().if_match("\"v3\"").merge_patch(&json!({ "colour": "red" })).send().await;
+        let unknown =
+            patch().if_match("\"v3\"").merge_patch(&json!({ "colour": "red" })).send().await;
         unknown.problem(422, "invalid");
         assert_eq!(unknown.faults()[0].0, "/colour");
     }
@@ -85,7 +117,11 @@ on_both_servers! {
         let made = open(app, &token, "CH-1", "Finch").await;
         let place = made.header("location");
         let change = |team: &'static str| {
-            app.patch(place).token(&token).if_match("\"v1\"").merge_patch(&json!({ "team": team })).send()
+            app.patch(place)
+                .token(&token)
+                .if_match("\"v1\"")
+                .merge_patch(&json!({ "team": team }))
+                .send()
         };
         let (east, west) = tokio::join!(change("east"), change("west"));
         let mut statuses = [east.status, west.status];
@@ -102,8 +138,16 @@ on_both_servers! {
         early.problem(422, "invalid");
         assert_eq!(early.faults(), [("/closedOn".to_owned(), "in_the_future".to_owned())]);
         let closed = close(json!({ "reason": "Adopted." })).await.expect(200);
-        assert_eq!((&closed.json()["status"], &closed.json()["closedOn"]), (&json!("closed"), &json!("2026-03-02")));
+        assert_eq!(
+            (&closed.json()["status"], &closed.json()["closedOn"]),
+            (&json!("closed"), &json!("2026-03-02"))
+        );
         close(json!({ "reason": "Again." })).await.problem(409, "conflict");
-        app.put(&closure).token(&token).json(&json!({ "reason": "x" })).send().await.problem(428, "precondition_required");
+        app.put(&closure)
+            .token(&token)
+            .json(&json!({ "reason": "x" }))
+            .send()
+            .await
+            .problem(428, "precondition_required");
     }
-}
+);

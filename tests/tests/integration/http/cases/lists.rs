@@ -6,7 +6,7 @@ use serde_json::json;
 use super::{CASES, open, references};
 use crate::on_both_servers;
 
-on_both_servers! {
+on_both_servers!(
     async fn each_page_continues_where_the_previous_one_ended(app: &TestApp) {
         let token = app.token("derby", Role::IntegrationClient);
         for reference in ["C", "A", "E", "B", "D"] {
@@ -26,7 +26,9 @@ on_both_servers! {
                 seen.extend(references(&page.json()));
                 let link = page.header("link");
                 assert_eq!(link.is_empty(), page.json()["nextCursor"].is_null());
-                let Some(address) = link.split_once('>').map(|(address, _)| address.trim_start_matches('<')) else {
+                let Some(address) =
+                    link.split_once('>').map(|(address, _)| address.trim_start_matches('<'))
+                else {
                     break;
                 };
                 next = address.to_owned();
@@ -40,14 +42,28 @@ on_both_servers! {
         for reference in ["A", "B", "C"] {
             open(app, &token, reference, "Finch").await;
         }
-        let page = app.get(&format!("{CASES}?sort=reference&limit=1")).token(&token).send().await.expect(200);
+        let page = app
+            .get(&format!("{CASES}?sort=reference&limit=1"))
+            .token(&token)
+            .send()
+            .await
+            .expect(200);
         let cursor = page.json()["nextCursor"].as_str().expect("a cursor").to_owned();
         for other in ["sort=-reference", "sort=reference&team=north", "limit=1"] {
-            let asked = app.get(&format!("{CASES}?{other}&cursor={cursor}")).token(&token).send().await;
+            let asked =
+                app.get(&format!("{CASES}?{other}&cursor={cursor}")).token(&token).send().await;
             asked.problem(400, "bad_cursor");
         }
-        app.get(&format!("{CASES}?cursor=nonsense")).token(&token).send().await.problem(400, "bad_cursor");
-        app.get(&format!("{CASES}?sort=colour")).token(&token).send().await.problem(400, "bad_query");
+        app.get(&format!("{CASES}?cursor=nonsense"))
+            .token(&token)
+            .send()
+            .await
+            .problem(400, "bad_cursor");
+        app.get(&format!("{CASES}?sort=colour"))
+            .token(&token)
+            .send()
+            .await
+            .problem(400, "bad_query");
         app.get(&format!("{CASES}?limit=0")).token(&token).send().await.problem(400, "bad_query");
     }
 
@@ -56,7 +72,13 @@ on_both_servers! {
         open(app, &token, "A", "Finch").await;
         let other = open(app, &token, "B", "Heron").await;
         let change = json!({ "team": "south", "socialWorker": "sw-2" });
-        app.patch(other.header("location")).token(&token).if_match("*").merge_patch(&change).send().await.expect(200);
+        app.patch(other.header("location"))
+            .token(&token)
+            .if_match("*")
+            .merge_patch(&change)
+            .send()
+            .await
+            .expect(200);
         for (question, expected) in [
             ("team=north", vec!["A"]),
             ("team=north&team=south", vec!["A", "B"]),
@@ -66,7 +88,12 @@ on_both_servers! {
             ("updatedFromAt=2026-03-02T09:30:00Z", vec!["A", "B"]),
             ("updatedFromAt=2026-03-02T09:30:01Z", vec![]),
         ] {
-            let page = app.get(&format!("{CASES}?{question}&sort=reference")).token(&token).send().await.expect(200);
+            let page = app
+                .get(&format!("{CASES}?{question}&sort=reference"))
+                .token(&token)
+                .send()
+                .await
+                .expect(200);
             assert_eq!(references(&page.json()), expected, "{question}");
         }
     }
@@ -81,7 +108,9 @@ on_both_servers! {
         };
         let found = search("", json!({ "familyName": "FINCH" })).await.expect(200);
         assert_eq!(references(&found.json()), ["A", "B"]);
-        let found = search("", json!({ "familyName": "finchl", "dateOfBirth": "2017-05-04" })).await.expect(200);
+        let found = search("", json!({ "familyName": "finchl", "dateOfBirth": "2017-05-04" }))
+            .await
+            .expect(200);
         assert_eq!(references(&found.json()), ["B"]);
         let none = search("", json!({ "dateOfBirth": "2017-05-05" })).await.expect(200);
         assert!(references(&none.json()).is_empty());
@@ -94,4 +123,4 @@ on_both_servers! {
         assert_eq!(references(&go_on("finch").await.expect(200).json()), ["B"]);
         go_on("heron").await.problem(400, "bad_cursor");
     }
-}
+);

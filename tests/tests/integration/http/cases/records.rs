@@ -6,7 +6,7 @@ use serde_json::json;
 use super::open;
 use crate::on_both_servers;
 
-on_both_servers! {
+on_both_servers!(
     async fn a_care_event_is_recorded_changed_and_withdrawn(app: &TestApp) {
         let token = app.token("derby", Role::IntegrationClient);
         let made = open(app, &token, "CH-1", "Finch").await;
@@ -21,19 +21,35 @@ on_both_servers! {
         let place = event.header("location").to_owned();
         assert_eq!(app.get(&place).token(&token).send().await.expect(200).json(), event.json());
         let patch = |body| app.patch(&place).token(&token).if_match("*").merge_patch(&body).send();
-        let change = json!({ "endedOn": "2025-02-01", "details": { "legalStatus": "C2", "note": null } });
+        let change =
+            json!({ "endedOn": "2025-02-01", "details": { "legalStatus": "C2", "note": null } });
         let changed = patch(change).await.expect(200);
-        assert_eq!(changed.json()["details"], json!({ "start": "S", "legalStatus": "C2", "placement": "U6" }));
+        assert_eq!(
+            changed.json()["details"],
+            json!({ "start": "S", "legalStatus": "C2", "placement": "U6" })
+        );
         let wrong = patch(json!({ "details": { "legalStatus": 7 } })).await;
         assert_eq!(wrong.status, 422);
         assert_eq!(wrong.faults(), [("/details/legalStatus".to_owned(), "wrong_type".to_owned())]);
         let wrong = patch(json!({ "details": { "legalStatus": null } })).await;
         assert_eq!(wrong.faults(), [("/details/legalStatus".to_owned(), "required".to_owned())]);
-        let withdrawn = patch(json!({ "withdrawnOn": "2026-03-02", "why": "Another child's." })).await.expect(200);
-        assert_eq!((withdrawn.etag(), &withdrawn.json()["withdrawnOn"]), ("\"v3\"", &json!("2026-03-02")));
-        let listed = app.get(&format!("{events}?kind=episode")).token(&token).send().await.expect(200).json();
+        let withdrawn = patch(json!({ "withdrawnOn": "2026-03-02", "why": "Another child's." }))
+            .await
+            .expect(200);
+        assert_eq!(
+            (withdrawn.etag(), &withdrawn.json()["withdrawnOn"]),
+            ("\"v3\"", &json!("2026-03-02"))
+        );
+        let listed = app
+            .get(&format!("{events}?kind=episode"))
+            .token(&token)
+            .send()
+            .await
+            .expect(200)
+            .json();
         assert_eq!(listed["items"], json!([withdrawn.json()]));
-        let none = app.get(&format!("{events}?kind=review")).token(&token).send().await.expect(200).json();
+        let none =
+            app.get(&format!("{events}?kind=review")).token(&token).send().await.expect(200).json();
         assert_eq!(none["items"], json!([]));
     }
 
@@ -45,7 +61,10 @@ on_both_servers! {
         let refused = app.post(&events).token(&token).json(&body).send().await;
         refused.problem(422, "invalid");
         let faults: Vec<_> = refused.faults().into_iter().map(|(pointer, _)| pointer).collect();
-        assert_eq!(faults, ["/startedOn", "/details/legalStatus", "/details/placement", "/details/attended"]);
+        assert_eq!(
+            faults,
+            ["/startedOn", "/details/legalStatus", "/details/placement", "/details/attended"]
+        );
         assert!(!refused.text.contains("U66"), "the error must not repeat the value");
         let strange = json!({ "kind": "episode", "details": { "colour": "red" } });
         let refused = app.post(&events).token(&token).json(&strange).send().await;
@@ -59,10 +78,15 @@ on_both_servers! {
         let place = format!("{facts}/gatewayDecisionOn");
         app.get(&place).token(&token).send().await.problem(404, "not_found");
         let put = |body| app.put(&place).token(&token).json(&body);
-        let said = put(json!({ "value": "2026-01-05", "note": "By letter." })).send().await.expect(200);
+        let said =
+            put(json!({ "value": "2026-01-05", "note": "By letter." })).send().await.expect(200);
         assert_eq!((said.etag(), &said.json()["name"]), ("\"v1\"", &json!("gatewayDecisionOn")));
         put(json!({ "value": "2026-01-06" })).send().await.problem(428, "precondition_required");
-        put(json!({ "value": "2026-01-06" })).if_match("\"v9\"").send().await.problem(412, "version_conflict");
+        put(json!({ "value": "2026-01-06" }))
+            .if_match("\"v9\"")
+            .send()
+            .await
+            .problem(412, "version_conflict");
         let changed = put(json!({ "value": null })).if_match("\"v1\"").send().await.expect(200);
         assert_eq!((changed.etag(), &changed.json()["value"]), ("\"v2\"", &json!(null)));
         let listed = app.get(&facts).token(&token).send().await.expect(200).json();
@@ -72,7 +96,10 @@ on_both_servers! {
         let wrong = put(json!({ "value": "soon" })).if_match("\"v2\"").send().await;
         wrong.problem(422, "invalid");
         assert_eq!(wrong.faults(), [("/value".to_owned(), "wrong_type".to_owned())]);
-        let unknown = app.put(&format!("{facts}/favouriteColour")).token(&token).json(&json!({ "value": "red" }));
+        let unknown = app
+            .put(&format!("{facts}/favouriteColour"))
+            .token(&token)
+            .json(&json!({ "value": "red" }));
         unknown.send().await.problem(404, "not_found");
         let history = format!("{}/history", made.header("location"));
         let history = app.get(&history).token(&token).send().await.expect(200).json();
@@ -84,13 +111,22 @@ on_both_servers! {
         let made = open(app, &all, "CH-1", "Finch").await;
         let place = made.header("location");
         let stranger = app.mint("sw-2", &["derby"], &[Role::SocialWorker], &[], 3600);
-        for path in ["history", "timeline", "as-of?at=2026-03-02T09:30:00Z", "care-events", "facts"] {
-            app.get(&format!("{place}/{path}")).token(&stranger).send().await.problem(404, "not_found");
+        for path in ["history", "timeline", "as-of?at=2026-03-02T09:30:00Z", "care-events", "facts"]
+        {
+            app.get(&format!("{place}/{path}"))
+                .token(&stranger)
+                .send()
+                .await
+                .problem(404, "not_found");
         }
         let event = json!({ "kind": "review", "startedOn": "2026-02-01" });
-        let asked = app.post(&format!("{place}/care-events")).token(&stranger).json(&event).send().await;
+        let asked =
+            app.post(&format!("{place}/care-events")).token(&stranger).json(&event).send().await;
         asked.problem(404, "not_found");
-        let asked = app.put(&format!("{place}/facts/gatewayDecisionOn")).token(&stranger).json(&json!({ "value": null }));
+        let asked = app
+            .put(&format!("{place}/facts/gatewayDecisionOn"))
+            .token(&stranger)
+            .json(&json!({ "value": null }));
         asked.send().await.problem(404, "not_found");
     }
-}
+);

@@ -7,8 +7,10 @@ fn september() -> Files {
     good().without("2026-").replace("2025-10-20,E4A", ",")
 }
 
-on_both_databases! {
-    async fn a_faulty_return_is_reported_and_changes_no_record_and_no_finding(database: &TestDatabase) {
+on_both_databases!(
+    async fn a_faulty_return_is_reported_and_changes_no_record_and_no_finding(
+        database: &TestDatabase,
+    ) {
         let council = Council::on(database).await;
         council.import(&good()).await;
         let findings = council.findings("2026-03-31").await;
@@ -29,7 +31,14 @@ on_both_databases! {
             (good().with("reviews.csv", REVIEWS, ""), "removes_many_records"),
             (good().without("PN0"), "removes_many_records"),
             (good().with("episodes.csv", EPISODES, ""), "table_empty"),
-            (good().with("reviews.csv", REVIEWS, "K1,x,PN1\n").with("decisions.csv", DECISIONS, "K1,x,,\n"), "166"),
+            (
+                good().with("reviews.csv", REVIEWS, "K1,x,PN1\n").with(
+                    "decisions.csv",
+                    DECISIONS,
+                    "K1,x,,\n",
+                ),
+                "166",
+            ),
             (september(), "extract_older"),
         ] {
             let report = council.import(&files).await;
@@ -39,7 +48,9 @@ on_both_databases! {
         }
     }
 
-    async fn a_confirmed_older_return_replaces_the_newer_one_until_it_is_undone(database: &TestDatabase) {
+    async fn a_confirmed_older_return_replaces_the_newer_one_until_it_is_undone(
+        database: &TestDatabase,
+    ) {
         let council = Council::on(database).await;
         let (older, newer) = (september().under("z 2025-09-30"), good().under("a 2026-02-02"));
         council.import(&older.clone().and(newer)).await.line("copy_older");
@@ -58,15 +69,30 @@ on_both_databases! {
     async fn the_last_day_moves_only_for_what_was_delivered(database: &TestDatabase) {
         let council = Council::on(database).await;
         // The next review of K2 is due on 25 March.
-        let is_overdue = async || council.findings("2026-03-31").await.iter().any(|it| it.contains("K2") && it.contains("2026-03-25"));
+        let is_overdue = async || {
+            council
+                .findings("2026-03-31")
+                .await
+                .iter()
+                .any(|it| it.contains("K2") && it.contains("2026-03-25"))
+        };
         council.import(&good().under("2026-02-02")).await;
         council.import(&good().with("reviews.csv", REVIEWS, "").under("2026-03-27")).await;
         assert_eq!(council.known_on("K1").await, "2026-02-02");
 
         let report = council.import(&good().without("K2,").under("2026-03-28")).await;
         assert_eq!(report.line("child_not_in_extract")["caseId"], council.case("K2").await["id"]);
-        assert_eq!([council.known_on("K1").await, council.known_on("K2").await], ["2026-03-28", "2026-02-02"]);
-        council.import(&good().replace("K3,2025-05-02", "K2,2026-02-31,PN1\nK3,2025-05-02").under("2026-03-29")).await;
+        assert_eq!(
+            [council.known_on("K1").await, council.known_on("K2").await],
+            ["2026-03-28", "2026-02-02"]
+        );
+        council
+            .import(
+                &good()
+                    .replace("K3,2025-05-02", "K2,2026-02-31,PN1\nK3,2025-05-02")
+                    .under("2026-03-29"),
+            )
+            .await;
         assert!(!is_overdue().await);
 
         for (name, text) in good().rows(|rows| rows.reverse()).under("2025-26 of 2026-03-30").0 {
@@ -79,14 +105,14 @@ on_both_databases! {
     async fn an_ordinary_week_needs_no_confirmation(database: &TestDatabase) {
         let council = Council::on(database).await;
         council.import(&good()).await;
-        let files = good()
-            .without("2025-08-14")
-            .replace("2026-01-22", "2026-01-20")
-            .replace("PR0,,", "PR0,2026-02-02,X1\nK4,2026-02-02,P,C2,N1,U6,PR1,,\nK5,2026-02-03,S,V2,N1,U6,PR1,,");
+        let files = good().without("2025-08-14").replace("2026-01-22", "2026-01-20").replace(
+            "PR0,,",
+            "PR0,2026-02-02,X1\nK4,2026-02-02,P,C2,N1,U6,PR1,,\nK5,2026-02-03,S,V2,N1,U6,PR1,,",
+        );
         let report = council.import(&files).await;
         assert_eq!(report.import["result"]["warnings"], 0, "{report:#?}");
         assert_eq!(report.members("record_withdrawn"), ["review", "review"]);
         assert_eq!(report.line("placement_changed")["caseId"], council.case("K4").await["id"]);
         assert_eq!(report.line("came_into_care")["caseId"], council.case("K5").await["id"]);
     }
-}
+);

@@ -70,7 +70,7 @@ async fn assert_only_the_day_moves(council: &Council, files: fn(&str) -> Files) 
     assert_eq!(history().await, before);
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn a_list_with_the_same_content_moves_only_the_last_day(database: &TestDatabase) {
         assert_only_the_day_moves(&Council::on(database).await, list).await;
     }
@@ -83,7 +83,9 @@ on_both_databases! {
         assert_eq!(council.known_on("K1").await, "2026-06-08");
     }
 
-    async fn team_and_worker_follow_the_latest_source_unless_a_user_changed_them(database: &TestDatabase) {
+    async fn team_and_worker_follow_the_latest_source_unless_a_user_changed_them(
+        database: &TestDatabase,
+    ) {
         let council = Council::on(database).await;
         let rows = "K1,r0,2025-01-13,2025-06-02\nK1,r1,2025-06-02,\nK4,r1,2024-11-18,\n";
         let returned = good().with("workers.csv", "CHILD,SW_ID,SW_DECOM,SW_DEC\n", rows);
@@ -105,4 +107,4 @@ on_both_databases! {
         council.import(&list("2026-06-22")).await;
         assert_eq!(council.case("K2").await["socialWorker"], "w2");
     }
-}
+);

@@ -12,7 +12,7 @@ async fn booked(day: &Day, booking: &Value) -> Value {
     day.get(Role::PanelAdministrator, &path).await.expect(200).json()
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn a_reinstated_sitting_has_its_bookings_again(database: &TestDatabase) {
         for panel in &PANELS {
             let day = Day::at(database, panel.council, "2026-03-01T09:30:00Z").await;
@@ -26,12 +26,21 @@ on_both_databases! {
             patch(&day, &sitting, &cancel).await.expect(200);
             let path = format!("/bookings/{}", id(&moves["booking"]));
             let to = json!({ "sittingId": later, "reason": "The sitting was cancelled." });
-            day.change(Role::PanelAdministrator, &path, &format!("{path}/relocation"), &to).await.expect(200);
+            day.change(Role::PanelAdministrator, &path, &format!("{path}/relocation"), &to)
+                .await
+                .expect(200);
 
-            let back = reinstate(&day, &sitting, "The building is open again.").await.expect(200).json();
-            assert_eq!((&back["status"], &back["reason"]), (&json!("scheduled"), &json!("The building is open again.")));
+            let back =
+                reinstate(&day, &sitting, "The building is open again.").await.expect(200).json();
+            assert_eq!(
+                (&back["status"], &back["reason"]),
+                (&json!("scheduled"), &json!("The building is open again."))
+            );
             let view = booked(&day, &stays).await;
-            assert_eq!((&view["booking"]["status"], slot(&view)), (&json!("listed"), ("13:00", "13:30")));
+            assert_eq!(
+                (&view["booking"]["status"], slot(&view)),
+                (&json!("listed"), ("13:00", "13:30"))
+            );
             let view = booked(&day, &moves).await;
             assert_eq!(view["booking"]["sittingId"], later);
 
@@ -39,7 +48,14 @@ on_both_databases! {
             let path = format!("/sittings/{sitting}/history");
             let changes = day.get(Role::PanelAdministrator, &path).await.expect(200).json();
             for why in ["The building is closed.", "The building is open again."] {
-                assert!(changes["items"].as_array().expect("changes").iter().any(|one| one["why"] == why), "{changes}");
+                assert!(
+                    changes["items"]
+                        .as_array()
+                        .expect("changes")
+                        .iter()
+                        .any(|one| one["why"] == why),
+                    "{changes}"
+                );
             }
         }
     }
@@ -52,7 +68,12 @@ on_both_databases! {
         reinstate(&day, &sitting, "Both.").await.problem(409, "conflict");
         patch(&day, &other, &json!({ "heldOn": "2026-03-26" })).await.expect(200);
         reinstate(&day, &sitting, "Both.").await.expect(200);
-        named(&patch(&day, &other, &json!({ "heldOn": "2026-03-25" })).await, 409, "/heldOn", "day_taken");
+        named(
+            &patch(&day, &other, &json!({ "heldOn": "2026-03-25" })).await,
+            409,
+            "/heldOn",
+            "day_taken",
+        );
     }
 
     async fn a_panel_sits_twice_on_one_day_at_different_times(database: &TestDatabase) {
@@ -67,12 +88,21 @@ on_both_databases! {
                 wrong.problem(409, "already_exists");
                 assert!(wrong.header("location").ends_with(&format!("/sittings/{first}")));
             }
-            let second = panel.sitting(&day, "2026-04-14", json!({ "startTime": "14:00", "slotMinutes": 60 })).await;
-            for (reference, sitting, start) in [("CH-1", &first, "12:00"), ("CH-2", &second, "14:00")] {
+            let second = panel
+                .sitting(&day, "2026-04-14", json!({ "startTime": "14:00", "slotMinutes": 60 }))
+                .await;
+            for (reference, sitting, start) in
+                [("CH-1", &first, "12:00"), ("CH-2", &second, "14:00")]
+            {
                 let made = panel.book(&day, reference, sitting).await.expect(201).json();
                 assert_eq!(slot(&made).0, start);
             }
-            named(&patch(&day, &first, &json!({ "endTime": "15:00" })).await, 409, "/startTime", "day_taken");
+            named(
+                &patch(&day, &first, &json!({ "endTime": "15:00" })).await,
+                409,
+                "/startTime",
+                "day_taken",
+            );
         }
     }
 
@@ -86,7 +116,9 @@ on_both_databases! {
                 made.push(panel.book(&day, reference, &sitting).await.expect(201).json());
             }
             let before = booked(&day, &made[0]).await;
-            let moved = patch(&day, &sitting, &json!({ "heldOn": "2026-04-21", "startTime": "13:30" })).await;
+            let moved =
+                patch(&day, &sitting, &json!({ "heldOn": "2026-04-21", "startTime": "13:30" }))
+                    .await;
             assert_eq!(moved.expect(200).json()["movedFrom"], "2026-04-14");
             let starts = ["13:30", "14:00", "14:30"];
             for (booking, start) in made.iter().zip(starts) {
@@ -109,10 +141,13 @@ on_both_databases! {
             "reason": "The carer was taken to hospital.", "outcome": "ratified", "timescale": "2026-02-28",
             "rationale": "The child needs a bed tonight.", "facts": { "deputyDirectorAbsent": true }
         });
-        let urgent = day.post(Role::PanelChair, "/urgent-decisions", &body).await.expect(201).json();
+        let urgent =
+            day.post(Role::PanelChair, "/urgent-decisions", &body).await.expect(201).json();
         let due = async || {
             let path = "/actions?code=ratify_urgent_decision";
-            let action = day.get(Role::PanelAdministrator, path).await.expect(200).json()["items"][0]["dueOn"].clone();
+            let action = day.get(Role::PanelAdministrator, path).await.expect(200).json()["items"]
+                [0]["dueOn"]
+                .clone();
             let path = format!("/decisions/{}", id(&urgent));
             let decision = day.get(Role::PanelAdministrator, &path).await.expect(200).json();
             assert_eq!(decision["ratification"]["dueOn"], action, "{decision}");
@@ -139,9 +174,16 @@ on_both_databases! {
             let made = panel.book(&day, "CH-1", &sitting).await.expect(201).json();
             let path = format!("/bookings/{}", id(&made["booking"]));
             let why = json!({ "reason": "More time." });
-            day.change(Role::PanelChair, &path, &format!("{path}/deferral"), &why).await.expect(200);
+            day.change(Role::PanelChair, &path, &format!("{path}/deferral"), &why)
+                .await
+                .expect(200);
             let target = async || booked(&day, &made).await["target"].clone();
-            assert_eq!(target().await, json!({ "on": "2026-05-27", "sittingId": next }), "{}", panel.council);
+            assert_eq!(
+                target().await,
+                json!({ "on": "2026-05-27", "sittingId": next }),
+                "{}",
+                panel.council
+            );
             patch(&day, &next, &json!({ "heldOn": "2026-05-28" })).await.expect(200);
             assert_eq!(target().await, json!({ "on": "2026-05-28", "sittingId": next }));
         }
@@ -161,9 +203,13 @@ on_both_databases! {
             of.map(|one| (one["dueOn"].clone(), one["status"].clone())).collect::<Vec<_>>()
         };
         let before = reminders().await;
-        assert!(!before.is_empty() && before.iter().all(|(on, status)| on == "2026-03-11" && status != "cancelled"), "{before:?}");
+        assert!(
+            !before.is_empty()
+                && before.iter().all(|(on, status)| on == "2026-03-11" && status != "cancelled"),
+            "{before:?}"
+        );
         patch(&day, &sitting, &json!({ "heldOn": "2026-04-29" })).await.expect(200);
         let after = reminders().await;
         assert!(after.iter().all(|(_, status)| status == "cancelled"), "{after:?}");
     }
-}
+);

@@ -7,7 +7,7 @@ use super::{PANELS, Panel, booking, case, id, named, patch, slot};
 use crate::on_both_databases;
 use crate::panel_journey::Day;
 
-on_both_databases! {
+on_both_databases!(
     async fn every_slot_ends_by_the_end_of_the_sitting(database: &TestDatabase) {
         for panel in &PANELS {
             let day = Day::at(database, panel.council, "2026-03-01T09:30:00Z").await;
@@ -33,9 +33,11 @@ on_both_databases! {
             named(&wrong, 422, "/slotStartTime", "missing_member");
 
             // Slots are filled from the start to the end, and then the sitting is full.
-            for (reference, slots) in
-                [("CH-1", ("13:00", "14:00")), ("CH-2", ("14:00", "15:00")), ("CH-3", ("15:00", "16:00"))]
-            {
+            for (reference, slots) in [
+                ("CH-1", ("13:00", "14:00")),
+                ("CH-2", ("14:00", "15:00")),
+                ("CH-3", ("15:00", "16:00")),
+            ] {
                 let made = panel.book(&day, reference, &sitting).await.expect(201).json();
                 assert_eq!(slot(&made), slots, "{}", panel.council);
             }
@@ -54,11 +56,25 @@ on_both_databases! {
             named(&wrong, 422, "/slotStartTime", "outside_the_sitting");
 
             // The sitting cannot end before its last slot.
-            named(&patch(&day, &sitting, &json!({ "endTime": "15:30" })).await, 422, "/endTime", "slots_outside");
+            named(
+                &patch(&day, &sitting, &json!({ "endTime": "15:30" })).await,
+                422,
+                "/endTime",
+                "slots_outside",
+            );
             patch(&day, &sitting, &json!({ "endTime": "17:00" })).await.expect(200);
-            let made = day.change(Role::PanelAdministrator, &path, &relocation, &json!({
-                "sittingId": sitting, "reason": "An hour more."
-            })).await.expect(200).json();
+            let made = day
+                .change(
+                    Role::PanelAdministrator,
+                    &path,
+                    &relocation,
+                    &json!({
+                        "sittingId": sitting, "reason": "An hour more."
+                    }),
+                )
+                .await
+                .expect(200)
+                .json();
             assert_eq!(slot(&made), ("16:00", "17:00"));
         }
     }
@@ -71,7 +87,9 @@ on_both_databases! {
             named(&panel.book(&day, "CH-2", &sitting).await, 409, "/sittingId", "sitting_full");
             let path = format!("/bookings/{}", id(&first["booking"]));
             let why = json!({ "reason": "The plan changed." });
-            day.change(Role::PanelAdministrator, &path, &format!("{path}/withdrawal"), &why).await.expect(200);
+            day.change(Role::PanelAdministrator, &path, &format!("{path}/withdrawal"), &why)
+                .await
+                .expect(200);
             panel.book(&day, "CH-3", &sitting).await.expect(201);
             patch(&day, &sitting, &json!({ "capacity": null })).await.expect(200);
             panel.book(&day, "CH-4", &sitting).await.expect(201);
@@ -94,7 +112,8 @@ on_both_databases! {
         let wrong = day.post(Role::PanelAdministrator, "/sittings", &body).await;
         named(&wrong, 422, "/sessions/0/session", "unknown_code");
 
-        let hour = [("endTime", json!("11:30")), ("slotMinutes", json!(60)), ("capacity", json!(2))];
+        let hour =
+            [("endTime", json!("11:30")), ("slotMinutes", json!(60)), ("capacity", json!(2))];
         let sitting = derby.sitting(&day, "2026-03-25", session(&hour)).await;
         let made = derby.book(&day, "CH-1", &sitting).await.expect(201).json();
         assert_eq!(slot(&made), ("09:30", "10:30"));
@@ -143,7 +162,8 @@ on_both_databases! {
         for panel in &PANELS {
             let day = Day::at(database, panel.council, "2026-03-01T09:30:00Z").await;
             let path = format!("/next-free-sitting?requestType={}", panel.request_type);
-            let free = async |path: &str| day.get(Role::SocialWorker, path).await.expect(200).json();
+            let free =
+                async |path: &str| day.get(Role::SocialWorker, path).await.expect(200).json();
             assert_eq!(free(&path).await["sitting"], json!(null));
             let hours = json!({ "startTime": "13:00", "endTime": "15:00", "slotMinutes": 60 });
             let first = panel.sitting(&day, "2026-04-14", hours).await;
@@ -154,11 +174,15 @@ on_both_databases! {
             assert_eq!(found["freeSlots"], json!([{ "startTime": "14:00", "endTime": "15:00" }]));
             panel.book(&day, "CH-2", &first).await.expect(201);
             let found = free(&path).await;
-            assert_eq!((&found["sitting"]["id"], &found["placesLeft"]), (&json!(second), &json!(3)));
+            assert_eq!(
+                (&found["sitting"]["id"], &found["placesLeft"]),
+                (&json!(second), &json!(3))
+            );
             let later = free(&format!("{path}&heldFrom=2026-04-22")).await;
             assert_eq!(later["sitting"], json!(null));
-            let wrong = day.get(Role::SocialWorker, "/next-free-sitting?requestType=unheard_of").await;
+            let wrong =
+                day.get(Role::SocialWorker, "/next-free-sitting?requestType=unheard_of").await;
             assert_eq!(wrong.status, 400, "{}", wrong.text);
         }
     }
-}
+);

@@ -7,7 +7,7 @@ use super::{PANELS, booking, case, named, slot};
 use crate::on_both_databases;
 use crate::panel_journey::Day;
 
-on_both_databases! {
+on_both_databases!(
     async fn simultaneous_bookings_share_the_free_slots(database: &TestDatabase) {
         for panel in &PANELS {
             let day = Day::at(database, panel.council, "2026-03-01T09:30:00Z").await;
@@ -18,7 +18,8 @@ on_both_databases! {
                 let case = case(&day, &format!("CH-{number}")).await;
                 bodies.push(booking(&case, &sitting, panel.request_type));
             }
-            let sent = bodies.iter().map(|body| day.post(Role::PanelAdministrator, "/bookings", body));
+            let sent =
+                bodies.iter().map(|body| day.post(Role::PanelAdministrator, "/bookings", body));
             let answers = futures_util::future::join_all(sent).await;
             let mut slots = Vec::new();
             for answer in &answers {
@@ -41,11 +42,12 @@ on_both_databases! {
                 let case = case(&day, &format!("CH-{number}")).await;
                 bodies.push(booking(&case, &sitting, panel.request_type));
             }
-            let sent = bodies.iter().map(|body| day.post(Role::PanelAdministrator, "/bookings", body));
+            let sent =
+                bodies.iter().map(|body| day.post(Role::PanelAdministrator, "/bookings", body));
             let answers = futures_util::future::join_all(sent).await;
             let mut statuses: Vec<u16> = answers.iter().map(|answer| answer.status).collect();
             statuses.sort_unstable();
             assert_eq!(statuses, [201, 409, 409, 409], "{}", panel.council);
         }
     }
-}
+);

@@ -18,17 +18,21 @@ fn season(panel: &Panel, to: &str) -> Value {
     body
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn days_of_moved_and_cancelled_sittings_are_known(database: &TestDatabase) {
         for panel in PANELS.iter().filter(|panel| !panel.days.is_empty()) {
             let day = Day::at(database, panel.council, "2026-03-01T09:30:00Z").await;
             let body = season(panel, panel.days[2]);
-            let first = day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+            let first =
+                day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
             let made = first["made"].as_array().expect("sittings");
             let held: Vec<&Value> = made.iter().map(|sitting| &sitting["heldOn"]).collect();
             assert_eq!(held, panel.days, "{}", panel.council);
             for sitting in made {
-                assert_eq!((&sitting["endTime"], &sitting["capacity"]), (&json!("16:00"), &json!(8)));
+                assert_eq!(
+                    (&sitting["endTime"], &sitting["capacity"]),
+                    (&json!("16:00"), &json!(8))
+                );
                 assert_eq!(sitting["reason"], "The spring season.");
             }
             // Moved twice, so that its first day is neither its date nor the one before.
@@ -36,7 +40,8 @@ on_both_databases! {
             patch(&day, &id(&made[1]), &json!({ "heldOn": "2026-09-03" })).await.expect(200);
             patch(&day, &id(&made[2]), &json!({ "status": "cancelled" })).await.expect(200);
 
-            let again = day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+            let again =
+                day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
             assert_eq!(again["made"], json!([]), "{}: {again}", panel.council);
             assert_eq!(again["existing"], json!(panel.days));
             let known = again["known"].as_array().expect("known days");
@@ -51,9 +56,14 @@ on_both_databases! {
             let one = json!({ "panel": panel.panel, "heldOn": panel.days[2] });
             day.post(Role::PanelAdministrator, "/sittings", &one).await.expect(201);
             let longer = season(panel, "2026-06-30");
-            let more = day.post(Role::PanelAdministrator, "/sittings", &longer).await.expect(201).json();
+            let more =
+                day.post(Role::PanelAdministrator, "/sittings", &longer).await.expect(201).json();
             let new = more["made"].as_array().expect("sittings");
-            assert!(!new.is_empty() && new.iter().all(|one| one["heldOn"].as_str() > Some(panel.days[2])), "{more}");
+            assert!(
+                !new.is_empty()
+                    && new.iter().all(|one| one["heldOn"].as_str() > Some(panel.days[2])),
+                "{more}"
+            );
             assert_eq!(more["known"][2]["status"], "scheduled");
         }
     }
@@ -65,8 +75,10 @@ on_both_databases! {
         let sent = (0..4).map(|_| day.post(Role::PanelAdministrator, "/sittings", &body));
         let answers = futures_util::future::join_all(sent).await;
         let made = |answer: &Value| answer["made"].as_array().map_or(0, Vec::len);
-        let counts: Vec<usize> = answers.into_iter().map(|answer| made(&answer.expect(201).json())).collect();
-        let listed = day.get(Role::PanelAdministrator, "/sittings?limit=200").await.expect(200).json();
+        let counts: Vec<usize> =
+            answers.into_iter().map(|answer| made(&answer.expect(201).json())).collect();
+        let listed =
+            day.get(Role::PanelAdministrator, "/sittings?limit=200").await.expect(200).json();
         let listed = listed["items"].as_array().map_or(0, Vec::len);
         assert_eq!(counts.iter().sum::<usize>(), listed, "{counts:?}");
         assert_eq!(counts.iter().filter(|count| **count > 0).count(), 1, "{counts:?}");
@@ -84,12 +96,16 @@ on_both_databases! {
         // As a database of an earlier format has none.
         database.run("DELETE FROM sitting_days").await;
         let migration = match database.is_postgres() {
-            true => include_str!("../../../../../migrations/postgres/2026-12-22-000008_sitting_days/up.sql"),
-            false => include_str!("../../../../../migrations/sqlite/2026-12-22-000008_sitting_days/up.sql"),
+            true => include_str!(
+                "../../../../../migrations/postgres/2026-12-22-000008_sitting_days/up.sql"
+            ),
+            false => include_str!(
+                "../../../../../migrations/sqlite/2026-12-22-000008_sitting_days/up.sql"
+            ),
         };
         for statement in migration.split(';').filter(|text| text.contains("INTO sitting_days")) {
             database.run(statement).await;
         }
         assert_eq!(database.lines(days).await, wanted);
     }
-}
+);

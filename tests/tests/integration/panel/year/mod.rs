@@ -139,7 +139,7 @@ async fn sit(database: &TestDatabase, sitting: &Sitting, children: &mut [Child])
     }
 }
 
-on_both_databases! {
+on_both_databases!(
     async fn everything_agrees_at_the_end_of_the_year(database: &TestDatabase) {
         let mut children = Vec::new();
         for sitting in season(database).await {
@@ -152,4 +152,4 @@ on_both_databases! {
         reckoning::reports(&day, &children).await;
         reckoning::audit(&day, &children).await;
     }
-}
+);
