@@ -24,7 +24,7 @@ static BUILT: Mutex<Built> = Mutex::new(BTreeMap::new());
 
 /// A temporary folder that the server trusts, with everything that is created in it, whatever the umask of the user is.
 pub fn protected_folder() -> TempDir {
-    rustix::process::umask(Mode::WGRP | Mode::WOTH);
+    rustix::process::umask(Mode::from_raw_mode(0o022));
     tempfile::tempdir().unwrap()
 }
 
