@@ -123,9 +123,7 @@ pub(crate) fn expand(attribute: TokenStream, item: TokenStream) -> syn::Result<T
                 deprecated: #deprecated,
                 call: |request, mut payload| Box::pin(async move {
                     #(#steps)*
-                    let answer = #name(#(#values),*).await?;
-                    crate::http::Disclosure::note(&answer, &request);
-                    Ok(::actix_web::Responder::respond_to(answer, &request))
+                    Ok(crate::http::respond(#name(#(#values),*).await?, &request))
                 }),
                 sketch: || {
                     let mut sketch = crate::openapi::Sketch::new(#tag, #summary, #description, #status);

@@ -1,7 +1,7 @@
 //! Access tokens, validated according to RFC 8725 with keys from the configured issuers.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Once};
+use std::sync::Arc;
 
 use jsonwebtoken::dangerous::insecure_decode_claims;
 use jsonwebtoken::errors::ErrorKind;
@@ -24,11 +24,8 @@ const LEEWAY: u32 = 30;
 
 /// Selects the cryptography provider. Otherwise the first token would cause a panic if another crate enables a second provider.
 pub fn install_crypto() {
-    static ONCE: Once = Once::new();
-    ONCE.call_once(|| {
-        // An error means that a provider is already installed, which is sufficient.
-        let _ = jsonwebtoken::crypto::aws_lc::DEFAULT_PROVIDER.install_default();
-    });
+    // An error means that a provider is already installed, which is sufficient.
+    let _ = jsonwebtoken::crypto::aws_lc::DEFAULT_PROVIDER.install_default();
 }
 
 /// Authenticates callers by their tokens.

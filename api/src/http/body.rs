@@ -18,7 +18,7 @@ use validator::Validate;
 
 use super::Json;
 use super::audited::SentBody;
-use super::body_errors::{MAX_ERRORS, every_fault};
+use super::body_errors::{BodySchema, MAX_ERRORS, every_fault};
 use super::faults::{escape, field_errors};
 use super::idempotency::BodyDigest;
 use super::outline::{Outline, shortened};
@@ -47,7 +47,10 @@ impl<T: DeserializeOwned + Validate + ToSchema> FromRequest for Json<T> {
 
     fn from_request(request: &HttpRequest, payload: &mut Payload) -> Self::Future {
         let (request, payload) = (request.clone(), payload.take());
-        Box::pin(async move { parse(&bytes(&request, payload, &[JSON]).await?).map(Self) })
+        Box::pin(async move {
+            let body = bytes(&request, payload, &[JSON]).await?;
+            parse(&BodySchema::of(&request), &body).map(Self)
+        })
     }
 }
 
@@ -155,14 +158,20 @@ fn too_large(limit: usize) -> Problem {
 }
 
 /// Parses and validates a JSON object.
-pub(crate) fn parse<T: DeserializeOwned + Validate + ToSchema>(body: &[u8]) -> Result<T, Problem> {
-    let value: T = read_object(body)?;
+pub(super) fn parse<T: DeserializeOwned + Validate + ToSchema>(
+    schema: &BodySchema,
+    body: &[u8],
+) -> Result<T, Problem> {
+    let value: T = read_object(schema, body)?;
     value.validate().map_err(|errors| Problem::invalid(field_errors(Place::Body, &errors)))?;
     Ok(value)
 }
 
 /// Parses a JSON object; if this fails, all errors are reported together.
-pub(crate) fn read_object<T: DeserializeOwned + ToSchema>(body: &[u8]) -> Result<T, Problem> {
+fn read_object<T: DeserializeOwned + ToSchema>(
+    schema: &BodySchema,
+    body: &[u8],
+) -> Result<T, Problem> {
     check_shape(body)?;
     let mut json = serde_json::Deserializer::from_slice(body);
     let stopped_at = match serde_path_to_error::deserialize(&mut json) {
@@ -174,7 +183,7 @@ pub(crate) fn read_object<T: DeserializeOwned + ToSchema>(body: &[u8]) -> Result
     };
     // The parser and its error can each hold a copy of the longest text.
     drop(json);
-    Err(Problem::invalid(every_fault::<T>(body, &stopped_at)))
+    Err(Problem::invalid(every_fault::<T>(schema, body, &stopped_at)))
 }
 
 /// Without this check serde would accept an array for a struct, and U+0000 in text, which PostgreSQL rejects.
@@ -238,6 +247,10 @@ mod tests {
         text: String,
     }
 
+    fn note(body: &[u8]) -> Result<Note, Problem> {
+        parse(&BodySchema::default(), body)
+    }
+
     #[test]
     fn malformed_and_invalid_bodies_have_different_errors() {
         for (body, status, code) in [
@@ -250,17 +263,14 @@ mod tests {
             (r#"{"text": "a\u0000"}"#, 422, "invalid"),
             (r#"{"text": "abcdef"}"#, 422, "invalid"),
         ] {
-            let problem = parse::<Note>(body.as_bytes()).unwrap_err();
+            let problem = note(body.as_bytes()).unwrap_err();
             assert_eq!((problem.code.status(), problem.code.as_str()), (status, code), "{body}");
         }
-        assert!(parse::<Note>(br#" {"text": "a"} "#).is_ok());
+        assert!(note(br#" {"text": "a"} "#).is_ok());
     }
 
     #[test]
     fn invalid_utf8_is_malformed() {
-        assert_eq!(
-            parse::<Note>(b"{\"text\": \"\xff\"}").unwrap_err().code,
-            ProblemCode::MalformedBody
-        );
+        assert_eq!(note(b"{\"text\": \"\xff\"}").unwrap_err().code, ProblemCode::MalformedBody);
     }
 }

@@ -3,9 +3,9 @@
 //! Deserialisation stops at the first error, and a client would have to fix and resend once per error.
 //! The JSON Schema of the same type finds all of them. A valid body needs no second check.
 
-use std::collections::HashMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, OnceLock};
 
+use actix_web::{HttpMessage as _, HttpRequest};
 use serde_json::{Value, json};
 use serde_path_to_error::{Path, Segment};
 use utoipa::ToSchema;
@@ -23,16 +23,30 @@ pub(super) const MAX_ERRORS: usize = 1000;
 /// The schema of a type and those that it refers to, with their names.
 type Described = Vec<(String, RefOr<openapi::Schema>)>;
 
+/// The schema of an operation's body. Compiling takes milliseconds, so the router keeps it from the first invalid body on.
+#[derive(Clone, Default)]
+pub(super) struct BodySchema(Arc<OnceLock<Option<Schema>>>);
+
+impl BodySchema {
+    pub(super) fn of(request: &HttpRequest) -> Self {
+        request.extensions().get::<Self>().cloned().unwrap_or_default()
+    }
+}
+
 /// All errors in a body that cannot be deserialised as `T`. `stopped_at` is the location at which deserialisation failed.
 ///
 /// The message of the deserialiser is not used: it repeats the submitted value and its wording can change.
-pub(super) fn every_fault<T: ToSchema>(body: &[u8], stopped_at: &Path) -> Vec<FieldError> {
-    let describe = || {
+pub(super) fn every_fault<T: ToSchema>(
+    schema: &BodySchema,
+    body: &[u8],
+    stopped_at: &Path,
+) -> Vec<FieldError> {
+    let schema = schema.0.get_or_init(|| {
         let mut schemas = vec![(T::name().into_owned(), T::schema())];
         T::schemas(&mut schemas);
-        schemas
-    };
-    faults(schema_of(&T::name(), describe).as_deref(), body, stopped_at)
+        compile(&T::name(), schemas)
+    });
+    faults(schema.as_ref(), body, stopped_at)
 }
 
 fn faults(schema: Option<&Schema>, body: &[u8], stopped_at: &Path) -> Vec<FieldError> {
@@ -83,18 +97,6 @@ fn schema_faults(schema: &Schema, body: &[u8]) -> Option<Vec<FieldError>> {
     Some(faults.collect())
 }
 
-/// The compiled schema of a type. Compiling takes milliseconds, so it happens once for each type.
-fn schema_of(name: &str, describe: fn() -> Described) -> Option<Arc<Schema>> {
-    static COMPILED: Mutex<Option<HashMap<String, Arc<Schema>>>> = Mutex::new(None);
-    let compiled = || COMPILED.lock().unwrap_or_else(PoisonError::into_inner);
-    if let Some(known) = compiled().as_ref().and_then(|known| known.get(name).cloned()) {
-        return Some(known);
-    }
-    let schema = Arc::new(compile(name, describe())?);
-    compiled().get_or_insert_default().insert(name.to_owned(), Arc::clone(&schema));
-    Some(schema)
-}
-
 fn compile(name: &str, schemas: Described) -> Option<Schema> {
     let schemas: serde_json::Map<String, Value> = schemas
         .into_iter()
@@ -140,7 +142,9 @@ mod tests {
     fn faults_of(text: &str) -> Vec<FieldError> {
         let mut json = serde_json::Deserializer::from_str(text);
         match serde_path_to_error::deserialize::<_, Outer>(&mut json) {
-            Err(error) => every_fault::<Outer>(text.as_bytes(), error.path()),
+            Err(error) => {
+                every_fault::<Outer>(&BodySchema::default(), text.as_bytes(), error.path())
+            }
             Ok(read) => panic!("read as {read:?}"),
         }
     }

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use actix_web::{HttpMessage as _, HttpRequest, HttpResponse, Responder};
+use actix_web::{HttpRequest, HttpResponse, Responder};
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::case::CaseStatus;
 use permanence_core::coverage::By;
@@ -18,7 +18,8 @@ use permanence_core::{Answer, Capability, Certainty, Finding};
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
-use super::{Json, NoContent, Operations, Page, Patch, Tagged};
+use super::{Json, NoContent, Operations, Page, Patch, Restrict, Tagged};
+use crate::auth::Rights;
 use crate::openapi::{Answers, Sketch};
 use crate::problem::FieldError;
 use crate::store::ids::CaseId;
@@ -34,7 +35,7 @@ pub struct Disclosure {
 
 /// A response, or a part of one.
 #[diagnostic::on_unimplemented(note = "name the cases whose data it contains: return `About<..>`")]
-pub trait Discloses {
+pub trait Discloses: Restrict {
     /// Adds the cases whose data it contains.
     fn disclose(&self, found: &mut Disclosure);
 }
@@ -48,14 +49,6 @@ pub struct About<T> {
 }
 
 impl Disclosure {
-    /// Stores with a request what its response discloses.
-    pub fn note(response: &dyn Discloses, request: &HttpRequest) {
-        let mut found = Self::default();
-        response.disclose(&mut found);
-        request.extensions_mut().insert(found);
-    }
-
-    /// Adds a case.
     pub fn case(&mut self, id: impl Into<Option<Uuid>>) {
         self.cases.extend(id.into().map(CaseId::from));
     }
@@ -79,7 +72,13 @@ impl<T> About<T> {
     }
 }
 
-impl<T> Discloses for About<T> {
+impl<T: Restrict> Restrict for About<T> {
+    fn restrict(&mut self, rights: Rights) {
+        self.response.restrict(rights);
+    }
+}
+
+impl<T: Restrict> Discloses for About<T> {
     fn disclose(&self, found: &mut Disclosure) {
         found.cases.extend(&self.cases);
         found.refuses_part |= self.refuses_part;
@@ -102,9 +101,12 @@ impl<T: Answers> Answers for About<T> {
     }
 }
 
-/// Implements [`Discloses`] for types that belong to a case only through the record that contains them.
+/// Implements [`Discloses`] for types that belong to a case only through the record that contains them, and that have no
+/// [`Operations`].
 macro_rules! names_no_case {
     ($($plain:ty),*) => {$(
+        impl $crate::http::Restrict for $plain {}
+
         impl $crate::http::Discloses for $plain {
             fn disclose(&self, _: &mut $crate::http::Disclosure) {}
         }
@@ -113,10 +115,14 @@ macro_rules! names_no_case {
 pub(crate) use names_no_case;
 
 names_no_case!(bool, u8, u16, u32, u64, i32, i64, String, Uuid, NaiveDate, DateTime<Utc>);
-names_no_case!(Value, Map<String, Value>, Patch<String>, Operations, FieldError, NoContent);
+names_no_case!(Value, Map<String, Value>, Patch<String>, FieldError, NoContent);
 names_no_case!(BookingStatus, Capacity, CaseStatus, DecisionKind, DecisionStatus);
 names_no_case!(FollowUpKind, FollowUpState, FollowUpStatus, SittingStatus);
 names_no_case!(Answer, Basis, By, Capability, Certainty, Finding);
+
+impl Discloses for Operations {
+    fn disclose(&self, _: &mut Disclosure) {}
+}
 
 impl<T: Discloses> Discloses for Option<T> {
     fn disclose(&self, found: &mut Disclosure) {

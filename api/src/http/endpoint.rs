@@ -1,11 +1,15 @@
 //! An operation as data: `#[op]` declares one, the router calls it, and the API description describes it.
 
+use std::sync::Arc;
+
+use actix_web::body::BoxBody;
 use actix_web::dev::Payload;
 use actix_web::http::Method;
-use actix_web::{Error, HttpRequest, HttpResponse};
+use actix_web::{Error, HttpMessage as _, HttpRequest, HttpResponse, Responder};
 use futures_util::future::LocalBoxFuture;
 
-use super::Deprecated;
+use super::{Deprecated, Discloses, Disclosure};
+use crate::auth::{Principal, Rights};
 use crate::openapi::Sketch;
 
 /// Reads the arguments of a handler from the request, in their order, and calls it.
@@ -26,6 +30,19 @@ pub struct Endpoint {
     pub call: Call,
     /// Describes the operation.
     pub sketch: fn() -> Sketch,
+}
+
+/// Writes the result of a handler for its caller, and stores with the request what it discloses.
+pub fn respond<T>(mut answer: T, request: &HttpRequest) -> HttpResponse
+where
+    T: Discloses + Responder<Body = BoxBody>,
+{
+    let rights = request.extensions().get::<Arc<Principal>>().map(|caller| Rights::of(caller));
+    answer.restrict(rights.unwrap_or_default());
+    let mut found = Disclosure::default();
+    answer.disclose(&mut found);
+    request.extensions_mut().insert(found);
+    answer.respond_to(request)
 }
 
 /// A list of operations, in the order of the API description.

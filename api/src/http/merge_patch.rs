@@ -15,6 +15,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use super::body::{JSON, bytes, parse};
+use super::body_errors::BodySchema;
 use crate::openapi::{Sketch, Takes};
 use crate::problem::Problem;
 
@@ -48,7 +49,7 @@ impl<T: DeserializeOwned + Validate + ToSchema> FromRequest for MergePatch<T> {
         Box::pin(async move {
             let body = bytes(&request, payload, &[JSON, MERGE_PATCH_JSON]).await?;
             let set = without_unset::<T>(&body, sends_every_member(&request));
-            parse(set.as_deref().unwrap_or(&body)).map(Self)
+            parse(&BodySchema::of(&request), set.as_deref().unwrap_or(&body)).map(Self)
         })
     }
 }

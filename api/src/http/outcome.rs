@@ -4,8 +4,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use super::operations::written_for;
-use super::{Created, Idempotency, IfMatch, Reply, StoredAnswer};
+use super::{Created, Idempotency, IfMatch, Reply, Restrict, StoredAnswer};
 use crate::cases::service::Admits;
 use crate::causes::with_causes;
 use crate::problem::{FieldError, Problem, ProblemCode};
@@ -75,7 +74,7 @@ fn field(fault: Fault) -> FieldError {
 }
 
 /// The idempotency key of a request and the response to store with it.
-pub(crate) fn once<T: 'static, V: Serialize + 'static>(
+pub(crate) fn once<T: 'static, V: Serialize + Restrict + 'static>(
     key: &Idempotency,
     caller: &Caller,
     answer: impl Fn(&T) -> Reply<Created<V>> + Send + Sync + 'static,
@@ -83,9 +82,12 @@ pub(crate) fn once<T: 'static, V: Serialize + 'static>(
     let Some(claim) = key.claim(&caller.council) else {
         return Idempotent::unkeyed();
     };
-    let rights = Some(caller.rights);
+    let rights = caller.rights;
     Idempotent::keyed_within(claim, caller.scope.clone(), move |made| {
-        let stored = answer(made).and_then(|created| written_for(rights, || created.stored()));
+        let stored = answer(made).and_then(|mut created| {
+            created.restrict(rights);
+            created.stored()
+        });
         let stored = stored.map_err(|_| {
             ServiceError::Internal(StoreError::Corrupt("a response cannot be serialised as JSON"))
         })?;

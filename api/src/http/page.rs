@@ -1,6 +1,5 @@
 //! Pagination of lists, by keyset.
 
-use std::cell::Cell;
 use std::sync::Arc;
 
 use actix_web::body::BoxBody;
@@ -29,33 +28,27 @@ use crate::service::cursor_keys::{CursorKey, cursor_key};
 const MAX_PAGE_SIZE: u16 = 200;
 
 /// Number of rows of a table, which people open in a spreadsheet and do not want in pages.
-const ROWS: u16 = 10_000;
+pub(super) const ROWS: u16 = 10_000;
 
-thread_local! {
-    /// Whether the query that this thread reads asks for a table.
-    static TABLE: Cell<bool> = const { Cell::new(false) };
+fn wants_table(request: &HttpRequest) -> bool {
+    preferred(request, &[JSON, CSV]) == Some(CSV)
 }
 
-/// Reads a query; for a table its default limit is higher.
-pub(super) fn reading_for<T>(request: &HttpRequest, read: impl FnOnce() -> T) -> T {
-    TABLE.set(preferred(request, &[JSON, CSV]) == Some(CSV));
-    let done = read();
-    TABLE.set(false);
-    done
+/// Whether a request asks for a table, and for no other number of rows than [`ROWS`].
+pub(super) fn wants_whole_table(request: &HttpRequest) -> bool {
+    let mut pairs = form_urlencoded::parse(request.query_string().as_bytes());
+    wants_table(request)
+        && pairs.all(|(name, value)| name != "limit" || value.parse::<u16>() == Ok(ROWS))
 }
 
 /// Default number of items on a page.
 pub fn default_limit() -> u16 {
-    if TABLE.get() { ROWS } else { 50 }
+    50
 }
 
-/// Checks the number of items on a page.
-///
-/// # Errors
-///
-/// If it is outside the documented range.
+/// Checks that the number of items on a page is within the documented range.
 pub fn is_limit(limit: u16) -> Result<(), ValidationError> {
-    if (1..=MAX_PAGE_SIZE).contains(&limit) || (TABLE.get() && limit == ROWS) {
+    if (1..=MAX_PAGE_SIZE).contains(&limit) {
         return Ok(());
     }
     let mut error = ValidationError::new("range");
@@ -183,7 +176,7 @@ impl<T: Serialize> Responder for Page<T> {
                 format!("<{}?{}>; rel=\"next\"", request.path(), query.finish()),
             ));
         }
-        if preferred(request, &[JSON, CSV]) == Some(CSV) {
+        if wants_table(request) {
             return match serde_json::to_value(&self.items) {
                 Ok(Value::Array(items)) => response
                     .content_type("text/csv; charset=utf-8")
@@ -194,7 +187,7 @@ impl<T: Serialize> Responder for Page<T> {
                 )),
             };
         }
-        super::responses::json(request, response, &self)
+        super::responses::json(response, &self)
     }
 }
 

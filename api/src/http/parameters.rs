@@ -2,6 +2,7 @@
 //!
 //! The extractors of the framework return errors as plain text, use the last value of a repeated parameter and cannot read lists.
 
+use std::collections::VecDeque;
 use std::fmt;
 use std::future::{Ready, ready};
 use std::ops::Deref;
@@ -15,7 +16,7 @@ use validator::Validate;
 
 use super::Matched;
 use super::faults::{escape, field_errors};
-use super::page::reading_for;
+use super::page::{ROWS, wants_whole_table};
 use crate::openapi::{Sketch, Takes};
 use crate::problem::{FieldError, Place, Problem, ProblemCode};
 
@@ -36,17 +37,21 @@ impl<T: DeserializeOwned + Validate> FromRequest for Query<T> {
     type Future = Ready<Result<Self, Problem>>;
 
     fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
-        let pairs = form_urlencoded::parse(request.query_string().as_bytes()).into_owned();
-        let read = reading_for(request, || {
-            read::<T>(Place::Query, pairs).and_then(|value| match value.validate() {
-                Ok(()) => Ok(Self(value)),
-                Err(errors) => Err(field_errors(Place::Query, &errors)),
-            })
-        });
-        ready(read.map_err(|errors| {
+        ready(read_query(request).map(Self).map_err(|errors| {
             Problem::new(ProblemCode::BadQuery, "The query string is invalid.").with(errors)
         }))
     }
+}
+
+fn read_query<T: DeserializeOwned + Validate>(request: &HttpRequest) -> Result<T, Vec<FieldError>> {
+    let pairs = form_urlencoded::parse(request.query_string().as_bytes()).into_owned();
+    let is_whole_table = wants_whole_table(request);
+    let query: T = Parameters { is_whole_table, ..Parameters::of(pairs) }.read(Place::Query)?;
+    let Err(errors) = query.validate() else { return Ok(query) };
+    let mut errors = field_errors(Place::Query, &errors);
+    // A whole table has more rows than a page may have.
+    errors.retain(|error| !(is_whole_table && error.pointer == "/limit"));
+    if errors.is_empty() { Ok(query) } else { Err(errors) }
 }
 
 impl<T: IntoParams + ToSchema> Takes for Query<T> {
@@ -76,7 +81,7 @@ impl<T: DeserializeOwned> FromRequest for Path<T> {
     fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
         let pairs = request.extensions().get::<Matched>().map(|route| route.variables.clone());
         let pairs = pairs.unwrap_or_default().into_iter();
-        ready(read::<T>(Place::Path, pairs).map(Self).map_err(|errors| {
+        ready(Parameters::of(pairs).read(Place::Path).map(Self).map_err(|errors| {
             Problem::new(ProblemCode::BadRequest, "The path is invalid.").with(errors)
         }))
     }
@@ -88,13 +93,6 @@ impl<T: IntoParams + ToSchema> Takes for Path<T> {
         T::schemas(&mut sketch.schemas);
         sketch.problems(&[400, 404]);
     }
-}
-
-fn read<T: DeserializeOwned>(
-    place: Place,
-    pairs: impl Iterator<Item = (String, String)>,
-) -> Result<T, Vec<FieldError>> {
-    T::deserialize(Parameters::of(pairs)).map_err(|fault| fault.at(place))
 }
 
 /// Reason why a parameter is invalid. It never contains the parameter's value.
@@ -155,8 +153,10 @@ impl de::Error for Fault {
 }
 
 struct Parameters {
-    rest: std::vec::IntoIter<(String, Vec<String>)>,
+    rest: VecDeque<(String, Vec<String>)>,
     current: Option<(String, Vec<String>)>,
+    /// Whether an absent `limit` means [`ROWS`].
+    is_whole_table: bool,
 }
 
 impl Parameters {
@@ -168,7 +168,11 @@ impl Parameters {
                 None => named.push((name, vec![value])),
             }
         }
-        Self { rest: named.into_iter(), current: None }
+        Self { rest: named.into(), current: None, is_whole_table: false }
+    }
+
+    fn read<T: DeserializeOwned>(self, place: Place) -> Result<T, Vec<FieldError>> {
+        T::deserialize(self).map_err(|fault| fault.at(place))
     }
 }
 
@@ -179,9 +183,22 @@ impl<'de> de::Deserializer<'de> for Parameters {
         visitor.visit_map(self)
     }
 
+    fn deserialize_struct<V: Visitor<'de>>(
+        mut self,
+        _: &'static str,
+        fields: &'static [&'static str],
+        visitor: V,
+    ) -> Result<V::Value, Fault> {
+        let has_limit = self.rest.iter().any(|(name, _)| name == "limit");
+        if self.is_whole_table && fields.contains(&"limit") && !has_limit {
+            self.rest.push_back(("limit".to_owned(), vec![ROWS.to_string()]));
+        }
+        visitor.visit_map(self)
+    }
+
     serde::forward_to_deserialize_any! {
         bool i8 i16 i32 i64 i128 u8 u16 u32 u64 u128 f32 f64 char str string bytes byte_buf option unit unit_struct
-        newtype_struct seq tuple tuple_struct map struct enum identifier ignored_any
+        newtype_struct seq tuple tuple_struct map enum identifier ignored_any
     }
 }
 
@@ -192,7 +209,7 @@ impl<'de> MapAccess<'de> for Parameters {
         &mut self,
         seed: K,
     ) -> Result<Option<K::Value>, Fault> {
-        let Some((name, values)) = self.rest.next() else {
+        let Some((name, values)) = self.rest.pop_front() else {
             return Ok(None);
         };
         let key = seed.deserialize(name.as_str().into_deserializer()).map(Some);
@@ -301,6 +318,7 @@ impl<'de> IntoDeserializer<'de, Fault> for Values {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
+    use actix_web::test::TestRequest;
     use serde::Deserialize;
 
     #[derive(Debug, Deserialize, PartialEq)]
@@ -320,7 +338,7 @@ mod tests {
     }
 
     fn query(text: &str) -> Result<List, Vec<FieldError>> {
-        read(Place::Query, form_urlencoded::parse(text.as_bytes()).into_owned())
+        Parameters::of(form_urlencoded::parse(text.as_bytes()).into_owned()).read(Place::Query)
     }
 
     #[test]
@@ -328,6 +346,30 @@ mod tests {
         let read = query("status=open&limit=7&status=closed&afterDay=2026-03-02").unwrap();
         assert_eq!(read.status, [Status::Open, Status::Closed]);
         assert_eq!(read.limit, Some(7));
+    }
+
+    #[derive(Deserialize, Validate)]
+    struct Paged {
+        #[serde(default = "crate::http::default_limit")]
+        #[validate(custom(function = "crate::http::is_limit"))]
+        limit: u16,
+    }
+
+    #[test]
+    fn only_a_table_has_more_rows_than_a_page() {
+        for (accept, query, limit) in [
+            ("application/json", "", Some(50)),
+            ("application/json", "?limit=10000", None),
+            ("text/csv", "", Some(10_000)),
+            ("text/csv", "?limit=10000", Some(10_000)),
+            ("text/csv", "?limit=7", Some(7)),
+            ("text/csv", "?limit=201", None),
+        ] {
+            let request = TestRequest::with_uri(&format!("/notes{query}"));
+            let request = request.insert_header(("accept", accept)).to_http_request();
+            let read = read_query::<Paged>(&request).ok().map(|paged| paged.limit);
+            assert_eq!(read, limit, "{accept} {query}");
+        }
     }
 
     #[test]

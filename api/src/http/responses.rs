@@ -1,19 +1,17 @@
 //! Response types of handlers. Each defines its status, headers and body, both for the response and for the API description.
 
 use std::ops::Deref;
-use std::sync::Arc;
 
 use actix_web::body::BoxBody;
 use actix_web::http::StatusCode;
 use actix_web::http::header::{ETAG, LOCATION, RETRY_AFTER};
-use actix_web::{HttpMessage as _, HttpRequest, HttpResponse, HttpResponseBuilder, Responder};
+use actix_web::{HttpRequest, HttpResponse, HttpResponseBuilder, Responder};
 use serde::Serialize;
 use serde_json::Value;
 use utoipa::ToSchema;
 
-use super::operations::written_for;
-use super::{Discloses, Disclosure, ETag};
-use crate::auth::{Principal, Rights};
+use super::{Discloses, Disclosure, ETag, Restrict};
+use crate::auth::Rights;
 use crate::openapi::{Answers, Sketch};
 use crate::problem::Problem;
 use crate::service::replay::cases_in;
@@ -84,7 +82,8 @@ pub struct Created<T> {
     etag: Option<String>,
 }
 
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize)]
+#[serde(untagged)]
 enum CreatedBody<T> {
     Fresh(T),
     Kept(Value),
@@ -104,10 +103,7 @@ impl<T: Serialize> Created<T> {
 
     /// The response in the form in which it is stored for repeated requests.
     pub fn stored(&self) -> Result<StoredAnswer, Problem> {
-        let body = match &self.body {
-            CreatedBody::Fresh(body) => serde_json::to_value(body).map_err(Problem::internal)?,
-            CreatedBody::Kept(body) => body.clone(),
-        };
+        let body = serde_json::to_value(&self.body).map_err(Problem::internal)?;
         Ok(StoredAnswer { location: self.location.clone(), etag: self.etag.clone(), body })
     }
 }
@@ -137,13 +133,8 @@ impl<T> Accepted<T> {
 pub struct NoContent;
 
 /// Adds a JSON body. If serialisation fails, the response is a 500 and never incomplete.
-pub(crate) fn json(
-    request: &HttpRequest,
-    mut response: HttpResponseBuilder,
-    body: &impl Serialize,
-) -> HttpResponse {
-    let rights = request.extensions().get::<Arc<Principal>>().map(|caller| Rights::of(caller));
-    match written_for(rights, || serde_json::to_vec(body)) {
+pub(crate) fn json(mut response: HttpResponseBuilder, body: &impl Serialize) -> HttpResponse {
+    match serde_json::to_vec(body) {
         Ok(bytes) => response.content_type("application/json").body(bytes),
         Err(cause) => HttpResponse::from_error(Problem::internal(cause)),
     }
@@ -152,8 +143,8 @@ pub(crate) fn json(
 impl<T: Serialize> Responder for Json<T> {
     type Body = BoxBody;
 
-    fn respond_to(self, request: &HttpRequest) -> HttpResponse {
-        json(request, HttpResponse::Ok(), &self.0)
+    fn respond_to(self, _: &HttpRequest) -> HttpResponse {
+        json(HttpResponse::Ok(), &self.0)
     }
 }
 
@@ -165,37 +156,31 @@ impl<T: Serialize> Responder for Tagged<T> {
         let mut response =
             HttpResponse::build(if held { StatusCode::NOT_MODIFIED } else { StatusCode::OK });
         response.insert_header((ETAG, self.etag.as_str()));
-        if held { response.finish() } else { json(request, response, &self.body) }
+        if held { response.finish() } else { json(response, &self.body) }
     }
 }
 
 impl<T: Serialize> Responder for Created<T> {
     type Body = BoxBody;
 
-    fn respond_to(self, request: &HttpRequest) -> HttpResponse {
+    fn respond_to(self, _: &HttpRequest) -> HttpResponse {
         let mut response = HttpResponse::Created();
         response.insert_header((LOCATION, self.location));
         if let Some(etag) = self.etag {
             response.insert_header((ETAG, etag));
         }
-        match &self.body {
-            CreatedBody::Fresh(body) => json(request, response, body),
-            CreatedBody::Kept(body) => json(request, response, body),
-        }
+        json(response, &self.body)
     }
 }
 
 impl<T: Serialize> Responder for Accepted<T> {
     type Body = BoxBody;
 
-    fn respond_to(self, request: &HttpRequest) -> HttpResponse {
+    fn respond_to(self, _: &HttpRequest) -> HttpResponse {
         let mut response = HttpResponse::Accepted();
         response.insert_header((LOCATION, self.location));
         response.insert_header((RETRY_AFTER, self.retry_after.to_string()));
-        match &self.body {
-            CreatedBody::Fresh(body) => json(request, response, body),
-            CreatedBody::Kept(body) => json(request, response, body),
-        }
+        json(response, &self.body)
     }
 }
 
@@ -204,6 +189,22 @@ impl Responder for NoContent {
 
     fn respond_to(self, _: &HttpRequest) -> HttpResponse {
         HttpResponse::NoContent().finish()
+    }
+}
+
+impl<T: Restrict> Restrict for Created<T> {
+    fn restrict(&mut self, rights: Rights) {
+        if let CreatedBody::Fresh(body) = &mut self.body {
+            body.restrict(rights);
+        }
+    }
+}
+
+impl<T: Restrict> Restrict for Accepted<T> {
+    fn restrict(&mut self, rights: Rights) {
+        if let CreatedBody::Fresh(body) = &mut self.body {
+            body.restrict(rights);
+        }
     }
 }
 

@@ -10,6 +10,7 @@ use actix_web::{Error, HttpMessage as _, HttpRequest, HttpResponse};
 use matchit::InsertError;
 
 use super::audited::audited;
+use super::body_errors::BodySchema;
 use super::{Deprecated, Endpoint};
 use crate::problem::{Problem, ProblemCode};
 
@@ -19,7 +20,7 @@ pub(super) struct Router(matchit::Router<Resource>);
 
 struct Resource {
     pattern: &'static str,
-    endpoints: Vec<Endpoint>,
+    endpoints: Vec<(Endpoint, BodySchema)>,
 }
 
 /// The route of a request, stored with it.
@@ -45,9 +46,9 @@ impl Matched {
 impl Router {
     /// Builds the tree; fails if two paths differ only in the names of their variables.
     pub(super) fn new(endpoints: Vec<Endpoint>) -> Result<Self, InsertError> {
-        let mut by_path: BTreeMap<&str, Vec<Endpoint>> = BTreeMap::new();
+        let mut by_path: BTreeMap<&str, Vec<_>> = BTreeMap::new();
         for endpoint in endpoints {
-            by_path.entry(endpoint.path).or_default().push(endpoint);
+            by_path.entry(endpoint.path).or_default().push((endpoint, BodySchema::default()));
         }
         let mut tree = matchit::Router::new();
         for (pattern, endpoints) in by_path {
@@ -56,33 +57,36 @@ impl Router {
         Ok(Self(tree))
     }
 
-    /// Returns the operation, and stores the route with the request.
+    /// Returns the operation, and stores its route and the schema of its body with the request.
     fn find(&self, request: &HttpRequest) -> Result<&Endpoint, Problem> {
         let found = self.0.at(request.match_info().as_str()).ok();
         let found = found
             .filter(|found| found.params.iter().all(|(_, value)| !value.is_empty()))
             .ok_or_else(no_such_path)?;
         let resource = found.value;
-        let endpoint = resource.endpoints.iter().find(|it| it.method == request.method());
+        let chosen = resource.endpoints.iter().find(|(it, _)| it.method == request.method());
         let variables = found.params.iter().map(|(name, value)| (name.to_owned(), decoded(value)));
         request.extensions_mut().insert(Matched {
             pattern: resource.pattern,
             variables: variables.collect(),
-            operation: endpoint.map(|endpoint| endpoint.id),
-            deprecated: endpoint.and_then(|endpoint| endpoint.deprecated),
+            operation: chosen.map(|(endpoint, _)| endpoint.id),
+            deprecated: chosen.and_then(|(endpoint, _)| endpoint.deprecated),
         });
-        let endpoint = endpoint.ok_or_else(|| Problem::method_not_allowed(&resource.methods()))?;
+        let (endpoint, schema) =
+            chosen.ok_or_else(|| Problem::method_not_allowed(&resource.methods()))?;
         if request.path().contains('%') && !is_utf8(request.uri().path()) {
             let detail = "The path is not valid UTF-8 after percent-decoding.";
             return Err(Problem::new(ProblemCode::BadRequest, detail));
         }
+        request.extensions_mut().insert(schema.clone());
         Ok(endpoint)
     }
 }
 
 impl Resource {
     fn methods(&self) -> Vec<String> {
-        let mut methods: Vec<_> = self.endpoints.iter().map(|it| it.method.to_string()).collect();
+        let mut methods: Vec<_> =
+            self.endpoints.iter().map(|(it, _)| it.method.to_string()).collect();
         if methods.iter().any(|method| method == "GET") {
             methods.push("HEAD".to_owned());
         }

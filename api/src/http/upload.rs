@@ -21,6 +21,7 @@ use validator::Validate;
 
 use super::audited::SentBody;
 use super::body::{Incoming, JSON, parse};
+use super::body_errors::BodySchema;
 use super::idempotency::BodyDigest;
 use super::outline::{MAX_PATH_BYTES, MAX_VALUES, Outline};
 use crate::app::State;
@@ -119,12 +120,13 @@ where
         Some(room) => Some(room.take(spool.length).await?),
         None => None,
     };
+    let schema = BodySchema::of(request);
     // The space goes with the work, which continues if the client hangs up.
     let work = move || {
         let is_large = spool.file.is_some();
         let body = spool.into_bytes()?;
         let digest = BodyDigest(Sha256::digest(&body).into());
-        let (sent, parsed) = (SentBody::ids_of(&body), parse_small::<T>(&body));
+        let (sent, parsed) = (SentBody::ids_of(&body), parse_small::<T>(&schema, &body));
         drop(body);
         if is_large {
             return_free_memory();
@@ -140,14 +142,17 @@ where
 }
 
 /// Parses a body, unless its values or errors would need much more memory than its text.
-fn parse_small<T: DeserializeOwned + Validate + ToSchema>(body: &[u8]) -> Result<T, Problem> {
+fn parse_small<T: DeserializeOwned + Validate + ToSchema>(
+    schema: &BodySchema,
+    body: &[u8],
+) -> Result<T, Problem> {
     if !Outline::of(body).is_small() {
         let detail = format!(
             "A body with files must not have more than {MAX_VALUES} values, or member names of more than {MAX_PATH_BYTES} bytes."
         );
         return Err(Problem::new(ProblemCode::PayloadTooLarge, detail));
     }
-    parse(body)
+    parse(schema, body)
 }
 
 /// Runs work on an upload on another thread, so that this one goes on serving requests.

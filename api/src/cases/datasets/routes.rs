@@ -109,6 +109,8 @@ impl Responder for Rows {
     }
 }
 
+impl crate::http::Restrict for Rows {}
+
 impl Answers for Rows {
     const PRODUCES: &'static [&'static str] = Spreadsheet::PRODUCES;
 

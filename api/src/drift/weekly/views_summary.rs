@@ -11,7 +11,8 @@ use utoipa::openapi::schema::Schema;
 
 use super::lists::{ListKind, MissingFact, Weekly};
 use super::views::OverdueChild;
-use crate::http::{Discloses, Disclosure, Page};
+use crate::auth::Rights;
+use crate::http::{Discloses, Disclosure, Page, Restrict};
 use crate::openapi::{Answers, Sketch};
 
 /// Number of children on each list, within the caller's scope; identifies no child.
@@ -140,6 +141,12 @@ impl Responder for OverduePage {
 
     fn respond_to(self, request: &HttpRequest) -> HttpResponse {
         self.0.respond_to(request)
+    }
+}
+
+impl Restrict for OverduePage {
+    fn restrict(&mut self, rights: Rights) {
+        self.0.restrict(rights);
     }
 }
 
