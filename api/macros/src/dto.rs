@@ -325,10 +325,12 @@ fn one_form(ty: &Type, serde: &str) -> Vec<Attribute> {
     let of = |ty: &Type| matches!(outer(ty).as_deref(), Some("NaiveDate" | "DateTime"));
     let wrapped = inner(ty).is_some_and(|ty| of(&ty));
     let (reader, optional) = match outer(ty).as_deref() {
-        Some("NaiveDate" | "DateTime") => ("crate::http::written::value", false),
-        Some("Option") if wrapped => ("crate::http::written::option", !serde.contains("default")),
+        Some("NaiveDate" | "DateTime") => ("crate::http::date_format::value", false),
+        Some("Option") if wrapped => {
+            ("crate::http::date_format::option", !serde.contains("default"))
+        }
         // Every patch member is already optional.
-        Some("Patch") if wrapped => ("crate::http::written::patch", false),
+        Some("Patch") if wrapped => ("crate::http::date_format::patch", false),
         _ => return Vec::new(),
     };
     let mut attributes = vec![syn::parse_quote!(#[serde(deserialize_with = #reader)])];

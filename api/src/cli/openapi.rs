@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::Failure;
 use crate::openapi::document;
-use crate::openapi::older::{v2_0, v3_0};
+use crate::openapi::downgrade::{v2_0, v3_0};
 use crate::openapi::postman::collection;
 
 /// Options of the command.

@@ -8,7 +8,7 @@ use serde_json::Value;
 use tokio::sync::OnceCell;
 
 use super::{Configure, published};
-use crate::openapi::{LiveExamples, document, older};
+use crate::openapi::{LiveExamples, document, downgrade};
 use crate::problem::Problem;
 
 /// The API description in its three formats.
@@ -47,12 +47,12 @@ impl Description {
 
     /// OpenAPI 3.0.3.
     pub(super) async fn v3_0(&self) -> Result<Bytes, Problem> {
-        self.kept(&self.v3_0, |document| older::v3_0(&document)).await
+        self.kept(&self.v3_0, |document| downgrade::v3_0(&document)).await
     }
 
     /// Swagger 2.0.
     pub(super) async fn v2_0(&self) -> Result<Bytes, Problem> {
-        self.kept(&self.v2_0, |document| older::v2_0(&document)).await
+        self.kept(&self.v2_0, |document| downgrade::v2_0(&document)).await
     }
 
     async fn kept(

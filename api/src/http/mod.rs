@@ -5,18 +5,19 @@ mod body;
 mod body_errors;
 mod conditional;
 mod cursor;
+pub mod date_format;
 mod deprecation;
 mod description;
 mod disclosure;
 mod docs;
 mod duplicates;
-pub mod edge;
 mod endpoint;
 mod faults;
 mod form;
 pub(crate) mod health;
 mod idempotency;
 mod merge_patch;
+pub mod middleware;
 mod object;
 mod operations;
 pub(crate) mod outcome;
@@ -35,7 +36,6 @@ mod sample;
 pub mod server;
 mod table;
 mod upload;
-pub mod written;
 
 pub use body::{BodyLimit, given};
 pub use conditional::{ETag, IfMatch, MaybeMatch, PutCondition};
@@ -59,3 +59,7 @@ pub use responses::{Accepted, Created, Json, NoContent, Reply, StoredAnswer, Tag
 pub use router::Matched;
 pub(crate) use upload::off_worker;
 pub use upload::{Upload, UploadLimit, UploadRoom};
+
+// Released names.
+#[doc(hidden)]
+pub use self::{date_format as written, middleware as edge};

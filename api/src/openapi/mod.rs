@@ -6,9 +6,9 @@
 
 mod codes;
 mod document;
+pub mod downgrade;
 mod examples;
 mod live;
-pub mod older;
 mod open;
 pub mod postman;
 mod sketch;
@@ -18,6 +18,10 @@ pub use document::document;
 pub use live::{CouncilExamples, LiveExamples};
 pub use sketch::Sketch;
 pub(crate) use sketch::content;
+
+// Released name.
+#[doc(hidden)]
+pub use self::downgrade as older;
 
 /// Describes an extractor: what it adds to the operations that use it.
 pub trait Takes {
