@@ -3,7 +3,6 @@
 //! The labels are the method, the path pattern and the status, and never the path, because it can identify a case.
 
 use std::collections::BTreeMap;
-use std::fmt::Write;
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::sync::{Mutex, PoisonError};
 
@@ -57,7 +56,6 @@ pub struct Metrics {
 }
 
 impl Metrics {
-    /// Records a response.
     pub fn record(&self, method: &str, pattern: &str, status: u16, micros: u64) {
         // Unknown methods share a label, because otherwise clients could add any number of entries.
         let method = match method {
@@ -78,31 +76,16 @@ impl Metrics {
     /// All metrics in the Prometheus text format.
     pub fn render(&self) -> String {
         let requests = self.requests.lock().unwrap_or_else(PoisonError::into_inner).clone();
-        let mut text = String::from(
-            "# HELP permanence_requests_seconds Duration of requests.\n# TYPE permanence_requests_seconds histogram\n",
-        );
-        for ((method, pattern, status), series) in requests {
+        let name = "permanence_requests_seconds";
+        let mut text = format!("# HELP {name} Duration of requests.\n# TYPE {name} histogram\n");
+        for ((method, pattern, status), Series { count, micros, buckets }) in requests {
             let labels = format!("method=\"{method}\",pattern=\"{pattern}\",status=\"{status}\"");
-            // Writing to a string cannot fail.
-            for (count, bound) in series.buckets.iter().zip(BUCKETS) {
-                let _ = writeln!(
-                    text,
-                    "permanence_requests_seconds_bucket{{{labels},le=\"{}\"}} {count}",
-                    seconds(bound)
-                );
+            for (count, bound) in buckets.iter().zip(BUCKETS.map(seconds)) {
+                text += &format!("{name}_bucket{{{labels},le=\"{bound}\"}} {count}\n");
             }
-            let _ = writeln!(
-                text,
-                "permanence_requests_seconds_bucket{{{labels},le=\"+Inf\"}} {}",
-                series.count
-            );
-            let _ = writeln!(
-                text,
-                "permanence_requests_seconds_sum{{{labels}}} {}",
-                seconds(series.micros)
-            );
-            let _ =
-                writeln!(text, "permanence_requests_seconds_count{{{labels}}} {}", series.count);
+            text += &format!("{name}_bucket{{{labels},le=\"+Inf\"}} {count}\n");
+            text += &format!("{name}_sum{{{labels}}} {}\n", seconds(micros));
+            text += &format!("{name}_count{{{labels}}} {count}\n");
         }
         text
     }

@@ -13,20 +13,16 @@ use permanence_api_macros::dto;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// Media type of problems.
 pub const PROBLEM_JSON: &str = "application/problem+json";
 
 macro_rules! problem_codes {
     ($($(#[doc = $about:literal])* $name:ident = $status:literal, $code:literal, $title:literal;)*) => {
-        /// Types of problem that the service returns.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
         pub enum ProblemCode { $($(#[doc = $about])* $name,)* }
 
         impl ProblemCode {
-            /// All values.
             pub const ALL: &'static [Self] = &[$(Self::$name,)*];
 
-            /// HTTP status.
             pub fn status(self) -> u16 { match self { $(Self::$name => $status,)* } }
 
             /// Stable code.
@@ -129,7 +125,6 @@ pub struct FieldError {
 }
 
 impl FieldError {
-    /// An error in the body.
     pub fn body(
         pointer: impl Into<String>,
         code: impl Into<String>,
@@ -165,17 +160,12 @@ impl FieldError {
 /// A problem to return. Middleware adds the request id.
 #[derive(Debug, Clone)]
 pub struct Problem {
-    /// Type of the problem.
     pub code: ProblemCode,
-    /// Description of this occurrence.
     pub detail: String,
-    /// All errors found.
     pub errors: Vec<FieldError>,
-    /// Additional response headers.
     pub headers: Vec<(HeaderName, HeaderValue)>,
 }
 
-/// Description of a resource that does not exist or is outside the caller's scope.
 const NOT_FOUND: &str = "The resource does not exist, or you do not have access to it.";
 
 /// An error response (RFC 9457).
@@ -213,24 +203,18 @@ pub struct ProblemBody<'a> {
 }
 
 impl Problem {
-    /// A problem of this type.
     pub fn new(code: ProblemCode, detail: impl Into<String>) -> Self {
-        let mut problem =
-            Self { code, detail: detail.into(), errors: Vec::new(), headers: Vec::new() };
-        match code {
-            ProblemCode::Unauthorized => {
-                problem = problem.header(WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
-            }
+        let header = match code {
+            ProblemCode::Unauthorized => Some((WWW_AUTHENTICATE, "Bearer")),
             ProblemCode::TooManyRequests | ProblemCode::Unavailable | ProblemCode::StillRunning => {
-                problem = problem.header(RETRY_AFTER, HeaderValue::from_static("1"));
+                Some((RETRY_AFTER, "1"))
             }
             // A restart with a corrected plugin takes minutes.
-            ProblemCode::CouncilUnavailable => {
-                problem = problem.header(RETRY_AFTER, HeaderValue::from_static("60"));
-            }
-            _ => {}
-        }
-        problem
+            ProblemCode::CouncilUnavailable => Some((RETRY_AFTER, "60")),
+            _ => None,
+        };
+        let header = header.map(|(name, value)| (name, HeaderValue::from_static(value)));
+        Self { code, detail: detail.into(), errors: Vec::new(), headers: Vec::from_iter(header) }
     }
 
     /// The resource does not exist or is outside the caller's scope.
@@ -264,14 +248,12 @@ impl Problem {
         )
     }
 
-    /// Adds errors.
     #[must_use]
     pub fn with(mut self, errors: impl IntoIterator<Item = FieldError>) -> Self {
         self.errors.extend(errors);
         self
     }
 
-    /// Sets a header.
     #[must_use]
     pub fn header(mut self, name: HeaderName, value: HeaderValue) -> Self {
         self.headers.retain(|(present, _)| *present != name);
@@ -281,11 +263,10 @@ impl Problem {
 
     /// An unsupported method; the response lists the supported ones.
     pub fn method_not_allowed(methods: &[String]) -> Self {
-        let problem = Self::new(
-            ProblemCode::MethodNotAllowed,
-            format!("This path supports {}.", methods.join(", ")),
-        );
-        match HeaderValue::from_str(&methods.join(", ")) {
+        let methods = methods.join(", ");
+        let problem =
+            Self::new(ProblemCode::MethodNotAllowed, format!("This path supports {methods}."));
+        match HeaderValue::from_str(&methods) {
             Ok(value) => problem.header(ALLOW, value),
             Err(_) => problem,
         }
@@ -310,27 +291,27 @@ impl Problem {
         }
     }
 
-    /// Builds the response with the id of the request.
-    pub fn respond(&self, request_id: &str) -> HttpResponse {
-        let code = self.code;
-        let status =
-            StatusCode::from_u16(code.status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
-        let body = ProblemBody {
-            r#type: format!("urn:permanence:problem:{}", code.as_str()),
-            title: code.title(),
-            status: code.status(),
+    pub(crate) fn body<'a>(&'a self, request_id: &'a str) -> ProblemBody<'a> {
+        ProblemBody {
+            r#type: format!("urn:permanence:problem:{}", self.code.as_str()),
+            title: self.code.title(),
+            status: self.code.status(),
             detail: &self.detail,
             instance: format!("urn:permanence:request:{request_id}"),
-            code: code.as_str(),
+            code: self.code.as_str(),
             request_id,
             errors: &self.errors,
-        };
-        let mut response = HttpResponse::build(status);
+        }
+    }
+
+    /// Builds the response with the id of the request.
+    pub fn respond(&self, request_id: &str) -> HttpResponse {
+        let mut response = HttpResponse::build(self.status_code());
         response.insert_header((CONTENT_TYPE, PROBLEM_JSON));
         for (name, value) in &self.headers {
             response.insert_header((name.clone(), value.clone()));
         }
-        response.body(serde_json::to_vec(&body).unwrap_or_default())
+        response.body(serde_json::to_vec(&self.body(request_id)).unwrap_or_default())
     }
 }
 

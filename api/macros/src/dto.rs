@@ -4,7 +4,7 @@ use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
 use syn::parse::Parser;
 use syn::punctuated::Punctuated;
-use syn::{Attribute, Field, Fields, Ident, Item, ItemEnum, ItemStruct, Meta, Token, Type};
+use syn::{Attribute, Field, Fields, Ident, Item, ItemEnum, ItemStruct, Token, Type};
 
 use crate::rule::{Bound, Rule};
 
@@ -19,6 +19,10 @@ enum Kind {
 }
 
 impl Kind {
+    fn is_written(self) -> bool {
+        matches!(self, Self::Output | Self::Both)
+    }
+
     fn is_read(self) -> bool {
         matches!(self, Self::Input | Self::Both | Self::Query | Self::Path)
     }
@@ -122,40 +126,18 @@ fn structure(kind: Kind, paged: bool, mut item: ItemStruct) -> syn::Result<Token
     for field in &mut fields.named {
         statics.extend(bounds(kind, &name, field)?);
     }
-    if matches!(kind, Kind::Output | Kind::Both) {
+    if kind.is_written() {
         statics.extend(crate::discloses::implement(&name, &mut fields.named));
     }
-    let derives = match kind {
-        Kind::Output => quote!(Debug, Clone, ::serde::Serialize, ::utoipa::ToSchema),
-        Kind::Input => {
-            quote!(Debug, Clone, ::serde::Deserialize, ::utoipa::ToSchema, ::validator::Validate)
-        }
-        Kind::Both => {
-            quote!(
-                Debug,
-                Clone,
-                ::serde::Serialize,
-                ::serde::Deserialize,
-                ::utoipa::ToSchema,
-                ::validator::Validate
-            )
-        }
-        Kind::Query => {
-            quote!(
-                Debug,
-                Clone,
-                ::serde::Deserialize,
-                ::utoipa::ToSchema,
-                ::utoipa::IntoParams,
-                ::validator::Validate
-            )
-        }
-        Kind::Path | Kind::Code => {
-            quote!(Debug, Clone, ::serde::Deserialize, ::utoipa::ToSchema, ::utoipa::IntoParams)
-        }
-    };
+    let derives = [
+        (kind.is_written(), quote!(::serde::Serialize)),
+        (kind.is_read(), quote!(::serde::Deserialize)),
+        (kind.is_parameters(), quote!(::utoipa::IntoParams)),
+        (kind.is_checked(), quote!(::validator::Validate)),
+    ];
+    let derives = derives.into_iter().filter_map(|(applies, name)| applies.then_some(name));
     let mut attributes = quote!(#[serde(rename_all = "camelCase")]);
-    if matches!(kind, Kind::Input | Kind::Both | Kind::Query) {
+    if kind.is_checked() {
         attributes.extend(quote!(#[serde(deny_unknown_fields)]));
     }
     if kind.is_in_bodies() {
@@ -183,7 +165,7 @@ fn structure(kind: Kind, paged: bool, mut item: ItemStruct) -> syn::Result<Token
         )
     });
     Ok(quote! {
-        #[derive(#derives)]
+        #[derive(Debug, Clone, ::utoipa::ToSchema, #(#derives),*)]
         #attributes
         #item
         #statics
@@ -357,11 +339,8 @@ pub(crate) fn documentation(attributes: &[Attribute]) -> Vec<String> {
     attributes
         .iter()
         .filter(|attribute| attribute.path().is_ident("doc"))
-        .filter_map(|attribute| match &attribute.meta {
-            Meta::NameValue(pair) => match &pair.value {
-                syn::Expr::Lit(syn::ExprLit { lit: syn::Lit::Str(text), .. }) => Some(text.value()),
-                _ => None,
-            },
+        .filter_map(|attribute| match &attribute.meta.require_name_value().ok()?.value {
+            syn::Expr::Lit(syn::ExprLit { lit: syn::Lit::Str(text), .. }) => Some(text.value()),
             _ => None,
         })
         .map(|line| line.strip_prefix(' ').unwrap_or(&line).trim_end().to_owned())

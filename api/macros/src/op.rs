@@ -80,11 +80,8 @@ pub(crate) fn expand(attribute: TokenStream, item: TokenStream) -> syn::Result<T
     let name = function.sig.ident.clone();
     let (summary, description) = text(&function)?;
     let id = attribute.id.as_ref().map_or_else(|| camel(&name.to_string()), LitStr::value);
-    let returned = match &function.sig.output {
-        ReturnType::Type(_, ty) => ty.clone(),
-        ReturnType::Default => {
-            return Err(syn::Error::new_spanned(&function.sig, "a handler must return Reply<..>"));
-        }
+    let ReturnType::Type(_, returned) = &function.sig.output else {
+        return Err(syn::Error::new_spanned(&function.sig, "a handler must return Reply<..>"));
     };
     let taken = arguments(&function)?;
     authorised(&attribute, &name, &taken)?;
@@ -155,17 +152,13 @@ fn text(function: &ItemFn) -> syn::Result<(String, String)> {
 }
 
 fn arguments(function: &ItemFn) -> syn::Result<Vec<Type>> {
-    function
-        .sig
-        .inputs
-        .iter()
-        .map(|argument| match argument {
-            FnArg::Typed(typed) => Ok((*typed.ty).clone()),
-            FnArg::Receiver(receiver) => {
-                Err(syn::Error::new_spanned(receiver, "a handler must be a free function"))
-            }
-        })
-        .collect()
+    let type_of = |argument: &FnArg| match argument {
+        FnArg::Typed(typed) => Ok((*typed.ty).clone()),
+        FnArg::Receiver(receiver) => {
+            Err(syn::Error::new_spanned(receiver, "a handler must be a free function"))
+        }
+    };
+    function.sig.inputs.iter().map(type_of).collect()
 }
 
 fn authorised(attribute: &Attribute, name: &Ident, taken: &[Type]) -> syn::Result<()> {
@@ -173,26 +166,18 @@ fn authorised(attribute: &Attribute, name: &Ident, taken: &[Type]) -> syn::Resul
     let caller = taken.first().is_some_and(|ty| ends_with(ty, "Permitted"));
     let anywhere = taken.iter().any(|ty| ends_with(ty, "Authz") || ends_with(ty, "Permitted"));
     let in_council = attribute.path.value().contains("{council}");
-    match (attribute.public, council, caller) {
-        (true, _, _) if anywhere => Err(syn::Error::new(
-            name.span(),
-            "a public operation must not take Authz<..> or Permitted<..>",
-        )),
-        (true, _, _) => Ok(()),
-        (false, true, _) if in_council => Ok(()),
-        (false, true, _) => Err(syn::Error::new(
-            name.span(),
-            "Authz<..> requires a path with {council}: use Permitted<..>",
-        )),
-        (false, false, true) if !in_council => Ok(()),
-        (false, false, true) => {
-            Err(syn::Error::new(name.span(), "a path with {council} requires Authz<..>"))
+    let fault = match (attribute.public, council, caller) {
+        (true, _, _) if anywhere => "a public operation must not take Authz<..> or Permitted<..>",
+        (false, true, _) if !in_council => {
+            "Authz<..> requires a path with {council}: use Permitted<..>"
         }
-        (false, false, false) => Err(syn::Error::new(
-            name.span(),
-            "the first argument of a handler must be Authz<..> or Permitted<..>, unless the operation is public",
-        )),
-    }
+        (false, false, true) if in_council => "a path with {council} requires Authz<..>",
+        (false, false, false) => {
+            "the first argument of a handler must be Authz<..> or Permitted<..>, unless the operation is public"
+        }
+        _ => return Ok(()),
+    };
+    Err(syn::Error::new(name.span(), fault))
 }
 
 fn ends_with(ty: &Type, name: &str) -> bool {

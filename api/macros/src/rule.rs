@@ -6,7 +6,6 @@ use syn::parse::{Parse, ParseStream};
 use syn::punctuated::Punctuated;
 use syn::{Ident, Lit, LitStr, Token, parenthesized};
 
-/// A constraint.
 pub(crate) enum Bound {
     /// Length of a text in characters.
     Len(Lit, Lit),

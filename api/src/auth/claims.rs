@@ -38,7 +38,6 @@ impl Claims {
         }
     }
 
-    /// The claims of a configured issuer.
     pub(super) fn configured(settings: &config::Issuer) -> Self {
         Self {
             tenant: settings.tenant.clone(),
@@ -83,13 +82,7 @@ impl Claims {
             councils: self.councils_of(claims),
             roles,
             roles_claim: self.roles_claim.clone(),
-            teams: self
-                .teams
-                .as_deref()
-                .map(|name| texts(claims, name))
-                .unwrap_or_default()
-                .into_iter()
-                .collect(),
+            teams: self.teams.iter().flat_map(|name| texts(claims, name)).collect(),
         })
     }
 

@@ -26,13 +26,10 @@ pub struct DevelopmentKey {
 /// Content of a token.
 #[derive(Debug, Clone)]
 pub struct Minted<'a> {
-    /// The caller.
     pub subject: &'a str,
     /// Councils that the caller has access to.
     pub councils: &'a [String],
-    /// Roles of the caller.
     pub roles: &'a [Role],
-    /// Teams of the caller.
     pub teams: &'a [String],
     /// Audience of the token: the audience of the service.
     pub audience: &'a str,
@@ -75,7 +72,6 @@ impl DevelopmentKey {
         Ok(Self { signing, verifying })
     }
 
-    /// Creates a signed token.
     pub fn mint(&self, token: &Minted<'_>) -> Result<String, String> {
         let claims = json!({
             "iss": DEVELOPMENT_ISSUER,

@@ -16,11 +16,10 @@ use crate::config;
 use crate::config::SigningAlgorithm;
 use crate::problem::Problem;
 
-/// A token issuer.
 pub(super) struct Issuer {
-    name: String,
+    pub(super) name: String,
     pub(super) audience: String,
-    algorithms: Vec<Algorithm>,
+    pub(super) algorithms: Vec<Algorithm>,
     keys: Keys,
     claims: Claims,
 }
@@ -31,7 +30,6 @@ enum Keys {
 }
 
 impl Issuer {
-    /// The issuer of the development key.
     pub(super) fn development(audience: &str, key: &DevelopmentKey) -> Self {
         Self {
             name: DEVELOPMENT_ISSUER.to_owned(),
@@ -57,16 +55,6 @@ impl Issuer {
             keys: Keys::Fetched(Jwks::new(source, pause, Arc::clone(checked))),
             claims: Claims::configured(settings),
         }
-    }
-
-    /// Name of the issuer.
-    pub(super) fn name(&self) -> &str {
-        &self.name
-    }
-
-    /// Whether the issuer may sign with this algorithm.
-    pub(super) fn accepts(&self, algorithm: Algorithm) -> bool {
-        self.algorithms.contains(&algorithm)
     }
 
     /// The key with this id, if the issuer has one for exactly this algorithm.

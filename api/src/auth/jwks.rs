@@ -30,7 +30,6 @@ const FRESH: Duration = Duration::from_secs(600);
 const UNKNOWN: usize = 1000;
 const MAX_ID_LENGTH: usize = 200;
 
-/// The keys of one issuer.
 pub(super) struct Jwks(Arc<Shared>);
 
 struct Shared {
@@ -59,8 +58,8 @@ struct Running(Arc<Shared>);
 impl Jwks {
     /// The keys of an issuer; `checked` is cleared when they change.
     pub(super) fn new(source: KeySource, pause: Duration, checked: Arc<TokenCache>) -> Self {
-        if let Err(cause) = key_source::client(source.issuer()) {
-            tracing::error!(issuer = source.issuer(), cause, "tokens cannot be checked");
+        if let Err(cause) = key_source::client(&source.issuer) {
+            tracing::error!(issuer = source.issuer.as_str(), cause, "tokens cannot be checked");
         }
         Self(Arc::new(Shared {
             source,
@@ -72,11 +71,7 @@ impl Jwks {
         }))
     }
 
-    /// The key with this id and algorithm; `None` if the issuer does not have it.
-    ///
-    /// # Errors
-    ///
-    /// 503 if the issuer could not be asked.
+    /// The key with this id and algorithm; `None` if the issuer does not have it, and 503 if it could not be asked.
     pub(super) async fn find(
         &self,
         id: Option<&str>,
@@ -157,7 +152,7 @@ impl Shared {
     }
 
     async fn refresh(&self, begun: Instant) {
-        let issuer = self.source.issuer();
+        let issuer = self.source.issuer.as_str();
         let fetched = self.source.fetch().await;
         let before = self.known();
         if before.as_ref().is_some_and(|before| before.at > begun) {

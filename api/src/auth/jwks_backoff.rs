@@ -52,7 +52,6 @@ impl Pace {
         self.running = self.running.saturating_sub(1);
     }
 
-    /// Whether a request is running.
     pub(super) fn is_running(&self) -> bool {
         self.running > 0
     }

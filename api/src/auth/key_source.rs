@@ -11,10 +11,8 @@ use crate::causes::with_causes;
 use crate::config;
 use crate::outbound::client_for;
 
-/// Maximum duration of a request.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Maximum size of a response in bytes.
 const MAX_RESPONSE_BYTES: usize = 256 * 1024;
 
 /// Why no connection can be made on a machine without CA certificates.
@@ -22,7 +20,7 @@ const NO_CERTIFICATES: &str = "this machine has no CA certificates, so no identi
 
 /// Where an issuer publishes its keys.
 pub(super) struct KeySource {
-    issuer: String,
+    pub(super) issuer: String,
     address: Option<String>,
 }
 
@@ -49,12 +47,6 @@ impl KeySource {
         Self { issuer: issuer.to_owned(), address: address.map(str::to_owned) }
     }
 
-    /// Name of the issuer.
-    pub(super) fn issuer(&self) -> &str {
-        &self.issuer
-    }
-
-    /// Fetches the current keys.
     pub(super) async fn fetch(&self) -> Result<KeySet, String> {
         let address = match &self.address {
             Some(address) => address.clone(),

@@ -4,15 +4,11 @@ use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
 use std::time::Instant;
 
-use actix_web::http::header::{HeaderMap, HeaderName, HeaderValue, RETRY_AFTER};
+use actix_web::http::header::{HeaderMap, HeaderName, HeaderValue};
 
 use super::Principal;
 use crate::config::{CallerLimit, Limits};
 use crate::problem::{Problem, ProblemCode};
-
-/// The limit of a caller and what is left of it (draft-ietf-httpapi-ratelimit-headers-10).
-const HEADERS: [HeaderName; 2] =
-    [HeaderName::from_static("ratelimit-policy"), HeaderName::from_static("ratelimit")];
 
 /// Maximum number of callers tracked. Beyond it, all start again with full allowances.
 const CALLERS: usize = 10_000;
@@ -25,23 +21,24 @@ pub struct Allowance {
 }
 
 impl Allowance {
-    /// The headers that tell the caller.
-    fn values(self) -> [String; 2] {
+    /// The limit of the caller and what is left of it (draft-ietf-httpapi-ratelimit-headers-10).
+    fn headers(self) -> impl Iterator<Item = (HeaderName, HeaderValue)> {
         let CallerLimit { requests_per_second: rate, burst } = self.limit;
         let seconds = |requests: u32| requests.div_ceil(rate.max(1));
         let missing = burst.saturating_sub(self.left);
-        [
-            format!("\"caller\";q={burst};w={}", seconds(burst)),
-            format!("\"caller\";r={};t={}", self.left, seconds(missing)),
-        ]
+        let headers = [
+            ("ratelimit-policy", format!("\"caller\";q={burst};w={}", seconds(burst))),
+            ("ratelimit", format!("\"caller\";r={};t={}", self.left, seconds(missing))),
+        ];
+        headers.into_iter().filter_map(|(name, value)| {
+            Some((HeaderName::from_static(name), HeaderValue::from_str(&value).ok()?))
+        })
     }
 
     /// Adds the headers to a response.
     pub fn stamp(self, headers: &mut HeaderMap) {
-        for (name, value) in HEADERS.into_iter().zip(self.values()) {
-            if let Ok(value) = HeaderValue::from_str(&value) {
-                headers.insert(name, value);
-            }
+        for (name, value) in self.headers() {
+            headers.insert(name, value);
         }
     }
 }
@@ -98,13 +95,8 @@ impl Limiter {
             ProblemCode::TooManyRequests,
             "You have exceeded the rate limit. Try again later.",
         );
-        let none = Allowance { limit, left: 0 };
-        for (name, value) in HEADERS.into_iter().zip(none.values()) {
-            if let Ok(value) = HeaderValue::from_str(&value) {
-                problem = problem.header(name, value);
-            }
-        }
-        Err(problem.header(RETRY_AFTER, HeaderValue::from_static("1")))
+        problem.headers.extend(Allowance { limit, left: 0 }.headers());
+        Err(problem)
     }
 }
 

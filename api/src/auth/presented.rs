@@ -9,7 +9,6 @@ use serde_json::{Map, Value};
 
 use super::refusal::{Check, Refusal};
 
-/// Maximum length of a token.
 const MAX_TOKEN_LENGTH: usize = 16 * 1024;
 
 /// The key that a token claims to be signed with.

@@ -9,13 +9,11 @@ use super::{Right, Role, matrix};
 /// An authenticated caller.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Principal {
-    /// The token issuer.
     pub issuer: String,
     /// Permanent id of the caller at the issuer; never an email address.
     pub subject: String,
     /// Councils that the caller has access to.
     pub councils: BTreeSet<CouncilCode>,
-    /// Roles of the caller.
     pub roles: BTreeSet<Role>,
     /// Name of the claim from which the roles were read.
     pub roles_claim: String,
@@ -37,18 +35,13 @@ pub struct Reach {
 }
 
 impl Reach {
-    /// No cases.
     pub const NONE: Self = Self { council: false, own: false, teams: false, sittings: false };
-    /// All cases of the council.
     pub const COUNCIL: Self = Self { council: true, ..Self::NONE };
-    /// Cases allocated to the caller.
     pub const OWN: Self = Self { own: true, ..Self::NONE };
     /// Cases allocated to the caller or to one of their teams.
     pub const TEAMS: Self = Self { own: true, teams: true, ..Self::NONE };
-    /// Cases on sittings of which the caller is a member.
     pub const SITTINGS: Self = Self { sittings: true, ..Self::NONE };
 
-    /// Combines two.
     #[must_use]
     pub fn and(self, other: Self) -> Self {
         Self {

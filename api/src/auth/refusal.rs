@@ -10,24 +10,42 @@ const MAX_VALUE_LENGTH: usize = 200;
 /// Maximum difference between the clocks of a provider and the service that is treated as a passing fault, in seconds.
 const CLOCKS_DIFFER: i64 = 300;
 
-/// The check that a token failed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Check {
-    Format,
-    Critical,
-    Type,
-    Issuer,
-    Algorithm,
-    Key,
-    Signature,
-    Expiry,
-    NotBefore,
-    Audience,
-    Tenant,
-    Scope,
-    ClientKey,
-    Subject,
-    Overage,
+macro_rules! checks {
+    ($($name:ident = $code:literal, $detail:literal;)*) => {
+        /// The check that a token failed.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+        pub(super) enum Check { $($name,)* }
+
+        impl Check {
+            #[cfg(test)]
+            const ALL: &[Self] = &[$(Self::$name,)*];
+
+            /// The name of the check in the log.
+            fn as_str(self) -> &'static str { match self { $(Self::$name => $code,)* } }
+
+            /// The text for the client. It repeats nothing from the token.
+            fn detail(self) -> &'static str { match self { $(Self::$name => $detail,)* } }
+        }
+    };
+}
+
+checks! {
+    Format = "format", "The token is not a signed JWT, or it is too long.";
+    Critical = "crit", "The token's header requires an extension (`crit`) that is not supported.";
+    Type = "type", "The token is not an access token.";
+    Issuer = "issuer", "The token's issuer is not configured.";
+    Algorithm = "algorithm", "The token's signature algorithm is not accepted.";
+    Key = "key", "The token's issuer has no matching key for this algorithm.";
+    Signature = "signature", "The token's signature is wrong.";
+    Expiry = "expiry", "The token has expired, or it does not say when it expires.";
+    NotBefore = "not_before", "The token is not valid yet: the clocks of its issuer and of this service differ.";
+    Audience = "audience", "The token was issued for a different audience.";
+    Tenant = "tenant", "The token belongs to a different tenant.";
+    Scope = "scope", "The token does not have the scope that this service requires.";
+    ClientKey = "client_key", "The token is bound to a key of the client, which is not supported.";
+    Subject = "subject", "The token does not identify the caller.";
+    Overage = "overage", "You are in too many groups for the token to list, so your roles or teams are not known. \
+        Ask your administrator to use app roles, or to put only the groups assigned to the application into tokens.";
 }
 
 /// A failed check, with what the token has instead of the expected value.
@@ -37,77 +55,6 @@ pub(super) struct Refusal {
     found: Option<String>,
     /// Seconds after which the same token will be accepted.
     passes_in: Option<i64>,
-}
-
-impl Check {
-    /// All values.
-    #[cfg(test)]
-    const ALL: &[Self] = &[
-        Self::Format,
-        Self::Critical,
-        Self::Type,
-        Self::Issuer,
-        Self::Algorithm,
-        Self::Key,
-        Self::Signature,
-        Self::Expiry,
-        Self::NotBefore,
-        Self::Audience,
-        Self::Tenant,
-        Self::Scope,
-        Self::ClientKey,
-        Self::Subject,
-        Self::Overage,
-    ];
-
-    /// The name of the check in the log.
-    fn as_str(self) -> &'static str {
-        match self {
-            Self::Format => "format",
-            Self::Critical => "crit",
-            Self::Type => "type",
-            Self::Issuer => "issuer",
-            Self::Algorithm => "algorithm",
-            Self::Key => "key",
-            Self::Signature => "signature",
-            Self::Expiry => "expiry",
-            Self::NotBefore => "not_before",
-            Self::Audience => "audience",
-            Self::Tenant => "tenant",
-            Self::Scope => "scope",
-            Self::ClientKey => "client_key",
-            Self::Subject => "subject",
-            Self::Overage => "overage",
-        }
-    }
-
-    /// The text for the client. It repeats nothing from the token.
-    fn detail(self) -> &'static str {
-        match self {
-            Self::Format => "The token is not a signed JWT, or it is too long.",
-            Self::Critical => {
-                "The token's header requires an extension (`crit`) that is not supported."
-            }
-            Self::Type => "The token is not an access token.",
-            Self::Issuer => "The token's issuer is not configured.",
-            Self::Algorithm => "The token's signature algorithm is not accepted.",
-            Self::Key => "The token's issuer has no matching key for this algorithm.",
-            Self::Signature => "The token's signature is wrong.",
-            Self::Expiry => "The token has expired, or it does not say when it expires.",
-            Self::NotBefore => {
-                "The token is not valid yet: the clocks of its issuer and of this service differ."
-            }
-            Self::Audience => "The token was issued for a different audience.",
-            Self::Tenant => "The token belongs to a different tenant.",
-            Self::Scope => "The token does not have the scope that this service requires.",
-            Self::ClientKey => "The token is bound to a key of the client, which is not supported.",
-            Self::Subject => "The token does not identify the caller.",
-            Self::Overage => {
-                "You are in too many groups for the token to list, so your roles or teams are not known. \
-                 Ask your administrator to use app roles, or to put only the groups assigned to the application into tokens."
-            }
-        }
-    }
 }
 
 impl Refusal {

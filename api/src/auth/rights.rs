@@ -14,7 +14,6 @@ impl Rights {
         Self(held.fold(0, |all, right| all | bit(*right)))
     }
 
-    /// Whether the caller has a permission.
     #[must_use]
     pub fn has(self, right: Right) -> bool {
         self.0 & bit(right) != 0

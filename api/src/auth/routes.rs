@@ -5,7 +5,6 @@ use permanence_api_macros::{dto, op};
 use super::{Permitted, Principal, Reach, Right, scope};
 use crate::http::{Json, Reply, Routes};
 
-/// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
     routes.add(get_me);
 }

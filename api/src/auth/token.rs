@@ -44,7 +44,7 @@ impl Authenticator {
         let others =
             settings.issuers.iter().map(|issuer| Issuer::configured(settings, issuer, &checked));
         Self {
-            issuers: others.chain(own).map(|issuer| (issuer.name().to_owned(), issuer)).collect(),
+            issuers: others.chain(own).map(|issuer| (issuer.name.clone(), issuer)).collect(),
             checked,
             limiter: Limiter::new(limits),
         }
@@ -82,8 +82,8 @@ impl Authenticator {
         let Some(issuer) = self.issuers.get(&presented.issuer) else {
             return Err(Refusal::found(Check::Issuer, &presented.issuer).report(None, key_id));
         };
-        let refused = |refusal: Refusal| refusal.report(Some(issuer.name()), key_id);
-        if !issuer.accepts(presented.algorithm) {
+        let refused = |refusal: Refusal| refusal.report(Some(&issuer.name), key_id);
+        if !issuer.algorithms.contains(&presented.algorithm) {
             let found = format!("{:?}", presented.algorithm);
             return Err(refused(Refusal::found(Check::Algorithm, &found)));
         }
@@ -104,7 +104,7 @@ fn verified(
     issuer: &Issuer,
 ) -> Result<Value, Refusal> {
     let mut validation = Validation::new(presented.algorithm);
-    validation.set_issuer(&[issuer.name()]);
+    validation.set_issuer(&[&issuer.name]);
     validation.set_audience(&[&issuer.audience]);
     validation.set_required_spec_claims(&["exp", "iss", "aud"]);
     validation.validate_nbf = true;

@@ -37,7 +37,6 @@ struct Generations {
 pub(super) struct TokenCache(Mutex<Generations>);
 
 impl TokenCache {
-    /// Cache key of a token.
     pub(super) fn key(token: &str) -> Key {
         Sha256::digest(token.as_bytes()).into()
     }

@@ -25,7 +25,6 @@ use super::outline::{Outline, shortened};
 use crate::openapi::{Sketch, Takes};
 use crate::problem::{FieldError, Place, Problem, ProblemCode};
 
-/// The media type of JSON.
 pub(super) const JSON: &str = "application/json";
 
 /// Maximum time for a body to arrive.
@@ -105,13 +104,7 @@ impl Incoming {
         limit: usize,
         timeout: Duration,
     ) -> Result<Self, Problem> {
-        let given = request
-            .headers()
-            .get(CONTENT_TYPE)
-            .and_then(|value| value.to_str().ok())
-            .unwrap_or_default();
-        let essence = given.split(';').next().unwrap_or_default().trim();
-        if !media_types.iter().any(|media_type| essence.eq_ignore_ascii_case(media_type)) {
+        if !media_types.iter().any(|media_type| has_media_type(request, media_type)) {
             return Err(Problem::new(
                 ProblemCode::UnsupportedMediaType,
                 format!("The content type must be {}.", media_types.join(" or ")),
@@ -132,9 +125,7 @@ impl Incoming {
 
     /// The next bytes, if they are within the limit and arrive in time; `None` at the end.
     pub(super) async fn chunk(&mut self) -> Result<Option<Bytes>, Problem> {
-        let late =
-            |_| Problem::new(ProblemCode::RequestTimeout, "The body did not arrive in time.");
-        let chunk = timeout_at(self.deadline, self.payload.next()).await.map_err(late)?;
+        let chunk = timeout_at(self.deadline, self.payload.next()).await.map_err(|_| late())?;
         let chunk = chunk
             .transpose()
             .map_err(|_| Problem::new(ProblemCode::BadRequest, "The body is incomplete."))?;
@@ -146,7 +137,17 @@ impl Incoming {
     }
 }
 
-fn announced(request: &HttpRequest) -> Option<usize> {
+pub(super) fn has_media_type(request: &HttpRequest, media_type: &str) -> bool {
+    let given = request.headers().get(CONTENT_TYPE).and_then(|value| value.to_str().ok());
+    let essence = given.and_then(|given| given.split(';').next());
+    essence.is_some_and(|essence| essence.trim().eq_ignore_ascii_case(media_type))
+}
+
+pub(super) fn late() -> Problem {
+    Problem::new(ProblemCode::RequestTimeout, "The body did not arrive in time.")
+}
+
+pub(super) fn announced(request: &HttpRequest) -> Option<usize> {
     request.headers().get("content-length")?.to_str().ok()?.parse().ok()
 }
 

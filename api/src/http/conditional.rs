@@ -8,12 +8,12 @@ use actix_web::http::header::{HeaderMap, IF_MATCH, IF_NONE_MATCH};
 use actix_web::{FromRequest, HttpRequest};
 use sha2::{Digest, Sha256};
 
+use super::faults::invalid_header;
 use crate::cases::service::Admits;
 use crate::external::record::ABSENT;
 use crate::openapi::{Sketch, Takes};
-use crate::problem::{FieldError, Place, Problem, ProblemCode};
+use crate::problem::{Problem, ProblemCode};
 
-/// Maximum length of a conditional header.
 const MAX_HEADER_LENGTH: usize = 1000;
 
 /// A strong entity tag, with its quotes.
@@ -29,12 +29,8 @@ impl ETag {
     /// The tag for the version of a row and its computed members, which can change from day to day.
     pub fn computed(version: i64, body: &impl serde::Serialize) -> Self {
         let digest = Sha256::digest(serde_json::to_vec(body).unwrap_or_default());
-        let mut text = format!("\"v{version}-");
-        for byte in digest.iter().take(8) {
-            text.push_str(&format!("{byte:02x}"));
-        }
-        text.push('"');
-        Self(text)
+        let hex: String = digest.iter().take(8).map(|byte| format!("{byte:02x}")).collect();
+        Self(format!("\"v{version}-{hex}\""))
     }
 
     /// The tag for a resource identified by its content or edition. Characters not allowed in a tag are left out.
@@ -43,7 +39,6 @@ impl ETag {
         Self(format!("\"{safe}\""))
     }
 
-    /// The value for the header.
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -106,18 +101,9 @@ impl FromRequest for IfMatch {
 fn read(headers: &HeaderMap) -> Result<IfMatch, Problem> {
     let mut tags = Vec::new();
     for value in headers.get_all(IF_MATCH) {
-        let text = value.to_str().ok().filter(|text| text.len() <= MAX_HEADER_LENGTH).ok_or_else(
-            || {
-                Problem::new(ProblemCode::BadRequest, "The If-Match header is invalid.").with([
-                    FieldError::at(
-                        Place::Header,
-                        "/If-Match",
-                        "invalid_value",
-                        "Send the ETag of the version that you have read.",
-                    ),
-                ])
-            },
-        )?;
+        let text = value.to_str().ok().filter(|text| text.len() <= MAX_HEADER_LENGTH);
+        let advice = "Send the ETag of the version that you have read.";
+        let text = text.ok_or_else(|| invalid_header("If-Match", advice))?;
         let given = text.split(',').map(as_sent).filter(|tag| !tag.is_empty());
         tags.extend(given.map(str::to_owned));
     }
@@ -130,17 +116,15 @@ fn read(headers: &HeaderMap) -> Result<IfMatch, Problem> {
     Ok(IfMatch(tags))
 }
 
+fn describe_if_match(sketch: &mut Sketch, about: &str, required: bool) {
+    sketch.header_parameter("If-Match", about, required, 1, MAX_HEADER_LENGTH, "\"v1\"");
+    sketch.problems(&[412, 428]);
+}
+
 impl Takes for IfMatch {
     fn describe(sketch: &mut Sketch) {
-        sketch.header_parameter(
-            "If-Match",
-            "The `ETag` of the version that you have read and want to change.",
-            true,
-            1,
-            MAX_HEADER_LENGTH,
-            "\"v1\"",
-        );
-        sketch.problems(&[412, 428]);
+        let about = "The `ETag` of the version that you have read and want to change.";
+        describe_if_match(sketch, about, true);
     }
 }
 
@@ -160,15 +144,8 @@ impl FromRequest for MaybeMatch {
 
 impl Takes for MaybeMatch {
     fn describe(sketch: &mut Sketch) {
-        sketch.header_parameter(
-            "If-Match",
-            "The `ETag` of the version that you have read and want to change. Without it, the request can only create the resource.",
-            false,
-            1,
-            MAX_HEADER_LENGTH,
-            "\"v1\"",
-        );
-        sketch.problems(&[412, 428]);
+        let about = "The `ETag` of the version that you have read and want to change. Without it, the request can only create the resource.";
+        describe_if_match(sketch, about, false);
     }
 }
 
@@ -208,15 +185,8 @@ impl FromRequest for PutCondition {
 impl Takes for PutCondition {
     fn describe(sketch: &mut Sketch) {
         // As a parameter of its own, `If-None-Match` would change the signatures of generated clients.
-        sketch.header_parameter(
-            "If-Match",
-            "The `ETag` of the version that you have read and want to change. To only create the resource, send `If-None-Match: *` instead.",
-            false,
-            1,
-            MAX_HEADER_LENGTH,
-            "\"v1\"",
-        );
-        sketch.problems(&[412, 428]);
+        let about = "The `ETag` of the version that you have read and want to change. To only create the resource, send `If-None-Match: *` instead.";
+        describe_if_match(sketch, about, false);
     }
 }
 

@@ -20,7 +20,6 @@ struct Inside<K> {
     k: K,
 }
 
-/// Encodes a cursor.
 pub(crate) fn encode<K: Serialize>(
     secret: Option<&CursorKey>,
     fingerprint: &str,
@@ -54,14 +53,9 @@ pub(crate) fn decode<K: DeserializeOwned>(
         (inside.q == fingerprint).then_some(inside.k)
     };
     URL_SAFE_NO_PAD.decode(cursor).ok().and_then(position).ok_or_else(|| {
-        Problem::new(ProblemCode::BadCursor, "Start again without a cursor.").with([
-            FieldError::at(
-                Place::Query,
-                "/cursor",
-                "bad_cursor",
-                "This cursor was not issued for this query.",
-            ),
-        ])
+        let message = "This cursor was not issued for this query.";
+        let error = FieldError::at(Place::Query, "/cursor", "bad_cursor", message);
+        Problem::new(ProblemCode::BadCursor, "Start again without a cursor.").with([error])
     })
 }
 

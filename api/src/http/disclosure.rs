@@ -65,7 +65,6 @@ impl<T> About<T> {
         Self::cases([], response)
     }
 
-    /// States whether the response refuses a part of the request.
     #[must_use]
     pub fn refusing_part(self, refuses_part: bool) -> Self {
         Self { refuses_part, ..self }

@@ -15,20 +15,16 @@ use crate::openapi::Sketch;
 /// Reads the arguments of a handler from the request, in their order, and calls it.
 pub type Call = fn(HttpRequest, Payload) -> LocalBoxFuture<'static, Result<HttpResponse, Error>>;
 
-/// An operation of the API.
 #[derive(Debug)]
 pub struct Endpoint {
     /// The operation id, such as `createCase`.
     pub id: &'static str,
-    /// The method.
     pub method: Method,
     /// The path, with its variables in braces.
     pub path: &'static str,
     /// The day since which it is deprecated, if it is.
     pub deprecated: Option<Deprecated>,
-    /// Answers a request.
     pub call: Call,
-    /// Describes the operation.
     pub sketch: fn() -> Sketch,
 }
 

@@ -4,7 +4,7 @@
 
 use validator::{ValidationError, ValidationErrors, ValidationErrorsKind};
 
-use crate::problem::{FieldError, Place};
+use crate::problem::{FieldError, Place, Problem, ProblemCode};
 
 /// All violations found by validator, sorted by pointer.
 pub fn field_errors(place: Place, errors: &ValidationErrors) -> Vec<FieldError> {
@@ -50,6 +50,11 @@ fn fault(place: Place, pointer: &str, violation: &ValidationError) -> FieldError
 /// The JSON name of a field, by serde's rule for `camelCase`, which `#[dto]` always applies.
 fn member(field: &str) -> String {
     permanence_core::code::camel(field.trim_start_matches("r#"))
+}
+
+pub(super) fn invalid_header(name: &str, advice: &str) -> Problem {
+    let error = FieldError::at(Place::Header, format!("/{name}"), "invalid_value", advice);
+    Problem::new(ProblemCode::BadRequest, format!("The {name} header is invalid.")).with([error])
 }
 
 /// Escapes a member name for a JSON Pointer (RFC 6901).

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use actix_multipart::{Field, Multipart};
 use actix_web::dev::Payload;
-use actix_web::http::header::{CONTENT_LENGTH, CONTENT_TYPE, DispositionParam};
+use actix_web::http::header::DispositionParam;
 use actix_web::web::Bytes;
 use actix_web::{FromRequest, HttpMessage, HttpRequest};
 use futures_util::StreamExt;
@@ -17,11 +17,11 @@ use utoipa::openapi::{Content, RefOr};
 use validator::Validate;
 
 use super::Upload;
+use super::body::{JSON, announced, has_media_type, late};
 use super::idempotency::BodyDigest;
 use crate::openapi::{Sketch, Takes};
 use crate::problem::{Problem, ProblemCode};
 
-/// The media type of forms with files.
 const FORM: &str = "multipart/form-data";
 
 /// Maximum time to wait for the next bytes of a form.
@@ -42,7 +42,6 @@ impl Default for FormLimit {
 
 /// Describes the parts of a form for the API description.
 pub trait FormParts {
-    /// The schema of the form.
     fn form() -> ObjectBuilder;
 }
 
@@ -50,11 +49,10 @@ pub trait FormParts {
 pub enum JsonOrForm<T> {
     /// A JSON body, read completely.
     Json(T),
-    /// A form that is still being received.
     Form(Form),
 }
 
-/// A form that is still being received.
+/// A form that is still being received. Reading fails if it is invalid, too large or does not arrive in time.
 pub struct Form {
     parts: Multipart,
     request: HttpRequest,
@@ -62,30 +60,18 @@ pub struct Form {
     arrived: u64,
 }
 
-/// A part of a form.
 pub struct Part {
     field: Field,
 }
 
 impl Form {
     /// The next part; unread content of the previous part is skipped.
-    ///
-    /// # Errors
-    ///
-    /// If the form is invalid, too large or does not arrive in time.
     pub async fn next(&mut self) -> Result<Option<Part>, Problem> {
-        match in_time(self.parts.next()).await? {
-            Some(Ok(field)) => Ok(Some(Part { field })),
-            Some(Err(_)) => Err(broken()),
-            None => Ok(None),
-        }
+        let field = in_time(self.parts.next()).await?.transpose().map_err(|_| broken())?;
+        Ok(field.map(|field| Part { field }))
     }
 
     /// The next bytes of a part; `None` at its end.
-    ///
-    /// # Errors
-    ///
-    /// As [`Form::next`].
     pub async fn bytes(&mut self, part: &mut Part) -> Result<Option<Bytes>, Problem> {
         let Some(bytes) = in_time(part.field.next()).await? else {
             return Ok(None);
@@ -99,10 +85,6 @@ impl Form {
     }
 
     /// Reads a part as short text; `None` if it is too long or not UTF-8.
-    ///
-    /// # Errors
-    ///
-    /// As [`Form::next`].
     pub async fn text(&mut self, part: &mut Part) -> Result<Option<String>, Problem> {
         let mut text = Vec::new();
         let mut is_short = true;
@@ -123,7 +105,6 @@ impl Form {
 }
 
 impl Part {
-    /// Name of the part.
     #[must_use]
     pub fn name(&self) -> &str {
         self.field.name().unwrap_or_default()
@@ -143,9 +124,7 @@ impl Part {
 }
 
 async fn in_time<T>(work: impl Future<Output = T>) -> Result<T, Problem> {
-    tokio::time::timeout(READ_TIMEOUT, work)
-        .await
-        .map_err(|_| Problem::new(ProblemCode::RequestTimeout, "The body did not arrive in time."))
+    tokio::time::timeout(READ_TIMEOUT, work).await.map_err(|_| late())
 }
 
 fn broken() -> Problem {
@@ -167,37 +146,28 @@ impl<T: DeserializeOwned + Validate + ToSchema + Send + 'static> FromRequest for
     type Future = LocalBoxFuture<'static, Result<Self, Problem>>;
 
     fn from_request(request: &HttpRequest, payload: &mut Payload) -> Self::Future {
-        let header = |name| request.headers().get(name)?.to_str().ok();
-        let is_form = header(CONTENT_TYPE).is_some_and(|given| {
-            let essence = given.split(';').next().unwrap_or_default().trim();
-            essence.eq_ignore_ascii_case(FORM)
-        });
-        if !is_form {
+        if !has_media_type(request, FORM) {
             let json = Upload::<T>::from_request(request, payload);
             return Box::pin(async move { json.await.map(|body| Self::Json(body.0)) });
         }
         let limit = request.app_data::<FormLimit>().copied().unwrap_or_default().0;
         // Allow for the text between the parts; one megabyte is ample.
-        let announced = header(CONTENT_LENGTH).and_then(|length| length.parse::<u64>().ok());
-        let is_too_large = announced.is_some_and(|length| length > limit.saturating_add(1 << 20));
+        if announced(request).is_some_and(|length| length as u64 > limit.saturating_add(1 << 20)) {
+            return Box::pin(async move { Err(too_large(limit)) });
+        }
         let form = Form {
             parts: Multipart::new(request.headers(), payload.take()),
             request: request.clone(),
             limit,
             arrived: 0,
         };
-        Box::pin(async move {
-            if is_too_large {
-                return Err(too_large(limit));
-            }
-            Ok(Self::Form(form))
-        })
+        Box::pin(async move { Ok(Self::Form(form)) })
     }
 }
 
 impl<T: ToSchema + FormParts> Takes for JsonOrForm<T> {
     fn describe(sketch: &mut Sketch) {
-        sketch.body::<T>("application/json");
+        sketch.body::<T>(JSON);
         let schema = RefOr::T(Schema::Object(T::form().build()));
         sketch.other_body(FORM, Content::new(Some(schema)));
     }

@@ -10,6 +10,7 @@ use serde_json::Value;
 use utoipa::openapi::schema::{ObjectBuilder, Schema, SchemaType, Type};
 use utoipa::openapi::{Ref, RefOr};
 
+use super::body::JSON;
 use super::description::Description;
 use super::{Json, Reply, Routes};
 use crate::app::State;
@@ -21,7 +22,6 @@ use crate::store::StoreError;
 /// Maximum duration of the checks for readiness.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
     routes
         .add(get_liveness)
@@ -115,7 +115,6 @@ async fn get_swagger(description: web::Data<Description>) -> Reply<OpenApiJson> 
     Ok(OpenApiJson(description.v2_0().await?))
 }
 
-/// An API description.
 struct OpenApiJson(web::Bytes);
 
 impl Responder for OpenApiJson {
@@ -123,7 +122,7 @@ impl Responder for OpenApiJson {
 
     fn respond_to(self, _: &HttpRequest) -> HttpResponse {
         HttpResponse::Ok()
-            .content_type("application/json")
+            .content_type(JSON)
             .insert_header(("cache-control", "public, max-age=300"))
             .body(self.0)
     }
@@ -132,7 +131,7 @@ impl Responder for OpenApiJson {
 crate::http::names_no_case!(OpenApiJson);
 
 impl Answers for OpenApiJson {
-    const PRODUCES: &'static [&'static str] = &["application/json"];
+    const PRODUCES: &'static [&'static str] = &[JSON];
 
     fn describe(sketch: &mut Sketch) {
         let schema = ObjectBuilder::new()
@@ -142,12 +141,6 @@ impl Answers for OpenApiJson {
         sketch.schemas.push(("OpenApiDocument".to_owned(), RefOr::T(Schema::Object(schema))));
         let example: Value = serde_json::json!({"openapi": "3.1.0", "info": {"title": "Permanence", "version": "0.1.0"}});
         let reference = RefOr::Ref(Ref::from_schema_name("OpenApiDocument"));
-        sketch.answer_with(
-            200,
-            "The API description.",
-            &[],
-            "application/json",
-            content(reference, example),
-        );
+        sketch.answer_with(200, "The API description.", &[], JSON, content(reference, example));
     }
 }

@@ -4,13 +4,13 @@ use std::future::{Ready, ready};
 use std::sync::Arc;
 
 use actix_web::dev::Payload;
-use actix_web::http::header::HeaderValue;
 use actix_web::{FromRequest, HttpMessage, HttpRequest};
 use permanence_core::CouncilCode;
 
+use super::faults::invalid_header;
 use crate::auth::Principal;
 use crate::openapi::{Sketch, Takes};
-use crate::problem::{FieldError, Place, Problem, ProblemCode};
+use crate::problem::Problem;
 use crate::store::idempotency::Claim;
 
 /// SHA-256 of the request body, stored by the extractor that reads it.
@@ -59,23 +59,13 @@ impl FromRequest for Idempotency {
 
     fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
         let given = request.headers().get("idempotency-key");
+        if given.is_some_and(|value| !(1..=255).contains(&value.len())) {
+            let advice = "The key must have 1 to 255 characters, such as a UUID.";
+            return ready(Err(invalid_header("Idempotency-Key", advice)));
+        }
         // Every character that a header can contain counts, and each byte is one.
-        let read =
-            |value: &HeaderValue| value.as_bytes().iter().map(|byte| char::from(*byte)).collect();
-        let key = given.map(|value| (1..=255).contains(&value.len()).then(|| read(value)));
-        ready(match key {
-            None => Ok(Self { key: None, request: request.clone() }),
-            Some(Some(key)) => Ok(Self { key: Some(key), request: request.clone() }),
-            Some(None) => {
-                Err(Problem::new(ProblemCode::BadRequest, "The Idempotency-Key header is invalid.")
-                    .with([FieldError::at(
-                        Place::Header,
-                        "/Idempotency-Key",
-                        "invalid_value",
-                        "The key must have 1 to 255 characters, such as a UUID.",
-                    )]))
-            }
-        })
+        let key = given.map(|value| value.as_bytes().iter().copied().map(char::from).collect());
+        ready(Ok(Self { key, request: request.clone() }))
     }
 }
 

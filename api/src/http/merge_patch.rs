@@ -19,7 +19,6 @@ use super::body_errors::BodySchema;
 use crate::openapi::{Sketch, Takes};
 use crate::problem::Problem;
 
-/// The media type of a merge patch.
 pub const MERGE_PATCH_JSON: &str = "application/merge-patch+json";
 
 /// Number of members that can be cleared from which on a body that names all of them can be recognised.
@@ -28,7 +27,6 @@ const MIN_CLEARABLE: usize = 3;
 /// Number of members that a body must name for each that it does not know.
 const NAMED_FOR_EACH_NEW: usize = 6;
 
-/// A merge patch.
 #[derive(Debug, Clone)]
 pub struct MergePatch<T>(pub T);
 

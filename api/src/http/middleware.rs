@@ -106,12 +106,9 @@ fn oversized(headers: &HeaderMap) -> Option<Problem> {
         headers.get_all(name).any(|value| value.len() > *longest)
     };
     MAX_HEADER_LENGTHS.iter().find(too_long).map(|(name, longest)| {
-        Problem::new(ProblemCode::BadRequest, "A header is too long.").with([FieldError::at(
-            Place::Header,
-            format!("/{name}"),
-            "too_long",
-            format!("The value is longer than {longest} characters."),
-        )])
+        let message = format!("The value is longer than {longest} characters.");
+        let error = FieldError::at(Place::Header, format!("/{name}"), "too_long", message);
+        Problem::new(ProblemCode::BadRequest, "A header is too long.").with([error])
     })
 }
 

@@ -24,7 +24,6 @@ use crate::openapi::{Answers, Sketch, Takes};
 use crate::problem::Problem;
 use crate::service::cursor_keys::{CursorKey, cursor_key};
 
-/// Maximum number of items on a page.
 const MAX_PAGE_SIZE: u16 = 200;
 
 /// Number of rows of a table, which people open in a spreadsheet and do not want in pages.
@@ -41,7 +40,6 @@ pub(super) fn wants_whole_table(request: &HttpRequest) -> bool {
         && pairs.all(|(name, value)| name != "limit" || value.parse::<u16>() == Ok(ROWS))
 }
 
-/// Default number of items on a page.
 pub fn default_limit() -> u16 {
     50
 }
@@ -145,11 +143,9 @@ impl Takes for Listing {
     fn describe(_: &mut Sketch) {}
 }
 
-/// One page of a list.
 #[derive(Debug, Clone, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Page<T> {
-    /// Items on this page.
     pub items: Vec<T>,
     /// Cursor of the next page; null on the last page.
     pub next_cursor: Option<String>,
@@ -171,10 +167,8 @@ impl<T: Serialize> Responder for Page<T> {
                 }
             }
             query.append_pair("cursor", cursor);
-            response.insert_header((
-                LINK,
-                format!("<{}?{}>; rel=\"next\"", request.path(), query.finish()),
-            ));
+            let link = format!("<{}?{}>; rel=\"next\"", request.path(), query.finish());
+            response.insert_header((LINK, link));
         }
         if wants_table(request) {
             return match serde_json::to_value(&self.items) {

@@ -11,12 +11,10 @@ pub enum Patch<T> {
     Absent,
     /// Null: clear the value.
     Null,
-    /// Set this value.
     Value(T),
 }
 
 impl<T> Patch<T> {
-    /// The value, if there is one.
     pub fn value(&self) -> Option<&T> {
         match self {
             Self::Value(value) => Some(value),
@@ -24,7 +22,6 @@ impl<T> Patch<T> {
         }
     }
 
-    /// Whether the member is absent.
     pub fn is_absent(&self) -> bool {
         matches!(self, Self::Absent)
     }

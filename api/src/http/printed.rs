@@ -1,9 +1,7 @@
 //! Documents to read and print, as HTML or PDF, and tables as CSV.
 
 use actix_web::body::BoxBody;
-use actix_web::http::header::{
-    CONTENT_DISPOSITION, CONTENT_SECURITY_POLICY, HeaderValue, InvalidHeaderValue,
-};
+use actix_web::http::header::{CONTENT_DISPOSITION, CONTENT_SECURITY_POLICY, HeaderValue};
 use actix_web::{HttpRequest, HttpResponse, Responder};
 use permanence_pages::{Document, PdfError, html, pdf};
 use serde_json::Value;
@@ -16,7 +14,6 @@ use crate::problem::{Problem, ProblemCode};
 
 const HTML: &str = "text/html";
 const PDF: &str = "application/pdf";
-/// The media type of tables.
 pub(super) const CSV: &str = "text/csv";
 
 /// A page needs no scripts, no pictures and no other files, so none are allowed.
@@ -51,11 +48,9 @@ impl Spreadsheet {
 }
 
 fn file(media_type: &str, name: &str, bytes: Vec<u8>) -> HttpResponse {
-    let place: Result<HeaderValue, InvalidHeaderValue> =
-        HeaderValue::from_str(&format!("inline; filename=\"{name}\""));
     let mut response = HttpResponse::Ok();
     response.content_type(media_type).insert_header((CONTENT_SECURITY_POLICY, ALLOWED));
-    if let Ok(place) = place {
+    if let Ok(place) = HeaderValue::from_str(&format!("inline; filename=\"{name}\"")) {
         response.insert_header((CONTENT_DISPOSITION, place));
     }
     response.body(bytes)
@@ -108,12 +103,7 @@ impl Answers for Spreadsheet {
     const PRODUCES: &'static [&'static str] = &[CSV];
 
     fn describe(sketch: &mut Sketch) {
-        sketch.answer_with(
-            200,
-            "The table.",
-            &[],
-            CSV,
-            body("Figure,Count\r\nSittings held,12\r\n"),
-        );
+        let example = body("Figure,Count\r\nSittings held,12\r\n");
+        sketch.answer_with(200, "The table.", &[], CSV, example);
     }
 }

@@ -8,16 +8,12 @@ use crate::problem::{FieldError, Place, Problem, ProblemCode};
 /// Checks that the client accepts the media type of the response, and that an operation without query parameters receives none.
 pub fn check_entry(request: &HttpRequest, produces: &[&str], queries: bool) -> Result<(), Problem> {
     if !queries && !request.query_string().is_empty() {
+        let message = "This operation has no query parameters.";
         let unknown = form_urlencoded::parse(request.query_string().as_bytes()).map(|(name, _)| {
-            FieldError::at(
-                Place::Query,
-                format!("/{}", super::faults::escape(&name)),
-                "unknown_parameter",
-                "This operation has no query parameters.",
-            )
+            let pointer = format!("/{}", super::faults::escape(&name));
+            FieldError::at(Place::Query, pointer, "unknown_parameter", message)
         });
-        return Err(Problem::new(ProblemCode::BadQuery, "This operation has no query parameters.")
-            .with(unknown));
+        return Err(Problem::new(ProblemCode::BadQuery, message).with(unknown));
     }
     if produces.is_empty() || produces.iter().any(|media_type| accepts(request, media_type)) {
         return Ok(());
@@ -50,12 +46,8 @@ fn weight(request: &HttpRequest, media_type: &str) -> (f32, u8) {
     let (kind, _) = media_type.split_once('/').unwrap_or((media_type, ""));
     let mut best: Option<(u8, f32)> = None;
     let mut asked = false;
-    for range in request
-        .headers()
-        .get_all(ACCEPT)
-        .filter_map(|value| value.to_str().ok())
-        .flat_map(|text| text.split(','))
-    {
+    let headers = request.headers().get_all(ACCEPT).filter_map(|value| value.to_str().ok());
+    for range in headers.flat_map(|text| text.split(',')) {
         let mut parts = range.split(';').map(str::trim);
         let name = parts.next().unwrap_or_default();
         if !name.contains('/') {

@@ -31,7 +31,6 @@ impl RequestId {
             .map_or_else(|| Self(Uuid::now_v7().to_string()), |text| Self(text.to_owned()))
     }
 
-    /// As text.
     pub fn as_str(&self) -> &str {
         &self.0
     }

@@ -36,9 +36,7 @@ impl<T> Deref for Json<T> {
 /// 200 with the resource and its `ETag`; 304 if the client already has this version.
 #[derive(Debug, Clone)]
 pub struct Tagged<T> {
-    /// The resource.
     pub body: T,
-    /// Its `ETag`.
     pub etag: ETag,
 }
 
@@ -57,7 +55,6 @@ impl<T> Tagged<T> {
         Self { body, etag }
     }
 
-    /// A resource with a given `ETag`.
     pub fn with_tag(body: T, etag: ETag) -> Self {
         Self { body, etag }
     }
@@ -66,11 +63,8 @@ impl<T> Tagged<T> {
 /// A response stored under an idempotency key.
 #[derive(Debug, Clone, PartialEq)]
 pub struct StoredAnswer {
-    /// The `Location` header.
     pub location: String,
-    /// The `ETag` header, if there was one.
     pub etag: Option<String>,
-    /// The body.
     pub body: Value,
 }
 
@@ -90,7 +84,6 @@ enum CreatedBody<T> {
 }
 
 impl<T: Serialize> Created<T> {
-    /// Response for a newly created resource.
     pub fn new(body: T, location: impl Into<String>, version: i64) -> Self {
         let etag = Some(ETag::version(version).as_str().to_owned());
         Self { body: CreatedBody::Fresh(body), location: location.into(), etag }
@@ -258,11 +251,8 @@ impl<T: ToSchema> Answers for Accepted<T> {
     const PRODUCES: &'static [&'static str] = JSON;
 
     fn describe(sketch: &mut Sketch) {
-        sketch.answer::<T>(
-            202,
-            "Accepted. Poll `Location` for the progress.",
-            &["Location", "Retry-After"],
-        );
+        let about = "Accepted. Poll `Location` for the progress.";
+        sketch.answer::<T>(202, about, &["Location", "Retry-After"]);
     }
 }
 

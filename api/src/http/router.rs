@@ -37,7 +37,6 @@ pub struct Matched {
 }
 
 impl Matched {
-    /// The value of a variable in the path.
     pub fn variable(&self, name: &str) -> Option<&str> {
         self.variables.iter().find(|(known, _)| known == name).map(|(_, value)| value.as_str())
     }

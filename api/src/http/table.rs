@@ -1,21 +1,14 @@
 //! A list as a table for spreadsheets: one row for each item, one column for each member.
 
 use permanence_pages::{Cell, csv};
-use serde_json::{Map, Value};
+use serde_json::Value;
 
 /// Members that say what a client can do next, and nothing about the record.
 const LEFT_OUT: [&str; 2] = ["etag", "operations"];
 
 /// Writes items as CSV. The members of an object become columns such as `child.givenName`.
 pub(super) fn table(items: &[Value]) -> Vec<u8> {
-    let rows: Vec<Vec<(String, Cell)>> = items
-        .iter()
-        .map(|item| {
-            let mut row = Vec::new();
-            spread("", item, &mut row);
-            row
-        })
-        .collect();
+    let rows: Vec<_> = items.iter().map(|item| spread("", item)).collect();
     let mut names: Vec<&str> = Vec::new();
     for (name, _) in rows.iter().flatten() {
         if !names.contains(&name.as_str()) {
@@ -30,19 +23,14 @@ pub(super) fn table(items: &[Value]) -> Vec<u8> {
     csv(&names, rows.iter().map(line))
 }
 
-fn spread(name: &str, value: &Value, row: &mut Vec<(String, Cell)>) {
-    match value {
-        Value::Object(members) if !members.is_empty() => spread_all(name, members, row),
-        _ => row.push((name.to_owned(), cell(value))),
-    }
-}
-
-fn spread_all(name: &str, members: &Map<String, Value>, row: &mut Vec<(String, Cell)>) {
-    for (member, value) in members.iter().filter(|(member, _)| !LEFT_OUT.contains(&member.as_str()))
-    {
-        let path = if name.is_empty() { member.clone() } else { format!("{name}.{member}") };
-        spread(&path, value, row);
-    }
+fn spread(name: &str, value: &Value) -> Vec<(String, Cell)> {
+    let Some(members) = value.as_object().filter(|members| !members.is_empty()) else {
+        return vec![(name.to_owned(), cell(value))];
+    };
+    let path =
+        |member: &str| if name.is_empty() { member.to_owned() } else { format!("{name}.{member}") };
+    let shown = members.iter().filter(|(member, _)| !LEFT_OUT.contains(&member.as_str()));
+    shown.flat_map(|(member, value)| spread(&path(member), value)).collect()
 }
 
 fn cell(value: &Value) -> Cell {

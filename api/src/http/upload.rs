@@ -212,6 +212,6 @@ fn no_disk(cause: io::Error) -> Problem {
 
 impl<T: ToSchema> Takes for Upload<T> {
     fn describe(sketch: &mut Sketch) {
-        sketch.body::<T>("application/json");
+        sketch.body::<T>(JSON);
     }
 }

@@ -5,6 +5,8 @@ use std::collections::BTreeSet;
 
 use serde_json::{Map, Value, json};
 
+use super::{operations_mut, set};
+
 const SCHEMAS: &str = "#/components/schemas/";
 
 /// Opens the codes of all schemas that responses use, and removes the schemas that nothing refers to any more.
@@ -14,8 +16,11 @@ pub(super) fn open(document: &mut Value) {
     for response in responses(document) {
         gather(response, &schemas, &mut answered);
     }
-    for response in responses_mut(document) {
-        open_within(response, &schemas);
+    for responses in operations_mut(document).filter_map(|it| it.get_mut("responses")) {
+        open_within(responses, &schemas);
+    }
+    if let Some(common) = document.pointer_mut("/components/responses") {
+        open_within(common, &schemas);
     }
     if let Some(Value::Object(all)) = document.pointer_mut("/components/schemas") {
         for (_, schema) in all.iter_mut().filter(|(name, _)| answered.contains(*name)) {
@@ -35,22 +40,6 @@ fn operations(document: &Value) -> impl Iterator<Item = &Value> {
 fn responses(document: &Value) -> Vec<&Value> {
     let common = document.pointer("/components/responses");
     operations(document).filter_map(|operation| operation.get("responses")).chain(common).collect()
-}
-
-fn responses_mut(document: &mut Value) -> Vec<&mut Value> {
-    let mut found = Vec::new();
-    for (name, part) in document.as_object_mut().into_iter().flatten() {
-        match name.as_str() {
-            "paths" => {
-                let items = part.as_object_mut().into_iter().flat_map(Map::values_mut);
-                let operations = items.filter_map(Value::as_object_mut).flat_map(Map::values_mut);
-                found.extend(operations.filter_map(|operation| operation.get_mut("responses")));
-            }
-            "components" => found.extend(part.get_mut("responses")),
-            _ => {}
-        }
-    }
-    found
 }
 
 /// The name of the schema that a reference leads to.
@@ -115,13 +104,11 @@ fn open_nullable(value: &mut Value, schemas: &Value) -> bool {
     else {
         return false;
     };
-    if let (Some(own), Some(members)) = (value.get("description"), code.as_object_mut()) {
-        members.insert("description".to_owned(), own.clone());
+    if let Some(own) = value.get("description") {
+        set(&mut code, "description", own.clone());
     }
     open_within(&mut code, schemas);
-    if let Some(members) = code.as_object_mut() {
-        members.insert("type".to_owned(), json!(["string", "null"]));
-    }
+    set(&mut code, "type", json!(["string", "null"]));
     *value = code;
     true
 }

@@ -60,21 +60,16 @@ pub fn document(routes: Configure) -> Value {
 }
 
 fn frame() -> OpenApi {
+    let contact =
+        ContactBuilder::new().name(Some("Permanence")).email(Some("permanence@example.org"));
+    let info = InfoBuilder::new()
+        .title("Permanence")
+        .version(env!("CARGO_PKG_VERSION"))
+        .description(Some(ABOUT))
+        .contact(Some(contact.build()))
+        .license(Some(LicenseBuilder::new().name("MIT").identifier(Some("MIT")).build()));
     OpenApiBuilder::new()
-        .info(
-            InfoBuilder::new()
-                .title("Permanence")
-                .version(env!("CARGO_PKG_VERSION"))
-                .description(Some(ABOUT))
-                .contact(Some(
-                    ContactBuilder::new()
-                        .name(Some("Permanence"))
-                        .email(Some("permanence@example.org"))
-                        .build(),
-                ))
-                .license(Some(LicenseBuilder::new().name("MIT").identifier(Some("MIT")).build()))
-                .build(),
-        )
+        .info(info.build())
         .servers(Some([ServerBuilder::new().url("/").description(Some("This server.")).build()]))
         .paths(Paths::new())
         .build()
@@ -136,16 +131,11 @@ fn problem_response(status: u16) -> utoipa::openapi::Response {
         ProblemCode::ALL.iter().copied().filter(|code| code.status() == status).collect();
     let meanings: Vec<String> =
         codes.iter().map(|code| format!("`{}`: {}.", code.as_str(), code.title())).collect();
+    let schema = RefOr::Ref(Ref::from_schema_name(ProblemBody::name()));
     let mut response = ResponseBuilder::new()
         .description(meanings.join(" "))
         .header("X-Request-ID", header("X-Request-ID"))
-        .content(
-            PROBLEM_JSON,
-            content(
-                RefOr::Ref(Ref::from_schema_name(ProblemBody::name())),
-                example(codes.first().copied()),
-            ),
-        );
+        .content(PROBLEM_JSON, content(schema, example(codes.first().copied())));
     if status == 401 {
         response = response.header("WWW-Authenticate", header("WWW-Authenticate"));
     }
@@ -171,15 +161,5 @@ fn example(code: Option<ProblemCode>) -> Value {
         }
         _ => Vec::new(),
     };
-    let id = "01980f0e-8a70-7c55-9d36-1b1f5a8f0c11";
-    json!({
-        "type": format!("urn:permanence:problem:{}", code.as_str()),
-        "title": code.title(),
-        "status": code.status(),
-        "detail": problem.detail,
-        "instance": format!("urn:permanence:request:{id}"),
-        "code": code.as_str(),
-        "requestId": id,
-        "errors": errors,
-    })
+    json!(problem.with(errors).body("01980f0e-8a70-7c55-9d36-1b1f5a8f0c11"))
 }

@@ -4,7 +4,7 @@
 
 use serde_json::{Map, Value, json};
 
-use super::set;
+use super::{members_mut, set};
 
 /// Members of a schema that 3.0 does not have and that only restrict it further.
 const NOT_IN_3_0: [&str; 6] = [
@@ -38,7 +38,6 @@ const IN_2_0: [&str; 18] = [
     "type",
 ];
 
-/// Methods of a path.
 const METHODS: [&str; 5] = ["get", "post", "put", "patch", "delete"];
 
 /// Converts the description to OpenAPI 3.0.3.
@@ -109,12 +108,7 @@ fn schema_3_0(schema: &mut Map<String, Value>) {
         let inner = schema.get_mut(name).and_then(Value::as_array_mut).into_iter().flatten();
         inner.filter_map(Value::as_object_mut).for_each(schema_3_0);
     }
-    let members = schema.get_mut("properties").and_then(Value::as_object_mut);
-    members
-        .into_iter()
-        .flat_map(Map::values_mut)
-        .filter_map(Value::as_object_mut)
-        .for_each(schema_3_0);
+    members_mut(schema.get_mut("properties")).filter_map(Value::as_object_mut).for_each(schema_3_0);
 }
 
 /// Expresses null as a property of the schema instead of a type.
@@ -183,12 +177,8 @@ pub fn v2_0(document: &Value) -> Value {
 }
 
 fn operation(said: &Value, source: &Value) -> Value {
-    let mut parameters: Vec<Value> = said["parameters"]
-        .as_array()
-        .into_iter()
-        .flatten()
-        .map(|one| parameter(one, source))
-        .collect();
+    let parameters = said["parameters"].as_array().into_iter().flatten();
+    let mut parameters: Vec<Value> = parameters.map(|one| parameter(one, source)).collect();
     if let Some(schema) = json_schema(&said["requestBody"]) {
         parameters.push(
             json!({ "name": "body", "in": "body", "required": true, "schema": schema_2_0(schema) }),

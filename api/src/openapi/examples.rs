@@ -4,35 +4,25 @@
 
 use serde_json::{Map, Value, json};
 
+use super::{members_mut, operations_mut, set};
+
 /// Adds an example to every JSON request and response.
 pub(crate) fn complete(mut document: Value) -> Value {
     let schemas = document.pointer("/components/schemas").cloned().unwrap_or_default();
-    if let Some(paths) = document.get_mut("paths").and_then(Value::as_object_mut) {
-        for item in paths.values_mut().filter_map(Value::as_object_mut) {
-            for operation in item.values_mut() {
-                let parameters = operation.get_mut("parameters").and_then(Value::as_array_mut);
-                for parameter in parameters.into_iter().flatten() {
-                    of_parameter(parameter, &schemas);
-                }
-                if let Some(body) = operation.get_mut("requestBody") {
-                    contents(body, &schemas);
-                }
-                if let Some(responses) =
-                    operation.get_mut("responses").and_then(Value::as_object_mut)
-                {
-                    for response in responses.values_mut() {
-                        contents(response, &schemas);
-                    }
-                }
-            }
+    for operation in operations_mut(&mut document) {
+        let parameters = operation.get_mut("parameters").and_then(Value::as_array_mut);
+        for parameter in parameters.into_iter().flatten() {
+            of_parameter(parameter, &schemas);
+        }
+        if let Some(body) = operation.get_mut("requestBody") {
+            contents(body, &schemas);
+        }
+        for response in members_mut(operation.get_mut("responses")) {
+            contents(response, &schemas);
         }
     }
-    let schemas = document.pointer_mut("/components/schemas").and_then(Value::as_object_mut);
-    for schema in schemas.into_iter().flat_map(Map::values_mut) {
-        let properties = schema.get_mut("properties").and_then(Value::as_object_mut);
-        for property in properties.into_iter().flat_map(Map::values_mut) {
-            describe_union(property);
-        }
+    for schema in members_mut(document.pointer_mut("/components/schemas")) {
+        members_mut(schema.get_mut("properties")).for_each(describe_union);
     }
     document
 }
@@ -50,37 +40,28 @@ fn describe_union(property: &mut Value) {
     }
 }
 
+fn has_example(holder: &Value) -> bool {
+    holder.get("example").is_some() || holder.get("examples").is_some()
+}
+
 fn of_parameter(parameter: &mut Value, schemas: &Value) {
-    let Some(parameter) = parameter.as_object_mut() else {
-        return;
-    };
     let schema = parameter.get("schema").cloned().unwrap_or_default();
-    let given = |holder: &dyn Fn(&str) -> bool| ["example", "examples"].into_iter().any(holder);
-    if given(&|name| parameter.contains_key(name)) || given(&|name| schema.get(name).is_some()) {
-        return;
-    }
-    if let Some(example) = example(&schema, schemas, 0) {
-        parameter.insert("example".to_owned(), example);
+    if !has_example(parameter)
+        && !has_example(&schema)
+        && let Some(example) = example(&schema, schemas, 0)
+    {
+        set(parameter, "example", example);
     }
 }
 
 fn contents(holder: &mut Value, schemas: &Value) {
-    let Some(contents) = holder.get_mut("content").and_then(Value::as_object_mut) else {
-        return;
-    };
-    for (media_type, content) in contents {
-        let Some(content) = content.as_object_mut() else {
-            continue;
-        };
-        if !media_type.contains("json")
-            || content.contains_key("example")
-            || content.contains_key("examples")
+    let contents = holder.get_mut("content").and_then(Value::as_object_mut);
+    for (media_type, content) in contents.into_iter().flatten() {
+        if media_type.contains("json")
+            && !has_example(content)
+            && let Some(example) = content.get("schema").and_then(|it| example(it, schemas, 0))
         {
-            continue;
-        }
-        if let Some(example) = content.get("schema").and_then(|schema| example(schema, schemas, 0))
-        {
-            content.insert("example".to_owned(), example);
+            set(content, "example", example);
         }
     }
 }
@@ -96,12 +77,9 @@ fn example(schema: &Value, schemas: &Value, depth: usize) -> Option<Value> {
         let name = name.rsplit('/').next().unwrap_or_default();
         return example(schemas.get(name)?, schemas, depth + 1);
     }
-    let given = schema
-        .get("example")
-        .or_else(|| schema.pointer("/examples/0"))
-        .or_else(|| schema.get("const"));
-    let given = given.or_else(|| schema.get("default")).or_else(|| schema.pointer("/enum/0"));
-    if let Some(given) = given.or_else(|| schema.pointer("/x-extensible-enum/0")) {
+    let given =
+        ["/example", "/examples/0", "/const", "/default", "/enum/0", "/x-extensible-enum/0"];
+    if let Some(given) = given.into_iter().find_map(|pointer| schema.pointer(pointer)) {
         return Some(given.clone());
     }
     for union in ["oneOf", "anyOf"] {

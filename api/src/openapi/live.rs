@@ -28,7 +28,6 @@ impl LiveExamples {
         *self.0.lock().unwrap_or_else(PoisonError::into_inner) = councils;
     }
 
-    /// Whether there is none.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).is_empty()
@@ -37,9 +36,7 @@ impl LiveExamples {
     /// Replaces the examples in a description.
     pub fn apply(&self, document: &mut Value) {
         let councils = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let paths = document.get_mut("paths").and_then(Value::as_object_mut);
-        let items = paths.into_iter().flat_map(Map::values_mut).filter_map(Value::as_object_mut);
-        for operation in items.flat_map(Map::values_mut) {
+        for operation in super::operations_mut(document) {
             let id = operation.get("operationId").and_then(Value::as_str).unwrap_or_default();
             let id = id.to_owned();
             let has_body = councils.iter().any(|council| council.bodies.contains_key(&id));
@@ -67,12 +64,10 @@ impl CouncilExamples {
         own.insert(name.to_owned(), value.clone());
     }
 
-    /// Sets the body of an operation.
     pub fn body(&mut self, operation: &str, body: Value) {
         self.bodies.insert(operation.to_owned(), body);
     }
 
-    /// The body of an operation, if it was set.
     #[must_use]
     pub fn body_of(&self, operation: &str) -> Option<&Value> {
         self.bodies.get(operation)

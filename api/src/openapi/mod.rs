@@ -14,6 +14,8 @@ pub mod postman;
 mod sketch;
 mod values;
 
+use serde_json::{Map, Value};
+
 pub use document::document;
 pub use live::{CouncilExamples, LiveExamples};
 pub use sketch::Sketch;
@@ -25,7 +27,6 @@ pub use self::downgrade as older;
 
 /// Describes an extractor: what it adds to the operations that use it.
 pub trait Takes {
-    /// Adds the description.
     fn describe(sketch: &mut Sketch);
 }
 
@@ -34,7 +35,6 @@ pub trait Answers {
     /// Media types of the response; empty if it has no body.
     const PRODUCES: &'static [&'static str];
 
-    /// Adds the description.
     fn describe(sketch: &mut Sketch);
 }
 
@@ -43,8 +43,18 @@ impl<T> Takes for actix_web::web::Data<T> {
 }
 
 /// Sets a member of an object.
-pub(crate) fn set(object: &mut serde_json::Value, name: &str, value: serde_json::Value) {
-    if let serde_json::Value::Object(members) = object {
+pub(crate) fn set(object: &mut Value, name: &str, value: Value) {
+    if let Value::Object(members) = object {
         members.insert(name.to_owned(), value);
     }
+}
+
+/// The members of an object, if there is one.
+fn members_mut(object: Option<&mut Value>) -> impl Iterator<Item = &mut Value> {
+    object.and_then(Value::as_object_mut).into_iter().flat_map(Map::values_mut)
+}
+
+/// The operations of an API description.
+fn operations_mut(document: &mut Value) -> impl Iterator<Item = &mut Value> {
+    members_mut(document.get_mut("paths")).flat_map(|item| members_mut(Some(item)))
 }

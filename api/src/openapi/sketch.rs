@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use actix_web::http::Method;
 use serde_json::{Value, json};
 use utoipa::ToSchema;
+use utoipa::openapi::extensions::Extensions;
 use utoipa::openapi::path::{
     HttpMethod, OperationBuilder, Parameter, ParameterBuilder, ParameterIn, PathItem, Paths,
 };
@@ -36,14 +37,12 @@ pub struct Sketch {
     problems: BTreeSet<u16>,
     responses: BTreeMap<u16, Response>,
     body: Option<utoipa::openapi::request_body::RequestBody>,
-    /// Parameters of the operation.
     pub parameters: Vec<Parameter>,
     /// Schemas used by the operation.
     pub schemas: Vec<(String, RefOr<Schema>)>,
 }
 
 impl Sketch {
-    /// Starts the description of an operation.
     pub fn new(tag: &str, summary: &str, description: &str, status: &str) -> Self {
         Self {
             tag: tag.to_owned(),
@@ -67,7 +66,6 @@ impl Sketch {
         self.problems(&[401, 403]);
     }
 
-    /// Adds a JSON body.
     pub fn body<T: ToSchema>(&mut self, media_type: &str) {
         let reference = self.refer::<T>();
         self.raw_body(media_type, Content::new(Some(reference)));
@@ -98,7 +96,6 @@ impl Sketch {
         }
     }
 
-    /// Adds a request header.
     pub fn header_parameter(
         &mut self,
         name: &str,
@@ -128,13 +125,8 @@ impl Sketch {
     /// Adds a JSON response with a named schema.
     pub fn answer<T: ToSchema>(&mut self, status: u16, description: &str, headers: &[&str]) {
         let reference = self.refer::<T>();
-        self.answer_with(
-            status,
-            description,
-            headers,
-            "application/json",
-            Content::new(Some(reference)),
-        );
+        let content = Content::new(Some(reference));
+        self.answer_with(status, description, headers, "application/json", content);
     }
 
     /// Adds a response of any media type; several media types for one status are combined.
@@ -156,7 +148,6 @@ impl Sketch {
         self.responses.insert(status, response.content(media_type, content).build());
     }
 
-    /// Adds a header to a response.
     pub fn answer_header(&mut self, status: u16, name: &str) {
         if let Some(response) = self.responses.remove(&status) {
             let response = ResponseBuilder::from(response).header(name, header(name));
@@ -164,7 +155,6 @@ impl Sketch {
         }
     }
 
-    /// Adds a response without a body.
     pub fn empty_answer(&mut self, status: u16, description: &str) {
         self.responses.insert(status, Response::new(description));
     }
@@ -262,19 +252,14 @@ impl Sketch {
             Some(scope) => vec![SecurityRequirement::new(BEARER, [scope.as_str()])],
             None => Vec::new(),
         };
-        let ending = deprecated.map(|deprecated| format!("\n\n{}", deprecated.sentence()));
-        let permission = self
-            .permission
-            .unwrap_or_else(|| "Permission: none; this operation is public.".to_owned());
+        let public = || "Permission: none; this operation is public.".to_owned();
+        let mut paragraphs = vec![self.description, self.permission.unwrap_or_else(public)];
+        paragraphs.extend(deprecated.map(|deprecated| deprecated.sentence()));
         let mut operation = OperationBuilder::new()
             .tag(self.tag)
             .operation_id(Some(id))
             .summary(Some(self.summary))
-            .description(Some(format!(
-                "{}\n\n{permission}{}",
-                self.description,
-                ending.unwrap_or_default()
-            )))
+            .description(Some(paragraphs.join("\n\n")))
             .deprecated(deprecated.map(|_| utoipa::openapi::Deprecated::True))
             .securities(Some(security))
             .responses(responses)
@@ -283,11 +268,8 @@ impl Sketch {
             operation = operation.parameter(parameter);
         }
         let mut operation = operation.build();
-        operation.extensions = Some(
-            utoipa::openapi::extensions::Extensions::builder()
-                .add("x-status", json!(self.status))
-                .build(),
-        );
+        operation.extensions =
+            Some(Extensions::builder().add("x-status", json!(self.status)).build());
         let mut paths = Paths::new();
         paths.paths.insert(path.to_owned(), PathItem::new(method, operation));
         paths
@@ -330,7 +312,6 @@ pub(crate) fn header(name: &str) -> utoipa::openapi::header::Header {
     HeaderBuilder::new().schema(Some(Schema::Object(schema))).description(Some(description)).build()
 }
 
-/// Content with its example.
 pub(crate) fn content(schema: RefOr<Schema>, example: Value) -> Content {
     ContentBuilder::new().schema(Some(schema)).example(Some(example)).build()
 }
