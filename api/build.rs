@@ -1,52 +1,13 @@
-//! Puts the councils' libraries into the program, compressed, and packs its relocations where the C library supports that.
-//!
-//! `cargo install` copies a program and nothing else, and without councils the program could answer nothing. So this script builds
-//! the libraries in a folder of its own. It finds their crates by their common prefix and names no council.
-//!
-//! `PERMANENCE_EMBED_COUNCILS` changes this:
-//!
-//! - `no` leaves the libraries out. `.cargo/config.toml` sets it for work in a checkout, where they lie beside the program;
-//!   `cargo install --git` does not read that file.
-//! - A folder: the libraries in it are taken as they are, and nothing is built.
+//! Packs the program's relocations where the C library supports that.
 
 use std::env;
-use std::error::Error;
-use std::fmt::Write as _;
-use std::fs::{self, File};
-use std::io;
-use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use flate2::Compression;
-use flate2::write::ZlibEncoder;
-
-const VARIABLE: &str = "PERMANENCE_EMBED_COUNCILS";
-
-fn main() -> Result<(), Box<dyn Error>> {
+fn main() {
     println!("cargo::rerun-if-changed=build.rs");
-    println!("cargo::rerun-if-env-changed={VARIABLE}");
     if reads_packed_relocations() {
         println!("cargo::rustc-link-arg-bins=-Wl,-z,pack-relative-relocs");
     }
-    let out = PathBuf::from(env::var("OUT_DIR")?);
-    let libraries = match env::var(VARIABLE).unwrap_or_default().as_str() {
-        "no" => Vec::new(),
-        "" | "yes" => libraries(&build(&out)?)?,
-        folder => libraries(Path::new(folder))?,
-    };
-    let mut code = String::from("&[\n");
-    for library in libraries {
-        let name =
-            library.file_name().and_then(|name| name.to_str()).ok_or("a name is not text")?;
-        let packed = out.join(name).with_extension("z");
-        pack(&library, &packed)?;
-        writeln!(
-            code,
-            "EmbeddedLibrary {{ name: {name:?}, packed: include_bytes!({packed:?}) }},"
-        )?;
-    }
-    code.push_str("]\n");
-    Ok(fs::write(out.join("embedded_libraries.rs"), code)?)
 }
 
 /// Whether the program is built for this machine, and its C library reads the short form of the addresses that it corrects at each
@@ -57,56 +18,4 @@ fn reads_packed_relocations() -> bool {
         str::from_utf8(&said).ok()?.trim().strip_prefix("glibc 2.")?.parse::<u32>().ok()
     };
     env::var("HOST") == env::var("TARGET") && minor().is_some_and(|minor| minor >= 36)
-}
-
-/// Builds the libraries and returns their folder.
-fn build(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
-    let root = Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("..");
-    for part in ["plugins", "core", "Cargo.toml", "Cargo.lock"] {
-        println!("cargo::rerun-if-changed={}", root.join(part).display());
-    }
-    let (profile, folder) = match env::var("PROFILE")?.as_str() {
-        "release" => ("release", "release"),
-        _ => ("dev", "debug"),
-    };
-    let target = env::var("TARGET")?;
-    // The build of this program holds the lock of its own target folder, so the libraries need another one.
-    let built = out.join("councils");
-    let status = Command::new(env::var("CARGO")?)
-        .args(["build", "--locked", "--package", "permanence-council-*", "--profile", profile])
-        .args(["--target", &target, "--target-dir"])
-        .arg(&built)
-        .arg("--manifest-path")
-        .arg(root.join("Cargo.toml"))
-        .status()?;
-    if !status.success() {
-        return Err(format!("the councils' libraries could not be built ({status})").into());
-    }
-    Ok(built.join(target).join(folder))
-}
-
-/// The councils' libraries in a folder, sorted by name.
-fn libraries(folder: &Path) -> Result<Vec<PathBuf>, Box<dyn Error>> {
-    let failed = |error| format!("{VARIABLE}: {} cannot be read: {error}", folder.display());
-    let mut found = Vec::new();
-    for entry in fs::read_dir(folder).map_err(failed)? {
-        let path = entry?.path();
-        let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
-        let is_library = name.ends_with(".so") || name.ends_with(".dylib");
-        if name.starts_with("libpermanence_council_") && is_library {
-            println!("cargo::rerun-if-changed={}", path.display());
-            found.push(path);
-        }
-    }
-    if found.is_empty() {
-        return Err(format!("there is no council's library in {}", folder.display()).into());
-    }
-    found.sort();
-    Ok(found)
-}
-
-fn pack(from: &Path, to: &Path) -> io::Result<()> {
-    let mut packer = ZlibEncoder::new(File::create(to)?, Compression::default());
-    io::copy(&mut File::open(from)?, &mut packer)?;
-    packer.finish()?.sync_all()
 }

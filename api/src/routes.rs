@@ -1,24 +1,30 @@
 //! Registers every route. The API description is generated from the same list.
 
-use crate::http::Routes;
-use crate::{audit, auth, cases, drift, events, http, imports, panel, policy};
+use permanence_cases as cases;
+use permanence_drift as drift;
+use permanence_events as events;
+use permanence_http::{Routes, auth, health};
+use permanence_imports as imports;
+use permanence_panel as panel;
+use permanence_policy as policy;
+use permanence_reports as reports;
 
 /// Registers every route, in the order of the API description.
 pub fn configure(routes: &mut Routes) {
     routes
-        .configure(http::health::configure)
+        .configure(health::configure)
         .configure(cases::routes_search::configure)
         .configure(cases::routes::configure)
         .configure(cases::routes_closure::configure)
         .configure(cases::routes_external::configure)
-        .configure(cases::overview::routes::configure)
+        .configure(reports::overview::routes::configure)
         .configure(cases::access::routes::configure)
-        .configure(cases::history::routes::configure)
-        .configure(cases::export::routes::configure)
-        .configure(cases::datasets::routes::configure)
+        .configure(reports::history::routes::configure)
+        .configure(reports::export::routes::configure)
+        .configure(reports::datasets::routes::configure)
         .configure(cases::care_events::routes::configure)
-        .configure(cases::facts::routes::configure)
-        .configure(audit::routes::configure)
+        .configure(reports::facts::routes::configure)
+        .configure(events::routes_audit::configure)
         .configure(events::routes::configure)
         .configure(events::webhooks::routes::configure)
         .configure(events::webhooks::routes_deliveries::configure)
@@ -28,6 +34,7 @@ pub fn configure(routes: &mut Routes) {
         .configure(imports::undo::routes::configure)
         .configure(panel::sittings::routes::configure)
         .configure(panel::sittings::routes_changes::configure)
+        .configure(reports::history::routes_sittings::configure)
         .configure(panel::sittings::routes_free::configure)
         .configure(panel::bookings::routes::configure)
         .configure(panel::bookings::routes_external::configure)
@@ -52,8 +59,8 @@ pub fn configure(routes: &mut Routes) {
         .configure(panel::members::routes::configure)
         .configure(panel::people::routes::configure)
         .configure(panel::people::routes_external::configure)
-        .configure(policy::forms::routes::configure)
-        .configure(policy::forms::routes_submissions::configure)
+        .configure(panel::forms::routes::configure)
+        .configure(panel::forms::routes_submissions::configure)
         .configure(drift::trackers::routes::configure)
         .configure(drift::trackers::routes_moves::configure)
         .configure(drift::exception_reports::routes::configure)
@@ -61,9 +68,9 @@ pub fn configure(routes: &mut Routes) {
         .configure(auth::routes::configure)
         .configure(policy::clauses::routes::configure)
         .configure(policy::evaluations::routes::configure)
-        .configure(policy::comparisons::routes::configure)
+        .configure(reports::comparisons::routes::configure)
         .configure(policy::statute::routes::configure)
         .configure(policy::guidance::routes::configure)
-        .configure(policy::reports::routes::configure)
-        .configure(policy::reports::routes_figures::configure);
+        .configure(reports::council::routes::configure)
+        .configure(reports::council::routes_figures::configure);
 }

@@ -16,17 +16,18 @@ pub(crate) fn implement<'a>(
         if is_marked || member.as_ref().is_some_and(|member| member == "case_id") {
             disclose.extend(quote!(_found.case(self.#member);));
         } else {
-            disclose.extend(quote!(crate::http::Discloses::disclose(&self.#member, _found);));
-            restrict.extend(quote!(crate::http::Restrict::restrict(&mut self.#member, _rights);));
+            disclose.extend(quote!(::permanence_http::Discloses::disclose(&self.#member, _found);));
+            restrict
+                .extend(quote!(::permanence_http::Restrict::restrict(&mut self.#member, _rights);));
         }
     }
     quote! {
-        impl crate::http::Discloses for #name {
-            fn disclose(&self, _found: &mut crate::http::Disclosure) { #disclose }
+        impl ::permanence_http::Discloses for #name {
+            fn disclose(&self, _found: &mut ::permanence_http::Disclosure) { #disclose }
         }
 
-        impl crate::http::Restrict for #name {
-            fn restrict(&mut self, _rights: crate::auth::Rights) { #restrict }
+        impl ::permanence_http::Restrict for #name {
+            fn restrict(&mut self, _rights: ::permanence_http::auth::Rights) { #restrict }
         }
     }
 }

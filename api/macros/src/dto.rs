@@ -95,7 +95,7 @@ fn code(mut item: ItemEnum) -> syn::Result<TokenStream> {
     }
     item.attrs.push(syn::parse_quote!(#[doc = #values]));
     Ok(quote! {
-        crate::http::names_no_case!(#name);
+        ::permanence_http::names_no_case!(#name);
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, ::serde::Serialize, ::serde::Deserialize, ::utoipa::ToSchema)]
         #[serde(rename_all = "snake_case")]
         #item
@@ -150,7 +150,7 @@ fn structure(kind: Kind, paged: bool, mut item: ItemStruct) -> syn::Result<Token
     }
     let page = paged.then(|| {
         quote! {
-            impl crate::http::PageRequest for #name {
+            impl ::permanence_http::PageRequest for #name {
                 fn cursor(&self) -> Option<&str> { self.cursor.as_deref() }
                 fn limit(&self) -> u16 { self.limit }
             }
@@ -190,7 +190,7 @@ fn from_object(kind: Kind, name: &Ident) -> TokenStream {
     quote! {
         impl<'de> ::serde::Deserialize<'de> for #name {
             fn deserialize<D: ::serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-                Self::deserialize(crate::http::FromObject(deserializer))
+                Self::deserialize(::permanence_http::FromObject(deserializer))
             }
         }
 
@@ -207,9 +207,9 @@ fn page_fields() -> syn::Result<Vec<Field>> {
     })?;
     let limit = Field::parse_named.parse2(quote! {
         /// Maximum number of items on a page.
-        #[serde(default = "crate::http::default_limit")]
+        #[serde(default = "::permanence_http::default_limit")]
         #[schema(minimum = 1, maximum = 200, default = 50, example = 50)]
-        #[validate(custom(function = "crate::http::is_limit"))]
+        #[validate(custom(function = "::permanence_http::is_limit"))]
         pub limit: u16
     })?;
     Ok(vec![cursor, limit])
@@ -271,7 +271,9 @@ fn bounds(kind: Kind, owner: &Ident, field: &mut Field) -> syn::Result<TokenStre
         }
         // A boolean has two values; the third state is an absent member.
         Some("Option") if !kind.is_parameters() && is_boolean(&field.ty) => {
-            field.attrs.push(syn::parse_quote!(#[serde(deserialize_with = "crate::http::given")]));
+            field
+                .attrs
+                .push(syn::parse_quote!(#[serde(deserialize_with = "::permanence_http::given")]));
             if !serde.contains("default") {
                 field.attrs.push(syn::parse_quote!(#[serde(default)]));
             }
@@ -307,12 +309,12 @@ fn one_form(ty: &Type, serde: &str) -> Vec<Attribute> {
     let of = |ty: &Type| matches!(outer(ty).as_deref(), Some("NaiveDate" | "DateTime"));
     let wrapped = inner(ty).is_some_and(|ty| of(&ty));
     let (reader, optional) = match outer(ty).as_deref() {
-        Some("NaiveDate" | "DateTime") => ("crate::http::date_format::value", false),
+        Some("NaiveDate" | "DateTime") => ("::permanence_http::date_format::value", false),
         Some("Option") if wrapped => {
-            ("crate::http::date_format::option", !serde.contains("default"))
+            ("::permanence_http::date_format::option", !serde.contains("default"))
         }
         // Every patch member is already optional.
-        Some("Patch") if wrapped => ("crate::http::date_format::patch", false),
+        Some("Patch") if wrapped => ("::permanence_http::date_format::patch", false),
         _ => return Vec::new(),
     };
     let mut attributes = vec![syn::parse_quote!(#[serde(deserialize_with = #reader)])];

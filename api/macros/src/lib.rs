@@ -19,7 +19,7 @@ use proc_macro::TokenStream;
 /// ///
 /// /// Returns the case with its current version.
 /// #[op(get "/v1/councils/{council}/cases/{caseId}", tag = "Cases")]
-/// async fn get_case(who: Authz<scope::CasesRead>, path: Path<CasePath>, state: State) -> Reply<Tagged<CaseView>> { .. }
+/// async fn get_case(who: Authz<scope::CasesRead>, path: Path<CasePath>) -> Reply<Tagged<CaseView>> { .. }
 /// ```
 ///
 /// The operation id is the function's name in camel case, unless `id = "..."` is given. The summary is the first line of the doc

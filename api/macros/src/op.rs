@@ -94,7 +94,7 @@ pub(crate) fn expand(attribute: TokenStream, item: TokenStream) -> syn::Result<T
     // After the authorisation: an unauthenticated caller learns only that authentication failed.
     steps.insert(
         usize::from(!attribute.public),
-        quote!(crate::http::check_entry(&request, <#returned as crate::openapi::Answers>::PRODUCES, #queries)?;),
+        quote!(::permanence_http::check_entry(&request, <#returned as ::permanence_http::openapi::Answers>::PRODUCES, #queries)?;),
     );
 
     let Attribute { method, path, tag, status, deprecated, also, example, .. } = &attribute;
@@ -104,28 +104,28 @@ pub(crate) fn expand(attribute: TokenStream, item: TokenStream) -> syn::Result<T
     let usual = if deprecated.is_some() { "deprecated" } else { "beta" };
     let status = status.as_ref().map_or_else(|| usual.to_owned(), LitStr::value);
     let deprecated = match deprecated {
-        Some(since) => quote!(Some(crate::http::Deprecated(#since))),
+        Some(since) => quote!(Some(::permanence_http::Deprecated(#since))),
         None => quote!(None),
     };
     let visibility = &function.vis;
     Ok(quote! {
         #[doc = #summary]
-        #visibility fn #name() -> crate::http::Endpoint {
+        #visibility fn #name() -> ::permanence_http::Endpoint {
             #function
 
-            crate::http::Endpoint {
+            ::permanence_http::Endpoint {
                 id: #id,
                 method: ::actix_web::http::Method::#method,
                 path: #path,
                 deprecated: #deprecated,
                 call: |request, mut payload| Box::pin(async move {
                     #(#steps)*
-                    Ok(crate::http::respond(#name(#(#values),*).await?, &request))
+                    Ok(::permanence_http::respond(#name(#(#values),*).await?, &request))
                 }),
                 sketch: || {
-                    let mut sketch = crate::openapi::Sketch::new(#tag, #summary, #description, #status);
-                    #(<#taken as crate::openapi::Takes>::describe(&mut sketch);)*
-                    <#returned as crate::openapi::Answers>::describe(&mut sketch);
+                    let mut sketch = ::permanence_http::openapi::Sketch::new(#tag, #summary, #description, #status);
+                    #(<#taken as ::permanence_http::openapi::Takes>::describe(&mut sketch);)*
+                    <#returned as ::permanence_http::openapi::Answers>::describe(&mut sketch);
                     sketch.problems(&[#(#also),*]);
                     #(#example)*
                     sketch

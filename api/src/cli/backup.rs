@@ -2,22 +2,23 @@
 //!
 //! A backup is a folder with the file `permanence.db` and the folder `reads`.
 
-use std::fs::{self, File};
+use std::fs;
+use std::fs::File;
 use std::io::{ErrorKind, Write};
 use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
 use std::path::{Path, PathBuf};
 
 use chrono::{DateTime, Utc};
 use clap::Args;
+use permanence_service::audit::service::verify_chain;
+use permanence_service::config::Config;
+use permanence_store::audit::audit_councils;
+use permanence_store::audit::recovery::recovery_record_in_txn;
+use permanence_store::causes::with_causes;
+use permanence_store::clock::Clock;
+use permanence_store::{Conn, Location, Store, StoreError, Tx, copies};
 
 use super::Failure;
-use crate::audit::service::verify_chain;
-use crate::audit::store::audit_councils;
-use crate::audit::store_recovery::recovery_record_in_txn;
-use crate::causes::with_causes;
-use crate::clock::Clock;
-use crate::config::Config;
-use crate::store::{Conn, Location, Store, StoreError, Tx, copies};
 
 const DATABASE: &str = "permanence.db";
 const READS: &str = "reads";

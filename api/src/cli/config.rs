@@ -3,13 +3,13 @@
 use std::io::Write;
 
 use clap::{Args, Subcommand};
+use permanence_host::plugins;
+use permanence_http::auth;
+use permanence_service::config::{Config, Mode};
+use permanence_store::Store;
+use permanence_store::audit::read_journal::ReadJournal;
 
 use super::Failure;
-use crate::audit::read_journal::ReadJournal;
-use crate::auth;
-use crate::config::{Config, Mode};
-use crate::plugins;
-use crate::store::Store;
 
 /// Options of the command.
 #[derive(Debug, Args)]

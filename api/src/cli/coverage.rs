@@ -7,11 +7,11 @@ use clap::Args;
 use permanence_core::CouncilCode;
 use permanence_core::coverage::{By, Link, Met, coverage};
 use permanence_core::rulebook::ClauseKind;
+use permanence_http::openapi::document;
+use permanence_service::config::Config;
 use serde_json::{Value, json};
 
 use super::Failure;
-use crate::config::Config;
-use crate::openapi::document;
 
 /// Options of the command.
 #[derive(Debug, Args)]

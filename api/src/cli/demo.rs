@@ -10,17 +10,19 @@ use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use permanence_host::plugins::export::NO_COUNCILS;
+use permanence_http::app::{AppState, StartError};
+use permanence_http::auth::{DevelopmentKey, Minted};
+use permanence_returns::invented::Wanted;
+use permanence_service::config::Config;
+use permanence_service::rights::Role;
+use permanence_store::clock::Clock;
+use permanence_store::{StoreError, migrations};
 
 use self::panel::Panel;
 use super::Failure;
 use super::remote::Remote;
-use crate::app::{AppState, StartError, build_server};
-use crate::auth::{DevelopmentKey, Minted, Role};
-use crate::clock::Clock;
-use crate::config::Config;
-use crate::demo::Wanted;
-use crate::plugins::export::NO_COUNCILS;
-use crate::store::{StoreError, migrations};
+use crate::server::build_server;
 
 /// Number of children for a council whose policy does not state its usual number.
 const CHILDREN: u32 = 150;

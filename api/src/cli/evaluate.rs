@@ -9,10 +9,10 @@ use std::time::Instant;
 
 use chrono::NaiveDate;
 use clap::Args;
+use permanence_host::batch::{Settings, judge};
+use permanence_service::config::Config;
 
 use super::Failure;
-use crate::batch::{Settings, judge};
-use crate::config::Config;
 
 /// Options of the command.
 #[derive(Debug, Args)]

@@ -6,12 +6,12 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use indicatif::ProgressBar;
 use permanence_core::care::{CollectionYear, NoCollectionYear};
+use permanence_imports::summary::{Summary, counted, place};
 use permanence_returns::report::Rule;
 use serde_json::Value;
 
 use super::Failure;
 use super::remote::{Content, FileToSend, Remote};
-use crate::imports::summary::{Summary, counted, place};
 
 /// Maximum number of issues printed; the others are only counted.
 const MAX_SHOWN: usize = 20;

@@ -7,15 +7,14 @@ use std::path::{Path, PathBuf};
 use chrono::NaiveDate;
 use clap::Args;
 use permanence_core::care;
+use permanence_host::batch::Child;
+use permanence_host::plugins::Council;
 use permanence_returns::SourceFile;
-use permanence_returns::invented::well_run;
+use permanence_returns::invented::{Wanted, invent, well_run};
+use permanence_service::config::Config;
 use serde_json::{Map, Value};
 
 use super::Failure;
-use crate::batch::Child;
-use crate::config::Config;
-use crate::demo::{Wanted, invent};
-use crate::plugins::Council;
 
 /// Number of children generated at a time.
 const BATCH_SIZE: u32 = 1_000;

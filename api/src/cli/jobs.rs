@@ -5,10 +5,10 @@ use std::io::Write;
 use chrono::NaiveDate;
 use clap::{Args, Subcommand};
 use permanence_core::CouncilCode;
+use permanence_http::app::AppState;
+use permanence_service::config::Config;
 
 use super::Failure;
-use crate::app::AppState;
-use crate::config::Config;
 use crate::jobs;
 
 /// Options of the command.

@@ -2,10 +2,10 @@
 
 use std::io::Write;
 
-use crate::causes::with_causes;
-use crate::clock::Clock;
-use crate::panel::follow_ups::upgraded;
-use crate::store::{Moment, Store, StoreError, migrations};
+use permanence_panel::follow_ups::upgraded;
+use permanence_store::causes::with_causes;
+use permanence_store::clock::Clock;
+use permanence_store::{Moment, Store, StoreError, migrations};
 
 /// Applies pending migrations and prints one line for each. With nothing to do it only reads.
 pub fn run(database: &str, out: &mut impl Write) -> Result<(), StoreError> {

@@ -22,10 +22,9 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
-
-use crate::config::{Config, ConfigError};
-use crate::plugins;
-use crate::plugins::Councils;
+use permanence_host::plugins;
+use permanence_host::plugins::Councils;
+use permanence_service::config::{Config, ConfigError};
 
 /// Permanence panels of English councils, under each council's own policy.
 #[derive(Debug, Parser)]

@@ -3,12 +3,12 @@
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
+use permanence_http::openapi::document;
+use permanence_http::openapi::downgrade::{v2_0, v3_0};
+use permanence_http::openapi::postman::collection;
 use serde_json::Value;
 
 use super::Failure;
-use crate::openapi::document;
-use crate::openapi::downgrade::{v2_0, v3_0};
-use crate::openapi::postman::collection;
 
 /// Options of the command.
 #[derive(Debug, Args)]

@@ -7,10 +7,10 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 use permanence_core::CouncilCode;
+use permanence_host::plugins::check::Check;
+use permanence_host::plugins::{examine, export, probe, template};
 
 use super::Failure;
-use crate::plugins::check::Check;
-use crate::plugins::{examine, export, probe, template};
 
 /// Options of the command.
 #[derive(Debug, Args)]

@@ -39,7 +39,7 @@ pub enum Content {
 
 impl Remote {
     pub fn new(address: &str, token: String) -> Result<Self, Failure> {
-        let client = crate::outbound::client_for(address).timeout(REQUEST_TIMEOUT);
+        let client = permanence_service::outbound::client_for(address).timeout(REQUEST_TIMEOUT);
         // Without TLS no certificates are needed, and a minimal machine has none.
         let client =
             if address.starts_with("http://") { client.tls_certs_only([]) } else { client };

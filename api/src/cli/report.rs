@@ -13,13 +13,13 @@ use permanence_core::Code;
 use permanence_core::care::CollectionYear;
 use permanence_core::vocabulary::Vocabulary;
 use permanence_core::weekly::{Window, long_date};
+use permanence_drift::weekly::lists::{ListKind, Weekly};
+use permanence_imports::record::ImportIssue;
+use permanence_imports::summary::{counted, place};
+use permanence_service::config::Config;
 use tempfile::NamedTempFile;
 
 use super::Failure;
-use crate::config::Config;
-use crate::drift::weekly::lists::{ListKind, Weekly};
-use crate::imports::record::ImportIssue;
-use crate::imports::summary::{counted, place};
 
 /// Maximum number of problems printed; the workbook has all.
 const MAX_SHOWN: usize = 5;

@@ -2,13 +2,13 @@
 
 use std::net::TcpListener;
 
+use permanence_http::app::{AppState, StartError};
+use permanence_imports::service::release_all;
+use permanence_service::config::{Config, LogFormat};
 use tracing_subscriber::EnvFilter;
 
 use super::Failure;
-use crate::app::{AppState, StartError, build_server};
-use crate::config::{Config, LogFormat};
-use crate::imports::service::release_all;
-use crate::plugins;
+use crate::server::build_server;
 
 /// Serves requests until SIGTERM or SIGINT, then lets open requests finish and moves their reads to the audit trail.
 pub fn run(config: Config) -> Result<(), Failure> {
@@ -26,7 +26,7 @@ pub fn run(config: Config) -> Result<(), Failure> {
         }
         let services = state.services.clone();
         let server = build_server(state, listener)?;
-        plugins::return_free_memory();
+        permanence_service::return_free_memory();
         tracing::info!(%address, docs = format!("http://{address}/docs/"), "serving");
         server.await?;
         release_all(&services).await;

@@ -3,11 +3,12 @@
 use std::io::Write;
 
 use clap::Args;
+use permanence_http::auth::{DevelopmentKey, Minted};
+use permanence_service::config::Config;
+use permanence_service::rights::Role;
+use permanence_store::clock::Clock;
 
 use super::Failure;
-use crate::auth::{DevelopmentKey, Minted, Role};
-use crate::clock::Clock;
-use crate::config::Config;
 
 /// Options of the command.
 #[derive(Debug, Args)]

@@ -3,14 +3,14 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::app::AppState;
-use crate::drift::exceptions::service::count_exceptions;
-use crate::events::webhooks::worker::deliver_forever;
-use crate::imports::folders::Watcher;
-use crate::imports::service::Worker;
-use crate::metrics::LastSuccess;
-use crate::plugins::Council;
-use crate::service::Services;
+use permanence_drift::exceptions::service::count_exceptions;
+use permanence_events::webhooks::worker::deliver_forever;
+use permanence_host::plugins::Council;
+use permanence_http::app::AppState;
+use permanence_imports::folders::Watcher;
+use permanence_imports::service::Worker;
+use permanence_service::Caller;
+use permanence_service::{LastSuccess, Services};
 
 /// Interval at which recorded reads are moved to the audit trail.
 const DRAIN_EVERY: Duration = Duration::from_secs(1);
@@ -53,7 +53,7 @@ pub(crate) fn start(state: &AppState) -> std::io::Result<()> {
 
 /// Evaluates the caseload, so that the first person who asks for the overdue children does not wait for it.
 async fn prepare_drift(services: &Services, council: &Arc<Council>) {
-    let (caller, today) = (super::caller(council.code()), services.today());
+    let (caller, today) = (Caller::of_jobs(council.code()), services.today());
     if let Err(cause) = count_exceptions(services, council, &caller, today).await {
         tracing::warn!(council = %council.code(), error = &cause as &dyn std::error::Error, "the overdue children could not be evaluated in advance");
     }

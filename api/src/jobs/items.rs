@@ -1,12 +1,11 @@
 //! The due work of booked items: notices, papers to the chair, and removal from the list.
 
 use chrono::NaiveDate;
+use permanence_panel::bookings::record::BookingFilter;
+use permanence_panel::bookings::settle::{Work, settle};
+use permanence_service::{CouncilContext, ServiceError};
 
 use super::Report;
-use crate::panel::bookings::record::BookingFilter;
-use crate::panel::bookings::settle::{Work, settle};
-use crate::policy::ask::CouncilContext;
-use crate::service::ServiceError;
 
 /// The notice that sends the papers to the chair; the report counts it separately.
 const PAPERS_TO_CHAIR: &str = "papers_to_chair";

@@ -9,27 +9,20 @@
 pub(crate) mod background;
 mod items;
 mod overdue;
-pub mod record;
-pub(crate) mod store;
 
 use chrono::{NaiveDate, TimeDelta};
 use permanence_core::CouncilCode;
+use permanence_events::webhooks::store_deliveries::delivery_forget_in_txn;
+use permanence_service::{Caller, CouncilContext, ServiceError, Services};
+use permanence_store::Tx;
+use permanence_store::clock::Clock;
+use permanence_store::idempotency::idempotency_forget_in_txn;
 
-use crate::audit::record::Actor;
-use crate::auth::Rights;
-use crate::cases::record::CaseScope;
-use crate::clock::Clock;
-use crate::events::webhooks::store_deliveries::delivery_forget_in_txn;
-use crate::policy::ask::CouncilContext;
-use crate::service::{Caller, ServiceError, Services};
-use crate::store::Tx;
-use crate::store::idempotency::idempotency_forget_in_txn;
+pub use permanence_panel::follow_ups::job_run as record;
+pub use permanence_service::JOBS_ACTOR as ACTOR;
 
 /// How long the deliveries of webhooks are kept.
 const KEEP_DELIVERIES: TimeDelta = TimeDelta::days(30);
-
-/// The caller recorded in the audit trail for jobs.
-pub const ACTOR: &str = "system:jobs";
 
 /// Result of the jobs for one council.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -67,7 +60,7 @@ pub async fn run(
         }
         let panel = CouncilContext {
             services: services.clone(),
-            caller: caller(council.code()),
+            caller: Caller::of_jobs(council.code()),
             council: council.clone(),
         };
         let mut report = Report { council: council.code().to_string(), ..Report::default() };
@@ -88,15 +81,4 @@ async fn forget_keys(context: &CouncilContext) -> Result<usize, ServiceError> {
         Ok(idempotency_forget_in_txn(tx, &council, now).await?)
     };
     context.services.store.write(work).await
-}
-
-pub(crate) fn caller(council: &CouncilCode) -> Caller {
-    Caller {
-        council: council.clone(),
-        actor: Actor { id: ACTOR.to_owned(), role: None },
-        scope: CaseScope::all(),
-        rights: Rights::default(),
-        request_id: None,
-        operation: "runJobs",
-    }
 }

@@ -1,12 +1,11 @@
 //! Notifies the responsible role about overdue follow-ups, once for each due date.
 
 use chrono::NaiveDate;
+use permanence_panel::follow_ups::overdue::notify;
+use permanence_panel::follow_ups::record::FollowUpFilter;
+use permanence_service::{CouncilContext, ServiceError};
 
 use super::Report;
-use crate::panel::follow_ups::overdue::notify;
-use crate::panel::follow_ups::record::FollowUpFilter;
-use crate::policy::ask::CouncilContext;
-use crate::service::ServiceError;
 
 pub(super) async fn run(
     context: &CouncilContext,

@@ -3,8 +3,7 @@
 //! Such a statement has the same text for any number of rows, so each connection parses and plans it once.
 //! SQLite has no network round trips to save and executes one prepared statement for each row.
 
-/// Declares the columns of a row type for bulk writes: `Columns::of(rows).insert()`, and `.update()` for rows that replace their
-/// previous version.
+/// Declares the columns of a row type for bulk writes: `Columns::of(rows).insert()`.
 #[macro_export]
 macro_rules! columns {
     ($name:ident of $row:ident in $table:literal { $($column:ident: $sql:ty => $rust:ty,)+ }) => {
@@ -27,14 +26,7 @@ macro_rules! columns {
             fn insert(
                 self,
             ) -> impl diesel::query_builder::QueryFragment<diesel::pg::Pg> + diesel::query_builder::QueryId + Send {
-                self.bound($crate::bulk::insertion($table, Self::NAMES))
-            }
-
-            fn bound(
-                self,
-                text: String,
-            ) -> impl diesel::query_builder::QueryFragment<diesel::pg::Pg> + diesel::query_builder::QueryId + Send {
-                diesel::sql_query(text)
+                diesel::sql_query($crate::bulk::insertion($table, Self::NAMES))
                     $(.bind::<diesel::sql_types::Array<$sql>, _>(self.$column))+
             }
         }
@@ -43,6 +35,78 @@ macro_rules! columns {
 
 pub use columns;
 
+/// Defines the queries `create_all` and `update_all` of [`row!`](crate::row!).
+#[macro_export]
+macro_rules! bulk_query {
+    (create_all $name:ident, $row:ident, $record:ident, $table:ident, $columns:tt) => {
+        /// Inserts the records.
+        pub async fn $name(
+            tx: &mut $crate::Tx,
+            council: &::permanence_core::CouncilCode,
+            records: &[$record],
+        ) -> Result<(), $crate::StoreError> {
+            match tx.either() {
+                $crate::Conn::Pg(_) if records.is_empty() => {}
+                $crate::Conn::Pg(shared) => {
+                    $crate::bulk_query!(@run insertion, shared, council, records, $table, $columns);
+                }
+                $crate::Conn::Sqlite(sqlite) => {
+                    for record in records {
+                        let values = <$row as $crate::Row>::insertion(council, record)?;
+                        sqlite.run($crate::Prepared(::diesel::insert_into($table::table).values(values)))?;
+                    }
+                }
+            }
+            Ok(())
+        }
+    };
+    (update_all $name:ident, $row:ident, $record:ident, $table:ident, $columns:tt) => {
+        /// Updates records that already have their new versions. Returns whether each replaced its previous version; if not,
+        /// the transaction must be rolled back.
+        pub async fn $name(
+            tx: &mut $crate::Tx,
+            council: &::permanence_core::CouncilCode,
+            records: &[$record],
+        ) -> Result<bool, $crate::StoreError> {
+            use ::diesel::{ExpressionMethods as _, QueryDsl as _};
+            let mut count = 0;
+            match tx.either() {
+                $crate::Conn::Pg(_) if records.is_empty() => {}
+                $crate::Conn::Pg(shared) => {
+                    count = $crate::bulk_query!(@run replacement, shared, council, records, $table, $columns);
+                }
+                $crate::Conn::Sqlite(sqlite) => {
+                    for record in records {
+                        let stored = $table::table.find((council.as_str(), record.id)).filter($table::version.eq(record.version - 1));
+                        count += sqlite.run($crate::Prepared(::diesel::update(stored).set(<$row as $crate::Row>::changes(record)?)))?;
+                    }
+                }
+            }
+            Ok(count == records.len())
+        }
+    };
+    (@run $text:ident, $shared:ident, $council:ident, $records:ident, $table:ident, {
+        key { id }
+        fields { $($field:ident),+ $(,)? }
+        write |$this:ident| { $($column:ident: $written:expr),+ $(,)? }
+        $(read $read:tt)?
+    }) => {{
+        use ::diesel::dsl::SqlTypeOf;
+        use ::diesel::sql_types::{Array, Text};
+        let names = ["council", "id", $(stringify!($field),)+ $(stringify!($column),)+];
+        let statement = ::diesel::sql_query($crate::bulk::$text(stringify!($table), &names))
+            .bind::<Array<Text>, _>(vec![$council.to_string(); $records.len()])
+            .bind::<Array<$crate::types::Uid>, _>($records.iter().map(|record| record.id).collect::<Vec<_>>())
+            $(.bind::<Array<SqlTypeOf<$table::$field>>, _>({
+                let values = $records.iter().map(|record| $crate::columns::Field::<SqlTypeOf<$table::$field>>::write(&record.$field));
+                values.collect::<Result<Vec<_>, _>>()?
+            }))+
+            $(.bind::<Array<SqlTypeOf<$table::$column>>, _>($records.iter().map(|$this| $written).collect::<Vec<_>>()))+;
+        ::diesel_async::RunQueryDsl::execute($crate::Prepared(statement), &mut $shared.diesel()).await?
+    }};
+}
+
+/// Builds the statement that inserts the rows.
 pub fn insertion(table: &str, names: &[&str]) -> String {
     format!("INSERT INTO {table} ({}) SELECT * FROM UNNEST({})", names.join(", "), places(names))
 }

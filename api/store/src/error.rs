@@ -75,6 +75,11 @@ impl From<std::io::Error> for StoreError {
 
 impl From<DieselError> for StoreError {
     fn from(fault: DieselError) -> Self {
+        if let DieselError::DeserializationError(cause) = &fault
+            && let Some(own) = cause.downcast_ref::<Self>()
+        {
+            return own.clone();
+        }
         let DieselError::DatabaseError(kind, info) = &fault else {
             return Self::Database(Arc::new(fault));
         };

@@ -1,37 +1,97 @@
-//! Macros for tables whose key is the council and an id.
-//!
-//! They take the name of the table in `schema` and the type of its row.
+//! The usual queries on tables whose key is the council and an id.
 
-/// The row with this id, or `None`.
-#[macro_export]
-macro_rules! row_by_id {
-    ($conn:expr, $table:ident, $row:ty, $council:expr, $id:expr) => {{
-        let row: Option<$row> = on!(
-            $conn,
-            get_result($table::table.find(($council.as_str(), $id)).select(<$row>::as_select()))
-        )
-        .optional()?;
-        row
-    }};
+use chrono::{DateTime, Utc};
+use permanence_core::CouncilCode;
+
+use crate::{StoreError, Tx};
+
+/// A record that can be inserted. `R` is its [`Row`](crate::Row), through which a subject may implement this for a type of `core`.
+pub trait Create<R> {
+    fn create(
+        &self,
+        tx: &mut Tx,
+        council: &CouncilCode,
+    ) -> impl Future<Output = Result<(), StoreError>>;
 }
 
-/// Updates a record if its version is still the stored one, and returns it with the next version; `None` if it was changed in the
-/// meantime.
-///
-/// The row is built from the record with its new version.
+/// A record that has a version, and a time of its last change.
+pub trait Update<R>: Sized {
+    /// Returns the record with its next version, or `None` if its version is no longer the stored one.
+    fn update(
+        self,
+        tx: &mut Tx,
+        council: &CouncilCode,
+        now: DateTime<Utc>,
+    ) -> impl Future<Output = Result<Option<Self>, StoreError>>;
+}
+
+/// Defines a query that [`row!`](crate::row!) names: `create`, `get`, `update`, `create_all` or `update_all`.
 #[macro_export]
-macro_rules! keep_changed {
-    ($tx:expr, $table:ident, $council:expr, $record:ident => $row:expr) => {{
-        let stored = $table::table
-            .find(($council.as_str(), $record.id))
-            .filter($table::version.eq($record.version));
-        let mut $record = $record;
-        $record.version += 1;
-        let row = $row;
-        let count =
-            on!($tx, execute($crate::prepared::Prepared(diesel::update(stored).set(&row))))?;
-        (count == 1).then_some($record)
-    }};
+macro_rules! query {
+    (create $name:ident, $row:ident, $record:ident, $table:ident, $columns:tt) => {
+        /// Inserts the record.
+        pub async fn $name(
+            tx: &mut $crate::Tx,
+            council: &::permanence_core::CouncilCode,
+            record: &$record,
+        ) -> Result<(), $crate::StoreError> {
+            let insert = ::diesel::insert_into($table::table).values(<$row as $crate::Row>::insertion(council, record)?);
+            $crate::on!(tx, execute($crate::Prepared(insert)))?;
+            Ok(())
+        }
+
+        impl $crate::keyed::Create<$row> for $record {
+            async fn create(
+                &self,
+                tx: &mut $crate::Tx,
+                council: &::permanence_core::CouncilCode,
+            ) -> Result<(), $crate::StoreError> {
+                $name(tx, council, self).await
+            }
+        }
+    };
+    (get $name:ident($id:ty), $row:ident, $record:ident, $table:ident, $columns:tt) => {
+        /// Returns the record with this id.
+        pub async fn $name(
+            conn: &mut $crate::Conn,
+            council: &::permanence_core::CouncilCode,
+            id: $id,
+        ) -> Result<Option<$record>, $crate::StoreError> {
+            use ::diesel::{OptionalExtension as _, QueryDsl as _, SelectableHelper as _};
+            let stored = $table::table.find((council.as_str(), id));
+            let row: Option<$row> = $crate::on!(conn, get_result(stored.select($row::as_select()))).optional()?;
+            Ok(row.map($crate::Row::record))
+        }
+    };
+    (update $name:ident, $row:ident, $record:ident, $table:ident, { key { $key:ident } $($rest:tt)+ }) => {
+        /// Returns the record with its next version, or `None` if its version is no longer the stored one.
+        pub async fn $name(
+            tx: &mut $crate::Tx,
+            council: &::permanence_core::CouncilCode,
+            mut record: $record,
+        ) -> Result<Option<$record>, $crate::StoreError> {
+            use ::diesel::{ExpressionMethods as _, QueryDsl as _};
+            let stored = $table::table.find((council.as_str(), record.$key)).filter($table::version.eq(record.version));
+            record.version += 1;
+            let update = ::diesel::update(stored).set(<$row as $crate::Row>::changes(&record)?);
+            Ok(($crate::on!(tx, execute($crate::Prepared(update)))? == 1).then_some(record))
+        }
+
+        impl $crate::keyed::Update<$row> for $record {
+            async fn update(
+                mut self,
+                tx: &mut $crate::Tx,
+                council: &::permanence_core::CouncilCode,
+                now: ::chrono::DateTime<::chrono::Utc>,
+            ) -> Result<Option<Self>, $crate::StoreError> {
+                self.updated_at = now;
+                $name(tx, council, self).await
+            }
+        }
+    };
+    ($($bulk:tt)+) => {
+        $crate::bulk_query!($($bulk)+);
+    };
 }
 
 /// A query for a page of a table sorted by id, starting after a given id. Further filters can be added.
@@ -50,5 +110,3 @@ macro_rules! page_by_id {
         query
     }};
 }
-
-pub use {keep_changed, page_by_id, row_by_id};

@@ -1,6 +1,6 @@
 //! Storage in SQLite or PostgreSQL; each query is written once for both.
 //!
-//! The server has one file of queries for each kind of record. Row types are private to their file, and a missing row is `None` and not an error.
+//! The server has one file of queries for each kind of record. A missing row is `None` and not an error.
 //! Function names start with the resource and end with the verb (`case_create_in_txn`); those ending in `_in_txn` take a [`Tx`].
 //! `docs/store.md` explains how to add a query or a table.
 //!
@@ -14,6 +14,7 @@ pub mod columns;
 pub mod conn;
 pub mod contents;
 pub mod copies;
+pub mod coverage;
 pub mod cursor_keys;
 pub mod error;
 pub mod idempotency;
@@ -24,8 +25,9 @@ mod location;
 pub mod migrations;
 mod postgres;
 pub mod prepared;
-#[expect(missing_docs, reason = "the migrations describe the tables")]
+mod row;
 pub mod schema;
+mod scope;
 mod sqlite;
 pub mod types;
 mod work;
@@ -38,6 +40,9 @@ use futures_util::future::LocalBoxFuture;
 pub use conn::{Conn, Tx};
 pub use error::StoreError;
 pub use location::Location;
+pub use prepared::Prepared;
+pub use row::Row;
+pub use scope::CaseScope;
 pub use types::{Document, Moment};
 
 use postgres::PgPool;

@@ -272,7 +272,7 @@ fn administer(url: String, statement: String) {
 /// With parentheses rustfmt formats the tests; with braces it does not.
 #[macro_export]
 macro_rules! on_both_databases {
-    ($($(#[$doc:meta])* async fn $name:ident($database:ident: &TestDatabase) $body:block)*) => {$(
+    ($($(#[$doc:meta])* async fn $name:ident($database:ident: &TestDatabase $(,)?) $body:block)*) => {$(
         $(#[$doc])*
         mod $name {
             use super::*;

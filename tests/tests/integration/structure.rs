@@ -11,14 +11,23 @@ mod layers;
 mod loader;
 mod manifests;
 mod operations;
+mod released_paths;
 mod tables;
 mod unused;
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The folders with the code of the server and of its loader.
-const SERVER: [&str; 3] = ["api/src/", "api/host/src/", "api/store/src/"];
+/// The crates with use cases.
+const SUBJECTS: [&str; 7] = ["policy", "events", "cases", "imports", "panel", "drift", "reports"];
+
+/// The crate of a file of the server or of its loader: its folder in `api`, or `src` for the program itself.
+fn server_crate(path: &str) -> Option<&str> {
+    let folder = path.strip_prefix("api/")?.split('/').next()?;
+    let is_server =
+        ["src", "host", "store", "service", "http"].contains(&folder) || SUBJECTS.contains(&folder);
+    (is_server && path.contains("/src/")).then_some(folder)
+}
 
 /// A text file of the repository: its path from the root, and what it holds.
 struct Source {
@@ -81,7 +90,7 @@ fn sources(folder: &str, extension: &str) -> Vec<Source> {
 
 /// The code of the server and of its loader.
 fn server_sources() -> Vec<Source> {
-    SERVER.iter().flat_map(|folder| sources(folder, "rs")).collect()
+    sources("api", "rs").into_iter().filter(|file| server_crate(&file.path).is_some()).collect()
 }
 
 /// The councils that have a folder, by its name (`east-riding`).

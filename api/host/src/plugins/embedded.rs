@@ -1,6 +1,6 @@
 //! The councils' libraries inside a program.
 //!
-//! `cargo install` installs a program and nothing else, so the server's build script packs the libraries into it. On Linux they
+//! `cargo install` installs a program and nothing else, so the build script packs the libraries into it. On Linux they
 //! are unpacked into sealed memory, which keeps a library as it was checked, and no file is written.
 
 use std::io::Seek as _;
@@ -10,6 +10,10 @@ use flate2::read::ZlibDecoder;
 use super::digest::Digest;
 use super::file::CheckedFile;
 use super::platform::Platform;
+
+/// Packed by `build.rs`. It is empty in a checkout, where the libraries lie beside the program.
+pub(super) static EMBEDDED: &[EmbeddedLibrary] =
+    include!(concat!(env!("OUT_DIR"), "/embedded_libraries.rs"));
 
 #[derive(Debug)]
 pub struct EmbeddedLibrary {

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use permanence_core::CouncilCode;
 
-use super::embedded::EmbeddedLibrary;
+use super::embedded::EMBEDDED;
 use super::list;
 use super::list::Listed;
 use super::load::{LoadSettings, load_on};
@@ -24,10 +24,10 @@ pub const NO_COUNCILS: &str = "this program comes with no councils: there is no 
 /// Writes the libraries and their list, and returns the councils.
 ///
 /// Each file is replaced as a whole, because a running server has the old one in use.
-pub fn write(folder: &Path, embedded: &'static [EmbeddedLibrary]) -> Result<Vec<CouncilCode>> {
+pub fn write(folder: &Path) -> Result<Vec<CouncilCode>> {
     let program = std::env::current_exe()?;
     let settings = LoadSettings::new(Source::of_program(&program), true, program);
-    let loaded = load_on(Platform::NATIVE, &settings, embedded).map_err(Error::other)?;
+    let loaded = load_on(Platform::NATIVE, &settings, EMBEDDED).map_err(Error::other)?;
     if let Some(refused) = loaded.refused.first() {
         return Err(Error::other(refused.to_string()));
     }
@@ -36,7 +36,7 @@ pub fn write(folder: &Path, embedded: &'static [EmbeddedLibrary]) -> Result<Vec<
     }
     fs::create_dir_all(folder)?;
     let mut listed = Vec::new();
-    for candidate in settings.source.candidates(embedded).map_err(Error::other)? {
+    for candidate in settings.source.candidates(EMBEDDED).map_err(Error::other)? {
         let path = candidate.path().display().to_string();
         let failed = |problem: &str| Error::other(format!("{path}: {problem}"));
         let opened = candidate

@@ -227,3 +227,12 @@ fn read_rulebook(instance: &Instance) -> Result<CouncilPolicy, Vec<LoadProblem>>
         texts.map(|text| LoadProblem::new(LoadCode::RulebookContradiction, text)).collect()
     })
 }
+
+/// Loads all libraries, also those inside the program. Blocks for up to the maximum duration of a check.
+///
+/// # Errors
+///
+/// All problems of all pinned libraries; for a folder only if it cannot be read.
+pub fn load(settings: &LoadSettings) -> Result<Loaded, LoadError> {
+    load_on(Platform::NATIVE, settings, super::embedded::EMBEDDED)
+}

@@ -1,6 +1,6 @@
 //! Council plugins: loading, evaluation and isolation of failures.
 //!
-//! [`load_on`] builds the [`Councils`] from libraries, and the rest of the server uses [`Council`] to evaluate a policy.
+//! [`load`](load()) builds the [`Councils`] from libraries, and the rest of the server uses [`Council`] to evaluate a policy.
 //! A faulty library is rejected before it is loaded here, because a child process runs the start-up check first.
 //! A failed call affects only its own request, which gets [`EvaluateError::PluginFailed`] and never a default answer.
 //! Nevertheless a plugin is native code with all permissions of this process, so load only trusted libraries.
@@ -40,7 +40,7 @@ pub use embedded::EmbeddedLibrary;
 pub use examine::{CheckResult, Examination, examine};
 pub use failure::EvaluateError;
 pub use handle::PluginHealth;
-pub use load::{LoadSettings, Loaded, load_on};
+pub use load::{LoadSettings, Loaded, load, load_on};
 pub use platform::Platform;
 pub use pool::PoolLimits;
 pub use problem::{LoadError, RefusedLibrary};

@@ -4,6 +4,7 @@ use std::io::Write;
 
 use futures_util::{StreamExt as _, TryStreamExt as _};
 use indicatif::{ProgressBar, ProgressStyle};
+use permanence_returns::invented::{Wanted, well_run};
 use reqwest::Method;
 use serde_json::{Value, json};
 
@@ -11,7 +12,6 @@ use super::Council;
 use super::panel::{at, text};
 use crate::cli::Failure;
 use crate::cli::remote::{Content, FileToSend, Remote};
-use crate::demo::{Wanted, well_run};
 
 /// Number of concurrent requests.
 const MAX_CONCURRENT_REQUESTS: usize = 8;

@@ -15,12 +15,12 @@ use std::cell::RefCell;
 use std::collections::HashMap;
 
 use chrono::{NaiveDate, TimeDelta};
+use permanence_http::openapi::CouncilExamples;
 use reqwest::Method;
 use serde_json::{Value, json};
 
 use crate::cli::Failure;
 use crate::cli::remote::Remote;
-use crate::openapi::CouncilExamples;
 
 /// Maximum number of attempts for one record.
 const MAX_ATTEMPTS: usize = 150;

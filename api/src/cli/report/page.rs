@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 
 use permanence_core::weekly::{Rank, long_date};
 use permanence_core::{Certainty, Code};
+use permanence_drift::weekly::lists::{ListKind, MissingFact, Row, owner};
 use permanence_pages::{Bar, Block, Document, Run, Text};
 
 use super::Report;
 use super::sheets::{basis, cited, further};
-use crate::drift::weekly::lists::{ListKind, MissingFact, Row, owner};
 
 /// Maximum number of bars of a chart; the smallest groups share the last one.
 const MAX_BARS: usize = 8;

@@ -3,10 +3,10 @@
 use permanence_core::code::camel;
 use permanence_core::weekly::{Basis, Rank, Reason};
 use permanence_core::{Certainty, ClauseId};
+use permanence_drift::weekly::lists::{ListKind, MissingFact, Row, owner};
 use permanence_pages::{Cell, Sheet};
 
 use super::{Problem, Report};
-use crate::drift::weekly::lists::{ListKind, MissingFact, Row, owner};
 
 /// A column of a list of children: its heading, and the cell of a row.
 type Column = (&'static str, fn(&Report, &Row<'_>) -> Cell);

@@ -9,25 +9,25 @@ use std::time::Duration;
 
 use indicatif::ProgressBar;
 use permanence_core::care::CollectionYear;
+use permanence_drift::weekly::service::{WeeklyQuestion, weekly};
+use permanence_http::app::AppState;
+use permanence_http::auth::Authenticator;
+use permanence_imports::record::{Import, ImportStatus, IssueFilter};
+use permanence_imports::service;
+use permanence_imports::service::{Arriving, ImportResult, Progress};
+use permanence_imports::summary::{Summary, counted};
+use permanence_imports::work::work_on;
+use permanence_panel::people::names::Names;
+use permanence_service::config::{Config, Database};
+use permanence_service::rights::Rights;
+use permanence_service::{Caller, CouncilContext, Creation, Idempotent};
+use permanence_store::audit::record::Actor;
+use permanence_store::{CaseScope, Store, migrations};
 use tokio::signal::unix::{SignalKind, signal};
 
 use super::{Options, Problem, Report, first_problems};
-use crate::app::AppState;
-use crate::audit::record::Actor;
-use crate::auth::{Authenticator, Rights};
-use crate::cases::record::CaseScope;
 use crate::cli::remote::{Content, FileToSend};
 use crate::cli::{Failure, councils};
-use crate::config::{Config, Database};
-use crate::drift::weekly::service::{WeeklyQuestion, weekly};
-use crate::imports::record::{Import, ImportStatus, IssueFilter};
-use crate::imports::service::{self, Arriving, ImportResult, Progress};
-use crate::imports::summary::{Summary, counted};
-use crate::imports::work::work_on;
-use crate::panel::people::names::Names;
-use crate::policy::ask::CouncilContext;
-use crate::service::{Caller, Creation, Idempotent};
-use crate::store::{Store, migrations};
 
 /// Number of problems read at a time.
 const PAGE: u16 = 2_000;

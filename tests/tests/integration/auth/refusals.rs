@@ -49,7 +49,7 @@ async fn the_log_and_the_response_name_the_failed_check() {
         let detail = problem["detail"].as_str().expect("text");
         assert!(detail.contains(said), "{check}: {detail}");
         let id = answer.header("x-request-id").to_owned();
-        served.logged(&format!("request_id=\"{id}\"}}: permanence_api::http::middleware")).await;
+        served.logged(&format!("request_id=\"{id}\"}}: permanence_api::http::edge")).await;
         let log = served.log()[before..].join("\n");
         assert!(log.contains(&format!("token refused check=\"{check}\"")), "{check}: {log}");
         assert!(found.is_empty() || log.contains(found), "{check}: {log}");

@@ -3,7 +3,7 @@
 use permanence_core::code::snake;
 use permanence_core::contract::{Output, fact};
 
-use super::{Source, assert_finds, assert_none, root, sources};
+use super::{Source, assert_finds, assert_none, root, server_sources};
 
 /// Calls that take the name of a fact or of a result.
 const BY_NAME: [&str; 12] = [
@@ -32,7 +32,9 @@ fn named(source: &Source) -> Vec<String> {
 
 #[test]
 fn the_server_names_no_fact_and_no_result_by_a_string() {
-    assert_none(&sources("api/src", "rs").iter().flat_map(named).collect::<Vec<_>>());
+    // The loader asks rulebooks by the names that they give.
+    let files = server_sources().into_iter().filter(|file| !file.path.starts_with("api/host/"));
+    assert_none(&files.flat_map(|file| named(&file)).collect::<Vec<_>>());
 }
 
 #[test]

@@ -1,5 +1,5 @@
 //! Dependencies between the crates: `core` and the ABI have none, the SDK depends on both, a council on `core` and the SDK,
-//! the loader on `core` and the ABI, and no crate depends on a council.
+//! the loader on `core` and the ABI, the server's subjects on each other in one direction, and no crate depends on a council.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::process::Command;
@@ -33,22 +33,37 @@ const NOT_IN_CORE: &[&str] = &[
 /// Crates that would bring HTTP or a database into the loader.
 const NOT_IN_HOST: &[&str] = &["actix", "diesel", "libsqlite3-sys", "postgres", "tokio-postgres"];
 
-/// Workspace crates by what they are, and the workspace crates that each may name in its manifest.
-fn allowed(name: &str) -> Option<&'static [&'static str]> {
+/// What the crates of the server build on.
+const BASE: [&str; 6] = ["core", "api-macros", "host", "pages", "returns", "store"];
+
+/// The crates of the server, level by level. Each may depend on those of the levels before it.
+const LEVELS: [&[&str]; 7] = [
+    &["service"],
+    &["http"],
+    &["policy", "events", "cases"],
+    &["imports", "panel"],
+    &["drift"],
+    &["reports"],
+    &["api"],
+];
+
+/// The workspace crates that a crate may name in its manifest.
+fn allowed(name: &str) -> Option<Vec<String>> {
+    let short = name.strip_prefix("permanence-")?;
+    let Some(level) = LEVELS.iter().position(|level| level.contains(&short)) else {
+        return Some(allowed_outside_server(name)?.iter().map(ToString::to_string).collect());
+    };
+    let below = BASE.iter().chain(LEVELS.into_iter().take(level).flatten());
+    Some(below.map(|name| format!("permanence-{name}")).collect())
+}
+
+fn allowed_outside_server(name: &str) -> Option<&'static [&'static str]> {
     Some(match name {
         "permanence-core"
         | "permanence-plugin-abi"
         | "permanence-api-macros"
         | "permanence-pages" => &[],
         "permanence-plugin" | "permanence-host" => &["permanence-core", "permanence-plugin-abi"],
-        "permanence-api" => &[
-            "permanence-core",
-            "permanence-api-macros",
-            "permanence-host",
-            "permanence-pages",
-            "permanence-returns",
-            "permanence-store",
-        ],
         "permanence-returns" | "permanence-store" => &["permanence-core"],
         "permanence-tests" => {
             &["permanence-core", "permanence-plugin-abi", "permanence-plugin", "permanence-api"]
@@ -141,7 +156,7 @@ impl Tree {
                 Some(may) => found.extend(
                     named
                         .iter()
-                        .filter(|to| !may.contains(&to.as_str()))
+                        .filter(|to| !may.contains(to))
                         .map(|to| format!("{member} depends on {to}")),
                 ),
             }
@@ -194,6 +209,12 @@ fn a_dependency_on_a_council_is_found() {
         &tree.wrong_dependencies(),
         "permanence-api depends on permanence-council-anytown",
     );
+}
+
+#[test]
+fn a_dependency_that_points_upwards_is_found() {
+    let tree = tree(&[("permanence-cases", &["permanence-http", "permanence-panel"])], &[]);
+    assert_finds(&tree.wrong_dependencies(), "permanence-cases depends on permanence-panel");
 }
 
 #[test]

@@ -1,6 +1,8 @@
 //! The layers of the server: each file keeps to its work, `core` computes only, and unsafe code stays at the boundary.
 
-use super::{SERVER, Source, assert_finds, assert_none, councils, server_sources, sources};
+use super::{
+    SUBJECTS, Source, assert_finds, assert_none, councils, server_crate, server_sources, sources,
+};
 
 /// The layer of a file, derived from its path.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -19,27 +21,20 @@ enum Layer {
     Other,
 }
 
-/// Folders of the server that hold use cases.
-const SUBJECTS: &[&str] = &[
-    "audit", "cases", "drift", "events", "external", "imports", "jobs", "panel", "policy",
-    "service",
-];
-
 impl Layer {
     fn of(path: &str) -> Self {
         if path.starts_with("core/src/") {
             return Self::Core;
         }
-        let Some(inside) = SERVER.iter().find_map(|folder| path.strip_prefix(folder)) else {
+        let Some(folder) = server_crate(path) else {
             return Self::Other;
         };
-        let file = inside.rsplit('/').next().unwrap_or(inside);
-        let folder = inside.split('/').next().unwrap_or(inside);
+        let file = path.rsplit('/').next().unwrap_or(path);
         if file.starts_with("routes") || file.starts_with("views") {
             Self::Http
-        } else if path.starts_with("api/store/") || file.starts_with("store") {
+        } else if folder == "store" || file.starts_with("store") {
             Self::Store
-        } else if SUBJECTS.contains(&folder) {
+        } else if SUBJECTS.contains(&folder) || folder == "service" || path.contains("/jobs/") {
             Self::Service
         } else {
             Self::Server
@@ -76,7 +71,7 @@ const RULES: &[Rule] = &[
     },
     Rule {
         layers: &[Layer::Http],
-        words: &["diesel", "crate::store::schema"],
+        words: &["diesel", "permanence_store::schema"],
         because: "a handler contains no query",
     },
     Rule {
@@ -100,6 +95,11 @@ const RULES: &[Rule] = &[
         ],
         because: "queries belong in the store",
     },
+    Rule {
+        layers: &[Layer::Http, Layer::Service, Layer::Store, Layer::Server],
+        words: &["thread_local!"],
+        because: "pass the value as an argument",
+    },
 ];
 
 /// Folders and files that may contain unsafe code.
@@ -107,7 +107,7 @@ const UNSAFE: &[&str] = &[
     "plugins/abi/",
     "plugins/sdk/",
     "api/host/src/plugins/",
-    "api/src/plugins/memory.rs",
+    "api/service/src/memory.rs",
     "tests/",
 ];
 
@@ -116,7 +116,7 @@ const VAGUE_NAMES: &[&str] =
     &["utils", "util", "helpers", "helper", "common", "misc", "shared", "stuff"];
 
 /// A file is one subject: 300 lines is the aim, and past this many, tests not counted, it is more than one.
-const LONGEST: usize = 600;
+const MAX_LINES: usize = 600;
 
 /// Files that are longer all the same and wait to be split; this list may only shrink.
 const TO_BE_SPLIT: &[&str] = &[];
@@ -184,7 +184,7 @@ fn too_long(files: &[Source]) -> Vec<String> {
     files
         .iter()
         .map(|file| (file, file.production_lines().count()))
-        .filter(|(_, lines)| *lines > LONGEST)
+        .filter(|(_, lines)| *lines > MAX_LINES)
         .map(|(file, lines)| format!("{}: {lines} lines; split it by subject", file.path))
         .collect()
 }
@@ -217,25 +217,25 @@ fn a_clock_in_core_is_found() {
 #[test]
 fn a_query_in_a_handler_is_found() {
     let planted = [
-        Source::planted("api/src/cases/routes.rs", "use diesel_async::RunQueryDsl;\n"),
+        Source::planted("api/cases/src/routes.rs", "use diesel_async::RunQueryDsl;\n"),
         Source::planted(
-            "api/src/cases/store.rs",
+            "api/cases/src/store.rs",
             "use diesel_async::RunQueryDsl;\nuse diesel::prelude::*;\n",
         ),
     ];
-    assert_finds(&broken_rules(&planted), "api/src/cases/routes.rs:1: `diesel`");
+    assert_finds(&broken_rules(&planted), "api/cases/src/routes.rs:1: `diesel`");
 }
 
 #[test]
 fn unsafe_code_in_a_service_is_found() {
     let planted = [
-        Source::planted("api/src/cases/service.rs", "#![allow(unsafe_code)]\n"),
+        Source::planted("api/cases/src/service.rs", "#![allow(unsafe_code)]\n"),
         Source::planted(
             "api/host/src/plugins/library.rs",
             "#![expect(unsafe_code, reason = \"dlopen\")]\n",
         ),
     ];
-    assert_finds(&broken_rules(&planted), "api/src/cases/service.rs:1: `allow(unsafe_code`");
+    assert_finds(&broken_rules(&planted), "api/cases/src/service.rs:1: `allow(unsafe_code`");
 }
 
 #[test]
@@ -250,7 +250,7 @@ fn a_council_named_in_the_server_is_found() {
     let councils = ["anytown".to_owned(), "east-anytown".to_owned()];
     let planted = [
         Source::planted(
-            "api/src/panel/quorum.rs",
+            "api/panel/src/quorum.rs",
             "// Anytownish is no council.\nif code == \"east_anytown\" {}\n",
         ),
         Source::planted("plugins/anytown/src/lib.rs", "//! Anytown's rules.\n"),
@@ -259,8 +259,8 @@ fn a_council_named_in_the_server_is_found() {
     assert_eq!(
         found,
         [
-            "api/src/panel/quorum.rs:2: names anytown",
-            "api/src/panel/quorum.rs:2: names east-anytown"
+            "api/panel/src/quorum.rs:2: names anytown",
+            "api/panel/src/quorum.rs:2: names east-anytown"
         ]
     );
 }
@@ -275,7 +275,7 @@ fn a_vague_file_name_is_found() {
     let planted = [
         Source::planted("api/src/utils.rs", ""),
         Source::planted("core/src/dates.rs", ""),
-        Source::planted("api/src/panel/commons.rs", ""),
+        Source::planted("api/panel/src/commons.rs", ""),
     ];
     assert_finds(&vague_names(&planted), "api/src/utils.rs");
 }
@@ -294,8 +294,8 @@ fn a_file_is_one_subject() {
 #[test]
 fn a_long_file_is_found() {
     let planted = [
-        Source::planted("api/src/long.rs", &"//\n".repeat(LONGEST + 1)),
-        Source::planted("api/src/full.rs", &"//\n".repeat(LONGEST)),
+        Source::planted("api/src/long.rs", &"//\n".repeat(MAX_LINES + 1)),
+        Source::planted("api/src/full.rs", &"//\n".repeat(MAX_LINES)),
     ];
     assert_finds(&too_long(&planted), "api/src/long.rs: 601 lines");
 }
@@ -339,16 +339,42 @@ fn each_schema_name_belongs_to_one_type() {
 fn a_name_of_two_types_is_found() {
     let planted = [
         Source::planted(
-            "api/src/policy/councils/routes.rs",
+            "api/policy/src/councils/routes.rs",
             "#[dto]\npub struct SessionView {\n#[dto]\npub struct CouncilView {\n",
         ),
         Source::planted(
-            "api/src/panel/sittings/views.rs",
+            "api/panel/src/sittings/views.rs",
             "pub struct CouncilView {\n#[dto]\npub struct SessionView {\n",
         ),
     ];
     assert_finds(
         &names_twice(&planted),
-        "api/src/panel/sittings/views.rs:3: api/src/policy/councils/routes.rs has a SessionView",
+        "api/panel/src/sittings/views.rs:3: api/policy/src/councils/routes.rs has a SessionView",
     );
+}
+
+/// Statics that can change. A lock of a resource of the process, `Mutex<()>`, holds no data.
+fn global_state(files: &[Source]) -> Vec<String> {
+    let changes = |line: &str| {
+        line.contains("static ")
+            && !line.contains("'static ")
+            && ["Mutex<", "RwLock<", "OnceLock<", "Atomic"].iter().any(|kind| line.contains(kind))
+            && !line.contains("Mutex<()>")
+    };
+    let found = files.iter().flat_map(|file| {
+        let lines = file.code_lines().filter(|(_, line)| changes(line));
+        lines.map(|(at, _)| format!("{}:{at}: keep it in `Services`", file.path))
+    });
+    found.collect()
+}
+
+#[test]
+fn the_server_has_no_global_state() {
+    assert_none(&global_state(&server_sources()));
+}
+
+#[test]
+fn a_global_cache_is_found() {
+    let text = "static TURN: Mutex<()> = Mutex::new(());\nstatic SEEN: Mutex<Vec<u8>> = Mutex::new(Vec::new());\n";
+    assert_finds(&global_state(&[Source::planted("api/src/seen.rs", text)]), "api/src/seen.rs:2");
 }

@@ -1,6 +1,6 @@
-//! The loader keeps the calls of Linux in one file, and logs under the server's name.
+//! The loader keeps the calls of Linux in one file, and every crate logs under the server's name.
 
-use super::{Source, assert_finds, assert_none, sources};
+use super::{Source, assert_finds, assert_none, server_sources, sources};
 
 const LINUX: &str = "api/host/src/plugins/platform/linux.rs";
 
@@ -60,9 +60,10 @@ fn a_call_of_linux_in_another_file_is_found() {
 }
 
 #[test]
-fn the_loader_and_the_store_log_under_the_name_of_the_server() {
-    assert_none(&foreign_log_targets(&sources("api/store/src", "rs")));
-    assert_none(&foreign_log_targets(&sources("api/host/src", "rs")));
+fn every_crate_logs_under_the_name_of_the_server() {
+    let mut files = server_sources();
+    files.retain(|file| !file.path.starts_with("api/src/"));
+    assert_none(&foreign_log_targets(&files));
 }
 
 #[test]

@@ -7,6 +7,15 @@ use super::{Source, assert_finds, assert_none, sources};
 const USED_WITHOUT_A_NAME: &[(&str, &str)] =
     &[("libsqlite3-sys", "switches on the bundled SQLite for diesel, whose own code calls it")];
 
+/// Crates that the expansion of a macro names, each with the text that shows such a use.
+const USED_BY_A_MACRO: &[(&str, &str)] = &[
+    ("actix-web", "#[op("),
+    ("diesel-async", "on!("),
+    ("regex", "pattern = \""),
+    ("utoipa", "#[dto"),
+    ("validator", "#[dto("),
+];
+
 fn unused(manifest: &Source, code: &[Source]) -> Vec<String> {
     dependencies(manifest)
         .into_iter()
@@ -14,7 +23,11 @@ fn unused(manifest: &Source, code: &[Source]) -> Vec<String> {
         .filter(|name| USED_WITHOUT_A_NAME.iter().all(|(known, _)| known != name))
         .filter(|name| {
             let ident = name.replace('-', "_");
-            !code.iter().any(|source| names(&source.text, &ident))
+            let sign =
+                USED_BY_A_MACRO.iter().find(|(known, _)| known == name).map(|(_, sign)| sign);
+            !code.iter().any(|source| {
+                names(&source.text, &ident) || sign.is_some_and(|sign| source.text.contains(sign))
+            })
         })
         .map(|name| format!("{}: {name} is not used", manifest.path))
         .collect()

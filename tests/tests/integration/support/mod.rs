@@ -29,7 +29,7 @@ pub use wait::wait_until;
 /// With parentheses rustfmt formats the tests; with braces it does not.
 #[macro_export]
 macro_rules! on_both_servers {
-    ($($(#[$meta:meta])* async fn $name:ident($app:ident: &TestApp) $body:block)*) => {
+    ($($(#[$meta:meta])* async fn $name:ident($app:ident: &TestApp $(,)?) $body:block)*) => {
         $(
             $(#[$meta])*
             mod $name {

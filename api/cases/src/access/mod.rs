@@ -1,0 +1,8 @@
+//! Restricted cases, such as those of adopted children and of the children of staff: hidden from everyone without access.
+
+pub mod emergency;
+pub mod record;
+pub mod routes;
+pub mod service;
+pub mod store;
+mod views;

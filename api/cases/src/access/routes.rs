@@ -1,0 +1,220 @@
+//! Restricted cases. Permission: `access.manage`; `cases.read` for access in an emergency.
+
+use chrono::{DateTime, Utc};
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, scope};
+use permanence_http::outcome::{admits, created, once};
+use permanence_http::values::Reason;
+use permanence_http::{
+    Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
+};
+use uuid::Uuid;
+
+use super::record::{AccessFilter, CaseAccess};
+use super::service::NewAccess;
+use super::views::{CaseAccessView, CaseRestriction, shown};
+use super::{emergency, service};
+use crate::routes::CasePath;
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(get_case_restriction)
+        .add(set_case_restriction)
+        .add(grant_case_access)
+        .add(list_case_access)
+        .add(revoke_case_access)
+        .add(take_emergency_access);
+}
+
+/// Path of an access.
+#[dto(path)]
+pub struct CaseAccessPath {
+    /// Id of the access.
+    pub access_id: Uuid,
+}
+
+/// Filters of a list of accesses.
+#[dto(query, paged)]
+pub struct ListCaseAccess {
+    /// Only access to this case.
+    pub case_id: Option<Uuid>,
+    /// Only access of this person.
+    #[rule(len(1, 200))]
+    #[schema(example = "sw-104")]
+    pub person: Option<String>,
+    /// Only access that was taken in an emergency, or only access that was granted.
+    pub emergency: Option<bool>,
+    /// Whether to list exclusions instead of access.
+    #[serde(default)]
+    #[schema(default = false, example = false)]
+    pub excluded: bool,
+}
+
+/// Restriction of a case.
+#[dto(input)]
+pub struct CaseRestrictionSet {
+    /// Whether the case is hidden from everyone without access to it.
+    pub restricted: bool,
+    /// People who get access, by the `sub` claim of their tokens. Default: the social worker of the case.
+    #[rule(items(0, 100))]
+    #[schema(example = json!(["sw-104"]))]
+    pub people: Option<Vec<String>>,
+    /// Reason, recorded in the history.
+    #[rule(len(1, 2000))]
+    #[schema(example = "The child's aunt works for the council.")]
+    pub reason: String,
+}
+
+/// New access to a restricted case.
+#[dto(input)]
+pub struct CaseAccessGrant {
+    /// The person, by the `sub` claim of their tokens.
+    #[rule(len(1, 200))]
+    #[schema(example = "sw-104")]
+    pub person: String,
+    /// Reason, recorded in the history.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Takes over the case.")]
+    pub reason: String,
+    /// End of the access. Absent: open-ended.
+    #[schema(example = json!(null))]
+    pub until_at: Option<DateTime<Utc>>,
+    /// Whether to exclude the person from the case instead.
+    #[serde(default)]
+    #[schema(default = false, example = false)]
+    pub excluded: bool,
+}
+
+/// Request for access in an emergency.
+#[dto(input)]
+pub struct EmergencyAccess {
+    /// The council's reference for the case.
+    #[rule(len(1, 100))]
+    #[schema(example = "CH-20417")]
+    pub reference: String,
+    /// Reason, recorded in the history.
+    #[rule(len(1, 2000))]
+    #[schema(example = "The child is missing tonight.")]
+    pub reason: String,
+}
+
+/// Get the restriction of a case
+///
+/// Returns whether the case is restricted, and who has access to it. This gives no access to the case itself.
+#[op(get "/v1/councils/{council}/cases/{caseId}/restriction", tag = "Cases")]
+async fn get_case_restriction(
+    who: Authz<scope::AccessManage>,
+    path: Path<CasePath>,
+) -> Reply<Tagged<CaseRestriction>> {
+    let found = service::get(who.services(), &who.caller(), path.case_id.into()).await?;
+    Ok(shown(&found))
+}
+
+/// Restrict a case
+///
+/// A restricted case and all its records are hidden from everyone without access to it, whatever their role: they look like
+/// records that do not exist. Reports still count the child. With `restricted` set to false, everyone with the usual
+/// permissions can read it again.
+#[op(put "/v1/councils/{council}/cases/{caseId}/restriction", tag = "Cases")]
+async fn set_case_restriction(
+    who: Authz<scope::AccessManage>,
+    path: Path<CasePath>,
+    version: IfMatch,
+    body: Json<CaseRestrictionSet>,
+) -> Reply<Tagged<CaseRestriction>> {
+    let CaseRestrictionSet { restricted, people, reason } = body.0;
+    let (caller, id, admits) = (who.caller(), path.case_id.into(), admits(version));
+    let set = service::set(who.services(), &caller, id, admits, restricted, people, reason);
+    Ok(shown(&set.await?))
+}
+
+/// Give access to a restricted case
+///
+/// The person can then read and change the case as far as their roles allow it. Giving access to a case that is not
+/// restricted has no effect until it is.
+///
+/// With `excluded` the case is hidden from the person instead, whether it is restricted or not. No role, access or emergency
+/// overrides this, and the person cannot revoke it.
+#[op(post "/v1/councils/{council}/cases/{caseId}/access", tag = "Cases")]
+async fn grant_case_access(
+    who: Authz<scope::AccessManage>,
+    path: Path<CasePath>,
+    key: Idempotency,
+    body: Json<CaseAccessGrant>,
+) -> Reply<Created<CaseAccessView>> {
+    let caller = who.caller();
+    let CaseAccessGrant { person, reason, until_at, excluded } = body.0;
+    let new = NewAccess { person, reason, until_at, excluded };
+    let answer = answer(&caller.council);
+    let once = once(&key, &caller, answer.clone());
+    let made = service::grant(who.services(), &caller, path.case_id.into(), new, once).await?;
+    created(made, answer)
+}
+
+/// List access to restricted cases
+///
+/// Returns who had and has access to restricted cases, oldest first, also access that was taken in an emergency.
+#[op(get "/v1/councils/{council}/case-access", tag = "Cases")]
+async fn list_case_access(
+    who: Authz<scope::AccessManage>,
+    query: Query<ListCaseAccess>,
+    listing: Listing,
+) -> Reply<Page<CaseAccessView>> {
+    let after = listing.after(&query.0)?;
+    let caller = who.caller();
+    let filter = AccessFilter {
+        case_id: query.case_id.map(Into::into),
+        person: query.person.clone(),
+        emergency: query.emergency,
+        excluded: Some(query.excluded),
+        hidden: caller.scope.hidden.clone(),
+    };
+    let (found, next) = service::list(who.services(), &caller, filter, after, query.limit).await?;
+    listing.page(found.iter().map(CaseAccessView::from), next)
+}
+
+/// Take back access to a restricted case
+///
+/// The person can no longer read the case. What they read before stays in the audit trail. It also ends an exclusion.
+#[op(post "/v1/councils/{council}/case-access/{accessId}/revocation", tag = "Cases", also(409))]
+async fn revoke_case_access(
+    who: Authz<scope::AccessManage>,
+    path: Path<CaseAccessPath>,
+    version: IfMatch,
+    body: Json<Reason>,
+) -> Reply<Tagged<CaseAccessView>> {
+    let (caller, id, admits) = (who.caller(), path.access_id.into(), admits(version));
+    let access = service::revoke(who.services(), &caller, id, admits, body.0.reason).await?;
+    Ok(Tagged::new(CaseAccessView::from(&access), access.version))
+}
+
+/// Take access to a restricted case in an emergency
+///
+/// For a caller whose role covers the child, but who has no access to the restricted case. The access lasts for 24 hours. It
+/// is recorded with its reason, and `listCaseAccess` shows it to those who manage access. `caseId` in the response is the id
+/// of the case.
+///
+/// If the server has strict access, it allows only reading, and returns 409 to other systems and after a revocation.
+#[op(post "/v1/councils/{council}/emergency-access", tag = "Cases", also(404, 409))]
+async fn take_emergency_access(
+    who: Authz<scope::CasesRead>,
+    key: Idempotency,
+    body: Json<EmergencyAccess>,
+) -> Reply<Created<CaseAccessView>> {
+    let caller = who.caller();
+    let EmergencyAccess { reference, reason } = body.0;
+    let answer = answer(&caller.council);
+    let once = once(&key, &caller, answer.clone());
+    created(emergency::take(who.services(), &caller, reference, reason, once).await?, answer)
+}
+
+fn answer(
+    council: &permanence_core::CouncilCode,
+) -> impl Fn(&CaseAccess) -> Reply<Created<CaseAccessView>> + Clone + Send + Sync + 'static {
+    let council = council.clone();
+    move |access: &CaseAccess| {
+        let location = format!("/v1/councils/{council}/case-access?caseId={}", access.case_id);
+        Ok(Created::new(CaseAccessView::from(access), location, access.version))
+    }
+}

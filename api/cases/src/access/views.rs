@@ -1,0 +1,105 @@
+//! Restrictions, access and exclusions as the API returns them.
+
+use chrono::{DateTime, Utc};
+use permanence_api_macros::dto;
+use permanence_http::{Operations, Tagged};
+use permanence_service::rights::Right;
+use uuid::Uuid;
+
+use super::record::CaseAccess;
+use super::service::Restriction;
+
+/// Access of a person to a restricted case, or their exclusion from a case.
+#[dto]
+pub struct CaseAccessView {
+    /// Unique id.
+    pub id: Uuid,
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// The person, by the `sub` claim of their tokens.
+    #[rule(len(1, 500))]
+    #[schema(example = "sw-104")]
+    pub person: String,
+    /// Reason.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Takes over the case.")]
+    pub reason: String,
+    /// Whether the person took the access in an emergency.
+    pub emergency: bool,
+    /// Whether it excludes the person from the case instead of giving access.
+    pub excluded: bool,
+    /// The caller who gave it, by the `sub` claim of their token.
+    #[rule(len(1, 500))]
+    #[schema(example = "head-2")]
+    pub granted_by: String,
+    /// End of the access; null if it is open-ended.
+    pub until_at: Option<DateTime<Utc>>,
+    /// Time at which it was taken back.
+    pub revoked_at: Option<DateTime<Utc>>,
+    /// Version, to send as `If-Match` when taking the access back.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    pub etag: String,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["revokeCaseAccess"]))]
+    pub operations: Operations,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+}
+
+/// Whether a case is restricted, and who has access to it.
+#[dto]
+pub struct CaseRestriction {
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// The council's reference for the case.
+    #[rule(len(1, 100))]
+    #[schema(example = "CH-20417")]
+    pub reference: String,
+    /// Whether the case is hidden from everyone without access to it.
+    pub restricted: bool,
+    /// Current access.
+    #[rule(items(0, 1000))]
+    pub access: Vec<CaseAccessView>,
+    /// Current exclusions.
+    #[rule(items(0, 1000))]
+    pub exclusions: Vec<CaseAccessView>,
+}
+
+impl From<&CaseAccess> for CaseAccessView {
+    fn from(access: &CaseAccess) -> Self {
+        Self {
+            id: access.id.into(),
+            case_id: access.case_id.into(),
+            person: access.person.clone(),
+            reason: access.reason.clone(),
+            emergency: access.emergency,
+            excluded: access.excluded,
+            granted_by: access.granted_by.clone(),
+            until_at: access.until_at,
+            revoked_at: access.revoked_at,
+            etag: permanence_http::ETag::version(access.version).as_str().to_owned(),
+            operations: Operations::of([(
+                "revokeCaseAccess",
+                Right::AccessManage,
+                access.revoked_at.is_none(),
+            )]),
+            created_at: access.created_at,
+        }
+    }
+}
+
+pub(super) fn shown(restriction: &Restriction) -> Tagged<CaseRestriction> {
+    let case = &restriction.case;
+    let (exclusions, access) =
+        restriction.access.iter().map(CaseAccessView::from).partition(|one| one.excluded);
+    let view = CaseRestriction {
+        case_id: case.id.into(),
+        reference: case.reference.clone(),
+        restricted: case.restricted,
+        access,
+        exclusions,
+    };
+    Tagged::computed(view, case.version)
+}

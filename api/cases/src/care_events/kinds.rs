@@ -1,0 +1,265 @@
+//! Kinds of care events, and validation of their details.
+//!
+//! Kinds that also occur in the statutory return use the formats of `core` (`history.rs` builds a history from them),
+//! so an event recorded by hand has the same format as an imported one.
+
+use chrono::NaiveDate;
+use permanence_core::care::{
+    CodedValue, EndReason, EpisodeStart, LegalStatus, Placement, Provider,
+};
+use permanence_service::Fault;
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+
+use super::history;
+
+/// Kinds of care events; each has its own format for the details.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum CareEventKind {
+    /// A continuous period of care with one legal status and one placement.
+    Episode,
+    /// A statutory review that took place.
+    Review,
+    /// The decision that the child should be placed for adoption.
+    PlacedForAdoption,
+    /// An adoption.
+    Adoption,
+    /// Permanence achieved before this period of care.
+    PreviousPermanence,
+    /// A period missing from care or away without authorisation.
+    Missing,
+    /// A period with an allocated social worker.
+    SocialWorker,
+    /// A deprivation of liberty order.
+    LibertyOrder,
+    /// A period as an unaccompanied asylum-seeking child.
+    AsylumStatus,
+    /// An agreed permanence plan.
+    PermanencePlan,
+    /// A permanence planning meeting that took place.
+    PlanningMeeting,
+    /// An assessment.
+    Assessment,
+    /// A person connected to the child.
+    ConnectedPerson,
+    /// A brother or sister.
+    Sibling,
+}
+
+impl CareEventKind {
+    /// All kinds.
+    pub const ALL: &'static [Self] = &[
+        Self::Episode,
+        Self::Review,
+        Self::PlacedForAdoption,
+        Self::Adoption,
+        Self::PreviousPermanence,
+        Self::Missing,
+        Self::SocialWorker,
+        Self::LibertyOrder,
+        Self::AsylumStatus,
+        Self::PermanencePlan,
+        Self::PlanningMeeting,
+        Self::Assessment,
+        Self::ConnectedPerson,
+        Self::Sibling,
+    ];
+
+    /// The kind's code.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Episode => history::EPISODE,
+            Self::Review => history::REVIEW,
+            Self::PlacedForAdoption => history::PLACED_FOR_ADOPTION,
+            Self::Adoption => history::ADOPTION,
+            Self::PreviousPermanence => history::PREVIOUS_PERMANENCE,
+            Self::Missing => history::MISSING,
+            Self::SocialWorker => history::SOCIAL_WORKER,
+            Self::LibertyOrder => history::LIBERTY_ORDER,
+            Self::AsylumStatus => history::ASYLUM_STATUS,
+            Self::PermanencePlan => "permanence_plan",
+            Self::PlanningMeeting => "planning_meeting",
+            Self::Assessment => "assessment",
+            Self::ConnectedPerson => "connected_person",
+            Self::Sibling => "sibling",
+        }
+    }
+
+    /// The kind with this code.
+    #[must_use]
+    pub fn parse(code: &str) -> Option<Self> {
+        Self::ALL.iter().copied().find(|kind| kind.as_str() == code)
+    }
+
+    /// The members that the details may have, and those that are required.
+    #[must_use]
+    pub fn members(self) -> (&'static [&'static str], &'static [&'static str]) {
+        match self {
+            Self::Episode => (
+                &[
+                    "start",
+                    "legalStatus",
+                    "placement",
+                    "provider",
+                    "end",
+                    "placementChange",
+                    "need",
+                    "provision",
+                    "home",
+                ],
+                &["legalStatus", "placement"],
+            ),
+            Self::Review => (&["participation"], &[]),
+            Self::PlacedForAdoption => (&["reversalReason"], &[]),
+            Self::Adoption => (&["matchedOn", "byFormerFosterCarer"], &[]),
+            Self::PreviousPermanence => (&["option", "ordered"], &["option"]),
+            Self::Missing | Self::SocialWorker | Self::LibertyOrder => (&["kind"], &[]),
+            Self::AsylumStatus => (&[], &[]),
+            Self::PermanencePlan => {
+                (&["option", "contingency", "orders", "timescale"], &["option"])
+            }
+            Self::PlanningMeeting => (&["attended", "outcome"], &[]),
+            Self::Assessment => (&["assessment", "outcome", "person"], &["assessment"]),
+            Self::ConnectedPerson | Self::Sibling => {
+                (&["person", "relationship", "livesWithChild"], &["person"])
+            }
+        }
+    }
+
+    /// Whether a first day is required, and whether a last day is allowed.
+    fn days(self) -> (bool, bool) {
+        match self {
+            Self::Episode
+            | Self::PlacedForAdoption
+            | Self::Missing
+            | Self::SocialWorker
+            | Self::LibertyOrder
+            | Self::PermanencePlan => (true, true),
+            Self::Review | Self::PlanningMeeting | Self::Adoption => (true, false),
+            Self::PreviousPermanence => (false, false),
+            Self::AsylumStatus | Self::Assessment | Self::ConnectedPerson | Self::Sibling => {
+                (false, true)
+            }
+        }
+    }
+}
+
+/// Validates an event against its kind. Returns all errors, each with its position in the request body.
+#[must_use]
+pub fn faults(
+    kind: CareEventKind,
+    started_on: Option<NaiveDate>,
+    ended_on: Option<NaiveDate>,
+    details: &Map<String, Value>,
+) -> Vec<Fault> {
+    let mut faults = Vec::new();
+    let (needs_start, may_end) = kind.days();
+    if needs_start && started_on.is_none() {
+        faults.push(Fault::new(
+            "/startedOn",
+            "required",
+            "The first day is required for this kind of event.",
+        ));
+    }
+    if !may_end && ended_on.is_some() {
+        faults.push(Fault::new(
+            "/endedOn",
+            "not_of_this_kind",
+            "This kind of event has no last day.",
+        ));
+    }
+    if started_on.zip(ended_on).is_some_and(|(first, last)| last < first) {
+        faults.push(Fault::new(
+            "/endedOn",
+            "before_start",
+            "The last day is before the first day.",
+        ));
+    }
+    let (may, must) = kind.members();
+    for name in must.iter().filter(|name| !details.contains_key(**name)) {
+        faults.push(Fault::new(
+            format!("/details/{name}"),
+            "required",
+            "This member is required for this kind of event.",
+        ));
+    }
+    for (name, value) in details {
+        let pointer = format!("/details/{}", name.replace('~', "~0").replace('/', "~1"));
+        if name != "note" && name != "source" && !may.contains(&name.as_str()) {
+            faults.push(Fault::new(
+                pointer,
+                "not_of_this_kind",
+                "This member is not allowed for this kind of event.",
+            ));
+        } else if !is_of_its_set(name, value) {
+            faults.push(Fault::new(
+                pointer,
+                "unknown_code",
+                "This is not a code of the statutory return (SSDA903).",
+            ));
+        }
+    }
+    faults
+}
+
+/// Whether a value is allowed, for members that use a code set of the statutory return.
+fn is_of_its_set(name: &str, value: &Value) -> bool {
+    fn known<T: CodedValue>(code: &str) -> bool {
+        T::ALL.iter().any(|value| value.code() == code)
+    }
+    let Some(code) = value.as_str() else {
+        return true;
+    };
+    match name {
+        "start" => known::<EpisodeStart>(code),
+        "legalStatus" => known::<LegalStatus>(code),
+        "placement" => known::<Placement>(code),
+        "provider" => known::<Provider>(code),
+        "end" => known::<EndReason>(code),
+        _ => true,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn told(
+        kind: CareEventKind,
+        days: (Option<&str>, Option<&str>),
+        details: Value,
+    ) -> Vec<String> {
+        let day = |text: Option<&str>| text.and_then(|text| text.parse().ok());
+        let details = details.as_object().cloned().unwrap_or_default();
+        faults(kind, day(days.0), day(days.1), &details)
+            .into_iter()
+            .map(|fault| fault.pointer)
+            .collect()
+    }
+
+    #[test]
+    fn all_errors_are_returned_with_their_position() {
+        let wrong = told(
+            CareEventKind::Episode,
+            (Some("2025-02-01"), Some("2025-01-31")),
+            serde_json::json!({ "legalStatus": "C9", "attended": [] }),
+        );
+        assert_eq!(
+            wrong,
+            ["/endedOn", "/details/placement", "/details/legalStatus", "/details/attended"]
+        );
+        assert_eq!(
+            told(CareEventKind::Review, (None, Some("2025-01-31")), Value::Null),
+            ["/startedOn", "/endedOn"]
+        );
+    }
+
+    #[test]
+    fn a_complete_event_is_valid_and_may_last_one_day() {
+        let day = Some("2025-02-01");
+        let details = serde_json::json!({ "legalStatus": "C2", "placement": "U6", "note": "x" });
+        assert!(told(CareEventKind::Episode, (day, day), details).is_empty());
+    }
+}

@@ -1,0 +1,11 @@
+//! Care events: dated events in a child's care history.
+
+pub mod history;
+pub mod kinds;
+pub mod record;
+pub mod routes;
+pub mod service;
+pub mod store;
+mod uncorrected;
+pub mod views;
+pub(crate) mod views_details;

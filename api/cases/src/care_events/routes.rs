@@ -1,0 +1,169 @@
+//! Care events. Permissions: `cases.read` and `cases.write`, within the caller's scope.
+
+use std::sync::Arc;
+
+use chrono::NaiveDate;
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, scope};
+use permanence_http::outcome::{admits, created, once};
+use permanence_http::{
+    Created, Idempotency, IfMatch, Json, Listing, MergePatch, Page, Patch, Path, Query, Reply,
+    Routes, Tagged,
+};
+use serde_json::{Map, Value};
+use uuid::Uuid;
+
+use super::record::CareEvent;
+use super::service;
+use super::service::{CareEventChange, NewCareEvent};
+use super::views::{CareEventKind, CareEventView};
+use super::views_details::{CareEventDetails, members, merge};
+use crate::routes::CasePath;
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_care_events).add(create_care_event).add(get_care_event).add(update_care_event);
+}
+
+/// Path of a care event.
+#[dto(path)]
+pub struct CareEventPath {
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// Id of the care event.
+    pub care_event_id: Uuid,
+}
+
+/// Filters of a list of care events.
+#[dto(query, paged)]
+pub struct ListCareEvents {
+    /// Only events of this kind. Repeat the parameter for several.
+    #[rule(items(0, 14))]
+    pub kind: Vec<CareEventKind>,
+}
+
+/// A new care event.
+#[dto(input)]
+#[schema(example = json!({
+    "kind": "episode", "startedOn": "2025-09-01",
+    "details": { "start": "S", "legalStatus": "C2", "placement": "U6", "provider": "PR1", "need": "N1" }
+}))]
+pub struct CareEventCreate {
+    /// Kind of event.
+    pub kind: CareEventKind,
+    /// Date of the event, or its first day.
+    pub started_on: Option<NaiveDate>,
+    /// Last day. Absent while the event is ongoing.
+    pub ended_on: Option<NaiveDate>,
+    /// Further members, depending on the kind.
+    #[rule(nested)]
+    #[serde(default)]
+    pub details: CareEventDetails,
+    /// Source of the information. Default: `api`.
+    #[rule(len(1, 50))]
+    #[schema(example = "case system")]
+    pub source: Option<String>,
+}
+
+/// Changes to a care event.
+#[dto(input)]
+#[schema(example = json!({"withdrawnOn": "2026-03-02", "why": "Entered for the wrong child."}))]
+pub struct CareEventUpdate {
+    /// Date of the event, or its first day.
+    pub started_on: Patch<NaiveDate>,
+    /// Last day.
+    pub ended_on: Patch<NaiveDate>,
+    /// Date on which the event was found to be incorrect. A withdrawn event stays in the history but no longer counts.
+    /// Null reverses the withdrawal.
+    pub withdrawn_on: Patch<NaiveDate>,
+    /// Changes to the details: absent members keep their value, null clears a member.
+    #[schema(value_type = Option<CareEventDetails>, required = false)]
+    pub details: Option<Map<String, Value>>,
+    /// Reason for the change, recorded in the history.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Entered for the wrong child.")]
+    pub why: Option<String>,
+}
+
+/// List a case's care events
+///
+/// Returns the events in the order in which they were recorded, including withdrawn ones.
+#[op(get "/v1/councils/{council}/cases/{caseId}/care-events", tag = "Care history")]
+async fn list_care_events(
+    who: Authz<scope::CasesRead>,
+    path: Path<CasePath>,
+    query: Query<ListCareEvents>,
+    listing: Listing,
+) -> Reply<Page<CareEventView>> {
+    let after = listing.after(&query.0)?;
+    let kinds = query.kind.iter().map(|kind| kind.known()).collect::<Result<_, _>>()?;
+    let case_id = path.case_id.into();
+    let (events, next) =
+        service::list_events(who.services(), &who.caller(), case_id, kinds, after, query.limit)
+            .await?;
+    listing.page(events.iter().map(CareEventView::of).collect::<Result<Vec<_>, _>>()?, next)
+}
+
+/// Record a care event
+///
+/// The kind determines which dates and which members of `details` are required or allowed. All errors are returned
+/// together.
+#[op(post "/v1/councils/{council}/cases/{caseId}/care-events", tag = "Care history")]
+async fn create_care_event(
+    who: Authz<scope::CasesWrite>,
+    path: Path<CasePath>,
+    key: Idempotency,
+    body: Json<CareEventCreate>,
+) -> Reply<Created<CareEventView>> {
+    let caller = who.caller();
+    let council = caller.council.clone();
+    let answer = move |event: &CareEvent| {
+        let location =
+            format!("/v1/councils/{council}/cases/{}/care-events/{}", event.case_id, event.id);
+        CareEventView::of(event).map(|view| Created::new(view, location, event.version))
+    };
+    let new = NewCareEvent {
+        kind: body.kind.known()?,
+        started_on: body.started_on,
+        ended_on: body.ended_on,
+        details: members(&body.details)?,
+        source: body.source.clone(),
+    };
+    let once = once(&key, &caller, answer.clone());
+    created(
+        service::add_event(who.services(), &caller, path.case_id.into(), new, once).await?,
+        answer,
+    )
+}
+
+/// Get a care event
+///
+/// Returns the current state of the event, with its version as `ETag`.
+#[op(get "/v1/councils/{council}/cases/{caseId}/care-events/{careEventId}", tag = "Care history")]
+async fn get_care_event(
+    who: Authz<scope::CasesRead>,
+    path: Path<CareEventPath>,
+) -> Reply<Tagged<CareEventView>> {
+    let (case_id, id) = (path.case_id.into(), path.care_event_id.into());
+    let event = service::get_event(who.services(), &who.caller(), case_id, id).await?;
+    Ok(Tagged::new(CareEventView::of(&event)?, event.version))
+}
+
+/// Update a care event
+///
+/// Applies a JSON merge patch. Events cannot be deleted: to withdraw an incorrect one, set `withdrawnOn`.
+#[op(patch "/v1/councils/{council}/cases/{caseId}/care-events/{careEventId}", tag = "Care history")]
+async fn update_care_event(
+    who: Authz<scope::CasesWrite>,
+    path: Path<CareEventPath>,
+    version: IfMatch,
+    body: MergePatch<CareEventUpdate>,
+) -> Reply<Tagged<CareEventView>> {
+    let (case_id, id) = (path.case_id.into(), path.care_event_id.into());
+    let why = body.0.why.clone();
+    let change = CareEventChange { edit: Arc::new(move |event| merge(event, body.0.clone())), why };
+    let event =
+        service::update_event(who.services(), &who.caller(), case_id, id, admits(version), change)
+            .await?;
+    Ok(Tagged::new(CareEventView::of(&event)?, event.version))
+}

@@ -1,0 +1,133 @@
+//! Stores care events: dated records of several kinds.
+//!
+//! Table `care_events`; an import recognises its own records by `source_key`. Incorrect records are marked as
+//! withdrawn; nothing is deleted.
+
+use diesel::{
+    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
+};
+use permanence_core::CouncilCode;
+use permanence_store::ids::{CareEventId, CaseId};
+use permanence_store::schema::care_events;
+use permanence_store::{Conn, Document, StoreError, on, row};
+
+use super::record::CareEvent;
+
+row! {
+    CareEvent in care_events {
+        key { id }
+        fields {
+            case_id, kind, started_on, ended_on, source, source_key, withdrawn_on, version,
+            created_at, updated_at,
+        }
+        write |event| { details: Document(event.details.clone()) }
+        read { details: details.0 }
+    }
+    create_all care_event_create_in_txn;
+    update care_event_update_in_txn;
+    update_all care_event_update_all_in_txn;
+}
+
+/// Returns the event with this id if it belongs to the case.
+pub async fn care_event_get(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    case_id: CaseId,
+    id: CareEventId,
+) -> Result<Option<CareEvent>, StoreError> {
+    Ok(on!(
+        conn,
+        get_result(
+            care_events::table
+                .find((council.as_str(), id))
+                .filter(care_events::case_id.eq(case_id))
+                .select(CareEvent::as_select())
+        )
+    )
+    .optional()?)
+}
+
+/// Lists the events of a case in the order in which they were recorded.
+pub async fn care_event_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    case_id: CaseId,
+    kinds: &[String],
+    after: Option<CareEventId>,
+    limit: i64,
+) -> Result<Vec<CareEvent>, StoreError> {
+    Ok(on!(
+        conn,
+        load({
+            let mut query = care_events::table
+                .filter(care_events::council.eq(council.as_str()))
+                .filter(care_events::case_id.eq(case_id))
+                .order(care_events::id.asc())
+                .limit(limit)
+                .select(CareEvent::as_select())
+                .into_boxed::<Db>();
+            if !kinds.is_empty() {
+                query = query.filter(care_events::kind.eq_any(kinds));
+            }
+            if let Some(after) = after {
+                query = query.filter(care_events::id.gt(after));
+            }
+            query
+        })
+    )?)
+}
+
+/// Lists the events of several cases that are not withdrawn, grouped by case.
+pub async fn care_event_list_for_cases(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[CaseId],
+) -> Result<Vec<CareEvent>, StoreError> {
+    let mut events = care_event_list_with_withdrawn(conn, council, cases).await?;
+    events.retain(|event| event.withdrawn_on.is_none());
+    Ok(events)
+}
+
+/// The same, including withdrawn events.
+pub(crate) async fn care_event_list_with_withdrawn(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[CaseId],
+) -> Result<Vec<CareEvent>, StoreError> {
+    let mut events = Vec::new();
+    for chunk in cases.chunks(1_000) {
+        let rows: Vec<CareEvent> = on!(
+            conn,
+            load(
+                care_events::table
+                    .filter(care_events::council.eq(council.as_str()))
+                    .filter(care_events::case_id.eq_any(chunk))
+                    .order((care_events::case_id.asc(), care_events::id.asc()))
+                    .select(CareEvent::as_select())
+            )
+        )?;
+        events.extend(rows);
+    }
+    Ok(events)
+}
+
+/// Lists the events of several cases from one source, including withdrawn ones; imports compare their records with
+/// them.
+pub async fn care_event_list_of_source(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[CaseId],
+    source: &str,
+) -> Result<Vec<CareEvent>, StoreError> {
+    Ok(on!(
+        conn,
+        load(
+            care_events::table
+                .filter(care_events::council.eq(council.as_str()))
+                .filter(care_events::case_id.eq_any(cases))
+                .filter(care_events::source.eq(source))
+                .order((care_events::case_id.asc(), care_events::id.asc()))
+                .select(CareEvent::as_select())
+        )
+    )?)
+}

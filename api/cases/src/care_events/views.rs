@@ -1,0 +1,108 @@
+//! The care event as the API returns it.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_api_macros::dto;
+use permanence_http::Operations;
+use permanence_http::problem::Problem;
+use permanence_service::rights::Right;
+use serde_json::Value;
+use uuid::Uuid;
+
+use super::kinds;
+use super::record::CareEvent;
+use super::views_details::CareEventDetails;
+
+/// Kind of event.
+#[dto(code)]
+pub enum CareEventKind {
+    /// A continuous period of care with one legal status and one placement.
+    Episode,
+    /// A statutory review that took place.
+    Review,
+    /// The decision that the child should be placed for adoption.
+    PlacedForAdoption,
+    /// An adoption.
+    Adoption,
+    /// Permanence achieved before this period of care.
+    PreviousPermanence,
+    /// A period missing from care or away without authorisation.
+    Missing,
+    /// A period with an allocated social worker.
+    SocialWorker,
+    /// A deprivation of liberty order.
+    LibertyOrder,
+    /// A period as an unaccompanied asylum-seeking child.
+    AsylumStatus,
+    /// An agreed permanence plan.
+    PermanencePlan,
+    /// A permanence planning meeting that took place.
+    PlanningMeeting,
+    /// An assessment.
+    Assessment,
+    /// A person connected to the child.
+    ConnectedPerson,
+    /// A brother or sister.
+    Sibling,
+}
+
+/// An event in a child's care history.
+#[dto]
+pub struct CareEventView {
+    /// Unique id.
+    pub id: Uuid,
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// Kind of event.
+    pub kind: CareEventKind,
+    /// Date of the event, or its first day.
+    pub started_on: Option<NaiveDate>,
+    /// Last day.
+    pub ended_on: Option<NaiveDate>,
+    /// Further members, depending on the kind.
+    pub details: CareEventDetails,
+    /// Source of the event: `api`, the name given by the caller, or the kind of import.
+    #[rule(len(1, 50))]
+    #[schema(example = "ssda903")]
+    pub source: String,
+    /// Date on which the event was found to be incorrect; a withdrawn event no longer counts.
+    pub withdrawn_on: Option<NaiveDate>,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["updateCareEvent"]))]
+    pub operations: Operations,
+    /// Time of recording.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}
+
+impl CareEventView {
+    /// Converts an event for the response, without the position in the imported file (`source` in the details).
+    pub fn of(event: &CareEvent) -> Result<Self, Problem> {
+        let mut details = event.details.clone();
+        if let Some(members) = details.as_object_mut() {
+            members.remove("source");
+        }
+        Ok(Self {
+            id: event.id.into(),
+            case_id: event.case_id.into(),
+            kind: serde_json::from_value(Value::from(event.kind.as_str()))
+                .map_err(Problem::internal)?,
+            started_on: event.started_on,
+            ended_on: event.ended_on,
+            details: serde_json::from_value(details).map_err(Problem::internal)?,
+            source: event.source.clone(),
+            withdrawn_on: event.withdrawn_on,
+            operations: Operations::of([("updateCareEvent", Right::CasesWrite, true)]),
+            created_at: event.created_at,
+            updated_at: event.updated_at,
+        })
+    }
+}
+
+impl CareEventKind {
+    pub(crate) fn known(self) -> Result<kinds::CareEventKind, Problem> {
+        kinds::CareEventKind::parse(self.as_str())
+            .ok_or_else(|| Problem::internal("a kind of event is unknown"))
+    }
+}

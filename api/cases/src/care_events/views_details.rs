@@ -1,0 +1,238 @@
+//! The details of a care event, and the merge patch that changes them.
+
+use chrono::NaiveDate;
+use permanence_api_macros::dto;
+use permanence_http::field_errors;
+use permanence_http::problem::{Place, Problem};
+use permanence_service::{Fault, ServiceError};
+use serde_json::{Map, Value};
+use validator::Validate as _;
+
+use super::record::CareEvent;
+use super::routes::CareEventUpdate;
+
+/// A date whose day, or day and month, may be unknown.
+#[dto(both)]
+pub struct PartialDate {
+    /// Year.
+    #[rule(range(1900, 2200))]
+    #[schema(example = 2019)]
+    pub year: i32,
+    /// Month, if known.
+    #[rule(range(1, 12))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = 3)]
+    pub month: Option<u32>,
+    /// Day, if known; requires the month.
+    #[rule(range(1, 31))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = 14)]
+    pub day: Option<u32>,
+}
+
+/// Details of a care event. The kind of event determines which members are allowed; any other member is rejected.
+#[dto(both)]
+#[derive(Default)]
+pub struct CareEventDetails {
+    /// Episode: reason for the new episode, a code of the statutory return (RNE).
+    #[rule(len(1, 10))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "S")]
+    pub start: Option<String>,
+    /// Episode: legal status, a code of the statutory return (LS).
+    #[rule(len(1, 10))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "C2")]
+    pub legal_status: Option<String>,
+    /// Episode: type of placement, a code of the statutory return (PLACE).
+    #[rule(len(1, 10))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "U6")]
+    pub placement: Option<String>,
+    /// Episode: provider of the placement, a code of the statutory return (PLACE_PROVIDER).
+    #[rule(len(1, 10))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "PR1")]
+    pub provider: Option<String>,
+    /// Episode: reason why the episode ended, a code of the statutory return (REC).
+    #[rule(len(1, 10))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "X1")]
+    pub end: Option<String>,
+    /// Episode: reason for the change of placement, a code of the statutory return (REASON_PLACE_CHANGE).
+    #[rule(len(1, 10))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "CARPL")]
+    pub placement_change: Option<String>,
+    /// Episode: category of need, a code of the statutory return (CIN).
+    #[rule(len(1, 10))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "N1")]
+    pub need: Option<String>,
+    /// Episode: Ofsted's unique reference number of the provision (URN).
+    #[rule(len(1, 20))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "SC000001")]
+    pub provision: Option<String>,
+    /// Episode: short code that distinguishes the homes of one child; it does not reveal the address.
+    #[rule(len(1, 10))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "3f")]
+    pub home: Option<String>,
+    /// Review: how the child took part, a code of the statutory return.
+    #[rule(len(1, 10))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "PN1")]
+    pub participation: Option<String>,
+    /// Placed for adoption: reason for the reversal of the decision, a code of the statutory return.
+    #[rule(len(1, 10))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "RD1")]
+    pub reversal_reason: Option<String>,
+    /// Adoption: date of the match.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub matched_on: Option<NaiveDate>,
+    /// Adoption: whether the adopters were the child's foster carers before.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub by_former_foster_carer: Option<bool>,
+    /// Previous permanence or plan: permanence option, a code.
+    #[rule(len(1, 80))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "long_term_fostering")]
+    pub option: Option<String>,
+    /// Previous permanence: date of the order, as far as it is known.
+    #[rule(nested)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ordered: Option<PartialDate>,
+    /// Missing, social worker, liberty order: kind of period, a code of the source.
+    #[rule(len(1, 20))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "M")]
+    pub kind: Option<String>,
+    /// Plan: contingency options, as codes.
+    #[rule(items(0, 20))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = json!(["special_guardianship"]))]
+    pub contingency: Option<Vec<String>>,
+    /// Plan: orders sought, as codes.
+    #[rule(items(0, 20))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = json!(["care_order"]))]
+    pub orders: Option<Vec<String>>,
+    /// Plan: time by which permanence is to be achieved.
+    #[rule(len(1, 500))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "within six months")]
+    pub timescale: Option<String>,
+    /// Meeting: roles that attended, as codes.
+    #[rule(items(0, 50))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = json!(["social_worker", "team_manager"]))]
+    pub attended: Option<Vec<String>>,
+    /// Meeting or assessment: outcome.
+    #[rule(len(1, 200))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "positive")]
+    pub outcome: Option<String>,
+    /// Assessment: kind of assessment, a code.
+    #[rule(len(1, 80))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "viability")]
+    pub assessment: Option<String>,
+    /// Assessment, connected person, sibling: the council's id for the person; not a name.
+    #[rule(len(1, 200))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "P-3310")]
+    pub person: Option<String>,
+    /// Connected person, sibling: relationship to the child.
+    #[rule(len(1, 80))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "grandmother")]
+    pub relationship: Option<String>,
+    /// Connected person, sibling: whether they live with the child.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub lives_with_child: Option<bool>,
+    /// Any kind: free-text note.
+    #[rule(len(1, 2000))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Agreed by all.")]
+    pub note: Option<String>,
+}
+
+/// The details in the form in which they are stored.
+pub(crate) fn members(details: &CareEventDetails) -> Result<Map<String, Value>, Problem> {
+    match serde_json::to_value(details).map_err(Problem::internal)? {
+        Value::Object(members) => Ok(members),
+        _ => Ok(Map::new()),
+    }
+}
+
+/// Applies a merge patch to an event; the details are validated as strictly as those of a new event.
+pub(crate) fn merge(event: &mut CareEvent, patch: CareEventUpdate) -> Result<(), ServiceError> {
+    event.started_on = patch.started_on.apply(event.started_on);
+    event.ended_on = patch.ended_on.apply(event.ended_on);
+    event.withdrawn_on = patch.withdrawn_on.apply(event.withdrawn_on);
+    let (Some(changes), Value::Object(details)) = (patch.details, &mut event.details) else {
+        return Ok(());
+    };
+    for (name, value) in changes {
+        match value {
+            Value::Null => details.shift_remove(&name),
+            value => details.insert(name, value),
+        };
+    }
+    let mut told = details.clone();
+    told.remove("source");
+    let read: CareEventDetails =
+        serde_path_to_error::deserialize(Value::Object(told)).map_err(|fault| {
+            let place = fault.path().to_string().replace('.', "/");
+            ServiceError::invalid(
+                format!("/details/{place}"),
+                "wrong_type",
+                "The value has the wrong type.",
+            )
+        })?;
+    let Err(errors) = read.validate() else {
+        return Ok(());
+    };
+    let faults = field_errors(Place::Body, &errors)
+        .into_iter()
+        .map(|error| Fault::new(format!("/details{}", error.pointer), error.code, error.message));
+    Err(ServiceError::Invalid(faults.collect()))
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use serde_json::json;
+
+    use super::*;
+    use permanence_store::ids::{CareEventId, CaseId};
+
+    #[test]
+    fn a_patch_of_the_details_rejects_a_list_in_place_of_an_object() {
+        let mut event = CareEvent {
+            id: CareEventId::generate(),
+            case_id: CaseId::generate(),
+            kind: "assessment".to_owned(),
+            started_on: None,
+            ended_on: None,
+            details: json!({}),
+            source: "api".to_owned(),
+            source_key: None,
+            withdrawn_on: None,
+            version: 1,
+            created_at: chrono::DateTime::default(),
+            updated_at: chrono::DateTime::default(),
+        };
+        let patch = json!({ "details": { "ordered": [2019, 3, 14] } });
+        let patch: CareEventUpdate = serde_json::from_value(patch).unwrap();
+        let refused = merge(&mut event, patch).unwrap_err();
+        let ServiceError::Invalid(faults) = refused else {
+            unreachable!("{refused:?}");
+        };
+        let places: Vec<_> =
+            faults.iter().map(|fault| (fault.pointer.as_str(), fault.code.as_str())).collect();
+        assert_eq!(places, [("/details/ordered", "wrong_type")]);
+    }
+}

@@ -1,0 +1,141 @@
+//! Closing and reopening cases, and what a closed case refuses: new work on the child.
+//!
+//! Records of the time before the closure can still be added and corrected.
+
+use chrono::NaiveDate;
+use permanence_core::CouncilCode;
+use permanence_service::{Admits, Caller, ServiceError, Services};
+use permanence_store::Tx;
+use permanence_store::ids::CaseId;
+use serde_json::{Map, Value, json};
+
+use crate::record::{Case, CaseStatus};
+use crate::service::change;
+use crate::store::case_lock_in_txn;
+
+/// Member of a case's details with the last closure that was undone.
+const REOPENED: &str = "reopened";
+
+/// Closes a case.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Invalid`] if the date is in the future;
+/// [`ServiceError::Conflict`] if the case is already closed.
+pub async fn close(
+    services: &Services,
+    caller: &Caller,
+    id: CaseId,
+    admits: Admits,
+    closed_on: Option<NaiveDate>,
+    reason: String,
+) -> Result<Case, ServiceError> {
+    let today = services.today();
+    let closed_on = closed_on.unwrap_or(today);
+    if closed_on > today {
+        return Err(ServiceError::invalid(
+            "/closedOn",
+            "in_the_future",
+            "The date of closure must not be in the future.",
+        ));
+    }
+    let why = Some(reason.clone());
+    change(services, caller, id, admits, why, move |case| {
+        if case.status == CaseStatus::Closed {
+            return Err(ServiceError::Conflict("The case is already closed.".to_owned()));
+        }
+        case.status = CaseStatus::Closed;
+        case.closed_on = Some(closed_on);
+        case.closed_reason = Some(reason);
+        Ok(())
+    })
+    .await
+}
+
+/// Reopens a closed case. The history keeps the closure and its reason.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the case is open.
+pub async fn reopen(
+    services: &Services,
+    caller: &Caller,
+    id: CaseId,
+    admits: Admits,
+    reason: String,
+) -> Result<Case, ServiceError> {
+    let today = services.today();
+    change(services, caller, id, admits, Some(reason), move |case| {
+        if case.status == CaseStatus::Open {
+            return Err(ServiceError::Conflict("The case is already open.".to_owned()));
+        }
+        let undone = json!({ "on": today, "closedOn": case.closed_on });
+        if !case.details.is_object() {
+            case.details = Value::Object(Map::new());
+        }
+        if let Value::Object(details) = &mut case.details {
+            details.insert(REOPENED.to_owned(), undone);
+        }
+        case.status = CaseStatus::Open;
+        case.closed_on = None;
+        case.closed_reason = None;
+        Ok(())
+    })
+    .await
+}
+
+/// Whether a user reopened the case after it was closed on this day or later. The next import then does not close it again
+/// for the same reason.
+pub fn is_reopened(case: &Case, closed_on: NaiveDate) -> bool {
+    let undone = case.details.get(REOPENED).and_then(|undone| undone.get("closedOn"));
+    let undone = undone.and_then(Value::as_str).and_then(|day| day.parse::<NaiveDate>().ok());
+    undone.is_some_and(|undone| undone >= closed_on)
+}
+
+/// Rejects new work on a closed case.
+///
+/// # Errors
+/// [`ServiceError::ConflictAt`] with the code `case_closed`.
+pub fn refuse_closed(case: &Case) -> Result<(), ServiceError> {
+    if case.status == CaseStatus::Closed { Err(closed()) } else { Ok(()) }
+}
+
+/// Rejects a record of the time after the closure. A record without a date, or of the day of the closure, is accepted.
+///
+/// # Errors
+/// [`ServiceError::ConflictAt`] with the member that has the date.
+pub fn refuse_after_closure(
+    case: &Case,
+    pointer: &str,
+    day: Option<NaiveDate>,
+) -> Result<(), ServiceError> {
+    let after = day.is_some_and(|day| case.closed_on.is_none_or(|closed_on| day > closed_on));
+    if case.status == CaseStatus::Open || !after {
+        return Ok(());
+    }
+    let message = "The case was closed before this date. Reopen it first, with a reason.";
+    Err(ServiceError::conflict_at(pointer, "case_closed", message))
+}
+
+/// Rejects new work on a case that was closed in the meantime, and keeps it open until the end of the transaction.
+///
+/// # Errors
+/// As for [`refuse_closed`], or any database error.
+pub async fn refuse_closed_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    id: CaseId,
+) -> Result<(), ServiceError> {
+    match case_lock_in_txn(tx, council, id).await? {
+        Some(CaseStatus::Open) => Ok(()),
+        Some(CaseStatus::Closed) => Err(closed()),
+        None => Err(ServiceError::NotFound),
+    }
+}
+
+fn closed() -> ServiceError {
+    // The case is in the path of some requests and in the body of others, so no member is named.
+    ServiceError::conflict_at(
+        "",
+        "case_closed",
+        "The case is closed. Reopen it first, with a reason.",
+    )
+}

@@ -1,0 +1,110 @@
+//! Cases by their ids in other systems.
+
+use std::sync::Arc;
+
+use permanence_service::external::record::{ABSENT, ExternalRef, ReferredKind, with_ref};
+use permanence_service::external::service::{find, put_repeatedly};
+use permanence_service::{Admits, Caller, Creation, Idempotent, ServiceError, Services};
+use permanence_store::ids::CaseId;
+use permanence_store::{Conn, StoreError};
+
+use crate::record::Case;
+use crate::service::{CaseChanges, NewCase, create, update};
+use crate::store::{case_find_by_reference, case_is_visible};
+
+/// Reads a case by its id in another system.
+///
+/// # Errors
+/// [`ServiceError::NotFound`] if there is none, or it is outside the caller's scope.
+pub async fn get(
+    services: &Services,
+    caller: &Caller,
+    key: &ExternalRef,
+) -> Result<Case, ServiceError> {
+    let id = find(services, caller, ReferredKind::Case, key).await?;
+    let id = id.ok_or(ServiceError::NotFound)?;
+    super::service::get(services, caller, CaseId::from(*id.as_uuid())).await
+}
+
+/// Creates a case with this id in another system, or updates the one that has it. Members that are `None` keep their value.
+///
+/// A case without an id in that system gets it if it has the reference.
+///
+/// # Errors
+/// As for [`create`] and [`update`]; [`ServiceError::Stale`] if the request names a version of a case that does not exist.
+pub async fn put(
+    services: &Services,
+    caller: &Caller,
+    key: &ExternalRef,
+    admits: Option<Admits>,
+    new: NewCase,
+) -> Result<Case, ServiceError> {
+    put_repeatedly(async || put_once(services, caller, key, admits.clone(), new.clone()).await)
+        .await
+}
+
+async fn put_once(
+    services: &Services,
+    caller: &Caller,
+    key: &ExternalRef,
+    admits: Option<Admits>,
+    mut new: NewCase,
+) -> Result<Case, ServiceError> {
+    let known = find(services, caller, ReferredKind::Case, key).await?;
+    let known = match known.map(|id| CaseId::from(*id.as_uuid())) {
+        None => without_id(services, caller, key, &new.reference).await?,
+        known => known,
+    };
+    if let Some(id) = known {
+        let admits = admits.unwrap_or_else(|| Arc::new(|_| true));
+        return update(services, caller, id, admits, changes(new, key), None).await;
+    }
+    if admits.is_some_and(|admits| !admits(ABSENT)) {
+        return Err(ServiceError::Stale);
+    }
+    new.external_refs = with_ref(new.external_refs, key.clone());
+    match create(services, caller, new, Idempotent::unkeyed()).await? {
+        Creation::New(case) => Ok(case),
+        Creation::Again(_) => Err(ServiceError::StillRunning),
+    }
+}
+
+/// The case with this reference, if it may get the id.
+async fn without_id(
+    services: &Services,
+    caller: &Caller,
+    key: &ExternalRef,
+    reference: &str,
+) -> Result<Option<CaseId>, ServiceError> {
+    let read = async |conn: &mut Conn| {
+        let found = case_find_by_reference(conn, &caller.council, reference).await?;
+        let Some(case) = found else { return Ok(None) };
+        let visible = case_is_visible(conn, &caller.council, &caller.scope, &case).await?;
+        Ok::<_, StoreError>(visible.then_some(case))
+    };
+    let Some(case) = services.store.read(read).await? else { return Ok(None) };
+    // Two ids with one reference are two children, or a mistake: their records must not be mixed.
+    if case.external_refs().iter().any(|other| other.system == key.system) {
+        return Err(ServiceError::conflict_at(
+            "/reference",
+            "already_used",
+            "The case with this reference has another id in that system.",
+        ));
+    }
+    Ok(Some(case.id))
+}
+
+fn changes(new: NewCase, key: &ExternalRef) -> CaseChanges {
+    CaseChanges {
+        reference: Some(new.reference),
+        given_name: new.given_name.map(Some),
+        family_name: new.family_name.map(Some),
+        date_of_birth: new.date_of_birth.map(Some),
+        sex: new.sex.map(Some),
+        social_worker: new.social_worker.map(Some),
+        team: new.team.map(Some),
+        service: new.service.map(Some),
+        external_refs: Some(new.external_refs).filter(|refs| !refs.is_empty()),
+        external_key: Some(key.clone()),
+    }
+}

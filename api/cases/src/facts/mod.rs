@@ -1,0 +1,11 @@
+//! Facts about a case, named as in the council's dictionary.
+
+pub(crate) mod accounts;
+mod corrected;
+pub mod record;
+pub mod service;
+pub mod stated;
+pub(crate) mod stated_events;
+pub mod store;
+pub mod store_sources;
+pub mod store_stated;

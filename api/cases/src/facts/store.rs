@@ -1,0 +1,113 @@
+//! Stores facts set on cases by name, for information that the statutory return does not contain.
+//!
+//! Table `case_facts`: one row per name, with the latest value. Earlier values are in the audit log.
+
+use diesel::{
+    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
+};
+use permanence_core::{CouncilCode, FactName};
+use permanence_store::ids::CaseId;
+use permanence_store::schema::case_facts;
+use permanence_store::{Conn, Row as _, StoreError, Tx, on, row};
+
+use super::record::CaseFact;
+
+row! {
+    CaseFact in case_facts {
+        key { case_id, name }
+        fields { value, dated_on, source, note, recorded_at, version, withdrawn_on }
+    }
+}
+
+/// Returns the fact with this name if it was set, also if it was withdrawn since.
+pub async fn case_fact_get(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    case_id: CaseId,
+    name: &FactName,
+) -> Result<Option<CaseFact>, StoreError> {
+    Ok(on!(
+        conn,
+        get_result(
+            case_facts::table
+                .find((council.as_str(), case_id, name.as_str()))
+                .select(CaseFact::as_select())
+        )
+    )
+    .optional()?)
+}
+
+/// Lists the facts of a case, sorted by name.
+pub async fn case_fact_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    case_id: CaseId,
+    after: Option<&FactName>,
+    limit: i64,
+) -> Result<Vec<CaseFact>, StoreError> {
+    let after = after.map_or("", FactName::as_str);
+    Ok(on!(
+        conn,
+        load(
+            case_facts::table
+                .filter(case_facts::council.eq(council.as_str()))
+                .filter(case_facts::case_id.eq(case_id))
+                .filter(case_facts::withdrawn_on.is_null())
+                .filter(case_facts::name.gt(after))
+                .order(case_facts::name.asc())
+                .limit(limit)
+                .select(CaseFact::as_select())
+        )
+    )?)
+}
+
+/// Lists all facts of several cases, grouped by case.
+pub async fn case_fact_list_for_cases(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[CaseId],
+) -> Result<Vec<CaseFact>, StoreError> {
+    let mut facts = Vec::new();
+    for chunk in cases.chunks(1_000) {
+        let rows: Vec<CaseFact> = on!(
+            conn,
+            load(
+                case_facts::table
+                    .filter(case_facts::council.eq(council.as_str()))
+                    .filter(case_facts::case_id.eq_any(chunk))
+                    .filter(case_facts::withdrawn_on.is_null())
+                    .order((case_facts::case_id.asc(), case_facts::name.asc()))
+                    .select(CaseFact::as_select())
+            )
+        )?;
+        facts.extend(rows);
+    }
+    Ok(facts)
+}
+
+/// Stores a fact if its `version` is still the stored one (0 for a new fact). Returns it with its new version, or
+/// `None` if another request changed it first.
+///
+/// # Errors
+/// [`StoreError::MissingReference`] if the case does not exist, or any database error.
+pub async fn case_fact_put_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    fact: CaseFact,
+) -> Result<Option<CaseFact>, StoreError> {
+    let before = fact.version;
+    let said = CaseFact { version: before + 1, ..fact };
+    let count = if before == 0 {
+        let row = CaseFact::insertion(council, &said)?;
+        on!(
+            tx,
+            execute(diesel::insert_into(case_facts::table).values(row).on_conflict_do_nothing())
+        )?
+    } else {
+        let stored = case_facts::table
+            .find((council.as_str(), said.case_id, said.name.as_str()))
+            .filter(case_facts::version.eq(before));
+        on!(tx, execute(diesel::update(stored).set(CaseFact::changes(&said)?)))?
+    };
+    Ok((count == 1).then_some(said))
+}

@@ -1,0 +1,81 @@
+//! Stores facts from lists of other sources, each with the date for which the list reports them.
+//!
+//! Table `source_facts`: one row per case and list. A later extract of the list replaces the row; earlier ones are in
+//! the audit log.
+
+use diesel::{
+    BoolExpressionMethods as _, ExpressionMethods as _, QueryDsl as _, SelectableHelper as _,
+};
+use permanence_core::CouncilCode;
+use permanence_store::ids::CaseId;
+use permanence_store::schema::source_facts;
+use permanence_store::{Conn, Row as _, StoreError, Tx, on, row};
+
+use super::record::ListedFacts;
+
+row! {
+    ListedFacts in source_facts {
+        key { case_id, source, list }
+        fields { known_on, facts, file, line, version, recorded_at }
+    }
+}
+
+/// Lists the facts from all lists for several cases, grouped by case.
+pub async fn source_facts_list_for_cases(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[CaseId],
+) -> Result<Vec<ListedFacts>, StoreError> {
+    let mut lists = Vec::new();
+    for chunk in cases.chunks(1_000) {
+        let rows: Vec<ListedFacts> = on!(
+            conn,
+            load(
+                source_facts::table
+                    .filter(source_facts::council.eq(council.as_str()))
+                    .filter(source_facts::case_id.eq_any(chunk))
+                    .order((
+                        source_facts::case_id.asc(),
+                        source_facts::source.asc(),
+                        source_facts::list.asc()
+                    ))
+                    .select(ListedFacts::as_select())
+            )
+        )?;
+        lists.extend(rows);
+    }
+    Ok(lists)
+}
+
+/// Replaces the rows of the same cases and lists.
+///
+/// # Errors
+/// [`StoreError::MissingReference`] if a case does not exist, or any database error.
+pub async fn source_facts_replace_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    lists: &[ListedFacts],
+) -> Result<(), StoreError> {
+    for chunk in lists.chunks(1_000) {
+        let mut names: Vec<(&str, &str)> =
+            chunk.iter().map(|list| (list.source.as_str(), list.list.as_str())).collect();
+        names.sort_unstable();
+        names.dedup();
+        for (source, list) in names {
+            let of_list: Vec<CaseId> = chunk
+                .iter()
+                .filter(|it| (it.source.as_str(), it.list.as_str()) == (source, list))
+                .map(|it| it.case_id)
+                .collect();
+            let old = source_facts::table
+                .filter(source_facts::council.eq(council.as_str()))
+                .filter(source_facts::case_id.eq_any(&of_list))
+                .filter(source_facts::source.eq(source).and(source_facts::list.eq(list)));
+            on!(tx, execute(diesel::delete(old)))?;
+        }
+        let rows = chunk.iter().map(|list| ListedFacts::insertion(council, list));
+        let rows: Vec<_> = rows.collect::<Result<_, _>>()?;
+        on!(tx, execute(diesel::insert_into(source_facts::table).values(rows)))?;
+    }
+    Ok(())
+}

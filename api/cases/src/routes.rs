@@ -1,0 +1,290 @@
+//! Cases. Permissions: `cases.read` and `cases.write`, within the caller's scope.
+
+use actix_web::http::header::{HeaderValue, LOCATION};
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, scope};
+use permanence_http::outcome::{admits, created, once};
+use permanence_http::problem::Problem;
+use permanence_http::{
+    Created, Idempotency, IfMatch, Json, Listing, MergePatch, Page, Patch, Path, Query, Reply,
+    Routes, Tagged,
+};
+use permanence_service::external::record::ExternalRef;
+use permanence_service::{Caller, ServiceError};
+use uuid::Uuid;
+
+use crate::record::{Case, CaseStatus};
+use crate::service;
+use crate::service::{CaseChanges, CaseQuestion, NewCase};
+use crate::store::{CaseCursor, CaseFilter, CaseSort};
+use crate::views::CaseView;
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_cases).add(create_case).add(get_case).add(update_case);
+}
+
+/// Path of a case.
+#[dto(path)]
+pub struct CasePath {
+    /// Id of the case.
+    pub case_id: Uuid,
+}
+
+/// Filters and sort order of a list of cases.
+#[dto(query, paged)]
+pub struct ListCases {
+    /// Only cases with this status. Repeat the parameter for several.
+    #[rule(items(0, 2))]
+    pub status: Vec<CaseStatus>,
+    /// Only cases of this social worker. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["sw-104"]))]
+    pub social_worker: Vec<String>,
+    /// Only cases of this team. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["north"]))]
+    pub team: Vec<String>,
+    /// Only cases of this service. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["children_in_care"]))]
+    pub service: Vec<String>,
+    /// Only the case with this council reference.
+    #[rule(len(1, 100))]
+    #[schema(example = "CH-20417")]
+    pub reference: Option<String>,
+    /// Only cases changed at or after this time. A new or changed record, such as a booking, a paper or a decision, is a change of
+    /// its case.
+    pub updated_from_at: Option<DateTime<Utc>>,
+    /// Sort order; a leading minus reverses it. Default: `createdAt`.
+    #[rule(len(1, 20), pattern = "^-?(createdAt|reference|familyName|updatedAt)$")]
+    #[schema(example = "familyName")]
+    pub sort: Option<String>,
+}
+
+/// A new case.
+#[dto(input)]
+pub struct CaseCreate {
+    /// The council's reference for the case. It must be unique; imports match cases by it.
+    #[rule(len(1, 100))]
+    #[schema(example = "CH-20417")]
+    pub reference: String,
+    /// Given names.
+    #[rule(len(1, 200))]
+    #[schema(example = "Wren")]
+    pub given_name: Option<String>,
+    /// Family name.
+    #[rule(len(1, 200))]
+    #[schema(example = "Finch")]
+    pub family_name: Option<String>,
+    /// Date of birth.
+    #[schema(example = "2017-05-04")]
+    pub date_of_birth: Option<NaiveDate>,
+    /// Sex as recorded by the council.
+    #[rule(len(1, 50))]
+    #[schema(example = "female")]
+    pub sex: Option<String>,
+    /// Social worker, by the id in the `sub` claim of their tokens.
+    #[rule(len(1, 200))]
+    #[schema(example = "sw-104")]
+    pub social_worker: Option<String>,
+    /// Team, by its name in tokens.
+    #[rule(len(1, 200))]
+    #[schema(example = "north")]
+    pub team: Option<String>,
+    /// Service responsible for the case.
+    #[rule(len(1, 200))]
+    #[schema(example = "children_in_care")]
+    pub service: Option<String>,
+    /// Ids of the case in other systems.
+    #[serde(default)]
+    #[rule(items(0, 20), nested)]
+    pub external_refs: Vec<ExternalRef>,
+}
+
+/// Changes to a case.
+#[dto(input)]
+pub struct CaseUpdate {
+    /// The council's reference for the case.
+    #[rule(len(1, 100))]
+    #[serde(default, deserialize_with = "permanence_http::given")]
+    #[schema(example = "CH-20417", value_type = String, required = false)]
+    pub reference: Option<String>,
+    /// Given names.
+    #[rule(len(1, 200))]
+    #[schema(example = "Wren")]
+    pub given_name: Patch<String>,
+    /// Family name.
+    #[rule(len(1, 200))]
+    #[schema(example = "Finch")]
+    pub family_name: Patch<String>,
+    /// Date of birth.
+    #[schema(example = "2017-05-04")]
+    pub date_of_birth: Patch<NaiveDate>,
+    /// Sex as recorded by the council.
+    #[rule(len(1, 50))]
+    #[schema(example = "female")]
+    pub sex: Patch<String>,
+    /// Social worker, by the id in the `sub` claim of their tokens.
+    #[rule(len(1, 200))]
+    #[schema(example = "sw-104")]
+    pub social_worker: Patch<String>,
+    /// Team, by its name in tokens.
+    #[rule(len(1, 200))]
+    #[schema(example = "north")]
+    pub team: Patch<String>,
+    /// Service responsible for the case.
+    #[rule(len(1, 200))]
+    #[schema(example = "children_in_care")]
+    pub service: Patch<String>,
+    /// Ids of the case in other systems; the list replaces the present one.
+    #[rule(items(0, 20), nested)]
+    pub external_refs: Option<Vec<ExternalRef>>,
+    /// Reason for the change, recorded in the history; not a member of the case.
+    #[rule(len(1, 2000))]
+    #[schema(example = "The family moved.")]
+    pub why: Option<String>,
+}
+
+/// List cases
+///
+/// Returns the cases within the caller's scope: a social worker's own cases and those of their teams, the cases on a
+/// panel member's sittings, or all cases of the council. To find a child by name or date of birth use `searchCases`,
+/// which keeps personal data out of URLs.
+#[op(get "/v1/councils/{council}/cases", tag = "Cases")]
+async fn list_cases(
+    who: Authz<scope::CasesRead>,
+    query: Query<ListCases>,
+    listing: Listing,
+) -> Reply<Page<CaseView>> {
+    let (sort, descending) = order(query.sort.as_deref());
+    let question = CaseQuestion {
+        after: listing.after::<CaseCursor>(&query.0)?,
+        filter: CaseFilter {
+            status: query.status.clone(),
+            social_worker: query.social_worker.clone(),
+            team: query.team.clone(),
+            service: query.service.clone(),
+            reference: query.reference.clone(),
+            updated_from: query.updated_from_at,
+            ..CaseFilter::default()
+        },
+        sort,
+        descending,
+        limit: query.limit,
+    };
+    let (cases, next) = service::list(who.services(), &who.caller(), question).await?;
+    listing.page(cases.iter().map(CaseView::from), next)
+}
+
+/// Create a case
+///
+/// The council's reference must be unique. If another case has it, the response is 409, and `Location` has that case's
+/// address if the caller may see it. A caller limited to their own cases becomes the case's social worker, unless the
+/// request names another one; the case must then belong to one of the caller's teams.
+#[op(post "/v1/councils/{council}/cases", tag = "Cases", also(409))]
+async fn create_case(
+    who: Authz<scope::CasesWrite>,
+    key: Idempotency,
+    body: Json<CaseCreate>,
+) -> Reply<Created<CaseView>> {
+    let caller = who.caller();
+    let council = caller.council.clone();
+    let answer = move |case: &Case| {
+        let location = format!("/v1/councils/{council}/cases/{}", case.id);
+        Ok(Created::new(CaseView::from(case), location, case.version))
+    };
+    let new = NewCase::from(body.0);
+    let once = once(&key, &caller, answer.clone());
+    let made = service::create(who.services(), &caller, new, once).await;
+    created(made.map_err(|error| with_the_first(error, &caller))?, answer)
+}
+
+/// Get a case
+///
+/// Returns the current state of the case, with its version as `ETag`.
+#[op(get "/v1/councils/{council}/cases/{caseId}", tag = "Cases")]
+async fn get_case(who: Authz<scope::CasesRead>, path: Path<CasePath>) -> Reply<Tagged<CaseView>> {
+    let case = service::get(who.services(), &who.caller(), path.case_id.into()).await?;
+    Ok(CaseView::tagged(&case))
+}
+
+/// Update a case
+///
+/// Applies a JSON merge patch: absent members keep their value, null clears a member. Callers limited to their own
+/// cases cannot reassign a case if that would end their access to it.
+#[op(patch "/v1/councils/{council}/cases/{caseId}", tag = "Cases", also(409))]
+async fn update_case(
+    who: Authz<scope::CasesWrite>,
+    path: Path<CasePath>,
+    version: IfMatch,
+    body: MergePatch<CaseUpdate>,
+) -> Reply<Tagged<CaseView>> {
+    let (changes, why) = (CaseChanges::from(&body.0), body.0.why.clone());
+    let admits = admits(version);
+    let id = path.case_id.into();
+    let caller = who.caller();
+    let case = service::update(who.services(), &caller, id, admits, changes, why).await;
+    let case = case.map_err(|error| with_the_first(error, &caller))?;
+    Ok(CaseView::tagged(&case))
+}
+
+/// Converts an error; if another case has the reference, adds that case's address as `Location`.
+pub(super) fn with_the_first(error: ServiceError, caller: &Caller) -> Problem {
+    let place = match &error {
+        ServiceError::AlreadyExists(Some(id)) => {
+            HeaderValue::from_str(&format!("/v1/councils/{}/cases/{id}", caller.council)).ok()
+        }
+        _ => None,
+    };
+    let problem = Problem::from(error);
+    match place {
+        Some(place) => problem.header(LOCATION, place),
+        None => problem,
+    }
+}
+
+fn order(sort: Option<&str>) -> (CaseSort, bool) {
+    let text = sort.unwrap_or("createdAt");
+    let sort = match text.trim_start_matches('-') {
+        "reference" => CaseSort::Reference,
+        "familyName" => CaseSort::FamilyName,
+        "updatedAt" => CaseSort::Updated,
+        _ => CaseSort::Created,
+    };
+    (sort, text.starts_with('-'))
+}
+
+impl From<CaseCreate> for NewCase {
+    fn from(body: CaseCreate) -> Self {
+        Self {
+            reference: body.reference,
+            given_name: body.given_name,
+            family_name: body.family_name,
+            date_of_birth: body.date_of_birth,
+            sex: body.sex,
+            social_worker: body.social_worker,
+            team: body.team,
+            service: body.service,
+            external_refs: body.external_refs,
+        }
+    }
+}
+
+impl From<&CaseUpdate> for CaseChanges {
+    fn from(body: &CaseUpdate) -> Self {
+        Self {
+            reference: body.reference.clone(),
+            given_name: body.given_name.clone().into_change(),
+            family_name: body.family_name.clone().into_change(),
+            date_of_birth: body.date_of_birth.into_change(),
+            sex: body.sex.clone().into_change(),
+            social_worker: body.social_worker.clone().into_change(),
+            team: body.team.clone().into_change(),
+            service: body.service.clone().into_change(),
+            external_refs: body.external_refs.clone(),
+            external_key: None,
+        }
+    }
+}

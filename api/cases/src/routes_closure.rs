@@ -1,0 +1,73 @@
+//! Closing and reopening cases. Permission: `cases.write`, within the caller's scope.
+
+use chrono::NaiveDate;
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, scope};
+use permanence_http::outcome::admits;
+use permanence_http::{IfMatch, Json, Path, Reply, Routes, Tagged};
+
+use crate::closure;
+use crate::routes::CasePath;
+use crate::views::CaseView;
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(close_case).add(reopen_case);
+}
+
+/// Closure of a case.
+#[dto(input)]
+pub struct CaseClose {
+    /// Date of closure, not in the future. Default: today.
+    #[schema(example = "2026-03-02")]
+    pub closed_on: Option<NaiveDate>,
+    /// Reason for closure.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Adopted.")]
+    pub reason: String,
+}
+
+/// Reopening of a case.
+#[dto(input)]
+pub struct CaseReopen {
+    /// Reason for reopening, recorded in the history.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Returned to care.")]
+    pub reason: String,
+}
+
+/// Close a case
+///
+/// The case and its history are kept, and records of the time before the closure can still be corrected. New work on the
+/// child returns 409 with the code `case_closed`: bookings, tracker entries, exception reports, urgent decisions, and care
+/// events after the closure. The lists of overdue children leave the case out. Closing a case that is already closed
+/// returns 409; `reopenCase` opens it again.
+#[op(put "/v1/councils/{council}/cases/{caseId}/closure", tag = "Cases", also(409))]
+async fn close_case(
+    who: Authz<scope::CasesWrite>,
+    path: Path<CasePath>,
+    version: IfMatch,
+    body: Json<CaseClose>,
+) -> Reply<Tagged<CaseView>> {
+    let (closed_on, reason) = (body.closed_on, body.0.reason.clone());
+    let admits = admits(version);
+    let id = path.case_id.into();
+    let case = closure::close(who.services(), &who.caller(), id, admits, closed_on, reason).await?;
+    Ok(CaseView::tagged(&case))
+}
+
+/// Reopen a case
+///
+/// The case accepts new work again. Its history keeps the closure and the reopening, each with its reason. Reopening a case
+/// that is open returns 409.
+#[op(post "/v1/councils/{council}/cases/{caseId}/reopening", tag = "Cases", also(409))]
+async fn reopen_case(
+    who: Authz<scope::CasesWrite>,
+    path: Path<CasePath>,
+    version: IfMatch,
+    body: Json<CaseReopen>,
+) -> Reply<Tagged<CaseView>> {
+    let (id, reason) = (path.case_id.into(), body.0.reason);
+    let case = closure::reopen(who.services(), &who.caller(), id, admits(version), reason).await?;
+    Ok(CaseView::tagged(&case))
+}

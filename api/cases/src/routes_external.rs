@@ -1,0 +1,46 @@
+//! Cases by their ids in other systems. Permissions: `cases.read` and `cases.write`, within the caller's scope.
+
+use permanence_api_macros::op;
+use permanence_http::auth::{Authz, scope};
+use permanence_http::external::ExternalPath;
+use permanence_http::{Json, Path, PutCondition, Reply, Routes, Tagged};
+
+use crate::external;
+use crate::routes::{CaseCreate, with_the_first};
+use crate::service::NewCase;
+use crate::views::CaseView;
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(get_external_case).add(put_external_case);
+}
+
+/// Get a case by its id in another system
+///
+/// Returns the case that has this id in `externalRefs`.
+#[op(get "/v1/councils/{council}/external/{system}/cases/{externalId}", tag = "Cases")]
+async fn get_external_case(
+    who: Authz<scope::CasesRead>,
+    path: Path<ExternalPath>,
+) -> Reply<Tagged<CaseView>> {
+    let case = external::get(who.services(), &who.caller(), &path.key()?).await?;
+    Ok(CaseView::tagged(&case))
+}
+
+/// Create or update a case by its id in another system
+///
+/// Updates the case that has this id in `externalRefs`. Otherwise the case with this `reference` gets the id, and if there is
+/// none, it is created. Members that are absent or null keep their value, so the request can be repeated at any time. A case
+/// with the same reference and another id in that system returns 409.
+#[op(put "/v1/councils/{council}/external/{system}/cases/{externalId}", tag = "Cases", also(409))]
+async fn put_external_case(
+    who: Authz<scope::CasesWrite>,
+    path: Path<ExternalPath>,
+    version: PutCondition,
+    body: Json<CaseCreate>,
+) -> Reply<Tagged<CaseView>> {
+    let (caller, key) = (who.caller(), path.key()?);
+    let new = NewCase::from(body.0);
+    let case = external::put(who.services(), &caller, &key, version.admits(), new).await;
+    Ok(CaseView::tagged(&case.map_err(|error| with_the_first(error, &caller))?))
+}

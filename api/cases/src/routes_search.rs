@@ -1,0 +1,97 @@
+//! Search for cases. Permission: `cases.read`, within the caller's scope.
+
+use chrono::NaiveDate;
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, scope};
+use permanence_http::problem::{Problem, ProblemCode};
+use permanence_http::{Json, Listing, Page, Query, Reply, Routes};
+use sha2::{Digest as _, Sha256};
+
+use crate::record::CaseStatus;
+use crate::service;
+use crate::service::CaseQuestion;
+use crate::store::{CaseCursor, CaseFilter, CaseSort};
+use crate::views::CaseView;
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(search_cases);
+}
+
+/// Page of a search.
+#[dto(query, paged)]
+pub struct SearchPage {}
+
+/// Search criteria; a case must match all of them. Names match by prefix, in any letter case.
+#[dto(input)]
+pub struct CaseSearch {
+    /// Prefix of the family name.
+    #[rule(len(1, 200))]
+    #[schema(example = "Finch")]
+    pub family_name: Option<String>,
+    /// Prefix of the given names.
+    #[rule(len(1, 200))]
+    #[schema(example = "Wren")]
+    pub given_name: Option<String>,
+    /// Date of birth.
+    #[schema(example = "2017-05-04")]
+    pub date_of_birth: Option<NaiveDate>,
+    /// The council's reference, in full.
+    #[rule(len(1, 100))]
+    #[schema(example = "CH-20417")]
+    pub reference: Option<String>,
+    /// Only cases with this status.
+    pub status: Option<CaseStatus>,
+}
+
+/// Search for cases
+///
+/// Names and dates of birth are sent in the body, which keeps them out of URLs and logs. Results are sorted by family
+/// name. A cursor is valid only for the search that returned it.
+#[op(post "/v1/councils/{council}/cases/searches", tag = "Cases")]
+async fn search_cases(
+    who: Authz<scope::CasesRead>,
+    query: Query<SearchPage>,
+    listing: Listing,
+    body: Json<CaseSearch>,
+) -> Reply<Page<CaseView>> {
+    let search = fingerprint(&body);
+    let after = match listing.after::<(String, CaseCursor)>(&query.0)? {
+        Some((of, after)) if of == search => Some(after),
+        Some(_) => {
+            return Err(Problem::new(
+                ProblemCode::BadCursor,
+                "This cursor belongs to another search. Start again without a cursor.",
+            ));
+        }
+        None => None,
+    };
+    let question = CaseQuestion {
+        after,
+        filter: CaseFilter {
+            status: body.status.into_iter().collect(),
+            reference: body.reference.clone(),
+            family_name: body.family_name.clone(),
+            given_name: body.given_name.clone(),
+            date_of_birth: body.date_of_birth,
+            ..CaseFilter::default()
+        },
+        sort: CaseSort::FamilyName,
+        descending: false,
+        limit: query.limit,
+    };
+    let (cases, next) = service::list(who.services(), &who.caller(), question).await?;
+    listing.page(cases.iter().map(CaseView::from), next.map(|next| (search, next)))
+}
+
+/// Identifies a search without revealing the names in it.
+fn fingerprint(search: &CaseSearch) -> String {
+    let mut hash = Sha256::new();
+    let born = search.date_of_birth.map(|day| day.to_string());
+    let status = search.status.map(|status| status.as_str().to_owned());
+    for part in [&search.family_name, &search.given_name, &born, &search.reference, &status] {
+        hash.update(part.as_deref().unwrap_or("\u{0}"));
+        hash.update([0xFF]);
+    }
+    hash.finalize().iter().take(12).map(|byte| format!("{byte:02x}")).collect()
+}

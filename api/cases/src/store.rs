@@ -1,0 +1,158 @@
+//! Stores cases: one for each child that a council brings to its panels.
+//!
+//! Table `cases`; the council's reference is unique within the council. Names are stored twice: as written, and folded
+//! for searching and sorting.
+
+use diesel::sql_types::Text;
+use diesel::{
+    BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, OptionalExtension as _,
+    QueryDsl as _, SelectableHelper as _,
+};
+use permanence_core::CouncilCode;
+use permanence_store::ids::CaseId;
+use permanence_store::schema::{attendance, bookings, cases};
+use permanence_store::{CaseScope, Conn, Document, Prepared, Row as _, StoreError, Tx, on, row};
+
+use crate::record::{Case, CaseStatus};
+pub use crate::record::{CaseCursor, CaseFilter, CasePage, CaseSort};
+pub use crate::store_list::case_list;
+
+row! {
+    CaseRow(Case) in cases {
+        key { id }
+        fields {
+            reference, given_name, family_name, date_of_birth, sex, social_worker, team, service,
+            status, closed_on, closed_reason, source, version, created_at, updated_at, restricted,
+        }
+        write |case| {
+            given_name_key: folded(case.given_name.as_deref()),
+            family_name_key: folded(case.family_name.as_deref()),
+            details: Document(case.details.clone()),
+        }
+        read { details: details.0 }
+    }
+    create case_create_in_txn;
+    update case_update_in_txn;
+    create_all case_create_all_in_txn;
+    update_all case_update_all_in_txn;
+}
+
+/// Returns the case with this id if it is within the scope.
+pub async fn case_get(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+    id: CaseId,
+) -> Result<Option<Case>, StoreError> {
+    let stored = cases::table.find((council.as_str(), id));
+    let row = on!(conn, get_result(stored.select(CaseRow::as_select()))).optional()?;
+    let Some(case) = row.map(CaseRow::record) else {
+        return Ok(None);
+    };
+    Ok(case_is_visible(conn, council, scope, &case).await?.then_some(case))
+}
+
+/// Returns the cases whose references match one of the keys, ignoring leading zeros and letter case, in no particular
+/// order. Each key is an [`index_key`].
+pub async fn case_list_by_index_keys(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    keys: &[String],
+) -> Result<Vec<Case>, StoreError> {
+    // Must match the expression of the index.
+    let key = || diesel::dsl::sql::<Text>("lower(ltrim(reference, '0'))");
+    let mut found = Vec::new();
+    for chunk in keys.chunks(1_000) {
+        let rows: Vec<CaseRow> = on!(
+            conn,
+            load(
+                cases::table
+                    .filter(cases::council.eq(council.as_str()))
+                    .filter(key().eq_any(chunk))
+                    .select(CaseRow::as_select())
+            )
+        )?;
+        found.extend(CaseRow::records(rows));
+    }
+    Ok(found)
+}
+
+/// The key of a reference in the index of cases. References of different children can have the same key.
+#[must_use]
+pub fn index_key(reference: &str) -> String {
+    reference.trim_start_matches('0').to_ascii_lowercase()
+}
+
+/// Returns the case with this reference, if there is one.
+pub async fn case_find_by_reference(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    reference: &str,
+) -> Result<Option<Case>, StoreError> {
+    let row: Option<CaseRow> = on!(
+        conn,
+        get_result(
+            cases::table
+                .filter(cases::council.eq(council.as_str()))
+                .filter(cases::reference.eq(reference))
+                .select(CaseRow::as_select())
+        )
+    )
+    .optional()?;
+    Ok(row.map(CaseRow::record))
+}
+
+/// Whether a case, in the state given here, is within the scope.
+pub async fn case_is_visible(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+    case: &Case,
+) -> Result<bool, StoreError> {
+    if scope.hidden.contains(&case.id) {
+        return Ok(false);
+    }
+    let own = scope.worker.is_some() && case.social_worker == scope.worker;
+    let of_team = case.team.as_ref().is_some_and(|team| scope.teams.contains(team));
+    if scope.all || own || of_team || scope.cases.contains(&case.id) {
+        return Ok(true);
+    }
+    let Some(person) = &scope.person else {
+        return Ok(false);
+    };
+    let booked: bool = on!(
+        conn,
+        get_result(diesel::select(diesel::dsl::exists(
+            bookings::table
+                .inner_join(
+                    attendance::table.on(attendance::council
+                        .eq(bookings::council)
+                        .and(attendance::sitting_id.eq(bookings::sitting_id)))
+                )
+                .filter(bookings::council.eq(council.as_str()))
+                .filter(bookings::case_id.eq(case.id))
+                .filter(attendance::person_ref.eq(person))
+        )))
+    )?;
+    Ok(booked)
+}
+
+/// Locks a case until the end of the transaction, so that it is not closed in the meantime. Returns its status.
+///
+/// On PostgreSQL an update without changes locks the row; SQLite allows only one writer.
+pub async fn case_lock_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    id: CaseId,
+) -> Result<Option<CaseStatus>, StoreError> {
+    let row = || cases::table.find((council.as_str(), id));
+    on!(tx, execute(Prepared(diesel::update(row()).set(cases::version.eq(cases::version)))))?;
+    let status: Option<String> = on!(tx, get_result(row().select(cases::status))).optional()?;
+    let known = |text: String| CaseStatus::from_code(&text);
+    status.map(|text| known(text).ok_or(StoreError::Corrupt("a case's status"))).transpose()
+}
+
+/// A name in the form used for searching and sorting.
+pub fn folded(name: Option<&str>) -> String {
+    name.map(|name| name.trim().to_lowercase()).unwrap_or_default()
+}

@@ -1,0 +1,158 @@
+//! Lists of cases: filters, sort orders and keyset pagination.
+//!
+//! Each sort order is unique or ends in the id, so a page starts exactly after the previous one, even if cases were
+//! added in between.
+
+use diesel::{
+    BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _,
+    NullableExpressionMethods as _, QueryDsl as _, SelectableHelper as _,
+};
+use permanence_core::CouncilCode;
+use permanence_store::ids::CaseId;
+use permanence_store::keyset::{after, before};
+use permanence_store::schema::{audit_events, cases};
+use permanence_store::{CaseScope, Conn, Moment, Row as _, StoreError, on, within_scope};
+
+use crate::record::{Case, CaseCursor, CaseFilter, CasePage, CaseSort};
+use crate::store::{CaseRow, folded};
+
+/// Lists the cases within the scope.
+pub async fn case_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+    filter: &CaseFilter,
+    page: CasePage<'_>,
+) -> Result<Vec<Case>, StoreError> {
+    use cases::dsl;
+    let status: Vec<&str> = filter.status.iter().map(|status| status.as_str()).collect();
+    let rows: Vec<CaseRow> = on!(
+        conn,
+        load({
+            let mut query = dsl::cases
+                .filter(dsl::council.eq(council.as_str()))
+                .select(CaseRow::as_select())
+                .limit(page.limit)
+                .into_boxed::<Db>();
+            within_scope!(query, council, scope);
+            if !status.is_empty() {
+                query = query.filter(dsl::status.eq_any(&status));
+            }
+            if !filter.social_worker.is_empty() {
+                query = query.filter(dsl::social_worker.eq_any(&filter.social_worker));
+            }
+            if !filter.team.is_empty() {
+                query = query.filter(dsl::team.eq_any(&filter.team));
+            }
+            if !filter.service.is_empty() {
+                query = query.filter(dsl::service.eq_any(&filter.service));
+            }
+            if let Some(reference) = &filter.reference {
+                query = query.filter(dsl::reference.eq(reference));
+            }
+            if let Some(name) = &filter.family_name {
+                let (from, below) = prefix(name);
+                query = query
+                    .filter(dsl::family_name_key.ge(from))
+                    .filter(dsl::family_name_key.lt(below));
+            }
+            if let Some(name) = &filter.given_name {
+                let (from, below) = prefix(name);
+                query = query
+                    .filter(dsl::given_name_key.ge(from))
+                    .filter(dsl::given_name_key.lt(below));
+            }
+            if let Some(day) = filter.date_of_birth {
+                query = query.filter(dsl::date_of_birth.eq(day));
+            }
+            if let Some(from) = filter.updated_from {
+                // Each change of a record of a case is in the audit trail.
+                let changed = audit_events::table
+                    .filter(audit_events::council.eq(council.as_str()))
+                    .filter(audit_events::occurred_at.ge(Moment::new(from)))
+                    .filter(audit_events::case_id.is_not_null())
+                    .filter(audit_events::document.is_not_null())
+                    .select(audit_events::case_id);
+                query = query.filter(dsl::id.nullable().eq_any(changed));
+            }
+            match (page.sort, page.descending) {
+                (CaseSort::Created, false) => {
+                    if let Some(CaseCursor::Created(id)) = page.after {
+                        query = query.filter(dsl::id.gt(id));
+                    }
+                    query.order(dsl::id.asc())
+                }
+                (CaseSort::Created, true) => {
+                    if let Some(CaseCursor::Created(id)) = page.after {
+                        query = query.filter(dsl::id.lt(id));
+                    }
+                    query.order(dsl::id.desc())
+                }
+                (CaseSort::Reference, false) => {
+                    if let Some(CaseCursor::Reference(reference, _)) = page.after {
+                        query = query.filter(dsl::reference.gt(reference));
+                    }
+                    query.order(dsl::reference.asc())
+                }
+                (CaseSort::Reference, true) => {
+                    if let Some(CaseCursor::Reference(reference, _)) = page.after {
+                        query = query.filter(dsl::reference.lt(reference));
+                    }
+                    query.order(dsl::reference.desc())
+                }
+                (CaseSort::FamilyName, false) => {
+                    if let Some(CaseCursor::FamilyName(name, id)) = page.after {
+                        query = query.filter(after((dsl::family_name_key, dsl::id), (name, id)));
+                    }
+                    query.order((dsl::family_name_key.asc(), dsl::id.asc()))
+                }
+                (CaseSort::FamilyName, true) => {
+                    if let Some(CaseCursor::FamilyName(name, id)) = page.after {
+                        query = query.filter(before((dsl::family_name_key, dsl::id), (name, id)));
+                    }
+                    query.order((dsl::family_name_key.desc(), dsl::id.desc()))
+                }
+                (CaseSort::Updated, false) => {
+                    if let Some(CaseCursor::Updated(at, id)) = page.after {
+                        query =
+                            query.filter(after((dsl::updated_at, dsl::id), (Moment::new(*at), id)));
+                    }
+                    query.order((dsl::updated_at.asc(), dsl::id.asc()))
+                }
+                (CaseSort::Updated, true) => {
+                    if let Some(CaseCursor::Updated(at, id)) = page.after {
+                        query = query
+                            .filter(before((dsl::updated_at, dsl::id), (Moment::new(*at), id)));
+                    }
+                    query.order((dsl::updated_at.desc(), dsl::id.desc()))
+                }
+            }
+        })
+    )?;
+    Ok(CaseRow::records(rows))
+}
+
+/// Returns the cases with these ids, in no particular order. The caller checks that they are within the scope.
+pub async fn case_list_by_ids(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[CaseId],
+) -> Result<Vec<Case>, StoreError> {
+    let rows: Vec<CaseRow> = on!(
+        conn,
+        load(
+            cases::table
+                .filter(cases::council.eq(council.as_str()))
+                .filter(cases::id.eq_any(ids))
+                .select(CaseRow::as_select())
+        )
+    )?;
+    Ok(CaseRow::records(rows))
+}
+
+/// The range of folded names that begin with `name`; both databases use the index for it.
+fn prefix(name: &str) -> (String, String) {
+    let from = folded(Some(name));
+    let below = format!("{from}\u{10FFFF}");
+    (from, below)
+}

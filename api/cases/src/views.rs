@@ -1,0 +1,151 @@
+//! The case as the API returns it.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_api_macros::dto;
+use permanence_http::{Operations, Tagged};
+use permanence_service::external::record::ExternalRef;
+use permanence_service::rights::Right;
+use uuid::Uuid;
+
+use crate::record::{Case, CaseStatus};
+
+/// The child whom a record is about.
+#[dto]
+pub struct ChildName {
+    /// The council's reference for the case.
+    #[rule(len(1, 100))]
+    #[schema(example = "CH-20417")]
+    pub reference: String,
+    /// Given names.
+    #[rule(len(1, 200))]
+    #[schema(example = "Wren")]
+    pub given_name: Option<String>,
+    /// Family name.
+    #[rule(len(1, 200))]
+    #[schema(example = "Finch")]
+    pub family_name: Option<String>,
+}
+
+impl From<&Case> for ChildName {
+    fn from(case: &Case) -> Self {
+        Self {
+            reference: case.reference.clone(),
+            given_name: case.given_name.clone(),
+            family_name: case.family_name.clone(),
+        }
+    }
+}
+
+/// A child's case.
+#[dto]
+pub struct CaseView {
+    /// Unique id.
+    #[case]
+    pub id: Uuid,
+    /// The council's reference for the case.
+    #[rule(len(1, 100))]
+    #[schema(example = "CH-20417")]
+    pub reference: String,
+    /// Given names.
+    #[rule(len(1, 200))]
+    #[schema(example = "Wren")]
+    pub given_name: Option<String>,
+    /// Family name.
+    #[rule(len(1, 200))]
+    #[schema(example = "Finch")]
+    pub family_name: Option<String>,
+    /// Date of birth.
+    #[schema(example = "2017-05-04")]
+    pub date_of_birth: Option<NaiveDate>,
+    /// Sex as recorded by the council.
+    #[rule(len(1, 50))]
+    #[schema(example = "female")]
+    pub sex: Option<String>,
+    /// Social worker, by the id in the `sub` claim of their tokens.
+    #[rule(len(1, 200))]
+    #[schema(example = "sw-104")]
+    pub social_worker: Option<String>,
+    /// Team, by its name in tokens.
+    #[rule(len(1, 200))]
+    #[schema(example = "north")]
+    pub team: Option<String>,
+    /// Service responsible for the case.
+    #[rule(len(1, 200))]
+    #[schema(example = "children_in_care")]
+    pub service: Option<String>,
+    /// Status of the case.
+    pub status: CaseStatus,
+    /// Date of closure.
+    pub closed_on: Option<NaiveDate>,
+    /// Reason for closure.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Adopted.")]
+    pub closed_reason: Option<String>,
+    /// Where the case was first recorded: `api`, or the kind of import.
+    #[rule(len(1, 50))]
+    #[schema(example = "api")]
+    pub source: String,
+    /// Ids of the case in other systems.
+    #[rule(items(0, 20))]
+    pub external_refs: Vec<ExternalRef>,
+    /// Whether the case is hidden from everyone without access to it.
+    #[schema(example = false)]
+    pub restricted: bool,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["updateCase", "createBooking"]))]
+    pub operations: Operations,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}
+
+impl From<&Case> for CaseView {
+    fn from(case: &Case) -> Self {
+        Self {
+            id: case.id.into(),
+            reference: case.reference.clone(),
+            given_name: case.given_name.clone(),
+            family_name: case.family_name.clone(),
+            date_of_birth: case.date_of_birth,
+            sex: case.sex.clone(),
+            social_worker: case.social_worker.clone(),
+            team: case.team.clone(),
+            service: case.service.clone(),
+            status: case.status,
+            closed_on: case.closed_on,
+            closed_reason: case.closed_reason.clone(),
+            source: case.source.clone(),
+            external_refs: case.external_refs(),
+            restricted: case.restricted,
+            operations: operations(case),
+            created_at: case.created_at,
+            updated_at: case.updated_at,
+        }
+    }
+}
+
+impl CaseView {
+    /// The current state of the case, with its version.
+    pub fn tagged(case: &Case) -> Tagged<Self> {
+        Tagged::new(Self::from(case), case.version)
+    }
+}
+
+fn operations(case: &Case) -> Operations {
+    let (write, is_open) = (Right::CasesWrite, case.status == CaseStatus::Open);
+    Operations::of([
+        ("updateCase", write, true),
+        ("closeCase", write, is_open),
+        ("reopenCase", write, !is_open),
+        ("createCareEvent", write, true),
+        ("putCaseFact", write, true),
+        ("createBooking", Right::PanelBook, is_open),
+        ("submitForm", Right::FormsWrite, true),
+        ("recordTrackerEntry", Right::TrackersWrite, is_open),
+        ("createExceptionReport", Right::ExceptionsWrite, is_open),
+        ("recordUrgentDecision", Right::PanelDecide, is_open),
+        ("setCaseRestriction", Right::AccessManage, true),
+    ])
+}

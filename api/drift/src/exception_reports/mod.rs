@@ -1,0 +1,8 @@
+//! Exception reports on overdue children, with their signatures.
+
+pub mod record;
+pub mod routes;
+pub mod service;
+pub mod sign_off;
+pub mod store;
+pub mod views;

@@ -1,0 +1,113 @@
+//! The record of an exception report, with its signatures.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_api_macros::dto;
+use permanence_core::life_cycle::{ExceptionReportMove, ExceptionReportState, LifeCycle as _};
+use permanence_core::{ClauseId, Code, Finding};
+use permanence_service::judged_by::JudgedBy;
+use permanence_store::ids::{CaseId, ExceptionReportId};
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+
+/// Status of an exception report.
+#[dto(code)]
+pub enum ExceptionReportStatus {
+    /// Signatures required by the policy are missing.
+    AwaitingSignatures,
+    /// All signatures required by the policy are present.
+    SignedOff,
+    /// The policy has no rule on signatures.
+    NoSignatureRule,
+}
+
+impl ExceptionReportStatus {
+    /// The status after a move; `None` if the move is not possible.
+    #[must_use]
+    pub fn after(self, wanted: ExceptionReportMove) -> Option<Self> {
+        let state = match self {
+            Self::AwaitingSignatures => ExceptionReportState::AwaitingSignatures,
+            Self::SignedOff => ExceptionReportState::SignedOff,
+            Self::NoSignatureRule => ExceptionReportState::NoSignatureRule,
+        };
+        state.after(wanted).map(|state| match state {
+            ExceptionReportState::AwaitingSignatures => Self::AwaitingSignatures,
+            ExceptionReportState::SignedOff => Self::SignedOff,
+            ExceptionReportState::NoSignatureRule => Self::NoSignatureRule,
+        })
+    }
+}
+
+/// A report on an overdue child. The audit log stores its JSON form.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct ExceptionReport {
+    /// Unique id.
+    pub id: ExceptionReportId,
+    /// Id of the case.
+    pub case_id: CaseId,
+    /// Code of the finding.
+    pub code: Code,
+    /// Clauses of the finding.
+    pub clauses: Vec<ClauseId>,
+    /// Copy of the finding.
+    pub finding: Finding,
+    /// Date of the finding.
+    pub as_of: NaiveDate,
+    /// Reasons for the delay.
+    pub reasons: String,
+    /// Plan to resolve the delay.
+    pub plan: String,
+    /// The review date, if the delay is accepted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub accepted_until: Option<NaiveDate>,
+    /// Status.
+    pub status: ExceptionReportStatus,
+    /// Signatures, in the order in which they were added.
+    pub signatures: Vec<Signature>,
+    /// The policy's answer on the signatures.
+    pub sign_off: SignOff,
+    /// Edition and plugin that produced the finding.
+    #[serde(flatten)]
+    pub judged_by: JudgedBy,
+    /// Version, starting at 1; each change increments it.
+    pub version: i64,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}
+
+/// A signature on a report.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Signature {
+    /// Role that signed.
+    pub role: Code,
+    /// Name of the person.
+    pub name: Option<String>,
+    /// Time of the signature.
+    pub signed_at: DateTime<Utc>,
+    /// User who recorded the signature.
+    pub recorded_by: String,
+}
+
+/// The policy's answer on the signatures.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct SignOff {
+    /// Roles that still have to sign.
+    pub missing: Vec<Code>,
+    /// All results of the signature rules.
+    pub results: Map<String, Value>,
+    /// Clauses of the signature rules.
+    pub clauses: Vec<ClauseId>,
+}
+
+/// Filter for a list of reports; an empty member does not restrict the list.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct ReportFilter {
+    /// Reports on this case.
+    pub case_id: Option<CaseId>,
+    /// Matches any of these values.
+    pub status: Vec<ExceptionReportStatus>,
+}

@@ -1,0 +1,165 @@
+//! Creating and reading exception reports on overdue children.
+
+use chrono::{Months, NaiveDate};
+use permanence_cases::child::{Child, child_of, with_child};
+use permanence_cases::closure::{refuse_closed, refuse_closed_in_txn};
+use permanence_core::{Certainty, ClauseId, Code, CouncilCode};
+use permanence_service::pages::page_of_cases;
+use permanence_service::{
+    Audited, Caller, CouncilContext, Creation, Idempotent, ServiceError, Subject,
+};
+use permanence_store::ids::{CaseId, ExceptionReportId};
+use permanence_store::{Conn, Tx};
+
+use super::record::{ExceptionReport, ExceptionReportStatus, ReportFilter, SignOff};
+use super::sign_off::judge;
+use super::store::{exception_report_create_in_txn, exception_report_get, exception_report_list};
+use crate::exceptions::listing::exceptions;
+use crate::exceptions::service::{ExceptionFilter, ExceptionQuestion, ExceptionSort};
+
+/// A new exception report.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewReport {
+    /// Id of the case.
+    pub case_id: CaseId,
+    /// Code of the finding.
+    pub code: Code,
+    /// A clause of the finding, if the case has several findings with this code.
+    pub clause: Option<ClauseId>,
+    /// Reasons for the delay.
+    pub reasons: String,
+    /// Plan to resolve the delay.
+    pub plan: String,
+    /// The review date, if the delay is accepted.
+    pub accepted_until: Option<NaiveDate>,
+}
+
+/// Creates a report about a current finding.
+///
+/// # Errors
+/// [`ServiceError::NotFound`] if the case does not exist or is outside the caller's scope; [`ServiceError::Invalid`] if
+/// the case has no such finding, or the records are not sufficient to confirm it.
+pub async fn create(
+    context: &CouncilContext,
+    new: NewReport,
+    once: Idempotent<ExceptionReport>,
+) -> Result<Creation<ExceptionReport>, ServiceError> {
+    let now = context.services.now();
+    let planned = plan(context, new).await;
+    let caller = context.caller.clone();
+    let work = async move |tx: &mut Tx| {
+        once.run_in_txn(tx, now, async |tx| {
+            let report = planned?;
+            refuse_closed_in_txn(tx, &caller.council, report.case_id).await?;
+            exception_report_create_in_txn(tx, &caller.council, &report).await?;
+            caller.record(tx, now, &report, None)?;
+            Ok(report)
+        })
+        .await
+    };
+    context.services.store.write(work).await
+}
+
+async fn plan(context: &CouncilContext, new: NewReport) -> Result<ExceptionReport, ServiceError> {
+    let (now, today) = (context.services.now(), context.services.today());
+    let child = child_of(context, new.case_id).await?;
+    refuse_closed(&child.case)?;
+    let latest = today.checked_add_months(Months::new(12)).unwrap_or(today);
+    if new.accepted_until.is_some_and(|until| until <= today || until > latest) {
+        let message = "The review date must be after today, and at most a year ahead.";
+        return Err(ServiceError::invalid("/acceptedUntil", "out_of_range", message));
+    }
+    let question = ExceptionQuestion {
+        as_of: today,
+        filter: ExceptionFilter {
+            case_id: Some(new.case_id),
+            codes: vec![new.code.clone()],
+            clauses: new.clause.clone().into_iter().collect(),
+            ..ExceptionFilter::default()
+        },
+        sort: ExceptionSort::default(),
+        after: None,
+        limit: 100,
+    };
+    let (found, _) =
+        exceptions(&context.services, &context.council, &context.caller, question).await?;
+    let mut found = found.into_iter().map(|one| one.finding).peekable();
+    let message = match found.peek() {
+        None => "The case has no finding with this code today.",
+        Some(_) => {
+            "The finding cannot be confirmed yet. Record the facts that it lists as missing."
+        }
+    };
+    let finding = found
+        .find(|finding| finding.certainty != Certainty::CannotBeKnown)
+        .ok_or_else(|| ServiceError::invalid("/code", "no_such_finding", message))?;
+    let policy = context.policy(today)?;
+    let mut report = ExceptionReport {
+        id: ExceptionReportId::generate(),
+        case_id: new.case_id,
+        code: finding.code.clone(),
+        clauses: finding.clauses.clone(),
+        finding,
+        as_of: today,
+        reasons: new.reasons,
+        plan: new.plan,
+        accepted_until: new.accepted_until,
+        status: ExceptionReportStatus::AwaitingSignatures,
+        signatures: Vec::new(),
+        sign_off: SignOff::default(),
+        judged_by: context.judged_by(policy),
+        version: 1,
+        created_at: now,
+        updated_at: now,
+    };
+    judge(context, &child, &mut report).await?;
+    Ok(report)
+}
+
+/// Reads a report.
+///
+/// # Errors
+/// [`ServiceError::NotFound`] if the record does not exist or its case is outside the caller's scope.
+pub async fn get(
+    context: &CouncilContext,
+    id: ExceptionReportId,
+) -> Result<ExceptionReport, ServiceError> {
+    let (report, _) = find(context, id).await?;
+    Ok(report)
+}
+
+/// Lists reports. Also returns the cursor of the next page, if there is one.
+pub async fn list(
+    context: &CouncilContext,
+    filter: ReportFilter,
+    after: Option<ExceptionReportId>,
+    limit: u16,
+) -> Result<(Vec<ExceptionReport>, Option<ExceptionReportId>), ServiceError> {
+    let rows = async move |conn: &mut Conn, caller: &Caller, rows: i64| {
+        exception_report_list(conn, &caller.council, &caller.scope, &filter, after, rows).await
+    };
+    let key = |report: &ExceptionReport| report.id;
+    page_of_cases(context, limit, rows, key).await
+}
+
+/// Loads a report within the caller's scope, with the child.
+pub(crate) async fn find(
+    context: &CouncilContext,
+    id: ExceptionReportId,
+) -> Result<(ExceptionReport, Child), ServiceError> {
+    let get = async |conn: &mut Conn, council: &CouncilCode| {
+        exception_report_get(conn, council, id).await
+    };
+    with_child(context, get, |report| report.case_id).await
+}
+
+impl Audited for ExceptionReport {
+    fn subject(&self) -> Subject {
+        Subject {
+            kind: "exception_report",
+            id: self.id.untyped(),
+            version: self.version,
+            case_id: Some(self.case_id),
+        }
+    }
+}

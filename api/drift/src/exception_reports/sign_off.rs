@@ -1,0 +1,184 @@
+//! Signatures on exception reports. The council's policy determines who has to sign, how many signatures are required
+//! and in which order.
+
+use std::collections::BTreeSet;
+
+use chrono::{DateTime, Utc};
+use permanence_cases::child::Child;
+use permanence_core::contract::{Output, Reading, fact};
+use permanence_core::life_cycle::ExceptionReportMove;
+use permanence_core::rulebook::{Policy, Rule};
+use permanence_core::{Capability, ClauseId, Code, FactName, FactValue};
+use permanence_service::codes::known_code;
+use permanence_service::fact_sheet::{FactSheet, local, record};
+use permanence_service::{Admits, CouncilContext, ServiceError};
+use permanence_store::Tx;
+use permanence_store::ids::ExceptionReportId;
+
+use super::record::{ExceptionReport, SignOff, Signature};
+use super::service::find;
+use super::store::exception_report_update_in_txn;
+
+/// A new signature.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewSignature {
+    /// Role that signs.
+    pub role: Code,
+    /// Name of the person.
+    pub name: Option<String>,
+    /// Time of the signature. Default: now.
+    pub signed_at: Option<DateTime<Utc>>,
+}
+
+/// Adds a signature, and updates the list of missing ones.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Invalid`]; [`ServiceError::Conflict`] if the
+/// report is already signed off, or the role has signed and does not have to sign again.
+pub async fn sign(
+    context: &CouncilContext,
+    id: ExceptionReportId,
+    admits: Admits,
+    new: NewSignature,
+) -> Result<ExceptionReport, ServiceError> {
+    let (mut report, child) = find(context, id).await?;
+    if !admits(report.version) {
+        return Err(ServiceError::Stale);
+    }
+    let now = context.services.now();
+    let signed_at = new.signed_at.unwrap_or(now);
+    if signed_at > now {
+        let message = "The time of the signature must not be in the future.";
+        return Err(ServiceError::invalid("/signedAt", "in_the_future", message));
+    }
+    known_code(context.policy(report.as_of)?, "roles", "/role", &new.role)?;
+    if report.status.after(ExceptionReportMove::Sign).is_none() {
+        return Err(signed_off());
+    }
+    let signed = report.signatures.iter().any(|one| one.role == new.role);
+    if signed && !report.sign_off.missing.contains(&new.role) {
+        let message = "This role has already signed.";
+        return Err(ServiceError::Conflict(message.into()));
+    }
+    report.signatures.push(Signature {
+        role: new.role,
+        name: new.name,
+        signed_at,
+        recorded_by: context.caller.actor.id.clone(),
+    });
+    judge(context, &child, &mut report).await?;
+    report.updated_at = now;
+    let caller = context.caller.clone();
+    let work = async move |tx: &mut Tx| {
+        let report = exception_report_update_in_txn(tx, &caller.council, report)
+            .await?
+            .ok_or(ServiceError::Stale)?;
+        caller.record(tx, now, &report, None)?;
+        Ok::<_, ServiceError>(report)
+    };
+    context.services.store.write(work).await
+}
+
+/// Asks the policy which signatures are missing. The edition that applied when the report was created is used.
+pub(crate) async fn judge(
+    context: &CouncilContext,
+    child: &Child,
+    report: &mut ExceptionReport,
+) -> Result<(), ServiceError> {
+    let policy = context.policy(report.as_of)?;
+    let clauses = signing(policy, &report.signatures);
+    if clauses.is_empty() {
+        report.status = report.status.after(ExceptionReportMove::Waive).ok_or_else(signed_off)?;
+        return Ok(());
+    }
+    let known = child.facts(policy.dictionary(), report.as_of)?;
+    let own = own_facts(&report.signatures);
+    let mut sheet = FactSheet::default();
+    for (name, value) in known.iter().filter(|(name, _)| *name != fact::SIGNATURES) {
+        sheet.set(name.as_str(), Some(value.clone()));
+    }
+    for (name, value) in own {
+        sheet.set(name.as_str(), Some(value));
+    }
+    let answer = context.ask(Capability::Exceptions, report.as_of, sheet.into_facts()).await?;
+    let ours = |cited: &[ClauseId]| cited.iter().any(|id| clauses.contains(id));
+    let mut because = answer.because.clone();
+    because.retain(|_, cited| ours(cited));
+    let missing = match ours(&Output::MissingSignatures.clauses(policy, &answer)) {
+        true => Output::MissingSignatures.codes(policy, &answer),
+        false => Reading::NoRule,
+    };
+    let made = match &missing {
+        Reading::NoRule => ExceptionReportMove::Waive,
+        Reading::Known(roles) if roles.is_empty() => ExceptionReportMove::SignOff,
+        Reading::Known(_) | Reading::Unknown | Reading::Conflicting => ExceptionReportMove::Sign,
+    };
+    report.status = report.status.after(made).ok_or_else(signed_off)?;
+    let mut results = answer.results;
+    results.retain(|name, _| because.contains_key(name));
+    report.sign_off = SignOff {
+        missing: missing.known().unwrap_or_default(),
+        results,
+        clauses: clauses.into_iter().collect(),
+    };
+    Ok(())
+}
+
+fn signed_off() -> ServiceError {
+    ServiceError::Conflict("The report is already signed off.".into())
+}
+
+/// The clauses whose rules use the signatures on a report.
+fn signing(policy: &Policy, signatures: &[Signature]) -> BTreeSet<ClauseId> {
+    let names: BTreeSet<FactName> = own_facts(signatures)
+        .into_iter()
+        .filter_map(|(name, _)| policy.dictionary().by_wire_name(&name.camel()))
+        .map(|(name, _)| name.clone())
+        .collect();
+    let reads = |rule: &&Rule| {
+        let mut facts = BTreeSet::new();
+        rule.facts(&mut facts);
+        !facts.is_disjoint(&names)
+    };
+    policy
+        .rules(Capability::Exceptions)
+        .filter(reads)
+        .flat_map(|rule| rule.clauses.iter().cloned())
+        .collect()
+}
+
+/// The signatures as facts: a list, and a date and a time for each role. If a role signed more than once, its last
+/// signature counts.
+fn own_facts(signatures: &[Signature]) -> Vec<(FactName, FactValue)> {
+    let mut last: Vec<&Signature> = Vec::new();
+    for signature in signatures {
+        last.retain(|one| one.role != signature.role);
+        last.push(signature);
+    }
+    let entry = |one: &&Signature| {
+        let at = local(one.signed_at);
+        record([
+            (fact::ROLE, Some(FactValue::Code(one.role.clone()))),
+            (fact::SIGNED_ON, at.as_date().map(FactValue::Date)),
+            (fact::SIGNED_AT, Some(at)),
+            (fact::NAME, one.name.clone().map(FactValue::Text)),
+        ])
+    };
+    let mut facts = Vec::new();
+    let mut add = |name: String, value: FactValue| {
+        if let Ok(name) = FactName::new(name) {
+            facts.push((name, value));
+        }
+    };
+    let list = last.iter().map(entry).collect();
+    add(fact::SIGNATURES.to_owned(), FactValue::List(list));
+    for one in last {
+        let at = local(one.signed_at);
+        let [signed_on, signed_at] = fact::signed_by(&one.role);
+        if let Some(day) = at.as_date() {
+            add(signed_on, FactValue::Date(day));
+        }
+        add(signed_at, at);
+    }
+    facts
+}

@@ -1,0 +1,169 @@
+//! Exception reports as the API returns them.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_api_macros::dto;
+use permanence_cases::views::ChildName;
+use permanence_core::Finding;
+use permanence_core::life_cycle::ExceptionReportMove;
+use permanence_http::Operations;
+use permanence_http::values::texts;
+use permanence_panel::people::names::Names;
+use permanence_service::rights::Right;
+use serde_json::Value;
+use uuid::Uuid;
+
+use super::record::{ExceptionReport, ExceptionReportStatus, SignOff, Signature};
+
+/// An exception report on an overdue child.
+#[dto]
+pub struct ExceptionReportView {
+    /// Unique id.
+    pub id: Uuid,
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// Code of the finding.
+    #[rule(len(1, 80))]
+    #[schema(example = "permanence_plan_missing")]
+    pub code: String,
+    /// Clauses of the finding.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["ANY-EXCEPTION-01"]))]
+    pub clauses: Vec<String>,
+    /// Copy of the finding from the day of the report.
+    pub finding: Finding,
+    /// Date of the finding.
+    pub as_of: NaiveDate,
+    /// Reasons for the delay.
+    #[rule(len(1, 20000))]
+    #[schema(example = "Two assessments came late.")]
+    pub reasons: String,
+    /// Plan to resolve the delay.
+    #[rule(len(1, 20000))]
+    #[schema(example = "Both are due by the end of March; the plan goes to the panel in April.")]
+    pub plan: String,
+    /// The review date on which an accepted delay returns to the list of overdue children; null if it was not accepted.
+    pub accepted_until: Option<NaiveDate>,
+    /// Status of the report.
+    pub status: ExceptionReportStatus,
+    /// Signatures, in the order in which they were added.
+    #[rule(items(0, 100))]
+    pub signatures: Vec<SignatureView>,
+    /// The policy's answer on the signatures.
+    pub sign_off: SignOffView,
+    /// Edition of the policy that produced the finding.
+    #[rule(len(1, 80))]
+    #[schema(example = "1")]
+    pub edition: String,
+    /// Id of the council's plugin.
+    #[rule(len(1, 200))]
+    #[schema(example = "permanence-council-anytown")]
+    pub plugin: String,
+    /// SHA-256 of the plugin.
+    #[rule(len(64, 64))]
+    #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
+    pub plugin_sha256: String,
+    /// The child.
+    pub child: Option<ChildName>,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["signOffExceptionReport"]))]
+    pub operations: Operations,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}
+
+/// A signature on a report.
+#[dto]
+pub struct SignatureView {
+    /// Role that signed.
+    #[rule(len(1, 80))]
+    #[schema(example = "social_worker")]
+    pub role: String,
+    /// Name of the person.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub name: Option<String>,
+    /// Time of the signature.
+    pub signed_at: DateTime<Utc>,
+    /// User who recorded the signature, by the `sub` claim of their token.
+    #[rule(len(1, 200))]
+    #[schema(example = "sw-1")]
+    pub recorded_by: String,
+}
+
+/// The policy's answer on the signatures of a report.
+#[dto]
+pub struct SignOffView {
+    /// Roles that still have to sign.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["team_manager"]))]
+    pub missing: Vec<String>,
+    /// All results of the signature rules.
+    #[schema(value_type = Object, example = json!({"readyForPanel": false}))]
+    pub results: Value,
+    /// Clauses of the signature rules; empty if the policy has none.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["ANY-EXCEPTION-09"]))]
+    pub clauses: Vec<String>,
+}
+
+impl ExceptionReportView {
+    /// Builds the view with the name of the child.
+    pub fn new(report: &ExceptionReport, names: &Names) -> Self {
+        let child = names.case(report.case_id).map(ChildName::from);
+        Self { child, ..Self::from(report) }
+    }
+}
+
+impl From<&ExceptionReport> for ExceptionReportView {
+    fn from(report: &ExceptionReport) -> Self {
+        Self {
+            id: report.id.into(),
+            case_id: report.case_id.into(),
+            code: report.code.to_string(),
+            clauses: texts(&report.clauses),
+            finding: report.finding.clone(),
+            as_of: report.as_of,
+            reasons: report.reasons.clone(),
+            plan: report.plan.clone(),
+            accepted_until: report.accepted_until,
+            status: report.status,
+            signatures: report.signatures.iter().map(SignatureView::from).collect(),
+            sign_off: (&report.sign_off).into(),
+            edition: report.judged_by.edition.clone(),
+            plugin: report.judged_by.plugin_id.clone(),
+            plugin_sha256: report.judged_by.plugin_digest.clone(),
+            child: None,
+            operations: Operations::of([(
+                "signOffExceptionReport",
+                Right::ExceptionsWrite,
+                report.status.after(ExceptionReportMove::Sign).is_some(),
+            )]),
+            created_at: report.created_at,
+            updated_at: report.updated_at,
+        }
+    }
+}
+
+impl From<&Signature> for SignatureView {
+    fn from(signature: &Signature) -> Self {
+        Self {
+            role: signature.role.to_string(),
+            name: signature.name.clone(),
+            signed_at: signature.signed_at,
+            recorded_by: signature.recorded_by.clone(),
+        }
+    }
+}
+
+impl From<&SignOff> for SignOffView {
+    fn from(sign_off: &SignOff) -> Self {
+        Self {
+            missing: texts(&sign_off.missing),
+            results: Value::Object(sign_off.results.clone()),
+            clauses: texts(&sign_off.clauses),
+        }
+    }
+}

@@ -1,0 +1,8 @@
+//! Overdue children, and the due dates of a case.
+
+pub use permanence_service::board;
+pub(crate) mod judged;
+pub mod listing;
+pub mod routes;
+pub mod service;
+pub(crate) mod store;

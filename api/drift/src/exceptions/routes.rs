@@ -1,0 +1,325 @@
+//! Drift: overdue children, and the due dates of a case. Permission: `exceptions.read`, within the caller's scope; the
+//! summary, which identifies no child, requires only `reports.read`.
+
+use std::collections::BTreeMap;
+
+use chrono::NaiveDate;
+use permanence_api_macros::{dto, op};
+use permanence_core::evaluation::Severity;
+use permanence_core::{Answer, Certainty, Finding};
+use permanence_http::app::State;
+use permanence_http::auth::{Authz, Right, scope};
+use permanence_http::filters::Filters;
+use permanence_http::{Json, Listing, Operations, Page, Path, Query, Reply, Routes};
+use permanence_service::small_numbers::coarse;
+use uuid::Uuid;
+
+use super::service::{
+    DriftException, ExceptionCounts, ExceptionFilter, ExceptionQuestion, ExceptionSort,
+};
+use super::{listing, service};
+use crate::weekly::service::{WeeklyQuestion, weekly};
+use crate::weekly::views_summary::{OverdueSummary, number};
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_exceptions).add(get_exception_summary).add(list_checkpoints);
+}
+
+/// Path of a case.
+#[dto(path)]
+pub struct CheckpointPath {
+    /// Id of the case.
+    pub case_id: Uuid,
+}
+
+/// Filters of a list of findings.
+#[dto(query, paged)]
+pub struct ListExceptions {
+    /// Date as of which the findings are computed. Default: today.
+    pub as_of: Option<NaiveDate>,
+    /// Only findings on this case.
+    pub case_id: Option<Uuid>,
+    /// Only findings with this code. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["permanence_plan_missing"]))]
+    pub code: Vec<String>,
+    /// Only findings of this clause, from the policy edition of that date or from the law. Repeat the parameter for
+    /// several.
+    #[rule(items(0, 50))]
+    pub clause: Vec<String>,
+    /// Only findings with this certainty. Repeat the parameter for several.
+    #[rule(items(0, 3))]
+    pub certainty: Vec<Certainty>,
+    /// Only findings with this severity. Repeat the parameter for several.
+    #[rule(items(0, 3))]
+    pub severity: Vec<Severity>,
+    /// Only findings for which this role is responsible. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["social_worker"]))]
+    pub responsible_role: Vec<String>,
+    /// Only children of this social worker. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["sw-104"]))]
+    pub social_worker: Vec<String>,
+    /// Only children of this team. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["north"]))]
+    pub team: Vec<String>,
+    /// Only findings that were reported since their time limit ran out, or only those that were not.
+    pub reported: Option<bool>,
+    /// Only findings whose time limit ran out on this date or later.
+    pub ran_out_from: Option<NaiveDate>,
+    /// Only findings whose time limit ran out on this date or earlier.
+    pub ran_out_to: Option<NaiveDate>,
+    /// Sort order; a leading minus reverses it. Default: `createdAt`, the creation of the case. `ranOutOn` returns the
+    /// longest overdue first; findings without a date come last.
+    #[rule(len(1, 20), pattern = "^(createdAt|-?ranOutOn)$")]
+    #[schema(example = "ranOutOn")]
+    pub sort: Option<String>,
+}
+
+/// Date for which the result is computed.
+#[dto(query)]
+pub struct OnDay {
+    /// Date as of which the result is computed. Default: today.
+    pub as_of: Option<NaiveDate>,
+}
+
+/// A finding of drift on a case.
+#[dto]
+pub struct ExceptionView {
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// The council's reference for the case.
+    #[rule(len(1, 100))]
+    #[schema(example = "CH-20417")]
+    pub reference: String,
+    /// Given names of the child.
+    #[rule(len(1, 200))]
+    #[schema(example = "Wren")]
+    pub given_name: Option<String>,
+    /// Family name of the child.
+    #[rule(len(1, 200))]
+    #[schema(example = "Finch")]
+    pub family_name: Option<String>,
+    /// Social worker of the child.
+    #[rule(len(1, 200))]
+    #[schema(example = "sw-104")]
+    pub social_worker: Option<String>,
+    /// Team of the child.
+    #[rule(len(1, 200))]
+    #[schema(example = "north")]
+    pub team: Option<String>,
+    /// Id of the latest exception report on the finding; null if none was made since the time limit ran out, or its
+    /// review date has come.
+    pub exception_report_id: Option<Uuid>,
+    /// Edition of the policy that was applied.
+    #[rule(len(1, 40))]
+    #[schema(example = "2025")]
+    pub edition: String,
+    /// Date as of which the finding was computed.
+    pub as_of: NaiveDate,
+    /// The finding: clauses, start and end of the time limit, responsible role and certainty.
+    pub finding: Finding,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["createExceptionReport"]))]
+    pub operations: Operations,
+}
+
+/// Number of findings for each clause; identifies no child.
+#[dto]
+pub struct ExceptionSummary {
+    /// Date as of which the findings were counted.
+    pub as_of: NaiveDate,
+    /// Number of open cases that were checked.
+    #[schema(example = 545)]
+    pub cases: u32,
+    /// Number of cases with at least one finding that is certain or a lower bound.
+    #[schema(example = 31)]
+    pub cases_with_findings: u32,
+    /// Counts for each clause and code.
+    #[rule(items(0, 1000))]
+    pub by_clause: Vec<ClauseCount>,
+    /// The counts of `listOverdueChildren`, with the last day of the data.
+    pub children: OverdueSummary,
+    /// True for callers without `exceptions.read`: numbers from 1 to 4 are given as 5. If the server has strict access, it is
+    /// true for callers who read only some cases or none, and all numbers are rounded up to a multiple of 5.
+    pub rounded: bool,
+}
+
+/// Number of findings for one clause and code.
+#[dto]
+pub struct ClauseCount {
+    /// Clause.
+    #[rule(len(1, 80))]
+    #[schema(example = "ANY-EXCEPTION-01")]
+    pub clause: String,
+    /// Code of the finding.
+    #[rule(len(1, 80))]
+    #[schema(example = "permanence_plan_missing")]
+    pub code: String,
+    /// Number of certain findings.
+    #[schema(example = 12)]
+    pub certain: u32,
+    /// Number of findings whose time limit may have started earlier.
+    #[schema(example = 3)]
+    pub at_least: u32,
+    /// Number of findings that cannot be determined from the records.
+    #[schema(example = 4)]
+    pub cannot_be_known: u32,
+}
+
+impl ExceptionSummary {
+    fn round(&mut self, strict: bool) {
+        let by_clause = self.by_clause.iter_mut();
+        let counts = by_clause
+            .flat_map(|one| [&mut one.certain, &mut one.at_least, &mut one.cannot_be_known])
+            .chain([&mut self.cases, &mut self.cases_with_findings])
+            .chain(self.children.counts_mut());
+        for count in counts {
+            *count = u32::try_from(coarse(u64::from(*count), strict)).unwrap_or(u32::MAX);
+        }
+        self.rounded = true;
+    }
+}
+
+/// List drift findings
+///
+/// Returns the drift findings of the council's policy on open cases within the caller's scope. Each has the child, the
+/// clauses, the start and end of the time limit, the responsible role, its certainty, and the report on it if there is
+/// one. `listOverdueChildren` has one row for each child who needs action.
+///
+/// Findings are computed from the current records and the policy edition of the requested date; nothing is stored.
+/// With `caseId` the case may also be closed. A page can be shorter than the limit, or empty, and still have a next
+/// page.
+#[op(get "/v1/councils/{council}/exceptions", tag = "Drift", also(422, 503))]
+async fn list_exceptions(
+    who: Authz<scope::ExceptionsRead>,
+    query: Query<ListExceptions>,
+    listing: Listing,
+) -> Reply<Page<ExceptionView>> {
+    let caller = who.caller();
+    let council = who.services().council(&caller)?;
+    let as_of = query.as_of.unwrap_or_else(|| who.services().today());
+    let question = ExceptionQuestion {
+        as_of,
+        filter: filter(&query, Filters::as_of(council, as_of))?,
+        sort: match query.sort.as_deref() {
+            Some("ranOutOn") => ExceptionSort::LongestOverdue,
+            Some("-ranOutOn") => ExceptionSort::LatestOverdue,
+            _ => ExceptionSort::Created,
+        },
+        after: listing.after(&query.0)?,
+        limit: usize::from(query.limit),
+    };
+    let (found, next) = listing::exceptions(who.services(), council, &caller, question).await?;
+    listing.page(found.into_iter().map(|exception| view(exception, as_of)), next)
+}
+
+/// Count overdue children
+///
+/// Returns the number of findings of `listExceptions` by clause and certainty, and the counts of
+/// `listOverdueChildren`, without identifying a child.
+#[op(get "/v1/councils/{council}/exceptions/summary", tag = "Drift", also(422, 503))]
+async fn get_exception_summary(
+    who: Authz<scope::ReportsRead>,
+    query: Query<OnDay>,
+    state: State,
+) -> Reply<Json<ExceptionSummary>> {
+    let caller = who.caller();
+    let council = state.services.council(&caller)?;
+    let as_of = query.as_of.unwrap_or_else(|| state.services.today());
+    let counts = service::count_exceptions(&state.services, council, &caller, as_of).await?;
+    let lists = weekly(&who.context()?, WeeklyQuestion::on(as_of)).await?;
+    let mut summary = summary(counts, OverdueSummary::from(&lists), as_of);
+    if !caller.rights.has(Right::ExceptionsRead) || who.needs_rounding(&state).await {
+        summary.round(state.services.access.strict);
+    }
+    Ok(Json(summary))
+}
+
+/// List the due dates of a case
+///
+/// Returns the answers of the policy's clauses on reviews, plans, assessments and meetings as of a day: due dates with
+/// their status under `results.byClause`, and a finding for each overdue one.
+#[op(get "/v1/councils/{council}/cases/{caseId}/checkpoints", tag = "Drift", also(422, 503))]
+async fn list_checkpoints(
+    who: Authz<scope::ExceptionsRead>,
+    path: Path<CheckpointPath>,
+    query: Query<OnDay>,
+) -> Reply<Json<Answer>> {
+    let caller = who.caller();
+    let council = who.services().council(&caller)?;
+    let as_of = query.as_of.unwrap_or_else(|| who.services().today());
+    Ok(Json(
+        service::checkpoints(who.services(), council, &caller, path.case_id.into(), as_of).await?,
+    ))
+}
+
+fn filter(query: &ListExceptions, mut named: Filters<'_>) -> Reply<ExceptionFilter> {
+    let filter = ExceptionFilter {
+        case_id: query.case_id.map(Into::into),
+        social_worker: query.social_worker.clone(),
+        team: query.team.clone(),
+        reported: query.reported,
+        ran_out: (query.ran_out_from, query.ran_out_to),
+        codes: named.any_codes("code", &query.code),
+        clauses: named.clauses("clause", &query.clause),
+        certainty: query.certainty.clone(),
+        severity: query.severity.clone(),
+        responsible: named.responsible("responsibleRole", &query.responsible_role),
+    };
+    named.check()?;
+    Ok(filter)
+}
+
+pub fn view(exception: DriftException, as_of: NaiveDate) -> ExceptionView {
+    let case = exception.case;
+    ExceptionView {
+        case_id: case.id.into(),
+        reference: case.reference,
+        given_name: case.given_name,
+        family_name: case.family_name,
+        social_worker: case.social_worker,
+        team: case.team,
+        exception_report_id: exception.report_id.map(Uuid::from),
+        edition: exception.edition.to_string(),
+        as_of,
+        operations: Operations::of([(
+            "createExceptionReport",
+            Right::ExceptionsWrite,
+            exception.finding.certainty != Certainty::CannotBeKnown,
+        )]),
+        finding: exception.finding,
+    }
+}
+
+fn summary(
+    counts: ExceptionCounts,
+    children: OverdueSummary,
+    as_of: NaiveDate,
+) -> ExceptionSummary {
+    let of = |counted: &BTreeMap<Certainty, usize>, certainty| {
+        number(counted.get(&certainty).copied().unwrap_or_default())
+    };
+    ExceptionSummary {
+        as_of,
+        children,
+        rounded: false,
+        cases: number(counts.cases),
+        cases_with_findings: number(counts.cases_with_findings),
+        by_clause: counts
+            .counts
+            .iter()
+            .map(|((clause, code), counted)| ClauseCount {
+                clause: clause.to_string(),
+                code: code.to_string(),
+                certain: of(counted, Certainty::Certain),
+                at_least: of(counted, Certainty::AtLeast),
+                cannot_be_known: of(counted, Certainty::CannotBeKnown),
+            })
+            .collect(),
+    }
+}

@@ -1,0 +1,61 @@
+//! Reads the reports on overdue children.
+
+use std::collections::HashMap;
+
+use chrono::NaiveDate;
+use diesel::{ExpressionMethods as _, QueryDsl as _};
+use permanence_core::weekly::Reported;
+use permanence_core::{Code, CouncilCode};
+use permanence_store::columns::code;
+use permanence_store::ids::{CaseId, ExceptionReportId};
+use permanence_store::schema::exception_reports;
+use permanence_store::{Conn, StoreError, on};
+
+/// Records of the council on which no finding about a child depends.
+pub const APART: [&str; 5] =
+    ["attendance", "form_submission", "import", "import_undo", "panel_member"];
+
+/// An exception report, as far as lists of findings need it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ReportOn {
+    /// Id of the report.
+    pub id: ExceptionReportId,
+    /// Code of the finding.
+    pub code: Code,
+    /// Its dates.
+    pub dates: Reported,
+}
+
+/// The reports on some cases, the latest first.
+pub async fn reports_on(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[CaseId],
+) -> Result<HashMap<CaseId, Vec<ReportOn>>, StoreError> {
+    type Row = (CaseId, ExceptionReportId, String, NaiveDate, Option<NaiveDate>);
+    let mut reports: HashMap<CaseId, Vec<ReportOn>> = HashMap::new();
+    for chunk in cases.chunks(1_000) {
+        let rows: Vec<Row> = on!(
+            conn,
+            load(
+                exception_reports::table
+                    .filter(exception_reports::council.eq(council.as_str()))
+                    .filter(exception_reports::case_id.eq_any(chunk))
+                    .order(exception_reports::id.asc())
+                    .select((
+                        exception_reports::case_id,
+                        exception_reports::id,
+                        exception_reports::code,
+                        exception_reports::as_of,
+                        exception_reports::accepted_until,
+                    ))
+            )
+        )?;
+        for (case_id, id, finding, on, accepted_until) in rows.into_iter().rev() {
+            let report =
+                ReportOn { id, code: code(finding)?, dates: Reported { on, accepted_until } };
+            reports.entry(case_id).or_default().push(report);
+        }
+    }
+    Ok(reports)
+}

@@ -1,0 +1,6 @@
+//! Drift: overdue children, exception reports about them, and trackers.
+
+pub mod exception_reports;
+pub mod exceptions;
+pub mod trackers;
+pub mod weekly;

@@ -1,0 +1,290 @@
+//! Trackers: lists of children, arranged in sections. Permissions: `exceptions.read` to read them and `trackers.write`
+//! to change them, within the caller's scope.
+
+use std::sync::Arc;
+
+use chrono::NaiveDate;
+use permanence_api_macros::{dto, op};
+use permanence_cases::routes::CasePath;
+use permanence_http::auth::{Authz, scope};
+use permanence_http::filters::Filters;
+use permanence_http::outcome::{admits, created, once};
+use permanence_http::values::{optional_code, texts};
+use permanence_http::{
+    About, Created, Idempotency, IfMatch, Json, Listing, MergePatch, Page, Path, Query, Reply,
+    Routes, Tagged,
+};
+use permanence_panel::people::names::Names;
+use permanence_service::CouncilContext;
+use serde_json::{Map, Value};
+use uuid::Uuid;
+
+use super::lists::SectionCount;
+use super::record::{EntryFilter, TrackerEntry};
+use super::service::NewEntry;
+use super::views::TrackerEntryView;
+use super::{lists, service};
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(list_tracker_sections)
+        .add(list_tracker_entries)
+        .add(record_tracker_entry)
+        .add(get_tracker_entry)
+        .add(update_tracker_entry);
+}
+
+/// Path of a tracker entry.
+#[dto(path)]
+pub struct TrackerEntryPath {
+    /// Id of the entry.
+    pub entry_id: Uuid,
+}
+
+/// Filters of a list of sections.
+#[dto(query, paged)]
+pub struct ListTrackerSections {
+    /// Only sections of this tracker.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "permanence_tracker")]
+    pub tracker: Option<String>,
+    /// Count only the entries of this case.
+    pub case_id: Option<Uuid>,
+}
+
+/// Filters of a list of entries.
+#[dto(query, paged)]
+pub struct ListTrackerEntries {
+    /// Only entries on this tracker.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "permanence_tracker")]
+    pub tracker: Option<String>,
+    /// Only entries in this section. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["plan_agreed"]))]
+    pub section: Vec<String>,
+    /// Only entries for this case.
+    pub case_id: Option<Uuid>,
+    /// Whether to include children who have left the tracker.
+    pub include_left: Option<bool>,
+}
+
+/// A section of a tracker.
+#[dto]
+pub struct TrackerSectionView {
+    /// Tracker.
+    #[rule(len(1, 80))]
+    #[schema(example = "permanence_tracker")]
+    pub tracker: String,
+    /// Title of the tracker.
+    #[rule(len(1, 500))]
+    #[schema(example = "Permanence tracker")]
+    pub tracker_title: String,
+    /// Section; null if the tracker has no sections.
+    #[rule(len(1, 80))]
+    #[schema(example = "plan_agreed")]
+    pub section: Option<String>,
+    /// Title of the section.
+    #[rule(len(1, 500))]
+    #[schema(example = "Plan agreed")]
+    pub title: String,
+    /// Roles that lead the section.
+    #[rule(items(0, 20))]
+    #[schema(example = json!(["team_manager"]))]
+    pub lead: Vec<String>,
+    /// Clauses that define the section.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["ANY-TRACKER-01"]))]
+    pub clauses: Vec<String>,
+    /// Number of entries, among the cases within the caller's scope.
+    #[schema(example = 12)]
+    pub entries: i64,
+}
+
+/// A new entry on a tracker.
+#[dto(input)]
+#[schema(example = json!({
+    "section": "plan_agreed",
+    "joinedOn": "2026-03-02",
+    "addedBy": "team_manager",
+    "content": { "nextStep": "A match is sought." }
+}))]
+pub struct TrackerEntryRecord {
+    /// Tracker. Default: the council's first tracker.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = json!(null))]
+    pub tracker: Option<String>,
+    /// Section. Required if the tracker has sections.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "plan_agreed")]
+    pub section: Option<String>,
+    /// Role that leads the section for this child. Default: the section's lead, if it has exactly one.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = json!(null))]
+    pub lead: Option<String>,
+    /// Date of joining, not in the future. Default: today.
+    #[schema(example = "2026-03-02")]
+    pub joined_on: Option<NaiveDate>,
+    /// Role that adds the child.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "team_manager")]
+    pub added_by: Option<String>,
+    /// Content, in the format of the tracker's schema.
+    #[serde(default)]
+    #[schema(value_type = Object)]
+    pub content: Map<String, Value>,
+}
+
+/// Changes to an entry.
+#[dto(input)]
+#[schema(example = json!({"content": {"nextStep": "The match goes to panel."}, "why": "After the tracker meeting."}))]
+pub struct TrackerEntryUpdate {
+    /// Changes to the content: absent members keep their value, null clears a member.
+    #[schema(value_type = Option<Object>, required = false)]
+    pub content: Option<Map<String, Value>>,
+    /// Reason for the change, recorded in the history.
+    #[rule(len(1, 2000))]
+    #[schema(example = "After the tracker meeting.")]
+    pub why: Option<String>,
+}
+
+impl From<&SectionCount> for TrackerSectionView {
+    fn from(section: &SectionCount) -> Self {
+        Self {
+            tracker: section.tracker.to_string(),
+            tracker_title: section.tracker_title.clone(),
+            section: section.section.as_ref().map(ToString::to_string),
+            title: section.title.clone(),
+            lead: texts(&section.lead),
+            clauses: texts(&section.clauses),
+            entries: section.entries,
+        }
+    }
+}
+
+/// List tracker sections
+///
+/// Returns the sections of every tracker in the council's policy, with their leads and the number of children in each.
+/// With `caseId`, only that child is counted, which shows the child's current sections.
+#[op(get "/v1/councils/{council}/tracker-sections", tag = "Drift")]
+async fn list_tracker_sections(
+    who: Authz<scope::ExceptionsRead>,
+    query: Query<ListTrackerSections>,
+    listing: Listing,
+) -> Reply<About<Page<TrackerSectionView>>> {
+    let after: Option<(String, String)> = listing.after(&query.0)?;
+    let case_id = query.case_id.map(Into::into);
+    let context = who.context()?;
+    let mut named = Filters::as_of(&context.council, context.services.today());
+    let tracker = named.tracker("tracker", query.tracker.as_ref());
+    named.check()?;
+    let sections = lists::sections(&context, tracker.as_ref(), case_id).await?;
+    let mut views: Vec<TrackerSectionView> =
+        sections.iter().map(TrackerSectionView::from).collect();
+    views.sort_by_key(place);
+    let rest =
+        views.into_iter().filter(|view| after.as_ref().is_none_or(|after| place(view) > *after));
+    Ok(About::cases(case_id, listing.keyed(rest, query.limit, place)?))
+}
+
+fn place(view: &TrackerSectionView) -> (String, String) {
+    (view.tracker.clone(), view.section.clone().unwrap_or_default())
+}
+
+/// List tracker entries
+///
+/// Returns the entries of children on trackers, oldest first. Children who have left are included only with
+/// `includeLeft`.
+#[op(get "/v1/councils/{council}/tracker-entries", tag = "Drift")]
+async fn list_tracker_entries(
+    who: Authz<scope::ExceptionsRead>,
+    query: Query<ListTrackerEntries>,
+    listing: Listing,
+) -> Reply<Page<TrackerEntryView>> {
+    let after = listing.after(&query.0)?;
+    let context = who.context()?;
+    let mut named = Filters::of_records(&context.council);
+    let filter = EntryFilter {
+        tracker: named.tracker("tracker", query.tracker.as_ref()),
+        sections: named.sections("section", &query.section),
+        case_id: query.case_id.map(Into::into),
+        left: query.include_left.unwrap_or_default(),
+    };
+    named.check()?;
+    let (found, next) = lists::list(&context, filter, after, query.limit).await?;
+    let names = Names::load(&context, found.iter().map(|one| one.case_id), [], []).await?;
+    listing.page(found.iter().map(|one| TrackerEntryView::new(one, &names)), next)
+}
+
+/// Add a child to a tracker
+///
+/// The content is validated against the tracker's schema. If the council's policy forbids the entry, the response is
+/// 422 with the clause. A child can be in only one section of a tracker at a time; a second entry returns 409.
+#[op(post "/v1/councils/{council}/cases/{caseId}/tracker-entries", tag = "Drift", also(409, 503))]
+async fn record_tracker_entry(
+    who: Authz<scope::TrackersWrite>,
+    path: Path<CasePath>,
+    key: Idempotency,
+    body: Json<TrackerEntryRecord>,
+) -> Reply<Created<TrackerEntryView>> {
+    let context = who.context()?;
+    let council = context.caller.council.clone();
+    let names = Arc::new(Names::load(&context, [path.case_id.into()], [], []).await?);
+    let answer = move |entry: &TrackerEntry| {
+        let location = format!("/v1/councils/{council}/tracker-entries/{}", entry.id);
+        let view = TrackerEntryView::new(entry, &names);
+        Ok(Created::new(view, location, entry.version))
+    };
+    let body = body.0;
+    let new = NewEntry {
+        tracker: optional_code("/tracker", body.tracker.as_ref())?,
+        case_id: path.case_id.into(),
+        section: optional_code("/section", body.section.as_ref())?,
+        lead: optional_code("/lead", body.lead.as_ref())?,
+        joined_on: body.joined_on,
+        added_by: optional_code("/addedBy", body.added_by.as_ref())?,
+        content: body.content,
+    };
+    let once = once(&key, &context.caller, answer.clone());
+    created(service::record(&context, new, once).await?, answer)
+}
+
+/// Get a tracker entry
+///
+/// Returns the entry with its content, feedback and moves, and the policy's findings on each move.
+#[op(get "/v1/councils/{council}/tracker-entries/{entryId}", tag = "Drift")]
+async fn get_tracker_entry(
+    who: Authz<scope::ExceptionsRead>,
+    path: Path<TrackerEntryPath>,
+) -> Reply<Tagged<TrackerEntryView>> {
+    let context = who.context()?;
+    let entry = service::get(&context, path.entry_id.into()).await?;
+    tagged(&context, &entry).await
+}
+
+/// Update a tracker entry
+///
+/// Applies a JSON merge patch to `content`. The result must match the tracker's schema in the current policy. To move
+/// the child, use `transferTrackerEntry`.
+#[op(patch "/v1/councils/{council}/tracker-entries/{entryId}", tag = "Drift", also(409))]
+async fn update_tracker_entry(
+    who: Authz<scope::TrackersWrite>,
+    path: Path<TrackerEntryPath>,
+    version: IfMatch,
+    body: MergePatch<TrackerEntryUpdate>,
+) -> Reply<Tagged<TrackerEntryView>> {
+    let (context, id) = (who.context()?, path.entry_id.into());
+    let content = body.0.content.unwrap_or_default();
+    let entry = service::update(&context, id, admits(version), content, body.0.why).await?;
+    tagged(&context, &entry).await
+}
+
+/// Builds the response for an entry, with its version.
+pub(crate) async fn tagged(
+    context: &CouncilContext,
+    entry: &TrackerEntry,
+) -> Reply<Tagged<TrackerEntryView>> {
+    let names = Names::load(context, [entry.case_id], [], []).await?;
+    Ok(Tagged::new(TrackerEntryView::new(entry, &names), entry.version))
+}

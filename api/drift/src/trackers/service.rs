@@ -1,0 +1,302 @@
+//! Tracker entries: adding children to trackers, updating the content, and recording feedback.
+
+use chrono::NaiveDate;
+use permanence_cases::child::{Child, child_of, with_child};
+use permanence_cases::closure::{refuse_closed, refuse_closed_in_txn};
+use permanence_core::contract::fact;
+use permanence_core::rulebook::{Policy, Tracker};
+use permanence_core::{Code, CouncilCode};
+use permanence_host::plugins::What;
+use permanence_service::ask::refuse_blocked;
+use permanence_service::codes::known_code;
+use permanence_service::fact_sheet::FactSheet;
+use permanence_service::merge_patch::merged;
+use permanence_service::schema_check::fits;
+use permanence_service::{
+    Admits, Audited, CouncilContext, Creation, Idempotent, ServiceError, Subject,
+};
+use permanence_store::ids::{CaseId, TrackerEntryId};
+use permanence_store::{Conn, Tx};
+use serde_json::{Map, Value};
+
+use super::record::{Feedback, TrackerEntry};
+use super::store::{tracker_entry_create_in_txn, tracker_entry_get, tracker_entry_update_in_txn};
+
+/// Maximum number of feedback records stored with an entry.
+const MAX_FEEDBACK: usize = 500;
+
+/// A new entry on a tracker.
+#[derive(Debug, Clone, PartialEq)]
+pub struct NewEntry {
+    /// Tracker. Default: the council's first tracker.
+    pub tracker: Option<Code>,
+    /// Id of the case.
+    pub case_id: CaseId,
+    /// Section.
+    pub section: Option<Code>,
+    /// Role that leads the section for this child. Default: the section's lead, if it has exactly one.
+    pub lead: Option<Code>,
+    /// Date of joining. Default: today.
+    pub joined_on: Option<NaiveDate>,
+    /// Role that adds the child.
+    pub added_by: Option<Code>,
+    /// Content, in the format of the tracker's schema.
+    pub content: Map<String, Value>,
+}
+
+/// Adds a child to a tracker.
+///
+/// # Errors
+/// [`ServiceError::NotFound`] if the case does not exist or is outside the caller's scope; [`ServiceError::Refused`]
+/// with the clause; [`ServiceError::Invalid`] with a pointer to each invalid value; [`ServiceError::AlreadyExists`] if
+/// the child is already on this tracker.
+pub async fn record(
+    context: &CouncilContext,
+    new: NewEntry,
+    once: Idempotent<TrackerEntry>,
+) -> Result<Creation<TrackerEntry>, ServiceError> {
+    let now = context.services.now();
+    let planned = plan(context, new).await;
+    let caller = context.caller.clone();
+    let work = async move |tx: &mut Tx| {
+        once.run_in_txn(tx, now, async |tx| {
+            let entry = planned?;
+            refuse_closed_in_txn(tx, &caller.council, entry.case_id).await?;
+            tracker_entry_create_in_txn(tx, &caller.council, &entry).await?;
+            caller.record(tx, now, &entry, None)?;
+            Ok(entry)
+        })
+        .await
+    };
+    context.services.store.write(work).await
+}
+
+async fn plan(context: &CouncilContext, new: NewEntry) -> Result<TrackerEntry, ServiceError> {
+    let (now, today) = (context.services.now(), context.services.today());
+    let child = child_of(context, new.case_id).await?;
+    refuse_closed(&child.case)?;
+    let joined_on = new.joined_on.unwrap_or(today);
+    if joined_on > today {
+        return Err(future("/joinedOn"));
+    }
+    let policy = context.policy(joined_on)?;
+    let tracker = tracker_of(policy, new.tracker.as_ref()).ok_or_else(|| {
+        let message = "The council's policy has no tracker with this code.";
+        ServiceError::invalid("/tracker", "unknown_code", message)
+    })?;
+    let lead = placed(tracker, "/section", new.section.as_ref(), new.lead)?;
+    let roles = [("/lead", lead.as_ref()), ("/addedBy", new.added_by.as_ref())];
+    for (pointer, role) in roles {
+        if let Some(role) = role {
+            known_code(policy, "roles", pointer, role)?;
+        }
+    }
+    fits(context, policy, What::Tracker, &tracker.code, &new.content)?;
+    let mut sheet = child_facts(&child, &new.content, policy, joined_on)?;
+    sheet
+        .text(fact::SECTION, new.section.as_ref().map(Code::as_str))
+        .code(fact::ADDED_BY, new.added_by.as_ref());
+    let tracking = permanence_core::Capability::Tracking;
+    let answer = context.ask(tracking, joined_on, sheet.into_facts()).await?;
+    refuse_blocked([&answer], "/section")?;
+    Ok(TrackerEntry {
+        id: TrackerEntryId::generate(),
+        tracker: tracker.code.clone(),
+        section: new.section,
+        lead,
+        case_id: new.case_id,
+        joined_on,
+        added_by: new.added_by,
+        left_on: None,
+        content: new.content,
+        feedback: Vec::new(),
+        moves: Vec::new(),
+        judged_by: context.judged_by(policy),
+        version: 1,
+        created_at: now,
+        updated_at: now,
+    })
+}
+
+/// Reads an entry.
+///
+/// # Errors
+/// [`ServiceError::NotFound`] if the record does not exist or its case is outside the caller's scope.
+pub async fn get(
+    context: &CouncilContext,
+    id: TrackerEntryId,
+) -> Result<TrackerEntry, ServiceError> {
+    let (entry, _) = find(context, id).await?;
+    Ok(entry)
+}
+
+/// Updates the content of an entry.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Invalid`]; [`ServiceError::Conflict`] if the
+/// current policy no longer has the tracker.
+pub async fn update(
+    context: &CouncilContext,
+    id: TrackerEntryId,
+    admits: Admits,
+    content: Map<String, Value>,
+    why: Option<String>,
+) -> Result<TrackerEntry, ServiceError> {
+    let (before, _) = find(context, id).await?;
+    if !admits(before.version) {
+        return Err(ServiceError::Stale);
+    }
+    let policy = context.policy(context.services.today())?;
+    let tracker = tracker_of(policy, Some(&before.tracker)).ok_or_else(gone)?;
+    let mut after = before.clone();
+    after.content = merged(after.content, content);
+    if after == before {
+        return Ok(before);
+    }
+    fits(context, policy, What::Tracker, &tracker.code, &after.content)?;
+    after.judged_by = context.judged_by(policy);
+    keep(context, after, why).await
+}
+
+/// Records feedback on a child in a section.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Invalid`]; [`ServiceError::Conflict`] if the
+/// entry has reached the maximum number of feedback records.
+pub async fn feed_back(
+    context: &CouncilContext,
+    id: TrackerEntryId,
+    admits: Admits,
+    feedback: Feedback,
+) -> Result<TrackerEntry, ServiceError> {
+    let (mut entry, _) = find(context, id).await?;
+    if !admits(entry.version) {
+        return Err(ServiceError::Stale);
+    }
+    let today = context.services.today();
+    if feedback.given_on > today {
+        return Err(future("/givenOn"));
+    }
+    let policy = context.policy(feedback.given_on)?;
+    known_code(policy, "roles", "/givenBy", &feedback.given_by)?;
+    if entry.feedback.len() >= MAX_FEEDBACK {
+        let message = "The entry has reached the maximum number of feedback records.";
+        return Err(ServiceError::Conflict(message.into()));
+    }
+    entry.feedback.push(feedback);
+    entry.feedback.sort_by_key(|one| one.given_on);
+    keep(context, entry, None).await
+}
+
+/// Stores a changed entry with its audit event.
+pub(crate) async fn keep(
+    context: &CouncilContext,
+    entry: TrackerEntry,
+    why: Option<String>,
+) -> Result<TrackerEntry, ServiceError> {
+    let (now, caller) = (context.services.now(), context.caller.clone());
+    let work = async move |tx: &mut Tx| {
+        let entry = TrackerEntry { updated_at: now, ..entry };
+        let entry = tracker_entry_update_in_txn(tx, &caller.council, entry)
+            .await?
+            .ok_or(ServiceError::Stale)?;
+        caller.record(tx, now, &entry, why)?;
+        Ok::<_, ServiceError>(entry)
+    };
+    context.services.store.write(work).await
+}
+
+/// Loads an entry within the caller's scope, with the child.
+pub(crate) async fn find(
+    context: &CouncilContext,
+    id: TrackerEntryId,
+) -> Result<(TrackerEntry, Child), ServiceError> {
+    let get =
+        async |conn: &mut Conn, council: &CouncilCode| tracker_entry_get(conn, council, id).await;
+    with_child(context, get, |entry| entry.case_id).await
+}
+
+pub(crate) fn tracker_of<'a>(policy: &'a Policy, code: Option<&Code>) -> Option<&'a Tracker> {
+    let mut trackers = policy.rulebook.trackers.iter();
+    match code {
+        Some(code) => trackers.find(|tracker| tracker.code == *code),
+        None => trackers.next(),
+    }
+}
+
+/// The lead for a child in a section: the role given, otherwise the section's lead if it has exactly one.
+pub(crate) fn placed(
+    tracker: &Tracker,
+    pointer: &str,
+    section: Option<&Code>,
+    lead: Option<Code>,
+) -> Result<Option<Code>, ServiceError> {
+    let Some(section) = section else {
+        if tracker.sections.is_empty() {
+            return Ok(lead);
+        }
+        let message = "A section is required for this tracker.";
+        return Err(ServiceError::invalid(pointer, "missing_member", message));
+    };
+    let known = tracker.section(section).ok_or_else(|| {
+        let message = "The tracker has no section with this code.";
+        ServiceError::invalid(pointer, "unknown_code", message)
+    })?;
+    Ok(lead.or_else(|| match known.lead.as_slice() {
+        [only] => Some(only.clone()),
+        _ => None,
+    }))
+}
+
+/// The facts about a child, overridden by the content of the tracker entry. Facts that each request states itself are
+/// left out.
+///
+/// # Errors
+/// Any error of [`Child::facts`].
+pub(crate) fn child_facts(
+    child: &Child,
+    content: &Map<String, Value>,
+    policy: &Policy,
+    as_of: NaiveDate,
+) -> Result<FactSheet, ServiceError> {
+    const SAID_HERE: [&str; 9] = [
+        fact::SECTION,
+        fact::FROM,
+        fact::TO,
+        fact::TO_SECTION,
+        fact::OUTCOME,
+        fact::ADDED_BY,
+        fact::TRACKER_MEETING,
+        fact::TRACKER_MEETING_ID,
+        fact::LAST_FEEDBACK_ON,
+    ];
+    let mut known = FactSheet::from(child.facts(policy.dictionary(), as_of)?);
+    known.read(content, policy.dictionary());
+    let mut sheet = FactSheet::default();
+    for (name, value) in known.into_facts().iter() {
+        if !SAID_HERE.contains(&name.as_str()) {
+            sheet.set(name.as_str(), Some(value.clone()));
+        }
+    }
+    Ok(sheet)
+}
+
+pub(crate) fn gone() -> ServiceError {
+    ServiceError::Conflict("The council's current policy no longer has this tracker.".into())
+}
+
+pub(crate) fn future(pointer: &str) -> ServiceError {
+    let message = "The date must not be in the future.";
+    ServiceError::invalid(pointer, "in_the_future", message)
+}
+
+impl Audited for TrackerEntry {
+    fn subject(&self) -> Subject {
+        Subject {
+            kind: "tracker_entry",
+            id: self.id.untyped(),
+            version: self.version,
+            case_id: Some(self.case_id),
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! Stores tracker entries: section, date of joining, content, feedback and moves.
+//!
+//! Table `tracker_entries`. A child is in one section of a tracker at a time; entries of children who have left are
+//! kept.
+
+use diesel::{
+    BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, OptionalExtension as _,
+    QueryDsl as _, SelectableHelper as _,
+};
+use permanence_core::{Code, CouncilCode};
+use permanence_service::judged_by::JudgedBy;
+use permanence_store::ids::{CaseId, TrackerEntryId};
+use permanence_store::schema::tracker_entries;
+use permanence_store::{CaseScope, Conn, StoreError, on, page_by_id, row, within_scope};
+
+use super::record::{EntryFilter, TrackerEntry};
+
+row! {
+    TrackerEntry in tracker_entries {
+        key { id }
+        fields {
+            tracker, section, lead, case_id, joined_on, added_by, left_on, content, feedback, moves,
+            version, created_at, updated_at,
+        }
+        write |entry| {
+            edition: entry.judged_by.edition.clone(),
+            plugin_id: entry.judged_by.plugin_id.clone(),
+            plugin_version: entry.judged_by.plugin_version.clone(),
+            plugin_digest: entry.judged_by.plugin_digest.clone(),
+        }
+        read { judged_by: JudgedBy { edition, plugin_id, plugin_version, plugin_digest } }
+    }
+    create tracker_entry_create_in_txn;
+    get tracker_entry_get(TrackerEntryId);
+    update tracker_entry_update_in_txn;
+}
+
+/// Lists entries for cases within the scope, oldest first.
+pub async fn tracker_entry_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+    filter: &EntryFilter,
+    after: Option<TrackerEntryId>,
+    limit: i64,
+) -> Result<Vec<TrackerEntry>, StoreError> {
+    use tracker_entries::dsl;
+    let sections: Vec<&str> = filter.sections.iter().map(Code::as_str).collect();
+    Ok(on!(
+        conn,
+        load({
+            let mut query = page_by_id!(tracker_entries, TrackerEntry, council, after, limit);
+            within_scope!(query, council, scope, case: dsl::case_id);
+            if let Some(tracker) = &filter.tracker {
+                query = query.filter(dsl::tracker.eq(tracker.as_str()));
+            }
+            if !sections.is_empty() {
+                query = query.filter(dsl::section.eq_any(&sections));
+            }
+            if let Some(case_id) = filter.case_id {
+                query = query.filter(dsl::case_id.eq(case_id));
+            }
+            if !filter.left {
+                query = query.filter(dsl::left_on.is_null());
+            }
+            query
+        })
+    )?)
+}
+
+/// Counts the entries in each section of each tracker, among the cases within the scope.
+pub async fn tracker_entry_counts(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+    case_id: Option<CaseId>,
+) -> Result<Vec<(String, Option<String>, i64)>, StoreError> {
+    use tracker_entries::dsl;
+    Ok(on!(
+        conn,
+        load({
+            let mut query = dsl::tracker_entries
+                .group_by((dsl::tracker, dsl::section))
+                .select((dsl::tracker, dsl::section, diesel::dsl::count_star()))
+                .filter(dsl::council.eq(council.as_str()))
+                .filter(dsl::left_on.is_null())
+                .into_boxed::<Db>();
+            within_scope!(query, council, scope, case: dsl::case_id);
+            if let Some(case_id) = case_id {
+                query = query.filter(dsl::case_id.eq(case_id));
+            }
+            query
+        })
+    )?)
+}

@@ -1,0 +1,189 @@
+//! Tracker entries as the API returns them.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_api_macros::dto;
+use permanence_cases::views::ChildName;
+use permanence_core::Finding;
+use permanence_http::Operations;
+use permanence_panel::people::names::Names;
+use permanence_service::rights::Right;
+use serde_json::Value;
+use uuid::Uuid;
+
+use super::record::{Feedback, Move, TrackerEntry};
+
+/// A child's entry on a tracker.
+#[dto]
+pub struct TrackerEntryView {
+    /// Unique id.
+    pub id: Uuid,
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// Tracker.
+    #[rule(len(1, 80))]
+    #[schema(example = "permanence_tracker")]
+    pub tracker: String,
+    /// Section; null if the tracker has no sections.
+    #[rule(len(1, 80))]
+    #[schema(example = "plan_agreed")]
+    pub section: Option<String>,
+    /// Role that leads the section for this child.
+    #[rule(len(1, 80))]
+    #[schema(example = "team_manager")]
+    pub lead: Option<String>,
+    /// Date on which the child joined the section.
+    pub joined_on: NaiveDate,
+    /// Role that added the child.
+    #[rule(len(1, 80))]
+    #[schema(example = "team_manager")]
+    pub added_by: Option<String>,
+    /// Date on which the child left the tracker; null while the child is on it.
+    pub left_on: Option<NaiveDate>,
+    /// Content, in the format of the tracker's schema.
+    #[schema(value_type = Object, example = json!({"nextStep": "A match is sought."}))]
+    pub content: Value,
+    /// Feedback, in date order.
+    #[rule(items(0, 500))]
+    pub feedback: Vec<TrackerFeedbackView>,
+    /// Moves, oldest first.
+    #[rule(items(0, 500))]
+    pub moves: Vec<TrackerMoveView>,
+    /// Edition of the policy that last checked the entry.
+    #[rule(len(1, 80))]
+    #[schema(example = "1")]
+    pub edition: String,
+    /// Id of the council's plugin.
+    #[rule(len(1, 200))]
+    #[schema(example = "permanence-council-anytown")]
+    pub plugin: String,
+    /// SHA-256 of the plugin.
+    #[rule(len(64, 64))]
+    #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
+    pub plugin_sha256: String,
+    /// The child.
+    pub child: Option<ChildName>,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["updateTrackerEntry", "transferTrackerEntry"]))]
+    pub operations: Operations,
+    /// Time of recording.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}
+
+/// Feedback on a child in a section.
+#[dto]
+pub struct TrackerFeedbackView {
+    /// Date.
+    pub given_on: NaiveDate,
+    /// Role that gave the feedback.
+    #[rule(len(1, 80))]
+    #[schema(example = "team_manager")]
+    pub given_by: String,
+    /// Text.
+    #[rule(len(1, 20000))]
+    #[schema(example = "Two families were seen; a match is likely in May.")]
+    pub text: String,
+}
+
+/// A move on a tracker.
+#[dto]
+pub struct TrackerMoveView {
+    /// Date.
+    pub moved_on: NaiveDate,
+    /// Previous section.
+    #[rule(len(1, 80))]
+    #[schema(example = "plan_agreed")]
+    pub from_section: Option<String>,
+    /// New section; null if the child left the tracker.
+    #[rule(len(1, 80))]
+    #[schema(example = "matched")]
+    pub to_section: Option<String>,
+    /// Previous lead.
+    #[rule(len(1, 80))]
+    #[schema(example = "team_manager")]
+    pub from_lead: Option<String>,
+    /// New lead; null if there is none.
+    #[rule(len(1, 80))]
+    #[schema(example = "service_manager")]
+    pub to_lead: Option<String>,
+    /// Date of the meeting that decided the move.
+    pub meeting_on: Option<NaiveDate>,
+    /// Reason.
+    #[rule(len(1, 2000))]
+    #[schema(example = "The match was approved.")]
+    pub reason: Option<String>,
+    /// Edition of the policy that was applied.
+    #[rule(len(1, 80))]
+    #[schema(example = "1")]
+    pub edition: String,
+    /// Findings of the policy on the move.
+    #[rule(items(0, 200))]
+    #[schema(example = json!([]))]
+    pub findings: Vec<Finding>,
+}
+
+impl TrackerEntryView {
+    /// Builds the view with the name of the child.
+    pub fn new(entry: &TrackerEntry, names: &Names) -> Self {
+        let child = names.case(entry.case_id).map(ChildName::from);
+        Self { child, ..Self::from(entry) }
+    }
+}
+
+impl From<&TrackerEntry> for TrackerEntryView {
+    fn from(entry: &TrackerEntry) -> Self {
+        Self {
+            id: entry.id.into(),
+            case_id: entry.case_id.into(),
+            tracker: entry.tracker.to_string(),
+            section: entry.section.as_ref().map(ToString::to_string),
+            lead: entry.lead.as_ref().map(ToString::to_string),
+            joined_on: entry.joined_on,
+            added_by: entry.added_by.as_ref().map(ToString::to_string),
+            left_on: entry.left_on,
+            content: Value::Object(entry.content.clone()),
+            feedback: entry.feedback.iter().map(TrackerFeedbackView::from).collect(),
+            moves: entry.moves.iter().map(TrackerMoveView::from).collect(),
+            edition: entry.judged_by.edition.clone(),
+            plugin: entry.judged_by.plugin_id.clone(),
+            plugin_sha256: entry.judged_by.plugin_digest.clone(),
+            child: None,
+            operations: Operations::of([
+                ("updateTrackerEntry", Right::TrackersWrite, true),
+                ("recordTrackerFeedback", Right::TrackersWrite, true),
+                ("transferTrackerEntry", Right::TrackersWrite, entry.left_on.is_none()),
+            ]),
+            created_at: entry.created_at,
+            updated_at: entry.updated_at,
+        }
+    }
+}
+
+impl From<&Feedback> for TrackerFeedbackView {
+    fn from(feedback: &Feedback) -> Self {
+        Self {
+            given_on: feedback.given_on,
+            given_by: feedback.given_by.to_string(),
+            text: feedback.text.clone(),
+        }
+    }
+}
+
+impl From<&Move> for TrackerMoveView {
+    fn from(one: &Move) -> Self {
+        let text = |code: &Option<permanence_core::Code>| code.as_ref().map(ToString::to_string);
+        Self {
+            moved_on: one.moved_on,
+            from_section: text(&one.from_section),
+            to_section: text(&one.to_section),
+            from_lead: text(&one.from_lead),
+            to_lead: text(&one.to_lead),
+            meeting_on: one.meeting_on,
+            reason: one.reason.clone(),
+            edition: one.edition.clone(),
+            findings: one.findings.clone(),
+        }
+    }
+}

@@ -1,0 +1,122 @@
+//! The list of an earlier day, for what is new and what is resolved.
+//!
+//! Today's records cannot show it: a review that was recorded late would never have been overdue, and a list that gives
+//! a plan replaces the list that gave none. So the records of that day are taken from the audit log.
+
+use std::collections::{BTreeMap, HashMap};
+use std::sync::Arc;
+
+use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
+use permanence_cases::child::{Child, children_as_stored, split_withdrawn};
+use permanence_cases::record::{Case, CaseStatus};
+use permanence_core::CouncilCode;
+use permanence_core::calendar::london;
+use permanence_core::weekly::{Outlook, Window};
+use permanence_imports::work::changes::IMPORT_UNDONE;
+use permanence_imports::work::sources::SOURCE_FACTS;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::audit::imports::audit_changes_of_cases;
+use permanence_store::ids::{AnyId, CaseId};
+use permanence_store::{Conn, StoreError};
+use serde::de::DeserializeOwned;
+
+use super::outlook::outlooks;
+use super::store::{Past, past_at};
+use crate::exceptions::judged::AT_A_TIME;
+
+/// The records of a case as JSON, by kind and id.
+type Documents = BTreeMap<(String, Option<AnyId>), String>;
+
+/// The outlook of those cases that were open on `day`.
+///
+/// It follows from today's records if the council had none on that day, or if the list that it is compared with, of
+/// `as_of`, is in the past too.
+pub(super) async fn outlooks_on(
+    context: &CouncilContext,
+    cases: &[&Case],
+    day: NaiveDate,
+    as_of: NaiveDate,
+) -> Result<HashMap<CaseId, Arc<Outlook>>, ServiceError> {
+    let store = &context.services.store;
+    let of = context.caller.council.clone();
+    let past = match as_of < context.services.today() {
+        true => None,
+        false => {
+            store.list(async move |conn: &mut Conn| past_at(conn, &of, end_of(day)).await).await?
+        }
+    };
+    let past = past.map(Arc::new);
+    let mut found = HashMap::new();
+    for some in cases.chunks(AT_A_TIME) {
+        let (of, past) = (context.caller.council.clone(), past.clone());
+        let some: Vec<Case> = some.iter().copied().cloned().collect();
+        let load = async move |conn: &mut Conn| {
+            let children = children_as_stored(conn, &of, some).await?;
+            match past {
+                Some(past) => rewind(conn, &of, children, &past).await,
+                None => Ok(children),
+            }
+        };
+        let mut children: Vec<Child> =
+            store.list(load).await?.into_iter().map(Child::dated).collect();
+        children.retain(|child| was_open(&child.case, day));
+        let outlooks = outlooks(context, &children, Window { as_of: day, weeks: 0 }).await?;
+        found.extend(children.iter().map(|child| child.case.id).zip(outlooks));
+    }
+    Ok(found)
+}
+
+/// Whether a case had not ended on a day. One whose import was undone never began.
+pub(super) fn was_open(case: &Case, day: NaiveDate) -> bool {
+    let is_undone = case.closed_reason.as_deref() == Some(IMPORT_UNDONE);
+    case.status == CaseStatus::Open || (!is_undone && case.closed_on.is_some_and(|on| on > day))
+}
+
+/// The midnight with which a day ends in England.
+pub(super) fn end_of(day: NaiveDate) -> DateTime<Utc> {
+    london::moment(day.succ_opt().unwrap_or(day).and_time(NaiveTime::MIN)).to_utc()
+}
+
+/// The children as they were recorded then, without those who had no case. Forms, bookings and decisions stay, because
+/// they count only from their own dates.
+async fn rewind(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    children: Vec<Child>,
+    past: &Past,
+) -> Result<Vec<Child>, StoreError> {
+    let ids = children.iter().map(|child| child.case.id);
+    let changed: Vec<CaseId> = ids.filter(|id| past.changed.contains(id)).collect();
+    let mut documents: HashMap<CaseId, Documents> = HashMap::new();
+    for change in audit_changes_of_cases(conn, council, &changed).await? {
+        let event = change.event;
+        if let (true, Some(case), Some(document)) =
+            (event.occurred_at < past.at, event.case_id, event.document)
+        {
+            documents
+                .entry(case)
+                .or_default()
+                .insert((event.subject_kind, event.subject_id), document);
+        }
+    }
+    let mut then = Vec::new();
+    for mut child in children {
+        child.coverage = Arc::clone(&past.coverage);
+        if past.changed.contains(&child.case.id) {
+            let documents = documents.remove(&child.case.id).unwrap_or_default();
+            let Some(case) = of_kind(&documents, "case")?.pop() else { continue };
+            child.case = case;
+            (child.events, child.withdrawn) = split_withdrawn(of_kind(&documents, "care_event")?);
+            child.said = of_kind(&documents, "case_fact")?;
+            child.said.retain(|fact| fact.withdrawn_on.is_none());
+            child.listed = of_kind(&documents, SOURCE_FACTS)?;
+        }
+        then.push(child);
+    }
+    Ok(then)
+}
+
+fn of_kind<T: DeserializeOwned>(documents: &Documents, wanted: &str) -> Result<Vec<T>, StoreError> {
+    let texts = documents.iter().filter(|((kind, _), _)| kind == wanted);
+    texts.map(|(_, text)| Ok(serde_json::from_str(text)?)).collect()
+}

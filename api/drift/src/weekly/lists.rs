@@ -1,0 +1,220 @@
+//! The assessed children of a council as lists: their rows, their order and their counts.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use chrono::NaiveDate;
+use permanence_api_macros::dto;
+use permanence_cases::record::Case;
+use permanence_core::code::snake;
+use permanence_core::contract::fact;
+use permanence_core::facts::Dictionary;
+use permanence_core::weekly::{Assessment, Basis, Rank, Reason, Situation, Window};
+use permanence_core::{ClauseId, Code, Finding};
+
+/// The owner of a step for which no rule names a role.
+const DEFAULT_OWNER: &str = "social_worker";
+
+/// A list of children.
+#[dto(code)]
+pub enum ListKind {
+    /// A time limit is known to have run out.
+    Overdue,
+    /// A time limit ends within `weeks`, or has just ended after the last day of the data.
+    DueSoon,
+    /// A matter is overdue that was not on the day `since`.
+    New,
+    /// A matter that was overdue on the day `since` has ended.
+    Resolved,
+    /// A delay is accepted until a review date.
+    Accepted,
+    /// The records do not show whether a time limit was met.
+    MissingData,
+}
+
+/// All lists of a day.
+pub struct Weekly {
+    pub window: Window,
+    /// The day with which `new` and `resolved` compare; without it they are empty.
+    pub since: Option<NaiveDate>,
+    /// The missing facts, the most frequent first.
+    pub missing: Vec<MissingFact>,
+    entries: Vec<Entry>,
+}
+
+/// A child with the reasons for each list.
+pub struct Entry {
+    pub case: Case,
+    /// Whether the case was open on the day of the list.
+    pub is_open: bool,
+    pub situation: Situation,
+    pub(super) now: Assessment,
+    pub(super) new: Vec<Reason>,
+    pub(super) resolved: Vec<Reason>,
+}
+
+/// A child on one list.
+pub struct Row<'a> {
+    pub child: &'a Entry,
+    pub main: &'a Reason,
+    pub further: Vec<&'a Reason>,
+    rank: Rank,
+}
+
+/// A fact that the records of some children lack.
+pub struct MissingFact {
+    /// Its name in the API.
+    pub name: String,
+    /// What it means, as a sentence.
+    pub description: String,
+    /// How to supply it, as a sentence.
+    pub remedy: String,
+    pub children: usize,
+    /// The clauses that cannot be checked.
+    pub clauses: BTreeSet<ClauseId>,
+    /// Whether fewer children would lack it if the council set the day from which its own steps are tracked.
+    pub is_of_untracked_step: bool,
+}
+
+impl Weekly {
+    pub fn new(
+        window: Window,
+        since: Option<NaiveDate>,
+        entries: Vec<Entry>,
+        dictionary: &Dictionary,
+        is_untracked_step: impl Fn(&ClauseId) -> bool,
+    ) -> Self {
+        let mut facts: BTreeMap<&str, MissingFact> = BTreeMap::new();
+        for entry in &entries {
+            let mut counted = BTreeSet::new();
+            for reason in &entry.now.unknown {
+                for name in &reason.missing {
+                    let fact =
+                        facts.entry(name).or_insert_with(|| MissingFact::new(name, dictionary));
+                    fact.children += usize::from(counted.insert(name));
+                    fact.clauses.extend(reason.clauses.iter().cloned());
+                }
+            }
+        }
+        let mut missing: Vec<MissingFact> = facts.into_values().collect();
+        for fact in missing.iter_mut().filter(|fact| fact.name != Finding::NEWER_DATA) {
+            if !fact.clauses.is_empty() && fact.clauses.iter().all(&is_untracked_step) {
+                fact.is_of_untracked_step = true;
+                fact.remedy
+                    .push_str(" Or set the day from which the council's own steps are tracked.");
+            }
+        }
+        missing.sort_by_key(|fact| Reverse(fact.children));
+        Self { window, since, missing, entries }
+    }
+
+    /// The rows of a list, in its order.
+    pub fn rows(&self, list: ListKind) -> Vec<Row<'_>> {
+        self.rows_with(list, |_| true)
+    }
+
+    /// The same with only some of the reasons.
+    pub fn rows_with(&self, list: ListKind, keep: impl Fn(&Reason) -> bool) -> Vec<Row<'_>> {
+        let rows = self.entries.iter().filter_map(|child| {
+            let mut reasons = child.reasons(list).iter().filter(|reason| keep(reason));
+            let main = reasons.next()?;
+            let rank = match list {
+                ListKind::DueSoon => Rank::by_day(main.due_on),
+                ListKind::Accepted => Rank::by_day(main.accepted_until),
+                _ => Rank::by_delay(main, &child.situation, self.window.as_of),
+            };
+            Some(Row { child, main, further: reasons.collect(), rank })
+        });
+        let mut rows: Vec<Row<'_>> = rows.collect();
+        rows.sort_by_key(Row::key);
+        rows
+    }
+
+    /// Number of children on a list.
+    pub fn count(&self, list: ListKind) -> usize {
+        self.entries.iter().filter(|child| !child.reasons(list).is_empty()).count()
+    }
+
+    /// Number of children with an overdue legal duty.
+    pub fn overdue_in_law(&self) -> usize {
+        let in_law = |child: &&Entry| child.now.overdue.iter().any(|it| it.basis == Basis::Law);
+        self.entries.iter().filter(in_law).count()
+    }
+
+    /// Number of open cases, without the children who are known not to be in care and are on no list.
+    pub fn checked(&self) -> usize {
+        let counts = |child: &&Entry| {
+            child.situation.is_involved != Some(false) || child.now != Assessment::default()
+        };
+        self.entries.iter().filter(|child| child.is_open).filter(counts).count()
+    }
+
+    /// The last day of the imported data about these children.
+    pub fn known_to(&self) -> Option<NaiveDate> {
+        self.entries.iter().filter_map(|child| child.situation.known_to).max()
+    }
+}
+
+impl Entry {
+    /// Whether the child has an overdue matter that is new.
+    pub(crate) fn is_new(&self) -> bool {
+        !self.new.is_empty()
+    }
+
+    fn reasons(&self, list: ListKind) -> &[Reason] {
+        match list {
+            ListKind::Overdue => &self.now.overdue,
+            ListKind::DueSoon => &self.now.due_soon,
+            ListKind::New => &self.new,
+            ListKind::Resolved => &self.resolved,
+            ListKind::Accepted => &self.now.accepted,
+            ListKind::MissingData => &self.now.unknown,
+        }
+    }
+}
+
+impl<'a> Row<'a> {
+    /// Its place on the list. The reference breaks ties, so that the same files always give the same order.
+    pub fn key(&self) -> (Rank, &'a str) {
+        (self.rank, &self.child.case.reference)
+    }
+}
+
+impl MissingFact {
+    fn new(name: &str, dictionary: &Dictionary) -> Self {
+        let means = dictionary.by_wire_name(name).map(|(_, fact)| fact.means.as_str());
+        let (description, remedy) = match snake(name).as_str() {
+            _ if name == Finding::NEWER_DATA => {
+                (Some("What has happened since the last day of the data."), "Import newer files.")
+            }
+            fact::LOOKED_AFTER => (
+                Some("Whether the child is still in care."),
+                "Import or record the current episode, or the end of care with its reason.",
+            ),
+            fact::REVIEWS | fact::FIRST_STATUTORY_REVIEW_ON | fact::SECOND_STATUTORY_REVIEW_ON => (
+                means,
+                "Import Annex A list 8 or the reviews of earlier returns, or record the review.",
+            ),
+            fact::PERMANENCE_PLAN_ON | fact::HAS_PERMANENCE_PLAN | fact::OPTION => {
+                (means, "Import Annex A list 8 with its permanence plans, or record the plan.")
+            }
+            fact::MATCHED_ON | fact::SHOBPA_DECISION_ON => {
+                (means, "Import Annex A list 10, or record the day on the case.")
+            }
+            _ => (means, "Record it on the case, or record that there is none."),
+        };
+        Self {
+            name: name.to_owned(),
+            description: description.unwrap_or(name).to_owned(),
+            remedy: remedy.to_owned(),
+            children: 0,
+            clauses: BTreeSet::new(),
+            is_of_untracked_step: false,
+        }
+    }
+}
+
+/// The role that is to take the next step.
+pub fn owner(reason: &Reason) -> &str {
+    reason.owner.as_ref().map_or(DEFAULT_OWNER, Code::as_str)
+}

@@ -1,0 +1,10 @@
+//! The weekly list: one row for each child who needs action, and the lists beside it.
+
+mod earlier;
+pub mod lists;
+mod outlook;
+pub mod routes;
+pub mod service;
+mod store;
+mod views;
+pub(crate) mod views_summary;

@@ -1,0 +1,100 @@
+//! The weekly list. Permission: `exceptions.read`, within the caller's scope.
+
+use chrono::{Days, NaiveDate};
+use permanence_api_macros::{dto, op};
+use permanence_core::weekly::{Rank, Window};
+use permanence_http::auth::{Authz, scope};
+use permanence_http::problem::{FieldError, Place, Problem, ProblemCode};
+use permanence_http::{Listing, Query, Reply, Routes};
+
+use super::lists::{ListKind, Row};
+use super::service::{WeeklyQuestion, weekly};
+use super::views::OverdueChild;
+use super::views_summary::OverduePage;
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_overdue_children);
+}
+
+/// Filters of the weekly list.
+#[dto(query, paged)]
+pub struct ListOverdueChildren {
+    /// The list to return. Default: `overdue`, or `missing_data` with `fact`.
+    pub list: Option<ListKind>,
+    /// The day of the list. Default: today.
+    pub as_of: Option<NaiveDate>,
+    /// Compares the list with that of the end of this earlier day. Default for `new` and `resolved`: a week before.
+    pub since: Option<NaiveDate>,
+    /// Number of weeks in which a time limit is due soon. Default: 4.
+    #[rule(range(1, 13))]
+    #[schema(example = 4)]
+    pub weeks: Option<u8>,
+    /// Only children of this social worker. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["sw-104"]))]
+    pub social_worker: Vec<String>,
+    /// Only children of this team. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["north"]))]
+    pub team: Vec<String>,
+    /// Only children for whom this fact of `summary.missingFacts` is missing.
+    #[rule(len(1, 200))]
+    #[schema(example = "matchedOn")]
+    pub fact: Option<String>,
+}
+
+/// List overdue children
+///
+/// Returns one row for each child within the caller's scope who needs action, with the reason, its clauses, the days
+/// overdue, the next step and its owner. A matter that both the law and the policy raise appears once.
+///
+/// Legal duties come first, then the council's policy. Within each, the child for whom the delay is the largest part of
+/// their life comes first. The list `due_soon` is in the order of due dates, `accepted` in that of review dates.
+///
+/// Each page has a `summary` with the counts of all lists, the missing facts and the last day of the data.
+#[op(get "/v1/councils/{council}/overdue-children", tag = "Drift", also(422, 503))]
+async fn list_overdue_children(
+    who: Authz<scope::ExceptionsRead>,
+    query: Query<ListOverdueChildren>,
+    listing: Listing,
+) -> Reply<OverduePage> {
+    let context = who.context()?;
+    let after: Option<(Rank, String)> = listing.after(&query.0)?;
+    let usual = if query.fact.is_some() { ListKind::MissingData } else { ListKind::Overdue };
+    let list = query.list.unwrap_or(usual);
+    let as_of = query.as_of.unwrap_or_else(|| who.services().today());
+    if query.since.is_some_and(|since| since > as_of) {
+        return Err(bad(
+            "/since",
+            "out_of_range",
+            "`since` must not be after the day of the list.",
+        ));
+    }
+    let compares = matches!(list, ListKind::New | ListKind::Resolved);
+    let question = WeeklyQuestion {
+        window: Window { as_of, weeks: query.weeks.unwrap_or(Window::WEEKS) },
+        since: query.since.or(as_of.checked_sub_days(Days::new(7)).filter(|_| compares)),
+        social_worker: query.social_worker.clone(),
+        team: query.team.clone(),
+    };
+    let lists = weekly(&context, question).await?;
+    if let Some(fact) = &query.fact
+        && lists.missing.iter().all(|missing| missing.name != *fact)
+        && context.policy(as_of)?.dictionary().by_wire_name(fact).is_none()
+    {
+        return Err(bad("/fact", "unknown_fact", "The council has no fact with this name."));
+    }
+    let rows = lists.rows_with(list, |it| query.fact.iter().all(|fact| it.missing.contains(fact)));
+    let after = after.as_ref().map(|(rank, reference)| (*rank, reference.as_str()));
+    let mut rest = rows.iter().filter(|row| Some(row.key()) > after);
+    let shown: Vec<&Row<'_>> = rest.by_ref().take(usize::from(query.limit)).collect();
+    let next = rest.next().and(shown.last()).map(|row| row.key());
+    let page = listing.page(shown.iter().map(|row| OverdueChild::new(row, list, &lists)), next)?;
+    Ok(OverduePage::new(page, &lists))
+}
+
+fn bad(parameter: &str, code: &'static str, message: &str) -> Problem {
+    let fault = FieldError::at(Place::Query, parameter, code, message);
+    Problem::new(ProblemCode::BadQuery, message).with([fault])
+}

@@ -1,0 +1,148 @@
+//! The rows of the weekly list as the API returns them.
+
+use chrono::NaiveDate;
+use permanence_api_macros::dto;
+use permanence_core::Certainty;
+use permanence_core::weekly::{Basis, Reason};
+use permanence_http::Operations;
+use permanence_http::values::texts;
+use permanence_service::rights::Right;
+use uuid::Uuid;
+
+use super::lists::{ListKind, Row, Weekly, owner};
+
+/// A child on the weekly list.
+#[dto]
+pub struct OverdueChild {
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// The council's reference for the case.
+    #[rule(len(1, 100))]
+    #[schema(example = "CH-20417")]
+    pub reference: String,
+    /// Given names of the child.
+    #[rule(len(1, 200))]
+    #[schema(example = "Wren")]
+    pub given_name: Option<String>,
+    /// Family name of the child.
+    #[rule(len(1, 200))]
+    #[schema(example = "Finch")]
+    pub family_name: Option<String>,
+    /// Age in completed years.
+    #[schema(example = 3)]
+    pub age: Option<u32>,
+    /// Legal status, a code of the list `legal_statuses`.
+    #[rule(len(1, 80))]
+    #[schema(example = "care_order")]
+    pub legal_status: Option<String>,
+    /// Type of placement, a code of the list `placement_types`.
+    #[rule(len(1, 80))]
+    #[schema(example = "foster_placement")]
+    pub placement_type: Option<String>,
+    /// Team of the child.
+    #[rule(len(1, 200))]
+    #[schema(example = "north")]
+    pub team: Option<String>,
+    /// Social worker of the child.
+    #[rule(len(1, 200))]
+    #[schema(example = "sw-104")]
+    pub social_worker: Option<String>,
+    /// The main reason, which determines the child's place on the list.
+    pub reason: OverdueReason,
+    /// The other reasons, one for each matter.
+    #[rule(items(0, 200))]
+    pub further_reasons: Vec<OverdueReason>,
+    /// Whether a matter is overdue that was not on the day `since`; null without that day.
+    pub is_new: Option<bool>,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["createExceptionReport"]))]
+    pub operations: Operations,
+}
+
+/// A reason for which a child is on a list: the findings of law and policy on one matter.
+#[dto]
+pub struct OverdueReason {
+    /// The reason in one sentence. On the list `resolved` it is that of the day `since`.
+    #[rule(len(1, 4000))]
+    #[schema(example = "There is no permanence plan, which was due by the second review.")]
+    pub message: String,
+    /// The clauses of all findings, those of the main finding first.
+    #[rule(items(0, 200))]
+    #[schema(example = json!(["ENG-PLAN-01", "ANY-EXCEPTION-01"]))]
+    pub clauses: Vec<String>,
+    /// Where the main finding comes from.
+    pub basis: Basis,
+    /// What the findings are about.
+    #[rule(len(1, 80))]
+    #[schema(example = "permanence_plan")]
+    pub matter: String,
+    /// Code of the main finding, for `createExceptionReport`.
+    #[rule(len(1, 80))]
+    #[schema(example = "statutory_permanence_plan_overdue")]
+    pub code: String,
+    /// The last day in time.
+    pub due_on: Option<NaiveDate>,
+    /// Days from `dueOn` to the day of the list; null unless the matter is known to be overdue.
+    #[schema(example = 42)]
+    pub days_overdue: Option<u32>,
+    /// How sure the delay is; null on the list `due_soon`.
+    pub certainty: Option<Certainty>,
+    /// The last day of the imported data behind it. What happened later is not known.
+    pub known_to: Option<NaiveDate>,
+    /// What to do; null on the list `resolved`.
+    #[rule(len(1, 4000))]
+    #[schema(example = "Agree a permanence plan and record it.")]
+    pub next_step: Option<String>,
+    /// The role that owns the next step: the one that the rule names, otherwise the social worker.
+    #[rule(len(1, 80))]
+    #[schema(example = "social_worker")]
+    pub responsible_role: String,
+    /// The facts that would settle it.
+    #[rule(items(0, 200))]
+    #[schema(example = json!([]))]
+    pub missing: Vec<String>,
+    /// The review date of an accepted delay.
+    pub accepted_until: Option<NaiveDate>,
+}
+
+impl OverdueChild {
+    pub(super) fn new(row: &Row<'_>, list: ListKind, lists: &Weekly) -> Self {
+        let (case, child, as_of) = (&row.child.case, &row.child.situation, lists.window.as_of);
+        let is_late = matches!(list, ListKind::Overdue | ListKind::New | ListKind::Accepted);
+        let view = |reason: &Reason| OverdueReason {
+            message: reason.message.clone(),
+            clauses: texts(&reason.clauses),
+            basis: reason.basis,
+            matter: reason.matter.to_string(),
+            code: reason.code.to_string(),
+            due_on: reason.due_on,
+            days_overdue: reason.days_overdue(as_of).filter(|_| is_late),
+            certainty: (list != ListKind::DueSoon).then_some(reason.certainty),
+            known_to: reason.known_to,
+            next_step: (list != ListKind::Resolved).then(|| reason.next_step.clone()),
+            responsible_role: owner(reason).to_owned(),
+            missing: reason.missing.clone(),
+            accepted_until: reason.accepted_until,
+        };
+        Self {
+            case_id: case.id.into(),
+            reference: case.reference.clone(),
+            given_name: case.given_name.clone(),
+            family_name: case.family_name.clone(),
+            age: child.age(as_of),
+            legal_status: child.legal_status.as_ref().map(ToString::to_string),
+            placement_type: child.placement.as_ref().map(ToString::to_string),
+            team: case.team.clone(),
+            social_worker: case.social_worker.clone(),
+            reason: view(row.main),
+            further_reasons: row.further.iter().copied().map(view).collect(),
+            is_new: lists.since.map(|_| row.child.is_new()),
+            operations: Operations::of([(
+                "createExceptionReport",
+                Right::ExceptionsWrite,
+                is_late,
+            )]),
+        }
+    }
+}

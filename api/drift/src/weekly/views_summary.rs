@@ -1,0 +1,176 @@
+//! The counts of the weekly list, and a page that carries them.
+
+use actix_web::body::BoxBody;
+use actix_web::{HttpRequest, HttpResponse, Responder};
+use chrono::NaiveDate;
+use permanence_api_macros::dto;
+use permanence_core::weekly::Rank;
+use permanence_http::openapi::{Answers, Sketch};
+use permanence_http::{Discloses, Disclosure, Page, Restrict};
+use permanence_service::rights::Rights;
+use serde_json::json;
+use utoipa::openapi::RefOr;
+use utoipa::openapi::schema::Schema;
+
+use super::lists::{ListKind, MissingFact, Weekly};
+use super::views::OverdueChild;
+
+/// Number of children on each list, within the caller's scope; identifies no child.
+#[dto]
+pub struct OverdueSummary {
+    /// The day of the lists.
+    pub as_of: NaiveDate,
+    /// The last day of the imported data; null if nothing was imported about these children.
+    pub known_to: Option<NaiveDate>,
+    /// The rule for the order of overdue children, to show with the list.
+    #[rule(len(1, 1000))]
+    #[schema(example = "Legal duties come first, then the council's policy.")]
+    pub order: String,
+    /// Children who were checked.
+    #[schema(example = 560)]
+    pub checked: u32,
+    /// Children who need action.
+    #[schema(example = 25)]
+    pub overdue: u32,
+    /// Those of them with an overdue legal duty.
+    #[schema(example = 14)]
+    pub overdue_in_law: u32,
+    /// Children with a time limit that ends soon.
+    #[schema(example = 40)]
+    pub due_soon: u32,
+    /// The last due date that counts as soon.
+    pub due_soon_to: NaiveDate,
+    /// Children with an accepted delay.
+    #[schema(example = 2)]
+    pub accepted: u32,
+    /// The day with which the list was compared.
+    pub since: Option<NaiveDate>,
+    /// Children with a new overdue matter; null without `since`.
+    #[schema(example = 3)]
+    pub new_since: Option<u32>,
+    /// Children with a resolved matter; null without `since`.
+    #[schema(example = 5)]
+    pub resolved_since: Option<u32>,
+    /// Children with missing data.
+    #[schema(example = 31)]
+    pub missing_data: u32,
+    /// The missing facts, the most frequent first.
+    #[rule(items(0, 1000))]
+    pub missing_facts: Vec<MissingFactCount>,
+}
+
+/// A fact that the records of some children lack.
+#[dto]
+pub struct MissingFactCount {
+    /// Name of the fact, for the filter `fact`.
+    #[rule(len(1, 200))]
+    #[schema(example = "matchedOn")]
+    pub fact: String,
+    /// What it means.
+    #[rule(len(1, 4000))]
+    #[schema(example = "When the match with the adopters was approved.")]
+    pub description: String,
+    /// Number of children.
+    #[schema(example = 12)]
+    pub children: u32,
+    /// The clauses that cannot be checked.
+    #[rule(items(0, 1000))]
+    #[schema(example = json!(["ANY-EXCEPTION-01"]))]
+    pub clauses: Vec<String>,
+    /// What would settle it.
+    #[rule(len(1, 4000))]
+    #[schema(example = "Import Annex A list 10, or record the day on the case.")]
+    pub settled_by: String,
+}
+
+/// A page of children with the counts of all lists.
+pub(crate) struct OverduePage(Page<OverdueChild>);
+
+impl OverdueSummary {
+    /// All its numbers of children.
+    pub(crate) fn counts_mut(&mut self) -> impl Iterator<Item = &mut u32> {
+        let lists =
+            [&mut self.overdue, &mut self.overdue_in_law, &mut self.due_soon, &mut self.accepted];
+        [&mut self.checked, &mut self.missing_data]
+            .into_iter()
+            .chain(lists)
+            .chain(self.new_since.as_mut())
+            .chain(self.resolved_since.as_mut())
+            .chain(self.missing_facts.iter_mut().map(|fact| &mut fact.children))
+    }
+}
+
+impl From<&Weekly> for OverdueSummary {
+    fn from(lists: &Weekly) -> Self {
+        let count = |list: ListKind| number(lists.count(list));
+        let fact = |fact: &MissingFact| MissingFactCount {
+            fact: fact.name.clone(),
+            description: fact.description.clone(),
+            children: number(fact.children),
+            clauses: fact.clauses.iter().map(ToString::to_string).collect(),
+            settled_by: fact.remedy.clone(),
+        };
+        Self {
+            as_of: lists.window.as_of,
+            known_to: lists.known_to(),
+            order: Rank::RULE.to_owned(),
+            checked: number(lists.checked()),
+            overdue: count(ListKind::Overdue),
+            overdue_in_law: number(lists.overdue_in_law()),
+            due_soon: count(ListKind::DueSoon),
+            due_soon_to: lists.window.last_day(),
+            accepted: count(ListKind::Accepted),
+            since: lists.since,
+            new_since: lists.since.map(|_| count(ListKind::New)),
+            resolved_since: lists.since.map(|_| count(ListKind::Resolved)),
+            missing_data: count(ListKind::MissingData),
+            missing_facts: lists.missing.iter().map(fact).collect(),
+        }
+    }
+}
+
+impl OverduePage {
+    pub(super) fn new(mut page: Page<OverdueChild>, lists: &Weekly) -> Self {
+        page.more.insert("summary".to_owned(), json!(OverdueSummary::from(lists)));
+        Self(page)
+    }
+}
+
+impl Responder for OverduePage {
+    type Body = BoxBody;
+
+    fn respond_to(self, request: &HttpRequest) -> HttpResponse {
+        self.0.respond_to(request)
+    }
+}
+
+impl Restrict for OverduePage {
+    fn restrict(&mut self, rights: Rights) {
+        self.0.restrict(rights);
+    }
+}
+
+impl Discloses for OverduePage {
+    fn disclose(&self, found: &mut Disclosure) {
+        self.0.disclose(found);
+    }
+}
+
+impl Answers for OverduePage {
+    const PRODUCES: &'static [&'static str] = Page::<OverdueChild>::PRODUCES;
+
+    fn describe(sketch: &mut Sketch) {
+        sketch.page::<OverdueChild>();
+        let summary = sketch.refer::<OverdueSummary>();
+        let page = sketch.schemas.iter_mut().find(|(name, _)| name == "OverdueChildPage");
+        if let Some((_, RefOr::T(Schema::Object(page)))) = page {
+            page.properties.insert("summary".to_owned(), summary);
+            page.required.push("summary".to_owned());
+        }
+    }
+}
+
+/// Converts a count for the response; no council has enough cases to exceed the limit.
+pub(crate) fn number(counted: usize) -> u32 {
+    u32::try_from(counted).unwrap_or(u32::MAX)
+}

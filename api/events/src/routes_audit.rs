@@ -1,0 +1,174 @@
+//! The audit trail: who changed and read what. Permission: `audit.read`.
+
+use chrono::{DateTime, Utc};
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, scope};
+use permanence_http::{About, Json, Listing, Page, Query, Reply, Routes};
+use permanence_service::audit::service;
+use permanence_service::audit::service::ChainCheck;
+use permanence_store::audit::AuditFilter;
+use permanence_store::audit::record::AuditEvent;
+use uuid::Uuid;
+
+/// Registers the routes of this module.
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_audit_events).add(verify_audit_chain);
+}
+
+/// Filters for audit events.
+#[dto(query, paged)]
+pub struct ListAuditEvents {
+    /// Only events of this case and its records.
+    pub case_id: Option<Uuid>,
+    /// Only events of this caller, by the `sub` claim of their token.
+    #[rule(len(1, 255))]
+    #[schema(example = "sw-104")]
+    pub actor: Option<String>,
+    /// Only events of these operations. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["getCase"]))]
+    pub operation: Vec<String>,
+    /// Only events at or after this time.
+    pub from_at: Option<DateTime<Utc>>,
+    /// Only events before this time.
+    pub until_at: Option<DateTime<Utc>>,
+    /// Only refused attempts. Their `subjectKind` is `refused_attempt`.
+    #[serde(default)]
+    #[schema(default = false, example = false)]
+    pub refused_only: bool,
+    /// Sort order: `seq` (default) for oldest first, `-seq` for newest first.
+    #[rule(len(1, 4), pattern = "^-?seq$")]
+    #[schema(example = "-seq")]
+    pub sort: Option<String>,
+}
+
+/// A change or a read.
+#[dto]
+pub struct AuditEventView {
+    /// Id.
+    pub id: Uuid,
+    /// Position in the council's hash chain. Numbers are left out only before an event of the type `recovery`.
+    #[schema(minimum = 1, example = 4711)]
+    pub seq: i64,
+    /// Time of the event.
+    pub occurred_at: DateTime<Utc>,
+    /// The caller, by the `sub` claim of their token; for jobs it starts with `job:`.
+    #[rule(len(1, 255))]
+    #[schema(example = "sw-104")]
+    pub actor: String,
+    /// The role that permitted it.
+    #[rule(len(1, 80))]
+    #[schema(example = "social_worker")]
+    pub actor_role: Option<String>,
+    /// Operation id of this API.
+    #[rule(len(1, 80))]
+    #[schema(example = "getCase")]
+    pub operation: String,
+    /// Type of the record.
+    #[rule(len(1, 80))]
+    #[schema(example = "case")]
+    pub subject_kind: String,
+    /// Id of the record.
+    pub subject_id: Option<Uuid>,
+    /// Version of the record after the event; null for reads.
+    #[schema(minimum = 1, example = 2)]
+    pub subject_version: Option<i64>,
+    /// The related case.
+    pub case_id: Option<Uuid>,
+    /// The id of the request.
+    #[rule(len(1, 64))]
+    #[schema(example = "01980f0e-8a70-7c55-9d36-1b1f5a8f0c11")]
+    pub request_id: Option<String>,
+    /// Hash over the event and the previous hash, in hexadecimal.
+    #[rule(len(64, 64))]
+    #[schema(example = "2c26b46b68ffc68ff99b453c1d30413413422d706483bfa0f98a5e886266e7ae")]
+    pub hash: String,
+}
+
+/// Result of verifying a hash chain.
+#[dto]
+pub struct AuditChainView {
+    /// Whether no event is missing or altered.
+    pub intact: bool,
+    /// Number of valid events from the start of the chain.
+    #[schema(minimum = 0, example = 4711)]
+    pub good_count: i64,
+    /// Position of the first missing or altered event; null if there is none.
+    #[schema(minimum = 1, example = 4712)]
+    pub broken_at_seq: Option<i64>,
+    /// Hash of the last valid event, in hexadecimal. Store it elsewhere to compare it with later results.
+    #[rule(len(64, 64))]
+    #[schema(example = "2c26b46b68ffc68ff99b453c1d30413413422d706483bfa0f98a5e886266e7ae")]
+    pub head_hash: Option<String>,
+}
+
+impl From<AuditEvent> for AuditEventView {
+    fn from(event: AuditEvent) -> Self {
+        Self {
+            id: event.id.into(),
+            seq: event.seq,
+            occurred_at: event.occurred_at,
+            actor: event.actor.id,
+            actor_role: event.actor.role,
+            operation: event.operation,
+            subject_kind: event.subject_kind,
+            subject_id: event.subject_id.map(Into::into),
+            subject_version: event.subject_version,
+            case_id: event.case_id.map(Into::into),
+            request_id: event.request_id,
+            hash: hex(&event.hash),
+        }
+    }
+}
+
+impl From<ChainCheck> for AuditChainView {
+    fn from(check: ChainCheck) -> Self {
+        Self {
+            intact: check.broken_at.is_none(),
+            good_count: check.good,
+            broken_at_seq: check.broken_at,
+            head_hash: check.head.map(|head| hex(&head.hash)),
+        }
+    }
+}
+
+/// List audit events
+///
+/// Returns the changes to the council's records and the reads of cases, in the order of the hash chain. The content of the
+/// records is not included.
+#[op(get "/v1/councils/{council}/audit-events", tag = "Audit")]
+async fn list_audit_events(
+    who: Authz<scope::AuditRead>,
+    query: Query<ListAuditEvents>,
+    listing: Listing,
+) -> Reply<About<Page<AuditEventView>>> {
+    let after = listing.after(&query.0)?;
+    let filter = AuditFilter {
+        case_id: query.case_id.map(Into::into),
+        actor: query.actor.clone(),
+        operations: query.operation.clone(),
+        from: query.from_at,
+        until: query.until_at,
+        refused_only: query.refused_only,
+        ..AuditFilter::default()
+    };
+    let newest_first = query.sort.as_deref() == Some("-seq");
+    let (events, next) =
+        service::list(who.services(), &who.caller(), filter, after, newest_first, query.limit)
+            .await?;
+    listing.page(events.into_iter().map(AuditEventView::from), next).map(About::no_case)
+}
+
+/// Verify the audit chain
+///
+/// Recomputes every hash of the council's chain.
+/// If an event was altered outside the service, the first event that does not match is reported.
+#[op(get "/v1/councils/{council}/audit-chain", tag = "Audit")]
+async fn verify_audit_chain(who: Authz<scope::AuditRead>) -> Reply<Json<AuditChainView>> {
+    let check = service::verify(who.services(), &who.caller()).await?;
+    Ok(Json(check.into()))
+}
+
+fn hex(bytes: &[u8]) -> String {
+    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+}

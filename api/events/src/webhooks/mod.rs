@@ -1,0 +1,13 @@
+//! Webhooks: addresses of other systems that receive each change, signed as in Standard Webhooks.
+
+mod addresses;
+mod failure;
+pub mod record;
+pub mod routes;
+pub mod routes_deliveries;
+mod sender;
+pub mod service;
+mod signature;
+pub mod store;
+pub mod store_deliveries;
+pub mod worker;

@@ -1,0 +1,112 @@
+//! The records of webhooks and deliveries.
+
+use std::fmt;
+
+use chrono::{DateTime, Utc};
+use permanence_api_macros::dto;
+use permanence_store::ids::{AuditEventId, ServerId, WebhookDeliveryId, WebhookId};
+use serde::Serialize;
+
+/// Status of a webhook.
+#[dto(code)]
+pub enum WebhookStatus {
+    /// It receives changes.
+    Active,
+    /// It receives nothing. Changes are kept for it until it is active again.
+    Disabled,
+}
+
+/// A key that signs deliveries. It is not printed.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Secret(pub String);
+
+impl fmt::Debug for Secret {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Secret")
+    }
+}
+
+/// An address that receives each change. The audit log stores its JSON form, without the keys.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Webhook {
+    /// Unique id.
+    pub id: WebhookId,
+    /// The address.
+    pub url: String,
+    /// What it is for.
+    pub description: Option<String>,
+    /// Types of records whose changes it receives; all if empty.
+    pub record_kinds: Vec<String>,
+    /// Status.
+    pub status: WebhookStatus,
+    /// Why the server disabled it.
+    pub status_reason: Option<String>,
+    /// The key that signs deliveries.
+    #[serde(skip)]
+    pub secret: Secret,
+    /// The key before it, and until when it signs too.
+    #[serde(skip)]
+    pub former: Option<(Secret, DateTime<Utc>)>,
+    /// The caller who set its address. It receives only the changes that this caller may know of.
+    pub created_by: String,
+    /// Version, starting at 1; each change increments it.
+    pub version: i64,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}
+
+/// How far a webhook has got. Unlike the webhook it changes with every delivery.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct WebhookState {
+    /// Position in the audit trail of the last change that was sent.
+    pub position: i64,
+    /// Number of failed attempts since the last one that succeeded.
+    pub failures: i64,
+    /// Nothing is sent before this time.
+    pub paused_until: Option<DateTime<Utc>>,
+    /// The server that works for it, and until when.
+    pub claim: Option<(ServerId, DateTime<Utc>)>,
+}
+
+/// Status of a delivery.
+#[dto(code)]
+pub enum DeliveryStatus {
+    /// The receiver accepted it.
+    Delivered,
+    /// It failed, and will be tried again.
+    Retrying,
+    /// It failed too often.
+    Failed,
+}
+
+/// The delivery of one change to one webhook.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Delivery {
+    /// Unique id.
+    pub id: WebhookDeliveryId,
+    /// The webhook.
+    pub webhook_id: WebhookId,
+    /// Position of the change in the audit trail.
+    pub event_seq: i64,
+    /// Id of the change.
+    pub event_id: AuditEventId,
+    /// Type of the event, such as `permanence.booking.created`.
+    pub event_type: String,
+    /// Status.
+    pub status: DeliveryStatus,
+    /// Number of attempts.
+    pub attempts: i64,
+    /// HTTP status of the last response.
+    pub response_status: Option<i64>,
+    /// Code of the last problem, and after a colon that of its cause if it has one: `not_reached:dns`.
+    pub problem: Option<String>,
+    /// Time of the next attempt.
+    pub next_at: Option<DateTime<Utc>>,
+    /// Time of the first attempt.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last attempt.
+    pub updated_at: DateTime<Utc>,
+}

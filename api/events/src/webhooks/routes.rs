@@ -1,0 +1,247 @@
+//! Webhooks. Permission: `webhooks.manage`.
+
+use chrono::{DateTime, Utc};
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, Right, scope};
+use permanence_http::outcome::{admits, created, once};
+use permanence_http::{
+    Created, Idempotency, IfMatch, Json, Listing, MergePatch, NoContent, Operations, Page, Patch,
+    Path, Query, Reply, Routes, Tagged, given,
+};
+use uuid::Uuid;
+
+use super::record::{Webhook, WebhookStatus};
+use super::service;
+use super::service::{NewWebhook, WebhookChanges};
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(list_webhooks)
+        .add(create_webhook)
+        .add(get_webhook)
+        .add(update_webhook)
+        .add(remove_webhook)
+        .add(rotate_webhook_secret);
+}
+
+/// Path of a webhook.
+#[dto(path)]
+pub struct WebhookPath {
+    /// Id of the webhook.
+    pub webhook_id: Uuid,
+}
+
+/// Paging of the list of webhooks.
+#[dto(query, paged)]
+pub struct ListWebhooks {}
+
+/// A new webhook.
+#[dto(input)]
+pub struct WebhookCreate {
+    /// Address that receives each change, as an `https://` URL.
+    #[rule(len(1, 2000))]
+    #[schema(format = "uri", example = "https://systems.example.org/permanence")]
+    pub url: String,
+    /// What it is for.
+    #[rule(len(1, 200))]
+    #[schema(example = "Updates the case system.")]
+    pub description: Option<String>,
+    /// Types of records whose changes it receives, as in `recordKind` of events. Default: all.
+    #[serde(default)]
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["booking", "decision"]))]
+    pub record_kinds: Vec<String>,
+    /// It receives the changes after this `sequence`; with 0 all that there ever were. Default: only changes from now on.
+    #[rule(range(0, 9_007_199_254_740_991_i64))]
+    #[schema(example = json!(null))]
+    pub since: Option<i64>,
+}
+
+/// Changes to a webhook.
+#[dto(input)]
+pub struct WebhookUpdate {
+    /// Address that receives each change.
+    #[rule(len(1, 2000))]
+    #[serde(default, deserialize_with = "given")]
+    #[schema(format = "uri", example = "https://systems.example.org/permanence", value_type = String, required = false)]
+    pub url: Option<String>,
+    /// What it is for.
+    #[rule(len(1, 200))]
+    #[schema(example = "Updates the case system.")]
+    pub description: Patch<String>,
+    /// Types of records whose changes it receives.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["booking", "decision"]))]
+    pub record_kinds: Option<Vec<String>>,
+    /// Status. A webhook that is active again goes on where it stopped.
+    pub status: Option<WebhookStatus>,
+}
+
+/// A webhook.
+#[dto]
+pub struct WebhookView {
+    /// Unique id.
+    pub id: Uuid,
+    /// Address that receives each change.
+    #[rule(len(1, 2000))]
+    #[schema(format = "uri", example = "https://systems.example.org/permanence")]
+    pub url: String,
+    /// What it is for.
+    #[rule(len(1, 200))]
+    #[schema(example = "Updates the case system.")]
+    pub description: Option<String>,
+    /// Types of records whose changes it receives; all if empty.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["booking", "decision"]))]
+    pub record_kinds: Vec<String>,
+    /// Status of the webhook.
+    pub status: WebhookStatus,
+    /// Why the server disabled it.
+    #[rule(len(1, 200))]
+    #[schema(example = json!(null))]
+    pub status_reason: Option<String>,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["updateWebhook"]))]
+    pub operations: Operations,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}
+
+/// A webhook with the key that signs its deliveries. The key is returned only here.
+#[dto]
+pub struct WebhookSecretView {
+    /// The webhook.
+    pub webhook: WebhookView,
+    /// Key to verify the signatures, as in Standard Webhooks.
+    #[rule(len(1, 100))]
+    #[schema(example = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw")]
+    pub signing_key: String,
+}
+
+impl From<&Webhook> for WebhookView {
+    fn from(webhook: &Webhook) -> Self {
+        let manage = Right::WebhooksManage;
+        Self {
+            id: webhook.id.into(),
+            url: webhook.url.clone(),
+            description: webhook.description.clone(),
+            record_kinds: webhook.record_kinds.clone(),
+            status: webhook.status,
+            status_reason: webhook.status_reason.clone(),
+            operations: Operations::of([
+                ("updateWebhook", manage, true),
+                ("rotateWebhookSecret", manage, true),
+                ("removeWebhook", manage, true),
+            ]),
+            created_at: webhook.created_at,
+            updated_at: webhook.updated_at,
+        }
+    }
+}
+
+impl From<&Webhook> for WebhookSecretView {
+    fn from(webhook: &Webhook) -> Self {
+        Self { webhook: webhook.into(), signing_key: webhook.secret.0.clone() }
+    }
+}
+
+/// List webhooks
+///
+/// Returns the addresses that receive the council's changes, oldest first.
+#[op(get "/v1/councils/{council}/webhooks", tag = "Integration")]
+async fn list_webhooks(
+    who: Authz<scope::WebhooksManage>,
+    query: Query<ListWebhooks>,
+    listing: Listing,
+) -> Reply<Page<WebhookView>> {
+    let after = listing.after(&query.0)?;
+    let (found, next) = service::list(who.services(), &who.caller(), after, query.limit).await?;
+    listing.page(found.iter().map(WebhookView::from), next)
+}
+
+/// Create a webhook
+///
+/// Each change to the council's records is sent to the address, as the same CloudEvent that `listEvents` returns: ids and types,
+/// no content. Deliveries are signed as in Standard Webhooks; `signingKey` is the key, and is returned only once. A delivery
+/// that fails is repeated for several days.
+#[op(post "/v1/councils/{council}/webhooks", tag = "Integration")]
+async fn create_webhook(
+    who: Authz<scope::WebhooksManage>,
+    key: Idempotency,
+    body: Json<WebhookCreate>,
+) -> Reply<Created<WebhookSecretView>> {
+    let caller = who.caller();
+    let council = caller.council.clone();
+    let answer = move |webhook: &Webhook| {
+        let location = format!("/v1/councils/{council}/webhooks/{}", webhook.id);
+        Ok(Created::new(WebhookSecretView::from(webhook), location, webhook.version))
+    };
+    let WebhookCreate { url, description, record_kinds, since } = body.0;
+    let new = NewWebhook { url, description, record_kinds, since };
+    let once = once(&key, &caller, answer.clone());
+    created(service::create(who.services(), &caller, new, once).await?, answer)
+}
+
+/// Get a webhook
+///
+/// Returns the current state of the webhook, with its version as `ETag`.
+#[op(get "/v1/councils/{council}/webhooks/{webhookId}", tag = "Integration")]
+async fn get_webhook(
+    who: Authz<scope::WebhooksManage>,
+    path: Path<WebhookPath>,
+) -> Reply<Tagged<WebhookView>> {
+    let webhook = service::get(who.services(), &who.caller(), path.webhook_id.into()).await?;
+    Ok(Tagged::new(WebhookView::from(&webhook), webhook.version))
+}
+
+/// Update a webhook
+///
+/// Applies a JSON merge patch: absent members keep their value, null clears a member. While a webhook is disabled, changes are
+/// kept for it.
+#[op(patch "/v1/councils/{council}/webhooks/{webhookId}", tag = "Integration")]
+async fn update_webhook(
+    who: Authz<scope::WebhooksManage>,
+    path: Path<WebhookPath>,
+    version: IfMatch,
+    body: MergePatch<WebhookUpdate>,
+) -> Reply<Tagged<WebhookView>> {
+    let WebhookUpdate { url, description, record_kinds, status } = body.0;
+    let changes =
+        WebhookChanges { url, description: description.into_change(), record_kinds, status };
+    let (caller, id) = (who.caller(), path.webhook_id.into());
+    let webhook = service::update(who.services(), &caller, id, admits(version), changes).await?;
+    Ok(Tagged::new(WebhookView::from(&webhook), webhook.version))
+}
+
+/// Remove a webhook
+///
+/// Nothing more is sent to the address, and the list of its deliveries is deleted.
+#[op(delete "/v1/councils/{council}/webhooks/{webhookId}", tag = "Integration")]
+async fn remove_webhook(
+    who: Authz<scope::WebhooksManage>,
+    path: Path<WebhookPath>,
+    version: IfMatch,
+) -> Reply<NoContent> {
+    let (caller, id) = (who.caller(), path.webhook_id.into());
+    service::remove(who.services(), &caller, id, admits(version)).await?;
+    Ok(NoContent)
+}
+
+/// Replace the key of a webhook
+///
+/// Returns a new `signingKey`. For 24 hours each delivery has two signatures, also one with the former key, so that the receiver
+/// can change the key in the meantime.
+#[op(post "/v1/councils/{council}/webhooks/{webhookId}/secret-rotation", tag = "Integration")]
+async fn rotate_webhook_secret(
+    who: Authz<scope::WebhooksManage>,
+    path: Path<WebhookPath>,
+    version: IfMatch,
+) -> Reply<Tagged<WebhookSecretView>> {
+    let (caller, id) = (who.caller(), path.webhook_id.into());
+    let webhook = service::rotate(who.services(), &caller, id, admits(version)).await?;
+    Ok(Tagged::new(WebhookSecretView::from(&webhook), webhook.version))
+}

@@ -1,0 +1,130 @@
+//! Deliveries of webhooks. Permission: `webhooks.manage`.
+
+use chrono::{DateTime, Utc};
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, Right, scope};
+use permanence_http::{Json, Listing, Operations, Page, Path, Query, Reply, Routes};
+use uuid::Uuid;
+
+use super::record::{Delivery, DeliveryStatus};
+use super::routes::WebhookPath;
+use super::service;
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_webhook_deliveries).add(redeliver_webhook);
+}
+
+/// Path of a delivery.
+#[dto(path)]
+pub struct WebhookDeliveryPath {
+    /// Id of the delivery.
+    pub delivery_id: Uuid,
+}
+
+/// Filters of a list of deliveries.
+#[dto(query, paged)]
+pub struct ListWebhookDeliveries {
+    /// Only deliveries with this status. Repeat the parameter for several.
+    #[rule(items(0, 3))]
+    pub status: Vec<DeliveryStatus>,
+}
+
+/// The delivery of an event to a webhook.
+#[dto]
+pub struct WebhookDeliveryView {
+    /// Unique id.
+    pub id: Uuid,
+    /// Id of the webhook.
+    pub webhook_id: Uuid,
+    /// Id of the event, as in the header `webhook-id`. It is the same for every attempt.
+    pub event_id: Uuid,
+    /// Type of the event.
+    #[rule(len(1, 120))]
+    #[schema(example = "permanence.booking.created")]
+    pub event_type: String,
+    /// Position of the event in the feed.
+    #[rule(len(1, 20))]
+    #[schema(example = "4711")]
+    pub sequence: String,
+    /// Status of the delivery.
+    pub status: DeliveryStatus,
+    /// Number of attempts.
+    #[schema(minimum = 0, example = 1)]
+    pub attempts: i64,
+    /// HTTP status of the last response; null if there was none.
+    #[schema(minimum = 100, maximum = 999, example = 204)]
+    pub response_status: Option<i64>,
+    /// Problem of the last attempt: `refused` by the receiver, `not_reached`, `timeout`, or `address_not_allowed`.
+    #[rule(len(1, 80))]
+    #[schema(example = json!(null))]
+    pub problem: Option<String>,
+    /// Why the receiver was `not_reached`: `dns`, `connection`, `certificate`, `tls`, `proxy` or `no_response`.
+    #[rule(len(1, 80))]
+    #[schema(example = json!(null))]
+    pub cause: Option<String>,
+    /// Time of the next attempt.
+    pub next_at: Option<DateTime<Utc>>,
+    /// Time of the first attempt.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last attempt.
+    pub updated_at: DateTime<Utc>,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["redeliverWebhook"]))]
+    pub operations: Operations,
+}
+
+impl From<&Delivery> for WebhookDeliveryView {
+    fn from(delivery: &Delivery) -> Self {
+        let mut codes = delivery.problem.iter().flat_map(|problem| problem.split(':'));
+        Self {
+            id: delivery.id.into(),
+            webhook_id: delivery.webhook_id.into(),
+            event_id: delivery.event_id.into(),
+            event_type: delivery.event_type.clone(),
+            sequence: delivery.event_seq.to_string(),
+            status: delivery.status,
+            attempts: delivery.attempts,
+            response_status: delivery.response_status,
+            problem: codes.next().map(str::to_owned),
+            cause: codes.next().map(str::to_owned),
+            next_at: delivery.next_at,
+            created_at: delivery.created_at,
+            updated_at: delivery.updated_at,
+            operations: Operations::of([("redeliverWebhook", Right::WebhooksManage, true)]),
+        }
+    }
+}
+
+/// List the deliveries of a webhook
+///
+/// Returns the events that were sent, latest first. Those that were delivered are kept for 30 days; events that still wait for
+/// their first attempt are not listed.
+#[op(get "/v1/councils/{council}/webhooks/{webhookId}/deliveries", tag = "Integration")]
+async fn list_webhook_deliveries(
+    who: Authz<scope::WebhooksManage>,
+    path: Path<WebhookPath>,
+    query: Query<ListWebhookDeliveries>,
+    listing: Listing,
+) -> Reply<Page<WebhookDeliveryView>> {
+    let before = listing.after(&query.0)?;
+    let (caller, id, status) = (who.caller(), path.webhook_id.into(), query.status.clone());
+    let found =
+        service::deliveries(who.services(), &caller, id, status, before, query.limit).await?;
+    listing.page(found.0.iter().map(WebhookDeliveryView::from), found.1)
+}
+
+/// Deliver an event again
+///
+/// Sends the event to the webhook again within seconds, also if it was delivered. It has the same id. If its case has become
+/// hidden from the caller who set the address of the webhook, the delivery fails with the problem `withheld`.
+#[op(post "/v1/councils/{council}/webhook-deliveries/{deliveryId}/redelivery", tag = "Integration")]
+async fn redeliver_webhook(
+    who: Authz<scope::WebhooksManage>,
+    path: Path<WebhookDeliveryPath>,
+) -> Reply<Json<WebhookDeliveryView>> {
+    let id = path.delivery_id.into();
+    let delivery = service::redeliver(who.services(), &who.caller(), id).await?;
+    Ok(Json(WebhookDeliveryView::from(&delivery)))
+}

@@ -1,0 +1,294 @@
+//! Registering webhooks, and looking at their deliveries.
+
+use chrono::TimeDelta;
+use permanence_service::pages::{one_more, page};
+use permanence_service::{
+    Admits, Audited, Caller, Creation, Idempotent, ServiceError, Services, Subject,
+};
+use permanence_store::audit::audit_head;
+use permanence_store::clock::Clock;
+use permanence_store::ids::{WebhookDeliveryId, WebhookId};
+use permanence_store::{Conn, Tx};
+
+use super::addresses::check;
+use super::record::{Delivery, DeliveryStatus, Secret, Webhook, WebhookStatus};
+use super::store::{
+    webhook_create_in_txn, webhook_get, webhook_list, webhook_remove_in_txn, webhook_update_in_txn,
+};
+use super::store_deliveries::{delivery_get, delivery_list, delivery_put_in_txn};
+
+/// How long the former key signs beside the new one.
+const BOTH_KEYS: TimeDelta = TimeDelta::hours(24);
+
+/// A new webhook.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewWebhook {
+    /// The address.
+    pub url: String,
+    /// What it is for.
+    pub description: Option<String>,
+    /// Types of records; all if empty.
+    pub record_kinds: Vec<String>,
+    /// Position of the last change that it does not receive. Default: the latest change.
+    pub since: Option<i64>,
+}
+
+/// Changes to a webhook: `None` keeps a member.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct WebhookChanges {
+    /// The address.
+    pub url: Option<String>,
+    /// What it is for.
+    pub description: Option<Option<String>>,
+    /// Types of records.
+    pub record_kinds: Option<Vec<String>>,
+    /// Status.
+    pub status: Option<WebhookStatus>,
+}
+
+fn checked(services: &Services, url: &str) -> Result<(), ServiceError> {
+    check(url, &services.webhooks)
+        .map(drop)
+        .map_err(|(code, message)| ServiceError::invalid("/url", code, message))
+}
+
+/// Registers a webhook.
+///
+/// # Errors
+/// [`ServiceError::Invalid`] if the address is not allowed.
+pub async fn create(
+    services: &Services,
+    caller: &Caller,
+    new: NewWebhook,
+    once: Idempotent<Webhook>,
+) -> Result<Creation<Webhook>, ServiceError> {
+    let now = services.now();
+    let checked = checked(services, &new.url);
+    let webhook = Webhook {
+        id: WebhookId::generate(),
+        url: new.url,
+        description: new.description,
+        record_kinds: new.record_kinds,
+        status: WebhookStatus::Active,
+        status_reason: None,
+        secret: Secret::generate()?,
+        former: None,
+        created_by: caller.actor.id.clone(),
+        version: 1,
+        created_at: now,
+        updated_at: now,
+    };
+    let (caller, since) = (caller.clone(), new.since);
+    let work = async move |tx: &mut Tx| {
+        once.run_in_txn(tx, now, async |tx| {
+            checked?;
+            let latest = audit_head(tx, &caller.council).await?.map_or(0, |head| head.seq);
+            let position = since.unwrap_or(latest);
+            webhook_create_in_txn(tx, &caller.council, &webhook, position).await?;
+            caller.record(tx, now, &webhook, None)?;
+            Ok(webhook)
+        })
+        .await
+    };
+    services.store.write(work).await
+}
+
+/// Reads a webhook.
+///
+/// # Errors
+/// [`ServiceError::NotFound`].
+pub async fn get(
+    services: &Services,
+    caller: &Caller,
+    id: WebhookId,
+) -> Result<Webhook, ServiceError> {
+    let read = async |conn: &mut Conn| webhook_get(conn, &caller.council, id).await;
+    services.store.read(read).await?.ok_or(ServiceError::NotFound)
+}
+
+/// Lists webhooks. Also returns the cursor of the next page, if there is one.
+pub async fn list(
+    services: &Services,
+    caller: &Caller,
+    after: Option<WebhookId>,
+    limit: u16,
+) -> Result<(Vec<Webhook>, Option<WebhookId>), ServiceError> {
+    let council = caller.council.clone();
+    let work =
+        async move |conn: &mut Conn| webhook_list(conn, &council, after, one_more(limit)).await;
+    Ok(page(services.store.list(work).await?, limit, |webhook| webhook.id))
+}
+
+/// Changes a webhook.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Invalid`] if the address is not allowed.
+pub async fn update(
+    services: &Services,
+    caller: &Caller,
+    id: WebhookId,
+    admits: Admits,
+    changes: WebhookChanges,
+) -> Result<Webhook, ServiceError> {
+    if let Some(url) = &changes.url {
+        checked(services, url)?;
+    }
+    change(services, caller, id, admits, move |webhook| {
+        webhook.url = changes.url.unwrap_or(std::mem::take(&mut webhook.url));
+        webhook.description = changes.description.unwrap_or(webhook.description.take());
+        webhook.record_kinds =
+            changes.record_kinds.unwrap_or(std::mem::take(&mut webhook.record_kinds));
+        if let Some(status) = changes.status {
+            webhook.status = status;
+            webhook.status_reason = None;
+        }
+    })
+    .await
+}
+
+/// Gives a webhook a new key. The former one signs too for a day, so that the receiver can change it in the meantime.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`].
+pub async fn rotate(
+    services: &Services,
+    caller: &Caller,
+    id: WebhookId,
+    admits: Admits,
+) -> Result<Webhook, ServiceError> {
+    let fresh = Secret::generate()?;
+    // Deliveries are signed at the real time, even if the service's clock is fixed.
+    let until = Clock::System.now() + BOTH_KEYS;
+    change(services, caller, id, admits, move |webhook| {
+        let former = std::mem::replace(&mut webhook.secret, fresh);
+        webhook.former = Some((former, until));
+    })
+    .await
+}
+
+async fn change(
+    services: &Services,
+    caller: &Caller,
+    id: WebhookId,
+    admits: Admits,
+    edit: impl FnOnce(&mut Webhook) + Clone + Send + 'static,
+) -> Result<Webhook, ServiceError> {
+    let (now, caller) = (services.now(), caller.clone());
+    let work = async move |tx: &mut Tx| {
+        let found = webhook_get(tx, &caller.council, id).await?;
+        let before = found.ok_or(ServiceError::NotFound)?;
+        if !admits(before.version) {
+            return Err(ServiceError::Stale);
+        }
+        let mut webhook = before.clone();
+        edit(&mut webhook);
+        if webhook == before {
+            return Ok(before);
+        }
+        // Otherwise a new address would receive events with another person's access.
+        if webhook.url != before.url {
+            webhook.created_by.clone_from(&caller.actor.id);
+        }
+        webhook.updated_at = now;
+        let kept = webhook_update_in_txn(tx, &caller.council, webhook).await?;
+        let webhook = kept.ok_or(ServiceError::Stale)?;
+        caller.record(tx, now, &webhook, None)?;
+        Ok(webhook)
+    };
+    services.store.write(work).await
+}
+
+/// Removes a webhook with its deliveries.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`].
+pub async fn remove(
+    services: &Services,
+    caller: &Caller,
+    id: WebhookId,
+    admits: Admits,
+) -> Result<(), ServiceError> {
+    let (now, caller) = (services.now(), caller.clone());
+    let work = async move |tx: &mut Tx| {
+        let found = webhook_get(tx, &caller.council, id).await?;
+        let webhook = found.ok_or(ServiceError::NotFound)?;
+        if !admits(webhook.version) {
+            return Err(ServiceError::Stale);
+        }
+        webhook_remove_in_txn(tx, &caller.council, id).await?;
+        let removed =
+            Webhook { status: WebhookStatus::Disabled, version: webhook.version + 1, ..webhook };
+        caller.record(tx, now, &removed, Some("The webhook was removed.".to_owned()))
+    };
+    services.store.write(work).await
+}
+
+/// Lists the deliveries of a webhook, latest first. Also returns the cursor of the next page, if there is one.
+///
+/// # Errors
+/// [`ServiceError::NotFound`].
+pub async fn deliveries(
+    services: &Services,
+    caller: &Caller,
+    id: WebhookId,
+    status: Vec<DeliveryStatus>,
+    before: Option<WebhookDeliveryId>,
+    limit: u16,
+) -> Result<(Vec<Delivery>, Option<WebhookDeliveryId>), ServiceError> {
+    let council = caller.council.clone();
+    let work = async move |conn: &mut Conn| {
+        webhook_get(conn, &council, id).await?.ok_or(ServiceError::NotFound)?;
+        let rows = one_more(limit);
+        Ok::<_, ServiceError>(delivery_list(conn, &council, id, &status, before, rows).await?)
+    };
+    Ok(page(services.store.list(work).await?, limit, |delivery| delivery.id))
+}
+
+/// Sends a delivery again, as soon as the receiver can be reached.
+///
+/// # Errors
+/// [`ServiceError::NotFound`].
+pub async fn redeliver(
+    services: &Services,
+    caller: &Caller,
+    id: WebhookDeliveryId,
+) -> Result<Delivery, ServiceError> {
+    let caller = caller.clone();
+    let now = Clock::System.now();
+    let work = async move |tx: &mut Tx| {
+        let found = delivery_get(tx, &caller.council, id).await?;
+        let delivery = found.ok_or(ServiceError::NotFound)?;
+        let again = Delivery {
+            status: DeliveryStatus::Retrying,
+            attempts: 0,
+            next_at: Some(now),
+            ..delivery
+        };
+        delivery_put_in_txn(tx, &caller.council, &again).await?;
+        Ok::<_, ServiceError>(again)
+    };
+    services.store.write(work).await
+}
+
+/// Ends a delivery whose case has become hidden from the owner of its webhook.
+pub(super) async fn withhold(
+    services: &Services,
+    council: &permanence_core::CouncilCode,
+    delivery: Delivery,
+) -> Result<(), ServiceError> {
+    let ended = Delivery {
+        status: DeliveryStatus::Failed,
+        problem: Some("withheld".to_owned()),
+        next_at: None,
+        ..delivery
+    };
+    let council = council.clone();
+    let work = async move |tx: &mut Tx| delivery_put_in_txn(tx, &council, &ended).await;
+    Ok(services.store.write(work).await?)
+}
+
+impl Audited for Webhook {
+    fn subject(&self) -> Subject {
+        Subject { kind: "webhook", id: self.id.untyped(), version: self.version, case_id: None }
+    }
+}

@@ -1,0 +1,192 @@
+//! Stores webhooks and how far each has got, in the tables `webhooks` and `webhook_states`.
+
+use chrono::{DateTime, Utc};
+use diesel::{
+    BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, OptionalExtension as _,
+    QueryDsl as _, SelectableHelper as _,
+};
+use permanence_core::CouncilCode;
+use permanence_store::ids::{ServerId, WebhookId};
+use permanence_store::schema::{webhook_states, webhooks};
+use permanence_store::{
+    Conn, Moment, Prepared, Row as _, StoreError, Tx, code_fields, on, page_by_id, row,
+};
+
+use super::record::{Secret, Webhook, WebhookState, WebhookStatus};
+
+row! {
+    Webhook in webhooks {
+        key { id }
+        fields {
+            url, description, record_kinds, status, status_reason, created_by, version, created_at,
+            updated_at,
+        }
+        write |webhook| {
+            secret: webhook.secret.0.clone(),
+            former_secret: webhook.former.as_ref().map(|(secret, _)| secret.0.clone()),
+            former_until: webhook.former.as_ref().map(|(_, until)| Moment::new(*until)),
+        }
+        read {
+            secret: Secret(secret),
+            former: former_secret.map(Secret).zip(former_until.map(Moment::utc)),
+        }
+    }
+    get webhook_get(WebhookId);
+    update webhook_update_in_txn;
+}
+
+code_fields!(WebhookStatus);
+
+#[derive(diesel::Queryable, diesel::Selectable, diesel::Insertable, diesel::AsChangeset)]
+#[diesel(table_name = webhook_states, treat_none_as_null = true, primary_key(council, webhook_id))]
+struct StateRow {
+    council: String,
+    webhook_id: WebhookId,
+    position: i64,
+    failures: i64,
+    paused_until: Option<Moment>,
+    claimed_by: Option<ServerId>,
+    claimed_until: Option<Moment>,
+}
+
+/// Inserts a new webhook, which begins after this position of the audit trail.
+pub async fn webhook_create_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    webhook: &Webhook,
+    position: i64,
+) -> Result<(), StoreError> {
+    let row = Webhook::insertion(council, webhook)?;
+    on!(tx, execute(diesel::insert_into(webhooks::table).values(row)))?;
+    let state = WebhookState { position, failures: 0, paused_until: None, claim: None };
+    let row = StateRow::of(council, webhook.id, state);
+    on!(tx, execute(diesel::insert_into(webhook_states::table).values(&row)))?;
+    Ok(())
+}
+
+/// Removes a webhook with its deliveries.
+pub async fn webhook_remove_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    id: WebhookId,
+) -> Result<(), StoreError> {
+    on!(tx, execute(diesel::delete(webhooks::table.find((council.as_str(), id)))))?;
+    Ok(())
+}
+
+/// Lists webhooks in the order of their creation.
+pub async fn webhook_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    after: Option<WebhookId>,
+    limit: i64,
+) -> Result<Vec<Webhook>, StoreError> {
+    Ok(on!(conn, load(page_by_id!(webhooks, Webhook, council, after, limit)))?)
+}
+
+/// Lists the active webhooks with their states.
+pub async fn webhook_list_active(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<(Webhook, WebhookState)>, StoreError> {
+    let rows: Vec<(Webhook, StateRow)> = on!(
+        conn,
+        load(
+            webhooks::table
+                .inner_join(
+                    webhook_states::table.on(webhook_states::council
+                        .eq(webhooks::council)
+                        .and(webhook_states::webhook_id.eq(webhooks::id)))
+                )
+                .filter(webhooks::council.eq(council.as_str()))
+                .filter(webhooks::status.eq(WebhookStatus::Active.as_str()))
+                .select((Webhook::as_select(), StateRow::as_select()))
+        )
+    )?;
+    Ok(rows.into_iter().map(|(webhook, state)| (webhook, state.into())).collect())
+}
+
+/// The state of a webhook, if this server has claimed it.
+pub async fn webhook_state_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    id: WebhookId,
+    server: ServerId,
+) -> Result<Option<WebhookState>, StoreError> {
+    let row: Option<StateRow> = on!(
+        tx,
+        get_result(
+            webhook_states::table
+                .find((council.as_str(), id))
+                .filter(webhook_states::claimed_by.eq(server))
+                .select(StateRow::as_select())
+        )
+    )
+    .optional()?;
+    Ok(row.map(WebhookState::from))
+}
+
+/// Claims a webhook for a server. Returns false if another one works for it.
+pub async fn webhook_claim_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    id: WebhookId,
+    server: ServerId,
+    now: DateTime<Utc>,
+    until: DateTime<Utc>,
+) -> Result<bool, StoreError> {
+    let is_free = webhook_states::claimed_until
+        .is_null()
+        .or(webhook_states::claimed_until.le(Moment::new(now)))
+        .or(webhook_states::claimed_by.eq(server));
+    let claimed = on!(
+        tx,
+        execute(
+            diesel::update(webhook_states::table.find((council.as_str(), id)).filter(is_free)).set(
+                (
+                    webhook_states::claimed_by.eq(server),
+                    webhook_states::claimed_until.eq(Moment::new(until)),
+                )
+            )
+        )
+    )?;
+    Ok(claimed == 1)
+}
+
+/// Replaces the state of a webhook.
+pub async fn webhook_state_update_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    id: WebhookId,
+    state: WebhookState,
+) -> Result<(), StoreError> {
+    let row = StateRow::of(council, id, state);
+    let stored = webhook_states::table.find((council.as_str(), id));
+    on!(tx, execute(Prepared(diesel::update(stored).set(&row))))?;
+    Ok(())
+}
+
+impl StateRow {
+    fn of(council: &CouncilCode, webhook_id: WebhookId, state: WebhookState) -> Self {
+        Self {
+            council: council.to_string(),
+            webhook_id,
+            position: state.position,
+            failures: state.failures,
+            paused_until: state.paused_until.map(Moment::new),
+            claimed_by: state.claim.map(|(server, _)| server),
+            claimed_until: state.claim.map(|(_, until)| Moment::new(until)),
+        }
+    }
+}
+
+impl From<StateRow> for WebhookState {
+    fn from(row: StateRow) -> Self {
+        Self {
+            position: row.position,
+            failures: row.failures,
+            paused_until: row.paused_until.map(Moment::utc),
+            claim: row.claimed_by.zip(row.claimed_until.map(Moment::utc)),
+        }
+    }
+}

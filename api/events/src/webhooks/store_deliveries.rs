@@ -1,0 +1,114 @@
+//! Stores the deliveries of webhooks, in the table `webhook_deliveries`.
+//!
+//! A change has a delivery once it was sent for the first time; those that wait are read from the audit trail.
+
+use chrono::{DateTime, Utc};
+use diesel::{
+    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
+};
+use permanence_core::CouncilCode;
+use permanence_store::ids::{WebhookDeliveryId, WebhookId};
+use permanence_store::schema::webhook_deliveries;
+use permanence_store::{Conn, Moment, Prepared, Row as _, StoreError, Tx, code_fields, on, row};
+
+use super::record::{Delivery, DeliveryStatus};
+
+row! {
+    Delivery in webhook_deliveries {
+        key { id }
+        fields {
+            webhook_id, event_seq, event_id, event_type, status, attempts, response_status, problem,
+            next_at, created_at, updated_at,
+        }
+    }
+    get delivery_get(WebhookDeliveryId);
+}
+
+code_fields!(DeliveryStatus);
+
+/// Inserts or replaces a delivery.
+pub async fn delivery_put_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    delivery: &Delivery,
+) -> Result<(), StoreError> {
+    let stored = webhook_deliveries::table.find((council.as_str(), delivery.id));
+    let replaced =
+        on!(tx, execute(Prepared(diesel::update(stored).set(Delivery::changes(delivery)?))))?;
+    if replaced == 0 {
+        let row = Delivery::insertion(council, delivery)?;
+        on!(tx, execute(Prepared(diesel::insert_into(webhook_deliveries::table).values(row))))?;
+    }
+    Ok(())
+}
+
+/// Returns the delivery whose next attempt was due first; `None` if none is due.
+pub async fn delivery_next_due(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    webhook_id: WebhookId,
+    now: DateTime<Utc>,
+) -> Result<Option<Delivery>, StoreError> {
+    Ok(on!(
+        conn,
+        get_result(
+            webhook_deliveries::table
+                .filter(webhook_deliveries::council.eq(council.as_str()))
+                .filter(webhook_deliveries::webhook_id.eq(webhook_id))
+                .filter(webhook_deliveries::next_at.le(Moment::new(now)))
+                .order(webhook_deliveries::next_at.asc())
+                .limit(1)
+                .select(Delivery::as_select())
+        )
+    )
+    .optional()?)
+}
+
+/// Lists the deliveries of a webhook, latest first.
+pub async fn delivery_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    webhook_id: WebhookId,
+    status: &[DeliveryStatus],
+    before: Option<WebhookDeliveryId>,
+    limit: i64,
+) -> Result<Vec<Delivery>, StoreError> {
+    let status: Vec<&str> = status.iter().map(|status| status.as_str()).collect();
+    Ok(on!(
+        conn,
+        load({
+            let mut query = webhook_deliveries::table
+                .filter(webhook_deliveries::council.eq(council.as_str()))
+                .filter(webhook_deliveries::webhook_id.eq(webhook_id))
+                .order(webhook_deliveries::id.desc())
+                .limit(limit)
+                .select(Delivery::as_select())
+                .into_boxed::<Db>();
+            if !status.is_empty() {
+                query = query.filter(webhook_deliveries::status.eq_any(&status));
+            }
+            if let Some(before) = before {
+                query = query.filter(webhook_deliveries::id.lt(before));
+            }
+            query
+        })
+    )?)
+}
+
+/// Deletes the deliveries that ended before a time.
+pub async fn delivery_forget_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    before: DateTime<Utc>,
+) -> Result<(), StoreError> {
+    on!(
+        tx,
+        execute(diesel::delete(
+            webhook_deliveries::table
+                .filter(webhook_deliveries::council.eq(council.as_str()))
+                .filter(webhook_deliveries::next_at.is_null())
+                .filter(webhook_deliveries::updated_at.lt(Moment::new(before)))
+        ))
+    )?;
+    Ok(())
+}

@@ -1,0 +1,397 @@
+//! Delivers changes to webhooks.
+//!
+//! A server claims a webhook, sends the changes after its position one after the other, and stores the new position with the
+//! outcome of each. So nothing is lost if the server, the database or the receiver fails; at most the last change is sent twice,
+//! with the same id. Each webhook has its own task, so a receiver that hangs delays only itself.
+
+use std::cell::RefCell;
+use std::collections::{HashMap, HashSet};
+use std::rc::Rc;
+use std::time::Duration;
+
+use chrono::{DateTime, TimeDelta, Utc};
+use permanence_core::CouncilCode;
+use permanence_service::access::hidden_cases;
+use permanence_service::audit::service::is_shown;
+use permanence_service::{Caller, ServiceError, Services};
+use permanence_store::audit::record::AuditEvent;
+use permanence_store::audit::{AuditFilter, audit_head, audit_list};
+use permanence_store::clock::Clock;
+use permanence_store::ids::{ServerId, WebhookDeliveryId, WebhookId};
+use permanence_store::{Conn, StoreError, Tx};
+
+use super::record::{Delivery, DeliveryStatus, Webhook, WebhookState, WebhookStatus};
+use super::sender::{Outcome, Sender};
+use super::service::withhold;
+use super::store::{
+    webhook_claim_in_txn, webhook_get, webhook_list_active, webhook_state_in_txn,
+    webhook_state_update_in_txn, webhook_update_in_txn,
+};
+use super::store_deliveries::{delivery_next_due, delivery_put_in_txn};
+use crate::views::EventView;
+
+const LOG_TARGET: &str = "permanence_api::events::webhooks::worker";
+
+/// Time between two looks for changes. A failing receiver gets at most one attempt in this time.
+const LOOK_EVERY: Duration = Duration::from_secs(1);
+
+/// The longest pause after failed attempts, in seconds. It begins with one second and doubles.
+const MAX_PAUSE: i64 = 300;
+
+/// Number of changes read at a time.
+const STRIDE: i64 = 100;
+
+/// Delivers changes for as long as the server runs.
+pub async fn deliver_forever(services: Services) {
+    let sender = Sender::new(&services.webhooks);
+    let worker = Rc::new(Worker {
+        services,
+        sender,
+        server: ServerId::generate(),
+        busy: RefCell::default(),
+        examined: RefCell::default(),
+    });
+    let mut is_failing = false;
+    loop {
+        tokio::time::sleep(LOOK_EVERY).await;
+        match worker.look().await {
+            Ok(()) => is_failing = false,
+            Err(cause) if !is_failing => {
+                is_failing = true;
+                tracing::warn!(target: LOG_TARGET, error = &cause as &dyn std::error::Error, "webhooks have to wait");
+            }
+            Err(_) => {}
+        }
+    }
+}
+
+struct Worker {
+    services: Services,
+    sender: Sender,
+    server: ServerId,
+    /// Webhooks for which a task of this server works.
+    busy: RefCell<HashSet<WebhookId>>,
+    /// Up to where the audit trail has nothing for a webhook.
+    examined: RefCell<HashMap<WebhookId, i64>>,
+}
+
+/// What is sent next.
+struct Next {
+    event: AuditEvent,
+    /// The delivery, if the event was sent before.
+    delivery: Option<Delivery>,
+}
+
+impl Worker {
+    /// Starts a task for each webhook that has something to do.
+    async fn look(self: &Rc<Self>) -> Result<(), ServiceError> {
+        let councils: Vec<CouncilCode> =
+            self.services.councils.iter().map(|council| council.code().clone()).collect();
+        for council in councils {
+            let now = Clock::System.now();
+            let read = async |conn: &mut Conn| webhook_list_active(conn, &council).await;
+            let active = self.services.store.read::<_, StoreError, _>(read).await?;
+            for (webhook, state) in active {
+                let is_paused = state.paused_until.is_some_and(|until| until > now);
+                let is_claimed =
+                    state.claim.is_some_and(|(server, until)| server != self.server && until > now);
+                if is_paused || is_claimed || !self.busy.borrow_mut().insert(webhook.id) {
+                    continue;
+                }
+                let (worker, council) = (Rc::clone(self), council.clone());
+                actix_web::rt::spawn(async move {
+                    let id = webhook.id;
+                    if let Err(cause) = worker.work(&council, webhook, state).await {
+                        tracing::warn!(target: LOG_TARGET, webhook = %id, error = &cause as &dyn std::error::Error, "deliveries interrupted; will go on");
+                    }
+                    worker.busy.borrow_mut().remove(&id);
+                });
+            }
+        }
+        Ok(())
+    }
+
+    /// Sends what there is for a webhook, until there is no more or an attempt fails.
+    async fn work(
+        &self,
+        council: &CouncilCode,
+        webhook: Webhook,
+        mut state: WebhookState,
+    ) -> Result<(), ServiceError> {
+        let mut is_claimed = false;
+        while let Some(next) = self.next(council, &webhook, state.position).await? {
+            if !is_claimed {
+                match self.claim(council, webhook.id).await? {
+                    // Another server may have gone on since.
+                    Some(current) if current.position == state.position => is_claimed = true,
+                    _ => return Ok(()),
+                }
+            }
+            let now = Clock::System.now();
+            let id = next.event.id.to_string();
+            let seq = next.event.seq;
+            let view = EventView::new(council, next.event.clone());
+            let event_type = view.event_type.clone();
+            let body = serde_json::to_string(&view).map_err(StoreError::from)?;
+            let outcome = self.sender.send(&webhook, &id, body, now).await;
+            let delivery = next.delivery.unwrap_or_else(|| Delivery {
+                id: WebhookDeliveryId::generate(),
+                webhook_id: webhook.id,
+                event_seq: seq,
+                event_id: next.event.id,
+                event_type,
+                status: DeliveryStatus::Retrying,
+                attempts: 0,
+                response_status: None,
+                problem: None,
+                next_at: None,
+                created_at: now,
+                updated_at: now,
+            });
+            match self.keep(council, &webhook, delivery, &outcome).await? {
+                Some(kept) if kept.paused_until.is_none() => state = kept,
+                _ => return Ok(()),
+            }
+        }
+        if is_claimed {
+            self.release(council, webhook.id).await?;
+        }
+        Ok(())
+    }
+
+    /// The delivery that is to be repeated now, or the next change.
+    async fn next(
+        &self,
+        council: &CouncilCode,
+        webhook: &Webhook,
+        position: i64,
+    ) -> Result<Option<Next>, ServiceError> {
+        let now = Clock::System.now();
+        let examined = self.examined.borrow().get(&webhook.id).copied().unwrap_or_default();
+        let (own, id) = (council.clone(), webhook.id);
+        let (due, head) = self
+            .services
+            .store
+            .read(async |conn: &mut Conn| {
+                let due = delivery_next_due(conn, &own, id, now).await?;
+                Ok::<_, StoreError>((due, audit_head(conn, &own).await?.map_or(0, |head| head.seq)))
+            })
+            .await?;
+        if let Some(delivery) = due {
+            let event = self.changes_after(council, delivery.event_seq - 1, 1).await?.pop();
+            let hidden = hidden_cases(&self.services, council, &webhook.created_by).await?;
+            if event.as_ref().is_none_or(|event| is_shown(event, &hidden)) {
+                return Ok(event.map(|event| Next { event, delivery: Some(delivery) }));
+            }
+            withhold(&self.services, council, delivery).await?;
+        }
+        let mut after = position.max(examined);
+        while after < head {
+            let events = self.changes_after(council, after, STRIDE).await?;
+            let is_last = i64::try_from(events.len()).is_ok_and(|count| count < STRIDE);
+            let last = events.last().map(|event| event.seq);
+            // Read after the events, so that it includes a restriction among them.
+            let hidden = hidden_cases(&self.services, council, &webhook.created_by).await?;
+            let wanted = |event: &AuditEvent| {
+                let kinds = &webhook.record_kinds;
+                is_shown(event, &hidden)
+                    && (kinds.is_empty() || kinds.contains(&event.subject_kind))
+            };
+            if let Some(event) = events.into_iter().find(wanted) {
+                return Ok(Some(Next { event, delivery: None }));
+            }
+            after = if is_last { head } else { last.unwrap_or(head) };
+        }
+        self.examined.borrow_mut().insert(webhook.id, after);
+        Ok(None)
+    }
+
+    async fn changes_after(
+        &self,
+        council: &CouncilCode,
+        after: i64,
+        limit: i64,
+    ) -> Result<Vec<AuditEvent>, ServiceError> {
+        let (council, filter) =
+            (council.clone(), AuditFilter { changes_only: true, ..AuditFilter::default() });
+        let read = async move |conn: &mut Conn| {
+            audit_list(conn, &council, &filter, Some(after), false, limit).await
+        };
+        Ok(self.services.store.list(read).await?)
+    }
+
+    /// Time for which a claim is valid. Each attempt renews it.
+    fn claimed_until(&self, now: DateTime<Utc>) -> DateTime<Utc> {
+        let seconds = self.services.webhooks.timeout_seconds.saturating_mul(2).min(3_600);
+        now + TimeDelta::seconds(i64::try_from(seconds).unwrap_or(60))
+    }
+
+    async fn claim(
+        &self,
+        council: &CouncilCode,
+        id: WebhookId,
+    ) -> Result<Option<WebhookState>, ServiceError> {
+        let (now, council, server) = (Clock::System.now(), council.clone(), self.server);
+        let until = self.claimed_until(now);
+        let work = async move |tx: &mut Tx| match webhook_claim_in_txn(
+            tx, &council, id, server, now, until,
+        )
+        .await?
+        {
+            true => webhook_state_in_txn(tx, &council, id, server).await,
+            false => Ok(None),
+        };
+        Ok(self.services.store.write(work).await?)
+    }
+
+    async fn release(&self, council: &CouncilCode, id: WebhookId) -> Result<(), ServiceError> {
+        let (council, server) = (council.clone(), self.server);
+        let work = async move |tx: &mut Tx| {
+            if let Some(state) = webhook_state_in_txn(tx, &council, id, server).await? {
+                let free = WebhookState { claim: None, ..state };
+                webhook_state_update_in_txn(tx, &council, id, free).await?;
+            }
+            Ok::<_, StoreError>(())
+        };
+        Ok(self.services.store.write(work).await?)
+    }
+
+    /// Stores the outcome of an attempt and the new position. Returns the new state; `None` if the webhook was removed, changed
+    /// or taken over by another server.
+    async fn keep(
+        &self,
+        council: &CouncilCode,
+        webhook: &Webhook,
+        delivery: Delivery,
+        outcome: &Outcome,
+    ) -> Result<Option<WebhookState>, ServiceError> {
+        let now = Clock::System.now();
+        let delivery =
+            attempted(delivery, outcome, &self.services.webhooks.retry_after_seconds, now);
+        let (council, server, webhook, outcome) =
+            (council.clone(), self.server, webhook.clone(), outcome.clone());
+        let until = self.claimed_until(now);
+        // Deliveries follow the real time; a change of the webhook itself is dated like every other change.
+        let changed_at = self.services.now();
+        let caller = Caller { operation: "deliverWebhooks", ..Caller::of_jobs(&council) };
+        let work = async move |tx: &mut Tx| {
+            let Some(before) = webhook_state_in_txn(tx, &council, webhook.id, server).await? else {
+                return Ok(None);
+            };
+            let failures = if outcome.problem.is_some() { before.failures + 1 } else { 0 };
+            let state = WebhookState {
+                position: before.position.max(delivery.event_seq),
+                failures,
+                paused_until: pause(failures, outcome.retry_after).map(|pause| now + pause),
+                claim: (failures == 0).then_some((server, until)),
+            };
+            webhook_state_update_in_txn(tx, &council, webhook.id, state).await?;
+            delivery_put_in_txn(tx, &council, &delivery).await?;
+            let current = webhook_get(tx, &council, webhook.id).await?;
+            if outcome.status == Some(GONE)
+                && let Some(current) = current.clone()
+            {
+                let reason = "The receiver answered 410 Gone.";
+                let disabled = Webhook {
+                    status: WebhookStatus::Disabled,
+                    status_reason: Some(reason.to_owned()),
+                    updated_at: changed_at,
+                    ..current
+                };
+                if let Some(kept) = webhook_update_in_txn(tx, &council, disabled).await? {
+                    caller.record(tx, changed_at, &kept, Some(reason.to_owned()))?;
+                }
+                return Ok(None);
+            }
+            let is_unchanged = current.is_some_and(|current| current.version == webhook.version);
+            Ok::<_, ServiceError>(is_unchanged.then_some(state))
+        };
+        self.services.store.write(work).await
+    }
+}
+
+/// The status by which a receiver says that it wants nothing any more.
+const GONE: u16 = 410;
+
+/// The pause after a number of failed attempts in a row.
+fn pause(failures: i64, retry_after: Option<u32>) -> Option<TimeDelta> {
+    let doublings = u32::try_from(failures.checked_sub(1).filter(|count| *count >= 0)?).ok()?;
+    let doubled = 1_i64.checked_shl(doublings.min(30)).unwrap_or(MAX_PAUSE).min(MAX_PAUSE);
+    Some(TimeDelta::seconds(doubled.max(retry_after.map_or(0, i64::from))))
+}
+
+/// The delivery after an attempt.
+fn attempted(
+    delivery: Delivery,
+    outcome: &Outcome,
+    schedule: &[u32],
+    now: DateTime<Utc>,
+) -> Delivery {
+    let attempts = delivery.attempts + 1;
+    let wait = usize::try_from(delivery.attempts).ok().and_then(|index| schedule.get(index));
+    let (status, next_at) = match (outcome.problem, wait) {
+        (None, _) => (DeliveryStatus::Delivered, None),
+        (Some(_), None) => (DeliveryStatus::Failed, None),
+        (Some(_), Some(wait)) => {
+            let wait = i64::from((*wait).max(outcome.retry_after.unwrap_or_default()));
+            // Receivers that failed together are not tried again together.
+            let spread = wait / 10 * i64::from(delivery.id.as_uuid().as_bytes()[15]) / 255;
+            (DeliveryStatus::Retrying, Some(now + TimeDelta::seconds(wait + spread)))
+        }
+    };
+    Delivery {
+        status,
+        attempts,
+        response_status: outcome.status.map(i64::from),
+        problem: outcome.problem.map(str::to_owned),
+        next_at,
+        updated_at: now,
+        ..delivery
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn pauses_grow_and_respect_the_receiver() {
+        let seconds = |failures, wait| pause(failures, wait).map(|pause| pause.num_seconds());
+        assert_eq!(seconds(0, None), None);
+        let grown: Vec<_> = (1..=10).filter_map(|failures| seconds(failures, None)).collect();
+        assert_eq!(grown, [1, 2, 4, 8, 16, 32, 64, 128, 256, 300]);
+        assert_eq!(seconds(1, Some(600)), Some(600));
+    }
+
+    #[test]
+    fn a_delivery_is_tried_again_until_the_schedule_ends() {
+        let now = DateTime::<Utc>::default();
+        let mut delivery = Delivery {
+            id: WebhookDeliveryId::generate(),
+            webhook_id: WebhookId::generate(),
+            event_seq: 1,
+            event_id: permanence_store::ids::AuditEventId::generate(),
+            event_type: "permanence.case.created".to_owned(),
+            status: DeliveryStatus::Retrying,
+            attempts: 0,
+            response_status: None,
+            problem: None,
+            next_at: None,
+            created_at: now,
+            updated_at: now,
+        };
+        let refused = Outcome { status: Some(500), problem: Some("refused"), retry_after: None };
+        for wanted in [5, 300] {
+            delivery = attempted(delivery, &refused, &[5, 300], now);
+            let wait = delivery.next_at.map(|next| (next - now).num_seconds()).unwrap_or_default();
+            assert!((wanted..=wanted + wanted / 10).contains(&wait), "{wait}");
+        }
+        delivery = attempted(delivery, &refused, &[5, 300], now);
+        assert_eq!(
+            (delivery.status, delivery.attempts, delivery.next_at),
+            (DeliveryStatus::Failed, 3, None)
+        );
+        let accepted = Outcome { status: Some(204), ..Outcome::default() };
+        assert_eq!(attempted(delivery, &accepted, &[], now).status, DeliveryStatus::Delivered);
+    }
+}

@@ -1,0 +1,119 @@
+//! The application: everything that it opens at the start.
+
+use std::sync::Arc;
+
+use actix_web::web;
+use actix_web::web::Data;
+use permanence_host::plugins;
+use permanence_host::plugins::{Councils, LoadError, PluginsConfigError};
+use permanence_service::Services;
+use permanence_service::config::{Config, ConfigError};
+use permanence_store::audit::read_journal::ReadJournal;
+use permanence_store::clock::Clock;
+use permanence_store::{Store, StoreError};
+
+use crate::auth::{Authenticator, DevelopmentKey};
+use crate::openapi::LiveExamples;
+
+/// State available to every handler.
+pub struct AppState {
+    /// The configuration.
+    pub config: Config,
+    /// The clock.
+    pub clock: Clock,
+    /// Authenticates callers.
+    pub auth: Authenticator,
+    /// The database.
+    pub store: Store,
+    /// The councils on this server, with their policies.
+    pub councils: Councils,
+    /// Dependencies of the services.
+    pub services: Services,
+    /// Examples for the API description, if the server has demonstration data.
+    pub examples: LiveExamples,
+}
+
+/// The state as a handler argument.
+pub type State = Data<AppState>;
+
+/// Reason why the server does not start.
+#[derive(Debug, thiserror::Error)]
+pub enum StartError {
+    /// The configuration is invalid.
+    #[error(transparent)]
+    Config(#[from] ConfigError),
+    /// The database cannot be used.
+    #[error("database: {0}")]
+    Store(#[from] StoreError),
+    /// The development key cannot be used.
+    #[error("{0}")]
+    Key(String),
+    /// The `plugins` section of the configuration is invalid.
+    #[error(transparent)]
+    Plugins(#[from] PluginsConfigError),
+    /// Plugins were rejected.
+    #[error(transparent)]
+    Refused(#[from] LoadError),
+    /// The server cannot listen on its port.
+    #[error("cannot listen: {0}")]
+    Io(#[from] std::io::Error),
+}
+
+impl AppState {
+    /// Opens everything that the configuration names.
+    pub async fn open(config: Config) -> Result<Self, StartError> {
+        let key = match config.is_development() {
+            true => {
+                Some(DevelopmentKey::open(&config.auth.development_key).map_err(StartError::Key)?)
+            }
+            false => None,
+        };
+        let auth = Authenticator::new(&config.auth, &config.limits, key.as_ref());
+        let settings = config.plugins.settings(config.is_development())?;
+        let loaded = web::block(move || plugins::load(&settings)).await;
+        let loaded = loaded.map_err(std::io::Error::other)??;
+        let store = Store::connect(&config.database.url).await?;
+        let clock = config.clock()?;
+        Self::new(config, clock, auth, store, loaded.councils)
+    }
+
+    /// Builds the state from its parts.
+    ///
+    /// # Errors
+    ///
+    /// If the read journal cannot be opened, or the configuration has settings for an unknown council.
+    pub fn new(
+        config: Config,
+        clock: Clock,
+        auth: Authenticator,
+        store: Store,
+        councils: Councils,
+    ) -> Result<Self, StartError> {
+        config.apply_to(&councils)?;
+        let reads = Arc::new(ReadJournal::open(&config.database.reads_folder())?);
+        let services = Services {
+            store: store.clone(),
+            reads,
+            clock,
+            councils: councils.clone(),
+            last_success: Arc::default(),
+            cursor_keys: Arc::default(),
+            drift: Arc::default(),
+            weekly: Arc::default(),
+            settled: Arc::default(),
+            imports: Arc::default(),
+            webhooks: Arc::new(config.webhooks.clone()),
+            access: config.access,
+            scratch: config.database.scratch_folder(),
+        };
+        Ok(Self {
+            config,
+            clock,
+            auth,
+            store,
+            councils,
+            services,
+            examples: LiveExamples::default(),
+        })
+    }
+}

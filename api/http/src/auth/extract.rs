@@ -1,0 +1,308 @@
+//! Permission as an extractor: a handler that takes `Authz<S>` runs only for callers with permission `S`.
+
+use std::fmt;
+use std::future::Future;
+use std::marker::PhantomData;
+use std::ops::Deref;
+use std::sync::Arc;
+
+use actix_web::dev::Payload;
+use actix_web::http::header::AUTHORIZATION;
+use actix_web::{FromRequest, HttpMessage, HttpRequest};
+use futures_util::future::LocalBoxFuture;
+use permanence_core::CouncilCode;
+use serde_json::Value;
+use utoipa::openapi::Required;
+use utoipa::openapi::path::{ParameterBuilder, ParameterIn};
+use utoipa::openapi::schema::{ObjectBuilder, Schema, SchemaType, Type};
+
+use permanence_host::plugins::Councils;
+use permanence_service::access::Limits;
+use permanence_service::rights::{Scope, reach, scope};
+use permanence_service::{Caller, CouncilContext, Services};
+use permanence_store::CaseScope;
+use permanence_store::audit::record::Actor;
+
+use super::{Principal, Reach, Right, Rights, Role};
+use crate::app::State;
+use crate::openapi::{Sketch, Takes};
+use crate::problem::{Problem, ProblemCode};
+use crate::{Matched, RequestId};
+
+const LOG_TARGET: &str = "permanence_api::auth::extract";
+
+/// A caller with this permission for the council in the path.
+pub struct Authz<S> {
+    council: CouncilCode,
+    reach: Reach,
+    principal: Arc<Principal>,
+    request_id: Option<String>,
+    operation: &'static str,
+    limits: Limits,
+    state: State,
+    scope: PhantomData<S>,
+}
+
+impl<S: Scope> Authz<S> {
+    /// The caller for the services, with their scope and the data for the audit trail.
+    pub fn caller(&self) -> Caller {
+        let principal = &self.principal;
+        let by_this_right = |role: &&Role| !reach(**role, S::RIGHT).is_none();
+        Caller {
+            council: self.council.clone(),
+            actor: Actor {
+                id: principal.subject.clone(),
+                role: principal
+                    .roles
+                    .iter()
+                    .find(by_this_right)
+                    .map(|role| role.as_str().to_owned()),
+            },
+            scope: self.scope_of(S::RIGHT),
+            rights: Rights::of(principal),
+            request_id: self.request_id.clone(),
+            operation: self.operation,
+        }
+    }
+
+    /// The services, the caller and their council.
+    pub fn context(&self) -> Result<CouncilContext, Problem> {
+        Ok(self.services().context(self.caller())?)
+    }
+
+    /// The cases that a permission of the caller covers, without those that are hidden from this operation.
+    pub fn scope_of(&self, right: Right) -> CaseScope {
+        let (principal, reach) = (&self.principal, self.principal.reach(right));
+        let named = |wanted: bool| wanted.then(|| principal.subject.clone());
+        CaseScope {
+            all: reach.council,
+            worker: named(reach.own),
+            teams: match reach.teams {
+                true => principal.teams.iter().cloned().collect(),
+                false => Vec::new(),
+            },
+            person: named(reach.sittings && self.limits.heard.is_none()),
+            cases: self.limits.heard.clone().filter(|_| reach.sittings).unwrap_or_default(),
+            hidden: self.limits.hidden.clone(),
+        }
+    }
+}
+
+impl<S> Authz<S> {
+    pub fn services(&self) -> &Services {
+        &self.state.services
+    }
+
+    /// The same caller with another permission, for operations that require it in part.
+    ///
+    /// # Errors
+    ///
+    /// 403 if the caller does not have the permission.
+    pub async fn also<T: Scope>(&self, state: &State) -> Result<Authz<T>, Problem> {
+        Ok(Authz {
+            limits: Limits::of(&state.services, &self.council, &self.principal, T::RIGHT).await?,
+            council: self.council.clone(),
+            reach: held(&self.principal, T::RIGHT)?,
+            principal: Arc::clone(&self.principal),
+            request_id: self.request_id.clone(),
+            operation: self.operation,
+            state: self.state.clone(),
+            scope: PhantomData,
+        })
+    }
+
+    /// Whether strict access keeps exact figures on the whole council from the caller, who reads only some cases or none.
+    pub async fn needs_rounding(&self, state: &State) -> bool {
+        if !state.services.access.strict {
+            return false;
+        }
+        let reading = self.also::<scope::CasesRead>(state).await;
+        !reading.is_ok_and(|reading| reading.scope_of(Right::CasesRead).all)
+    }
+
+    /// The council in the path, to which the caller has access.
+    pub fn council(&self) -> &CouncilCode {
+        &self.council
+    }
+
+    /// The cases covered by the permission. Every query is limited to them.
+    pub fn reach(&self) -> Reach {
+        self.reach
+    }
+
+    /// The caller.
+    pub fn principal(&self) -> &Principal {
+        &self.principal
+    }
+}
+
+/// Description of a council whose plugin was rejected at the start.
+const NOT_LOADED: &str =
+    "The plugin of this council could not be loaded. The service's log contains the reason.";
+
+/// A caller with this permission, for paths without a council.
+pub struct Permitted<S> {
+    principal: Arc<Principal>,
+    scope: PhantomData<S>,
+}
+
+impl<S> Deref for Permitted<S> {
+    type Target = Principal;
+
+    fn deref(&self) -> &Principal {
+        &self.principal
+    }
+}
+
+impl<S> fmt::Debug for Authz<S> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Authz").field("council", &self.council).finish_non_exhaustive()
+    }
+}
+
+impl<S> fmt::Debug for Permitted<S> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Caller").finish_non_exhaustive()
+    }
+}
+
+impl<S: Scope> FromRequest for Authz<S> {
+    type Error = Problem;
+    type Future = LocalBoxFuture<'static, Result<Self, Problem>>;
+
+    fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
+        let extensions = request.extensions();
+        let route = extensions.get::<Matched>();
+        let council = route.and_then(|route| CouncilCode::new(route.variable("council")?).ok());
+        let operation = route.and_then(|route| route.operation);
+        let request_id = extensions.get::<RequestId>().map(|id| id.as_str().to_owned());
+        let state = request.app_data::<State>().cloned();
+        let caller = authenticate(request);
+        let request = request.clone();
+        Box::pin(async move {
+            let principal = caller.await?;
+            let operation = operation
+                .ok_or_else(|| Problem::internal("the route was not declared with #[op]"))?;
+            // Check the council before the role, so that another council's records look like missing ones.
+            let council = council
+                .filter(|code| principal.councils.contains(code))
+                .ok_or_else(Problem::not_found)?;
+            let reach = held(&principal, S::RIGHT)?;
+            let state =
+                state.ok_or_else(|| Problem::internal("the application state is missing"))?;
+            is_served(&state.councils, &council)?;
+            let limits = Limits::of(&state.services, &council, &principal, S::RIGHT).await?;
+            let who = Self {
+                council,
+                reach,
+                principal,
+                request_id,
+                operation,
+                limits,
+                state,
+                scope: PhantomData,
+            };
+            request.extensions_mut().insert(who.caller());
+            Ok(who)
+        })
+    }
+}
+
+impl<S: Scope> FromRequest for Permitted<S> {
+    type Error = Problem;
+    type Future = LocalBoxFuture<'static, Result<Self, Problem>>;
+
+    fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
+        let caller = authenticate(request);
+        Box::pin(async move {
+            let principal = caller.await?;
+            held(&principal, S::RIGHT)?;
+            Ok(Self { principal, scope: PhantomData })
+        })
+    }
+}
+
+/// Returns 503 for a council that did not load, and 404 for one that this server does not have.
+fn is_served(councils: &Councils, council: &CouncilCode) -> Result<(), Problem> {
+    if councils.is_not_loaded(council) {
+        return Err(Problem::new(ProblemCode::CouncilUnavailable, NOT_LOADED));
+    }
+    // A server without any council has only routes that need no policy.
+    let is_known = councils.get(council.as_str()).is_some() || councils.iter().next().is_none();
+    is_known.then_some(()).ok_or_else(Problem::not_found)
+}
+
+fn held(principal: &Principal, right: Right) -> Result<Reach, Problem> {
+    let reach = principal.reach(right);
+    if principal.roles.is_empty() {
+        let (issuer, claim) = (&principal.issuer, &principal.roles_claim);
+        tracing::info!(target: LOG_TARGET, issuer, claim, "no role of the caller is mapped");
+        return Err(Problem::new(
+            ProblemCode::Forbidden,
+            "Your token is valid, but it gives you no role in this service. Ask your administrator to assign one.",
+        ));
+    }
+    if reach.is_none() {
+        let detail = format!("None of your roles has the permission {}.", right.as_str());
+        return Err(Problem::new(ProblemCode::Forbidden, detail));
+    }
+    Ok(reach)
+}
+
+/// Authenticates the caller by the bearer token, and stores the result with the request.
+fn authenticate(
+    request: &HttpRequest,
+) -> impl Future<Output = Result<Arc<Principal>, Problem>> + use<> {
+    let state = request.app_data::<State>().cloned();
+    let mut given = request.headers().get_all(AUTHORIZATION);
+    let token = match (given.next(), given.next()) {
+        (Some(value), None) => value.to_str().ok().and_then(bearer).map(str::to_owned),
+        _ => None,
+    };
+    let request = request.clone();
+    async move {
+        let state = state.ok_or_else(|| Problem::internal("the application state is missing"))?;
+        let token = token.ok_or_else(|| {
+            Problem::new(
+                ProblemCode::Unauthorized,
+                "Send an access token as `Authorization: Bearer ...`.",
+            )
+        })?;
+        let (principal, allowance) = state.auth.authenticate(&token).await?;
+        if let Some(allowance) = allowance {
+            request.extensions_mut().insert(allowance);
+        }
+        request.extensions_mut().insert(principal.clone());
+        Ok(principal)
+    }
+}
+
+fn bearer(value: &str) -> Option<&str> {
+    let (scheme, token) = value.split_once(' ')?;
+    scheme.eq_ignore_ascii_case("bearer").then(|| token.trim())
+}
+
+impl<S: Scope> Takes for Authz<S> {
+    fn describe(sketch: &mut Sketch) {
+        sketch.permission(S::RIGHT.as_str(), S::RIGHT.about());
+        let schema = ObjectBuilder::new()
+            .schema_type(SchemaType::Type(Type::String))
+            .min_length(Some(1))
+            .max_length(Some(80))
+            .examples([Value::from("anytown")])
+            .build();
+        let parameter = ParameterBuilder::new()
+            .name("council")
+            .parameter_in(ParameterIn::Path)
+            .description(Some("Council code, as returned by `listCouncils`."))
+            .required(Required::True)
+            .schema(Some(Schema::Object(schema)));
+        sketch.parameters.insert(0, parameter.build());
+    }
+}
+
+impl<S: Scope> Takes for Permitted<S> {
+    fn describe(sketch: &mut Sketch) {
+        sketch.permission(S::RIGHT.as_str(), S::RIGHT.about());
+    }
+}

@@ -1,0 +1,139 @@
+//! Dates and timestamps, restricted to the format in the API description.
+//!
+//! The library also parses `2026-3-2` as a date, which violates the schema format `date`. Values that other readers of the
+//! description would reject are rejected here too.
+
+use std::fmt;
+use std::marker::PhantomData;
+
+use chrono::{DateTime, NaiveDate, Utc};
+use serde::de::{Error, Unexpected, Visitor};
+use serde::{Deserialize, Deserializer};
+
+use crate::Patch;
+
+/// A type with exactly one text format.
+pub trait Written: Sized {
+    /// The expected format, for error messages.
+    const EXPECTED: &'static str;
+
+    /// Parses the text, if it has this format.
+    fn read(text: &str) -> Option<Self>;
+}
+
+impl Written for NaiveDate {
+    const EXPECTED: &'static str = "a date such as 2026-03-02";
+
+    fn read(text: &str) -> Option<Self> {
+        let shaped = text.len() == 10 && has_shape(text, "dddd-dd-dd");
+        text.parse().ok().filter(|_| shaped)
+    }
+}
+
+impl Written for DateTime<Utc> {
+    const EXPECTED: &'static str = "a timestamp such as 2026-03-02T09:30:00Z";
+
+    fn read(text: &str) -> Option<Self> {
+        let moment = DateTime::parse_from_rfc3339(text).ok()?;
+        has_shape(text, "dddd-dd-ddTdd:dd:dd").then(|| moment.to_utc())
+    }
+}
+
+/// Whether the text starts with this pattern, in which `d` stands for a digit. Letter case is ignored.
+fn has_shape(text: &str, shape: &str) -> bool {
+    let fits = |(one, form): (u8, u8)| match form {
+        b'd' => one.is_ascii_digit(),
+        form => one.eq_ignore_ascii_case(&form),
+    };
+    text.len() >= shape.len() && text.bytes().zip(shape.bytes()).all(fits)
+}
+
+struct Text<T>(T);
+
+impl<'de, T: Written> Deserialize<'de> for Text<T> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        struct Reader<T>(PhantomData<T>);
+
+        impl<T: Written> Visitor<'_> for Reader<T> {
+            type Value = Text<T>;
+
+            fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+                f.write_str(T::EXPECTED)
+            }
+
+            fn visit_str<E: Error>(self, text: &str) -> Result<Self::Value, E> {
+                T::read(text)
+                    .map(Text)
+                    .ok_or_else(|| E::invalid_value(Unexpected::Other("text"), &self))
+            }
+        }
+
+        deserializer.deserialize_str(Reader(PhantomData))
+    }
+}
+
+/// Deserialises a required member.
+pub fn value<'de, D, T>(deserializer: D) -> Result<T, D::Error>
+where
+    D: Deserializer<'de>,
+    T: Written,
+{
+    Text::deserialize(deserializer).map(|text| text.0)
+}
+
+/// Deserialises a member that can be absent or null.
+pub fn option<'de, D, T>(deserializer: D) -> Result<Option<T>, D::Error>
+where
+    D: Deserializer<'de>,
+    T: Written,
+{
+    let text: Option<Text<T>> = Option::deserialize(deserializer)?;
+    Ok(text.map(|text| text.0))
+}
+
+/// Deserialises a member of a merge patch.
+pub fn patch<'de, D, T>(deserializer: D) -> Result<Patch<T>, D::Error>
+where
+    D: Deserializer<'de>,
+    T: Written,
+{
+    Ok(option(deserializer)?.map_or(Patch::Null, Patch::Value))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_date_has_one_format() {
+        let day = NaiveDate::from_ymd_opt(2026, 3, 2);
+        assert_eq!(<NaiveDate as Written>::read("2026-03-02"), day);
+        for text in [
+            "2026-3-2",
+            "2026-3-02",
+            "2026-03-2",
+            "+2026-3-02",
+            " 2026-3-2 ",
+            "2026-02-30",
+            "20260302",
+            "2026-03-02T00:00:00Z",
+            "",
+        ] {
+            assert_eq!(<NaiveDate as Written>::read(text), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn a_timestamp_has_a_time_zone_and_one_format() {
+        let moment = <DateTime<Utc> as Written>::read("2026-03-02T09:30:00Z");
+        assert!(moment.is_some());
+        for same in ["2026-03-02T10:30:00+01:00", "2026-03-02t09:30:00.000z"] {
+            assert_eq!(<DateTime<Utc> as Written>::read(same), moment, "{same}");
+        }
+        for text in
+            ["2026-03-02T09:30:00", "2026-3-2T9:30:00Z", "2026-03-02 09:30:00Z", "2026-03-02"]
+        {
+            assert_eq!(<DateTime<Utc> as Written>::read(text), None, "{text}");
+        }
+    }
+}

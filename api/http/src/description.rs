@@ -1,0 +1,72 @@
+//! The API description of a running server.
+//!
+//! Building it would delay the start, and most servers are never asked for it. So each format is built when it is
+//! first requested, and then kept as text.
+
+use actix_web::web;
+use actix_web::web::Bytes;
+use serde_json::Value;
+use tokio::sync::OnceCell;
+
+use crate::openapi::{LiveExamples, document, downgrade};
+use crate::problem::Problem;
+use crate::{Configure, published};
+
+/// The API description in its three formats.
+#[derive(Debug)]
+pub(super) struct Description {
+    routes: Configure,
+    published_path: String,
+    examples: LiveExamples,
+    current: OnceCell<Bytes>,
+    v3_0: OnceCell<Bytes>,
+    v2_0: OnceCell<Bytes>,
+}
+
+impl Description {
+    pub(super) fn new(routes: Configure, published_path: &str, examples: LiveExamples) -> Self {
+        Self {
+            routes,
+            published_path: published_path.to_owned(),
+            examples,
+            current: OnceCell::new(),
+            v3_0: OnceCell::new(),
+            v2_0: OnceCell::new(),
+        }
+    }
+
+    /// OpenAPI 3.1, with examples that work on this server if it has demonstration data.
+    pub(super) async fn current(&self) -> Result<Bytes, Problem> {
+        let text = self.kept(&self.current, |document| document).await?;
+        if self.examples.is_empty() {
+            return Ok(text);
+        }
+        let mut document = serde_json::from_slice(&text).map_err(Problem::internal)?;
+        self.examples.apply(&mut document);
+        Ok(document.to_string().into())
+    }
+
+    /// OpenAPI 3.0.3.
+    pub(super) async fn v3_0(&self) -> Result<Bytes, Problem> {
+        self.kept(&self.v3_0, |document| downgrade::v3_0(&document)).await
+    }
+
+    /// Swagger 2.0.
+    pub(super) async fn v2_0(&self) -> Result<Bytes, Problem> {
+        self.kept(&self.v2_0, |document| downgrade::v2_0(&document)).await
+    }
+
+    async fn kept(
+        &self,
+        text: &OnceCell<Bytes>,
+        convert: fn(Value) -> Value,
+    ) -> Result<Bytes, Problem> {
+        let (routes, path) = (self.routes, self.published_path.clone());
+        let build = move || {
+            let mut document = document(routes);
+            published::complete_description(&mut document, &path);
+            Bytes::from(convert(document).to_string())
+        };
+        text.get_or_try_init(|| web::block(build)).await.cloned().map_err(Problem::internal)
+    }
+}

@@ -1,0 +1,154 @@
+//! Whose data a response contains.
+//!
+//! `#[op]` requires [`Discloses`] of every response, and `#[dto]` derives it. Pages and tables do not have it, so their handlers
+//! compile only if they name the cases with [`About`].
+
+use std::collections::BTreeSet;
+
+use actix_web::{HttpRequest, HttpResponse, Responder};
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_core::case::CaseStatus;
+use permanence_core::coverage::By;
+use permanence_core::panel::{
+    BookingStatus, Capacity, DecisionKind, DecisionStatus, FollowUpKind, FollowUpState,
+    FollowUpStatus, SittingStatus,
+};
+use permanence_core::weekly::Basis;
+use permanence_core::{Answer, Capability, Certainty, Finding};
+use permanence_service::rights::Rights;
+use permanence_store::ids::CaseId;
+use serde_json::{Map, Value};
+use uuid::Uuid;
+
+use crate::openapi::{Answers, Sketch};
+use crate::problem::FieldError;
+use crate::{Json, NoContent, Operations, Page, Patch, Restrict, Tagged};
+
+/// What the audit log needs to know of a response.
+#[derive(Debug, Clone, Default)]
+pub struct Disclosure {
+    /// The cases whose data it contains.
+    pub cases: BTreeSet<CaseId>,
+    /// Whether it refuses a part of the request, although its status says success.
+    pub refuses_part: bool,
+}
+
+/// A response, or a part of one.
+#[diagnostic::on_unimplemented(note = "name the cases whose data it contains: return `About<..>`")]
+pub trait Discloses: Restrict {
+    /// Adds the cases whose data it contains.
+    fn disclose(&self, found: &mut Disclosure);
+}
+
+/// A response with the cases whose data it contains without their ids.
+#[derive(Debug, Clone)]
+pub struct About<T> {
+    cases: Vec<CaseId>,
+    refuses_part: bool,
+    response: T,
+}
+
+impl Disclosure {
+    pub fn case(&mut self, id: impl Into<Option<Uuid>>) {
+        self.cases.extend(id.into().map(CaseId::from));
+    }
+}
+
+impl<T> About<T> {
+    /// A response with data of these cases, and of no others.
+    pub fn cases(cases: impl IntoIterator<Item = CaseId>, response: T) -> Self {
+        Self { cases: cases.into_iter().collect(), refuses_part: false, response }
+    }
+
+    /// A response without data of any child.
+    pub fn no_case(response: T) -> Self {
+        Self::cases([], response)
+    }
+
+    #[must_use]
+    pub fn refusing_part(self, refuses_part: bool) -> Self {
+        Self { refuses_part, ..self }
+    }
+}
+
+impl<T: Restrict> Restrict for About<T> {
+    fn restrict(&mut self, rights: Rights) {
+        self.response.restrict(rights);
+    }
+}
+
+impl<T: Restrict> Discloses for About<T> {
+    fn disclose(&self, found: &mut Disclosure) {
+        found.cases.extend(&self.cases);
+        found.refuses_part |= self.refuses_part;
+    }
+}
+
+impl<T: Responder> Responder for About<T> {
+    type Body = T::Body;
+
+    fn respond_to(self, request: &HttpRequest) -> HttpResponse<T::Body> {
+        self.response.respond_to(request)
+    }
+}
+
+impl<T: Answers> Answers for About<T> {
+    const PRODUCES: &'static [&'static str] = T::PRODUCES;
+
+    fn describe(sketch: &mut Sketch) {
+        T::describe(sketch);
+    }
+}
+
+/// Implements [`Discloses`] for types that belong to a case only through the record that contains them, and that have no
+/// [`Operations`].
+#[macro_export]
+macro_rules! names_no_case {
+    ($($plain:ty),*) => {$(
+        impl $crate::Restrict for $plain {}
+
+        impl $crate::Discloses for $plain {
+            fn disclose(&self, _: &mut $crate::Disclosure) {}
+        }
+    )*};
+}
+
+names_no_case!(bool, u8, u16, u32, u64, i32, i64, String, Uuid, NaiveDate, DateTime<Utc>);
+names_no_case!(Value, Map<String, Value>, Patch<String>, FieldError, NoContent);
+names_no_case!(BookingStatus, Capacity, CaseStatus, DecisionKind, DecisionStatus);
+names_no_case!(FollowUpKind, FollowUpState, FollowUpStatus, SittingStatus);
+names_no_case!(Answer, Basis, By, Capability, Certainty, Finding);
+
+impl Discloses for Operations {
+    fn disclose(&self, _: &mut Disclosure) {}
+}
+
+impl<T: Discloses> Discloses for Option<T> {
+    fn disclose(&self, found: &mut Disclosure) {
+        self.iter().for_each(|part| part.disclose(found));
+    }
+}
+
+impl<T: Discloses> Discloses for Vec<T> {
+    fn disclose(&self, found: &mut Disclosure) {
+        self.iter().for_each(|part| part.disclose(found));
+    }
+}
+
+impl<T: Discloses> Discloses for Json<T> {
+    fn disclose(&self, found: &mut Disclosure) {
+        self.0.disclose(found);
+    }
+}
+
+impl<T: Discloses> Discloses for Tagged<T> {
+    fn disclose(&self, found: &mut Disclosure) {
+        self.body.disclose(found);
+    }
+}
+
+impl<T: Discloses> Discloses for Page<T> {
+    fn disclose(&self, found: &mut Disclosure) {
+        self.items.disclose(found);
+    }
+}

@@ -1,0 +1,70 @@
+//! An operation as data: `#[op]` declares one, the router calls it, and the API description describes it.
+
+use std::sync::Arc;
+
+use actix_web::body::BoxBody;
+use actix_web::dev::Payload;
+use actix_web::http::Method;
+use actix_web::{Error, HttpMessage as _, HttpRequest, HttpResponse, Responder};
+use futures_util::future::LocalBoxFuture;
+use permanence_service::rights::{Principal, Rights};
+
+use crate::openapi::Sketch;
+use crate::{Deprecated, Discloses, Disclosure};
+
+/// Reads the arguments of a handler from the request, in their order, and calls it.
+pub type Call = fn(HttpRequest, Payload) -> LocalBoxFuture<'static, Result<HttpResponse, Error>>;
+
+#[derive(Debug)]
+pub struct Endpoint {
+    /// The operation id, such as `createCase`.
+    pub id: &'static str,
+    pub method: Method,
+    /// The path, with its variables in braces.
+    pub path: &'static str,
+    /// The day since which it is deprecated, if it is.
+    pub deprecated: Option<Deprecated>,
+    pub call: Call,
+    pub sketch: fn() -> Sketch,
+}
+
+/// Writes the result of a handler for its caller, and stores with the request what it discloses.
+pub fn respond<T>(mut answer: T, request: &HttpRequest) -> HttpResponse
+where
+    T: Discloses + Responder<Body = BoxBody>,
+{
+    let rights = request.extensions().get::<Arc<Principal>>().map(|caller| Rights::of(caller));
+    answer.restrict(rights.unwrap_or_default());
+    let mut found = Disclosure::default();
+    answer.disclose(&mut found);
+    request.extensions_mut().insert(found);
+    answer.respond_to(request)
+}
+
+/// A list of operations, in the order of the API description.
+#[derive(Debug, Default)]
+pub struct Routes(Vec<Endpoint>);
+
+/// A function that registers routes.
+pub type Configure = fn(&mut Routes);
+
+impl Routes {
+    /// The operations that a function registers.
+    pub fn of(configure: Configure) -> Vec<Endpoint> {
+        let mut routes = Self::default();
+        configure(&mut routes);
+        routes.0
+    }
+
+    /// Registers a handler that has `#[op]`.
+    pub fn add(&mut self, handler: fn() -> Endpoint) -> &mut Self {
+        self.0.push(handler());
+        self
+    }
+
+    /// Registers the routes of a module.
+    pub fn configure(&mut self, configure: Configure) -> &mut Self {
+        configure(self);
+        self
+    }
+}

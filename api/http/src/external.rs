@@ -1,0 +1,34 @@
+//! The address of a record by its id in another system.
+
+use permanence_api_macros::dto;
+use permanence_service::external::record::ExternalRef;
+use validator::Validate as _;
+
+use crate::problem::{Place, Problem, ProblemCode};
+use crate::{Reply, field_errors};
+
+/// Address of a record by its id in another system.
+#[dto(path)]
+pub struct ExternalPath {
+    /// Code of the other system, as in `externalRefs`.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_.-]+$")]
+    #[schema(example = "case_system")]
+    pub system: String,
+    /// Id of the record there.
+    #[rule(len(1, 200))]
+    #[schema(example = "4711")]
+    pub external_id: String,
+}
+
+impl ExternalPath {
+    /// The id.
+    pub fn key(&self) -> Reply<ExternalRef> {
+        let key = ExternalRef { system: self.system.clone(), id: self.external_id.clone() };
+        key.validate().map(|()| key).map_err(|errors| {
+            let errors = field_errors(Place::Path, &errors);
+            Problem::new(ProblemCode::BadRequest, "The path is invalid.").with(errors)
+        })
+    }
+}
+
+crate::names_no_case!(ExternalRef);

@@ -1,0 +1,148 @@
+//! Health of the service and its API description. Both are public and reveal no versions or hosts.
+
+use std::path::Path;
+use std::time::Duration;
+
+use actix_web::body::BoxBody;
+use actix_web::{HttpRequest, HttpResponse, Responder, web};
+use permanence_api_macros::{dto, op};
+use permanence_host::plugins::name_of;
+use permanence_store::StoreError;
+use serde_json::Value;
+use utoipa::openapi::schema::{ObjectBuilder, Schema, SchemaType, Type};
+use utoipa::openapi::{Ref, RefOr};
+
+use crate::app::State;
+use crate::body::JSON;
+use crate::description::Description;
+use crate::openapi::{Answers, Sketch, content};
+use crate::problem::{Problem, ProblemCode};
+use crate::{Json, Reply, Routes};
+
+const LOG_TARGET: &str = "permanence_api::http::health";
+
+/// Maximum duration of the checks for readiness.
+const CHECK_TIMEOUT: Duration = Duration::from_secs(3);
+
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(get_liveness)
+        .add(get_readiness)
+        .add(get_open_api)
+        .add(get_open_api_3_0)
+        .add(get_swagger);
+}
+
+/// Health of the service.
+#[dto]
+pub struct Health {
+    /// Status of the service.
+    pub status: HealthStatus,
+    /// Councils that are missing although the rest is ready: their codes, and the names of plugins that were rejected at the start.
+    #[rule(items(0, 1000))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(example = json!([]))]
+    pub missing: Vec<String>,
+}
+
+/// Status of the service.
+#[dto(code)]
+pub enum HealthStatus {
+    /// Healthy.
+    Ok,
+    /// Healthy, but at least one council is `missing`: its plugin was rejected at the start, or is out of service after repeated
+    /// failures.
+    Degraded,
+}
+
+/// Check that the process is running
+///
+/// Returns 200 as soon as the process is running. Restart the process if there is no response.
+/// It does not depend on the database, so a slow database is no reason for a restart.
+#[op(get "/health/live", tag = "Service", public)]
+async fn get_liveness() -> Reply<Json<Health>> {
+    Ok(Json(Health { status: HealthStatus::Ok, missing: Vec::new() }))
+}
+
+/// Check that the service is ready
+///
+/// Checks that the database and the folder for read events can be used. Stop routing traffic here while this returns 503.
+/// `degraded` instances still serve requests for all other councils.
+#[op(get "/health/ready", tag = "Service", public)]
+async fn get_readiness(state: State) -> Reply<Json<Health>> {
+    let services = state.services.clone();
+    let checks = async {
+        services.store.check().await?;
+        // A read that cannot be recorded is not answered.
+        let reads = services.reads.clone();
+        web::block(move || reads.check()).await.map_err(|_| StoreError::Abandoned)?
+    };
+    let outcome = tokio::time::timeout(CHECK_TIMEOUT, checks).await;
+    outcome.unwrap_or_else(|late| Err(StoreError::unavailable(late))).map_err(|cause| {
+        tracing::warn!(target: LOG_TARGET, error = &cause as &dyn std::error::Error, "not ready");
+        Problem::new(ProblemCode::Unavailable, "The database cannot be used at the moment.")
+    })?;
+    let rejected = state.councils.missing().iter().map(|library| name_of(Path::new(&library.file)));
+    let not_loaded = state.councils.not_loaded().map(ToString::to_string);
+    let failing = state.councils.iter().filter(|council| !council.health().serving);
+    let missing: Vec<String> = rejected
+        .chain(not_loaded)
+        .chain(failing.map(|council| council.code().to_string()))
+        .collect();
+    let status = if missing.is_empty() { HealthStatus::Ok } else { HealthStatus::Degraded };
+    Ok(Json(Health { status, missing }))
+}
+
+/// Get the API description
+///
+/// Returns the OpenAPI document of this server, for example to generate a client. A readable version is at `/docs`.
+#[op(get "/openapi.json", tag = "Service", public)]
+async fn get_open_api(description: web::Data<Description>) -> Reply<OpenApiJson> {
+    Ok(OpenApiJson(description.current().await?))
+}
+
+/// Get the API description as OpenAPI 3.0
+///
+/// Returns the same description as `getOpenApi` in OpenAPI 3.0.3, for tools that do not read 3.1.
+#[op(get "/openapi-3.0.json", tag = "Service", public, id = "getOpenApi30")]
+async fn get_open_api_3_0(description: web::Data<Description>) -> Reply<OpenApiJson> {
+    Ok(OpenApiJson(description.v3_0().await?))
+}
+
+/// Get the API description as Swagger 2.0
+///
+/// Returns a shorter description in Swagger 2.0, such as for a custom connector of Microsoft Power Platform.
+#[op(get "/openapi-2.0.json", tag = "Service", public)]
+async fn get_swagger(description: web::Data<Description>) -> Reply<OpenApiJson> {
+    Ok(OpenApiJson(description.v2_0().await?))
+}
+
+struct OpenApiJson(web::Bytes);
+
+impl Responder for OpenApiJson {
+    type Body = BoxBody;
+
+    fn respond_to(self, _: &HttpRequest) -> HttpResponse {
+        HttpResponse::Ok()
+            .content_type(JSON)
+            .insert_header(("cache-control", "public, max-age=300"))
+            .body(self.0)
+    }
+}
+
+crate::names_no_case!(OpenApiJson);
+
+impl Answers for OpenApiJson {
+    const PRODUCES: &'static [&'static str] = &[JSON];
+
+    fn describe(sketch: &mut Sketch) {
+        let schema = ObjectBuilder::new()
+            .schema_type(SchemaType::Type(Type::Object))
+            .description(Some("An OpenAPI document."))
+            .build();
+        sketch.schemas.push(("OpenApiDocument".to_owned(), RefOr::T(Schema::Object(schema))));
+        let example: Value = serde_json::json!({"openapi": "3.1.0", "info": {"title": "Permanence", "version": "0.1.0"}});
+        let reference = RefOr::Ref(Ref::from_schema_name("OpenApiDocument"));
+        sketch.answer_with(200, "The API description.", &[], JSON, content(reference, example));
+    }
+}

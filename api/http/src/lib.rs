@@ -1,0 +1,72 @@
+//! HTTP building blocks shared by all operations: bodies, parameters, versions, pages, retries and middleware.
+
+// `#[op]` and `#[dto]` name this crate.
+extern crate self as permanence_http;
+
+pub mod app;
+mod audited;
+pub mod auth;
+mod body;
+mod body_errors;
+mod conditional;
+mod cursor;
+pub mod date_format;
+mod deprecation;
+mod description;
+mod disclosure;
+mod docs;
+mod duplicates;
+mod endpoint;
+pub mod external;
+mod faults;
+pub mod filters;
+mod form;
+pub mod health;
+mod idempotency;
+mod merge_patch;
+pub mod metrics;
+pub mod middleware;
+pub mod openapi;
+mod operations;
+pub mod outcome;
+mod outline;
+mod page;
+mod parameters;
+mod patch;
+mod printed;
+pub mod problem;
+mod published;
+mod request_checks;
+mod request_id;
+mod responses;
+mod router;
+pub mod server;
+mod table;
+mod upload;
+pub mod values;
+
+pub use body::{BodyLimit, given};
+pub use conditional::{ETag, IfMatch, MaybeMatch, PutCondition};
+pub use deprecation::Deprecated;
+pub use disclosure::{About, Discloses, Disclosure};
+pub use endpoint::{Configure, Endpoint, Routes, respond};
+pub use faults::field_errors;
+pub use form::{Form, FormLimit, FormParts, JsonOrForm, Part};
+pub use idempotency::Idempotency;
+pub use merge_patch::{MERGE_PATCH_JSON, MergePatch};
+pub use operations::{Operations, Restrict};
+pub use page::{Listing, Page, PageRequest, default_limit, is_limit};
+pub use parameters::{Path, Query};
+pub use patch::Patch;
+pub use permanence_service::FromObject;
+pub use printed::{Printed, Spreadsheet};
+pub use request_checks::{accepts, check_entry};
+pub use request_id::RequestId;
+pub use responses::{Accepted, Created, Json, NoContent, Reply, StoredAnswer, Tagged};
+pub use router::{Matched, Router};
+pub use upload::off_worker;
+pub use upload::{Upload, UploadLimit, UploadRoom};
+
+// Released names.
+#[doc(hidden)]
+pub use self::{date_format as written, middleware as edge};

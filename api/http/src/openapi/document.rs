@@ -1,0 +1,165 @@
+//! The complete API description: the parts common to all operations, and post-processing.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Value, json};
+use utoipa::openapi::info::{ContactBuilder, InfoBuilder, LicenseBuilder};
+use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
+use utoipa::openapi::tag::TagBuilder;
+use utoipa::openapi::{
+    Components, OpenApi, OpenApiBuilder, Paths, Ref, RefOr, ResponseBuilder, ServerBuilder,
+};
+use utoipa::{PartialSchema, ToSchema};
+
+use super::sketch::{BEARER, content, header};
+use crate::problem::{FieldError, PROBLEM_JSON, Place, Problem, ProblemBody, ProblemCode};
+use crate::{Configure, Routes};
+
+const ABOUT: &str = "Permanence panels of English councils: cases, sittings, bookings, decisions and drift, under each council's own policy.\n\n\
+     Each council's policy is a plugin. Its rules can be evaluated without storing anything, and every answer cites the clauses that it is based on.\n\n\
+     - Errors are `application/problem+json` (RFC 9457) with a stable `code`; `errors` has a pointer to each error in the request.\n\
+     - A record outside your scope returns 404, exactly like one that does not exist.\n\
+     - A change requires `If-Match` with the `ETag` that you have read: 428 without it, 412 if the record was changed in the meantime.\n\
+     - A POST that creates something accepts an `Idempotency-Key`: repeating the request with the same key returns the first response, and nothing is created twice.\n\
+     - Lists are paginated: `limit` and `cursor`, with `nextCursor` in the body and `Link` in the header.\n\
+     - New members and codes can be added to responses at any time; requests with unknown members are rejected.\n\
+     - `PATCH` takes a JSON merge patch, as `application/merge-patch+json` or `application/json`.\n\
+     - Every request accepts the header `X-Request-ID`, your id for it. The response returns it if it has at most 64 letters, digits, `.`, `-` or `_`.\n\
+     - The `x-status` of an operation is `alpha`, `beta`, `stable` or `deprecated`; a deprecated operation remains available for twelve months.";
+
+const TAGS: &[(&str, &str)] = &[
+    ("Service", "Health of the service, and its API description."),
+    (
+        "Councils",
+        "The councils on this server, with the clauses of their policies and their code lists.",
+    ),
+    ("Policy", "Stateless policy questions: nothing is stored and no case is needed."),
+    ("Cases", "Children's cases and the facts known about their care."),
+    (
+        "Care history",
+        "Episodes, reviews, plans, assessments and other events of a child's care, each with its source.",
+    ),
+    ("Panel", "Sittings, bookings, papers, attendance, decisions and follow-up."),
+    ("People", "Members of staff, carers and others whom records refer to."),
+    ("Forms", "The forms defined by a policy, and submitted forms."),
+    ("Drift", "Due dates, and children who are overdue under their council's policy."),
+    ("Integration", "Returns and other data from councils' own systems."),
+    ("Audit", "Changes and reads, with the caller responsible for each."),
+];
+
+/// Builds the API description of these routes; needs no server, database or plugin.
+pub fn document(routes: Configure) -> Value {
+    let mut document = frame();
+    for endpoint in Routes::of(routes) {
+        let mut sketch = (endpoint.sketch)();
+        let components = document.components.get_or_insert_with(Components::new);
+        components.schemas.extend(std::mem::take(&mut sketch.schemas));
+        document.paths.merge(sketch.into_paths(&endpoint));
+    }
+    finish(document)
+}
+
+fn frame() -> OpenApi {
+    let contact =
+        ContactBuilder::new().name(Some("Permanence")).email(Some("permanence@example.org"));
+    let info = InfoBuilder::new()
+        .title("Permanence")
+        .version(env!("CARGO_PKG_VERSION"))
+        .description(Some(ABOUT))
+        .contact(Some(contact.build()))
+        .license(Some(LicenseBuilder::new().name("MIT").identifier(Some("MIT")).build()));
+    OpenApiBuilder::new()
+        .info(info.build())
+        .servers(Some([ServerBuilder::new().url("/").description(Some("This server.")).build()]))
+        .paths(Paths::new())
+        .build()
+}
+
+/// Adds the parts that operations refer to: problems, the security scheme, tags and examples.
+fn finish(mut document: OpenApi) -> Value {
+    let used: BTreeSet<String> =
+        operations(&document).filter_map(|operation| operation.tags.clone()).flatten().collect();
+    document.tags = Some(
+        TAGS.iter()
+            .filter(|(name, _)| used.contains(*name))
+            .map(|(name, text)| TagBuilder::new().name(*name).description(Some(*text)).build())
+            .collect(),
+    );
+    let statuses: BTreeSet<u16> = operations(&document)
+        .flat_map(|operation| operation.responses.responses.keys())
+        .filter_map(|status| status.parse().ok())
+        .filter(|status| *status >= 400)
+        .collect();
+    let components = document.components.get_or_insert_with(Components::new);
+    components.schemas.insert(ProblemBody::name().into_owned(), ProblemBody::schema());
+    let mut referred = Vec::new();
+    ProblemBody::schemas(&mut referred);
+    components.schemas.extend(referred);
+    for status in statuses {
+        components.responses.insert(format!("Problem{status}"), RefOr::T(problem_response(status)));
+    }
+    components.security_schemes.insert(
+        BEARER.to_owned(),
+        RefOr::T(SecurityScheme::Http(
+            HttpBuilder::new()
+                .scheme(HttpAuthScheme::Bearer)
+                .bearer_format("JWT")
+                .description(Some(
+                    "An OAuth 2 access token as a signed JWT (RFC 9068, validated according to RFC 8725) from one of the configured issuers. \
+                     Each operation names the permission that it requires; the caller's roles grant permissions.",
+                ))
+                .build(),
+        )),
+    );
+    let mut document = serde_json::to_value(&document).unwrap_or_default();
+    super::values::explain(&mut document);
+    super::open::mark(&mut document);
+    super::codes::open(&mut document);
+    super::examples::complete(document)
+}
+
+fn operations(document: &OpenApi) -> impl Iterator<Item = &utoipa::openapi::path::Operation> {
+    document.paths.paths.values().flat_map(|item| {
+        [&item.get, &item.post, &item.put, &item.patch, &item.delete]
+            .into_iter()
+            .filter_map(Option::as_ref)
+    })
+}
+
+fn problem_response(status: u16) -> utoipa::openapi::Response {
+    let codes: Vec<ProblemCode> =
+        ProblemCode::ALL.iter().copied().filter(|code| code.status() == status).collect();
+    let meanings: Vec<String> =
+        codes.iter().map(|code| format!("`{}`: {}.", code.as_str(), code.title())).collect();
+    let schema = RefOr::Ref(Ref::from_schema_name(ProblemBody::name()));
+    let mut response = ResponseBuilder::new()
+        .description(meanings.join(" "))
+        .header("X-Request-ID", header("X-Request-ID"))
+        .content(PROBLEM_JSON, content(schema, example(codes.first().copied())));
+    if status == 401 {
+        response = response.header("WWW-Authenticate", header("WWW-Authenticate"));
+    }
+    // If a resource with the same reference already exists, this is its location.
+    if status == 409 {
+        response = response.header("Location", header("Location"));
+    }
+    if matches!(status, 429 | 503) {
+        response = response.header("Retry-After", header("Retry-After"));
+    }
+    response.build()
+}
+
+fn example(code: Option<ProblemCode>) -> Value {
+    let code = code.unwrap_or(ProblemCode::Internal);
+    let problem = Problem::new(code, format!("{}.", code.title()));
+    let errors = match code {
+        ProblemCode::Invalid => {
+            vec![FieldError::body("/facts/panelDate", "invalid_value", "The format is wrong.")]
+        }
+        ProblemCode::BadRequest => {
+            vec![FieldError::at(Place::Query, "/limit", "wrong_type", "Expected a number.")]
+        }
+        _ => Vec::new(),
+    };
+    json!(problem.with(errors).body("01980f0e-8a70-7c55-9d36-1b1f5a8f0c11"))
+}

@@ -1,0 +1,60 @@
+//! The API description, generated from the types that implement the API.
+//!
+//! Extractors and return types describe themselves ([`Takes`], [`Answers`]). `#[op]` collects this in a [`Sketch`], and
+//! [`document()`] builds the API description.
+//! Nothing is described twice, so the description cannot differ from the code.
+
+mod codes;
+pub mod document;
+pub mod downgrade;
+mod examples;
+mod live;
+mod open;
+pub mod postman;
+mod sketch;
+mod values;
+
+use serde_json::{Map, Value};
+
+pub use document::document;
+pub use live::{CouncilExamples, LiveExamples};
+pub use sketch::Sketch;
+pub use sketch::content;
+
+// Released name.
+#[doc(hidden)]
+pub use self::downgrade as older;
+
+/// Describes an extractor: what it adds to the operations that use it.
+pub trait Takes {
+    fn describe(sketch: &mut Sketch);
+}
+
+/// Describes a return type. Handlers can only return types that implement it.
+pub trait Answers {
+    /// Media types of the response; empty if it has no body.
+    const PRODUCES: &'static [&'static str];
+
+    fn describe(sketch: &mut Sketch);
+}
+
+impl<T> Takes for actix_web::web::Data<T> {
+    fn describe(_: &mut Sketch) {}
+}
+
+/// Sets a member of an object.
+pub fn set(object: &mut Value, name: &str, value: Value) {
+    if let Value::Object(members) = object {
+        members.insert(name.to_owned(), value);
+    }
+}
+
+/// The members of an object, if there is one.
+fn members_mut(object: Option<&mut Value>) -> impl Iterator<Item = &mut Value> {
+    object.and_then(Value::as_object_mut).into_iter().flat_map(Map::values_mut)
+}
+
+/// The operations of an API description.
+fn operations_mut(document: &mut Value) -> impl Iterator<Item = &mut Value> {
+    members_mut(document.get_mut("paths")).flat_map(|item| members_mut(Some(item)))
+}

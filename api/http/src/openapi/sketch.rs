@@ -1,0 +1,317 @@
+//! The description of one operation while it is being built.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use actix_web::http::Method;
+use serde_json::{Value, json};
+use utoipa::ToSchema;
+use utoipa::openapi::extensions::Extensions;
+use utoipa::openapi::path::{
+    HttpMethod, OperationBuilder, Parameter, ParameterBuilder, ParameterIn, PathItem, Paths,
+};
+use utoipa::openapi::request_body::RequestBodyBuilder;
+use utoipa::openapi::schema::{ArrayBuilder, ObjectBuilder, Schema, SchemaType, Type};
+use utoipa::openapi::{
+    Content, ContentBuilder, HeaderBuilder, Ref, RefOr, Required, Response, ResponseBuilder,
+    Responses, SecurityRequirement,
+};
+
+use crate::Endpoint;
+
+/// Name of the only security scheme.
+pub(crate) const BEARER: &str = "bearer";
+
+/// Error statuses that every operation can return.
+const ALWAYS: [u16; 5] = [400, 406, 429, 500, 503];
+
+/// The description of one operation.
+#[derive(Default)]
+pub struct Sketch {
+    tag: String,
+    summary: String,
+    description: String,
+    status: String,
+    scope: Option<String>,
+    permission: Option<String>,
+    conditional: bool,
+    problems: BTreeSet<u16>,
+    responses: BTreeMap<u16, Response>,
+    body: Option<utoipa::openapi::request_body::RequestBody>,
+    pub parameters: Vec<Parameter>,
+    /// Schemas used by the operation.
+    pub schemas: Vec<(String, RefOr<Schema>)>,
+}
+
+impl Sketch {
+    pub fn new(tag: &str, summary: &str, description: &str, status: &str) -> Self {
+        Self {
+            tag: tag.to_owned(),
+            summary: summary.to_owned(),
+            description: description.to_owned(),
+            status: status.to_owned(),
+            problems: ALWAYS.into_iter().collect(),
+            ..Self::default()
+        }
+    }
+
+    /// Adds error statuses that the operation can return.
+    pub fn problems(&mut self, statuses: &[u16]) {
+        self.problems.extend(statuses);
+    }
+
+    /// Sets the required permission and adds the sentence about it to the description.
+    pub fn permission(&mut self, scope: &str, who: &str) {
+        self.scope = Some(scope.to_owned());
+        self.permission = Some(format!("Permission: `{scope}` ({who})."));
+        self.problems(&[401, 403]);
+    }
+
+    pub fn body<T: ToSchema>(&mut self, media_type: &str) {
+        let reference = self.refer::<T>();
+        self.raw_body(media_type, Content::new(Some(reference)));
+    }
+
+    /// Adds a body of any media type.
+    pub fn raw_body(&mut self, media_type: &str, content: Content) {
+        let body =
+            RequestBodyBuilder::new().content(media_type, content).required(Some(Required::True));
+        self.body = Some(body.build());
+        self.problems(&[400, 413, 415, 422]);
+    }
+
+    /// Adds an alternative media type for the body.
+    pub fn other_body(&mut self, media_type: &str, content: Content) {
+        if let Some(body) = &mut self.body {
+            body.content.insert(media_type.to_owned(), content.into());
+        }
+    }
+
+    /// Sets an example for this operation, for body schemas shared by several operations.
+    pub fn body_example(&mut self, example: Value) {
+        let contents = self.body.iter_mut().flat_map(|body| body.content.values_mut());
+        for content in contents {
+            if let RefOr::T(content) = content {
+                content.example = Some(example.clone());
+            }
+        }
+    }
+
+    pub fn header_parameter(
+        &mut self,
+        name: &str,
+        description: &str,
+        required: bool,
+        shortest: usize,
+        longest: usize,
+        example: &str,
+    ) {
+        let schema = ObjectBuilder::new()
+            .schema_type(SchemaType::Type(Type::String))
+            .min_length(Some(shortest))
+            .max_length(Some(longest))
+            .examples([Value::from(example)])
+            .build();
+        self.parameters.push(
+            ParameterBuilder::new()
+                .name(name)
+                .parameter_in(ParameterIn::Header)
+                .description(Some(description))
+                .required(if required { Required::True } else { Required::False })
+                .schema(Some(Schema::Object(schema)))
+                .build(),
+        );
+    }
+
+    /// Adds a JSON response with a named schema.
+    pub fn answer<T: ToSchema>(&mut self, status: u16, description: &str, headers: &[&str]) {
+        let reference = self.refer::<T>();
+        let content = Content::new(Some(reference));
+        self.answer_with(status, description, headers, "application/json", content);
+    }
+
+    /// Adds a response of any media type; several media types for one status are combined.
+    pub fn answer_with(
+        &mut self,
+        status: u16,
+        description: &str,
+        headers: &[&str],
+        media_type: &str,
+        content: Content,
+    ) {
+        let mut response = match self.responses.remove(&status) {
+            Some(response) => ResponseBuilder::from(response),
+            None => ResponseBuilder::new().description(description),
+        };
+        for name in headers {
+            response = response.header(*name, header(name));
+        }
+        self.responses.insert(status, response.content(media_type, content).build());
+    }
+
+    pub fn answer_header(&mut self, status: u16, name: &str) {
+        if let Some(response) = self.responses.remove(&status) {
+            let response = ResponseBuilder::from(response).header(name, header(name));
+            self.responses.insert(status, response.build());
+        }
+    }
+
+    pub fn empty_answer(&mut self, status: u16, description: &str) {
+        self.responses.insert(status, Response::new(description));
+    }
+
+    /// Marks the response as having an `ETag`, so that a read with `If-None-Match` can return 304.
+    pub fn conditional(&mut self) {
+        self.conditional = true;
+    }
+
+    /// Adds a response with a page of items.
+    pub fn page<T: ToSchema>(&mut self) {
+        let item = self.refer::<T>();
+        self.page_of(&T::name(), item);
+    }
+
+    fn page_of(&mut self, item_name: &str, item: RefOr<Schema>) {
+        let name = format!("{item_name}Page");
+        let cursor = ObjectBuilder::new()
+            .schema_type(SchemaType::from_iter([Type::String, Type::Null]))
+            .description(Some(
+                "Cursor of the next page, to be sent as `cursor`; null on the last page.",
+            ))
+            .max_length(Some(1024))
+            .examples([Value::from("eyJ2IjoxfQ")])
+            .build();
+        let page = ObjectBuilder::new()
+            .schema_type(SchemaType::Type(Type::Object))
+            .description(Some(format!("A page of a list of {item_name}.")))
+            .property(
+                "items",
+                ArrayBuilder::new()
+                    .items(item)
+                    .max_items(Some(200))
+                    .description(Some("Items on this page.")),
+            )
+            .property("nextCursor", cursor)
+            .required("items")
+            .required("nextCursor")
+            .build();
+        self.schemas.push((name.clone(), RefOr::T(Schema::Object(page))));
+        let about =
+            "A page of the list. Send `Accept: text/csv` for a table with up to 10,000 rows.";
+        let json = Content::new(Some(RefOr::Ref(Ref::from_schema_name(&name))));
+        // The table is not described as content: in generated clients each list would be "a page or a text".
+        self.answer_with(200, about, &["Link"], "application/json", json);
+    }
+
+    /// Registers a schema with all schemas that it uses, and returns a reference to it.
+    pub fn refer<T: ToSchema>(&mut self) -> RefOr<Schema> {
+        let name = T::name().into_owned();
+        self.schemas.push((name.clone(), T::schema()));
+        T::schemas(&mut self.schemas);
+        RefOr::Ref(Ref::from_schema_name(name))
+    }
+
+    /// Completes the description of an operation.
+    pub fn into_paths(mut self, endpoint: &Endpoint) -> Paths {
+        let Endpoint { id, path, deprecated, .. } = *endpoint;
+        let method = match endpoint.method {
+            Method::POST => HttpMethod::Post,
+            Method::PUT => HttpMethod::Put,
+            Method::PATCH => HttpMethod::Patch,
+            Method::DELETE => HttpMethod::Delete,
+            _ => HttpMethod::Get,
+        };
+        if path.contains('{') {
+            self.problems(&[404]);
+        }
+        if self.conditional && method == HttpMethod::Get {
+            self.header_parameter(
+                "If-None-Match",
+                "The `ETag` of your copy. If it is still current, the response is 304 without a body.",
+                false,
+                0,
+                1000,
+                "\"v1\"",
+            );
+            let held =
+                ResponseBuilder::new().description("Not modified.").header("ETag", header("ETag"));
+            self.responses.insert(304, held.build());
+        }
+        let mut responses = Responses::new();
+        for (status, mut response) in self.responses {
+            response.headers.insert("X-Request-ID".to_owned(), RefOr::T(header("X-Request-ID")));
+            for name in deprecated.iter().flat_map(|_| ["Deprecation", "Sunset"]) {
+                response.headers.insert(name.to_owned(), RefOr::T(header(name)));
+            }
+            responses.responses.insert(status.to_string(), RefOr::T(response));
+        }
+        for status in &self.problems {
+            let reference = Ref::new(format!("#/components/responses/Problem{status}"));
+            responses.responses.insert(status.to_string(), RefOr::Ref(reference));
+        }
+        let security = match &self.scope {
+            Some(scope) => vec![SecurityRequirement::new(BEARER, [scope.as_str()])],
+            None => Vec::new(),
+        };
+        let public = || "Permission: none; this operation is public.".to_owned();
+        let mut paragraphs = vec![self.description, self.permission.unwrap_or_else(public)];
+        paragraphs.extend(deprecated.map(|deprecated| deprecated.sentence()));
+        let mut operation = OperationBuilder::new()
+            .tag(self.tag)
+            .operation_id(Some(id))
+            .summary(Some(self.summary))
+            .description(Some(paragraphs.join("\n\n")))
+            .deprecated(deprecated.map(|_| utoipa::openapi::Deprecated::True))
+            .securities(Some(security))
+            .responses(responses)
+            .request_body(self.body);
+        for parameter in self.parameters {
+            operation = operation.parameter(parameter);
+        }
+        let mut operation = operation.build();
+        operation.extensions =
+            Some(Extensions::builder().add("x-status", json!(self.status)).build());
+        let mut paths = Paths::new();
+        paths.paths.insert(path.to_owned(), PathItem::new(method, operation));
+        paths
+    }
+}
+
+/// The description of a response header.
+pub(crate) fn header(name: &str) -> utoipa::openapi::header::Header {
+    let (description, example) = match name {
+        "ETag" => (
+            "Version of the resource. Send it as `If-Match` to change the resource, or as `If-None-Match` to read it again.",
+            "\"v1\"",
+        ),
+        "Location" => (
+            "Path of the resource.",
+            "/v1/councils/anytown/cases/01980f0e-8a70-7c55-9d36-1b1f5a8f0c11",
+        ),
+        "Link" => (
+            "The next page, as `rel=\"next\"` (RFC 8288); absent on the last page.",
+            "</v1/councils/anytown/cases?cursor=eyJ2IjoxfQ>; rel=\"next\"",
+        ),
+        "Deprecation" => ("Day since which the operation is deprecated (RFC 9745).", "@1797897600"),
+        "Sunset" => (
+            "Day until which the operation works at least (RFC 8594).",
+            "Wed, 22 Dec 2027 00:00:00 GMT",
+        ),
+        "Export-Complete" => (
+            "`false` if children may be missing, because the caller's scope is not the whole council or some cases are hidden.",
+            "true",
+        ),
+        "Retry-After" => ("Seconds to wait before the next attempt.", "1"),
+        "WWW-Authenticate" => ("Authentication scheme (RFC 6750).", "Bearer"),
+        _ => ("Id of the request.", "01980f0e-8a70-7c55-9d36-1b1f5a8f0c11"),
+    };
+    let schema = ObjectBuilder::new()
+        .schema_type(SchemaType::Type(Type::String))
+        .max_length(Some(2000))
+        .examples([Value::from(example)])
+        .build();
+    HeaderBuilder::new().schema(Some(Schema::Object(schema))).description(Some(description)).build()
+}
+
+pub fn content(schema: RefOr<Schema>, example: Value) -> Content {
+    ContentBuilder::new().schema(Some(schema)).example(Some(example)).build()
+}

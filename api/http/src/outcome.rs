@@ -1,0 +1,122 @@
+//! Converts service results and errors into HTTP responses.
+
+use std::sync::Arc;
+
+use permanence_service::{Admits, Caller, Creation, Fault, Idempotent, ServiceError};
+use permanence_store::StoreError;
+use permanence_store::causes::with_causes;
+use permanence_store::idempotency::FirstAnswer;
+use serde::Serialize;
+
+use crate::problem::{FieldError, Problem, ProblemCode};
+use crate::{Created, Idempotency, IfMatch, Reply, Restrict, StoredAnswer};
+
+const LOG_TARGET: &str = "permanence_api::http::outcome";
+
+impl From<ServiceError> for Problem {
+    fn from(error: ServiceError) -> Self {
+        match error {
+            ServiceError::NotFound => Self::not_found(),
+            ServiceError::Stale => Self::version_conflict(),
+            ServiceError::VersionNeeded => Self::new(
+                ProblemCode::PreconditionRequired,
+                "The resource already exists: send If-Match with its ETag to change it.",
+            ),
+            ServiceError::AlreadyExists(_) => {
+                Self::new(ProblemCode::AlreadyExists, "The resource already exists.")
+            }
+            ServiceError::Conflict(why) => Self::new(ProblemCode::Conflict, why),
+            ServiceError::ConflictAt(fault) => {
+                Self::new(ProblemCode::Conflict, fault.message.clone()).with([field(fault)])
+            }
+            ServiceError::BuiltOn(faults) => {
+                let detail = faults.first().map(|first| first.message.clone()).unwrap_or_default();
+                Self::new(ProblemCode::Conflict, detail).with(faults.into_iter().map(field))
+            }
+            ServiceError::Invalid(faults) => Self::invalid(faults.into_iter().map(field).collect()),
+            ServiceError::Refused(faults) => {
+                let detail = faults.first().map_or_else(
+                    || "The council's policy does not allow this.".to_owned(),
+                    |first| first.message.clone(),
+                );
+                Self::new(ProblemCode::RuleRefused, detail).with(faults.into_iter().map(field))
+            }
+            ServiceError::KeyReused => Self::new(
+                ProblemCode::KeyReused,
+                "This idempotency key was already used for a different request. Use a new key for a new request.",
+            ),
+            ServiceError::StillRunning => Self::new(
+                ProblemCode::StillRunning,
+                "The same request is still in progress. Try again.",
+            ),
+            ServiceError::Busy(cause) => {
+                tracing::warn!(target: LOG_TARGET, error = &cause as &dyn std::error::Error, "database busy");
+                Self::new(ProblemCode::Unavailable, "The database is busy. Try again.")
+            }
+            ServiceError::PluginFailed(cause) => {
+                tracing::error!(target: LOG_TARGET, %cause, "plugin failed");
+                Self::new(
+                    ProblemCode::PluginFailed,
+                    "The council's plugin failed. No default answer was substituted.",
+                )
+            }
+            ServiceError::Unavailable(cause) => {
+                tracing::error!(target: LOG_TARGET, error = &cause as &dyn std::error::Error, "database not available");
+                Self::new(ProblemCode::Unavailable, "The database is not available.")
+            }
+            ServiceError::Internal(cause) => Self::internal(with_causes(&cause)),
+        }
+    }
+}
+
+fn field(fault: Fault) -> FieldError {
+    FieldError::body(fault.pointer, fault.code, fault.message)
+        .citing(fault.clauses.into_iter().map(String::from))
+}
+
+/// The idempotency key of a request and the response to store with it.
+pub fn once<T: 'static, V: Serialize + Restrict + 'static>(
+    key: &Idempotency,
+    caller: &Caller,
+    answer: impl Fn(&T) -> Reply<Created<V>> + Send + Sync + 'static,
+) -> Idempotent<T> {
+    let Some(claim) = key.claim(&caller.council) else {
+        return Idempotent::unkeyed();
+    };
+    let rights = caller.rights;
+    Idempotent::keyed_within(claim, caller.scope.clone(), move |made| {
+        let stored = answer(made).and_then(|mut created| {
+            created.restrict(rights);
+            created.stored()
+        });
+        let stored = stored.map_err(|_| {
+            ServiceError::Internal(StoreError::Corrupt("a response cannot be serialised as JSON"))
+        })?;
+        Ok(FirstAnswer {
+            status: 201,
+            body: stored.body.to_string(),
+            location: Some(stored.location),
+            etag: stored.etag,
+        })
+    })
+}
+
+/// The response to a creation: for the new resource, or the stored one.
+pub fn created<T, V: Serialize>(
+    made: Creation<T>,
+    answer: impl FnOnce(&T) -> Reply<Created<V>>,
+) -> Reply<Created<V>> {
+    match made {
+        Creation::New(thing) => answer(&thing),
+        Creation::Again(first) => Ok(Created::replay(StoredAnswer {
+            location: first.location.unwrap_or_default(),
+            etag: first.etag,
+            body: serde_json::from_str(&first.body).map_err(Problem::internal)?,
+        })),
+    }
+}
+
+/// Converts `If-Match` to the version check used by the services.
+pub fn admits(version: IfMatch) -> Admits {
+    Arc::new(move |current| version.admits(current).is_ok())
+}

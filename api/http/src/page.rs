@@ -1,0 +1,194 @@
+//! Pagination of lists, by keyset.
+
+use std::sync::Arc;
+
+use actix_web::body::BoxBody;
+use actix_web::dev::Payload;
+use actix_web::http::header::{CONTENT_DISPOSITION, LINK};
+use actix_web::{FromRequest, HttpMessage, HttpRequest, HttpResponse, Responder};
+use futures_util::future::LocalBoxFuture;
+use permanence_service::cursor_keys::{CursorKey, cursor_key};
+use permanence_service::rights::Principal;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Map, Value};
+use utoipa::ToSchema;
+use validator::ValidationError;
+
+use crate::app::State;
+use crate::body::JSON;
+use crate::openapi::{Answers, Sketch, Takes};
+use crate::printed::CSV;
+use crate::problem::Problem;
+use crate::request_checks::preferred;
+use crate::table::table;
+use crate::{Matched, cursor};
+
+const MAX_PAGE_SIZE: u16 = 200;
+
+/// Number of rows of a table, which people open in a spreadsheet and do not want in pages.
+pub(super) const ROWS: u16 = 10_000;
+
+fn wants_table(request: &HttpRequest) -> bool {
+    preferred(request, &[JSON, CSV]) == Some(CSV)
+}
+
+/// Whether a request asks for a table, and for no other number of rows than [`ROWS`].
+pub(super) fn wants_whole_table(request: &HttpRequest) -> bool {
+    let mut pairs = form_urlencoded::parse(request.query_string().as_bytes());
+    wants_table(request)
+        && pairs.all(|(name, value)| name != "limit" || value.parse::<u16>() == Ok(ROWS))
+}
+
+pub fn default_limit() -> u16 {
+    50
+}
+
+/// Checks that the number of items on a page is within the documented range.
+pub fn is_limit(limit: u16) -> Result<(), ValidationError> {
+    if (1..=MAX_PAGE_SIZE).contains(&limit) {
+        return Ok(());
+    }
+    let mut error = ValidationError::new("range");
+    error.add_param("min".into(), &1);
+    error.add_param("max".into(), &MAX_PAGE_SIZE);
+    Err(error)
+}
+
+/// The paging parameters that `#[dto(query, paged)]` adds.
+pub trait PageRequest {
+    /// The cursor; `None` for the first page.
+    fn cursor(&self) -> Option<&str>;
+    /// Maximum number of items, already validated.
+    fn limit(&self) -> u16;
+}
+
+/// The query of a list, which encodes and decodes its cursors.
+#[derive(Debug, Clone)]
+pub struct Listing {
+    fingerprint: String,
+    /// The fingerprint without the caller, which the cursors of earlier versions have.
+    unbound: String,
+    secret: Option<Arc<CursorKey>>,
+}
+
+impl Listing {
+    /// The last key of the previous page; `None` for the first page.
+    pub fn after<K: DeserializeOwned>(
+        &self,
+        request: &impl PageRequest,
+    ) -> Result<Option<K>, Problem> {
+        let secret = self.secret.as_deref();
+        let decode = |text| {
+            cursor::decode(secret, &self.fingerprint, text)
+                .or_else(|_| cursor::decode(secret, &self.unbound, text))
+        };
+        request.cursor().map(decode).transpose()
+    }
+
+    /// Builds a page from items that are in memory and sorted by key, with a cursor if there are more.
+    pub fn keyed<T, K: Serialize>(
+        &self,
+        rest: impl IntoIterator<Item = T>,
+        limit: u16,
+        key: impl Fn(&T) -> K,
+    ) -> Result<Page<T>, Problem> {
+        let mut rest = rest.into_iter();
+        let items: Vec<T> = rest.by_ref().take(usize::from(limit)).collect();
+        let more = rest.next().is_some();
+        let next = items.last().filter(|_| more).map(key);
+        self.page(items, next)
+    }
+
+    /// Builds a page; `next` is the position of the next one, if there is one.
+    pub fn page<T, K: Serialize>(
+        &self,
+        items: impl IntoIterator<Item = T>,
+        next: Option<K>,
+    ) -> Result<Page<T>, Problem> {
+        let encode = |key| cursor::encode(self.secret.as_deref(), &self.fingerprint, &key);
+        let next_cursor = next.map(encode).transpose()?;
+        Ok(Page { items: items.into_iter().collect(), next_cursor, more: Map::new() })
+    }
+}
+
+impl FromRequest for Listing {
+    type Error = Problem;
+    type Future = LocalBoxFuture<'static, Result<Self, Problem>>;
+
+    fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
+        let extensions = request.extensions();
+        let caller = extensions
+            .get::<Arc<Principal>>()
+            .map(|principal| principal.subject.as_str())
+            .unwrap_or_default();
+        let fingerprint = cursor::fingerprint(request.path(), request.query_string(), caller);
+        let unbound = cursor::fingerprint(request.path(), request.query_string(), "");
+        let state = request.app_data::<State>().cloned();
+        let council = extensions.get::<Matched>().and_then(|route| route.variable("council"));
+        let council = state.as_ref().zip(council).and_then(|(state, code)| {
+            state.councils.get(code).map(|council| council.code().clone())
+        });
+        Box::pin(async move {
+            let secret = match (state, council) {
+                (Some(state), Some(council)) => Some(cursor_key(&state.services, &council).await?),
+                _ => None,
+            };
+            Ok(Self { fingerprint, unbound, secret })
+        })
+    }
+}
+
+impl Takes for Listing {
+    fn describe(_: &mut Sketch) {}
+}
+
+#[derive(Debug, Clone, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Page<T> {
+    pub items: Vec<T>,
+    /// Cursor of the next page; null on the last page.
+    pub next_cursor: Option<String>,
+    /// Members about the whole list, where it has any.
+    #[serde(flatten)]
+    pub more: Map<String, Value>,
+}
+
+impl<T: Serialize> Responder for Page<T> {
+    type Body = BoxBody;
+
+    fn respond_to(self, request: &HttpRequest) -> HttpResponse {
+        let mut response = HttpResponse::Ok();
+        if let Some(cursor) = &self.next_cursor {
+            let mut query = form_urlencoded::Serializer::new(String::new());
+            for (name, value) in form_urlencoded::parse(request.query_string().as_bytes()) {
+                if name != "cursor" {
+                    query.append_pair(&name, &value);
+                }
+            }
+            query.append_pair("cursor", cursor);
+            let link = format!("<{}?{}>; rel=\"next\"", request.path(), query.finish());
+            response.insert_header((LINK, link));
+        }
+        if wants_table(request) {
+            return match serde_json::to_value(&self.items) {
+                Ok(Value::Array(items)) => response
+                    .content_type("text/csv; charset=utf-8")
+                    .insert_header((CONTENT_DISPOSITION, "attachment; filename=\"list.csv\""))
+                    .body(table(&items)),
+                _ => HttpResponse::from_error(Problem::internal(
+                    "a list cannot be written as a table",
+                )),
+            };
+        }
+        super::responses::json(response, &self)
+    }
+}
+
+impl<T: ToSchema> Answers for Page<T> {
+    const PRODUCES: &'static [&'static str] = &[JSON, CSV];
+
+    fn describe(sketch: &mut Sketch) {
+        sketch.page::<T>();
+    }
+}

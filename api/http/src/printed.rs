@@ -1,0 +1,109 @@
+//! Documents to read and print, as HTML or PDF, and tables as CSV.
+
+use actix_web::body::BoxBody;
+use actix_web::http::header::{CONTENT_DISPOSITION, CONTENT_SECURITY_POLICY, HeaderValue};
+use actix_web::{HttpRequest, HttpResponse, Responder};
+use permanence_pages::{Document, PdfError, html, pdf};
+use serde_json::Value;
+use utoipa::openapi::schema::{ObjectBuilder, Schema, SchemaType, Type};
+use utoipa::openapi::{Content, RefOr};
+
+use crate::openapi::{Answers, Sketch, content};
+use crate::problem::{Problem, ProblemCode};
+use crate::request_checks::preferred;
+
+const HTML: &str = "text/html";
+const PDF: &str = "application/pdf";
+pub(super) const CSV: &str = "text/csv";
+
+/// A page needs no scripts, no pictures and no other files, so none are allowed.
+const ALLOWED: &str = "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'self'";
+
+/// 200 with a document as HTML, or as PDF if the client prefers it.
+#[derive(Debug, Clone)]
+pub struct Printed {
+    name: String,
+    document: Document,
+}
+
+/// 200 with a table as CSV.
+#[derive(Debug, Clone)]
+pub struct Spreadsheet {
+    name: String,
+    bytes: Vec<u8>,
+}
+
+impl Printed {
+    /// A document. The name of the file is without its ending, and contains no personal data.
+    pub fn new(name: impl Into<String>, document: Document) -> Self {
+        Self { name: name.into(), document }
+    }
+}
+
+impl Spreadsheet {
+    /// A table. The name of the file is without its ending, and contains no personal data.
+    pub fn new(name: impl Into<String>, bytes: Vec<u8>) -> Self {
+        Self { name: name.into(), bytes }
+    }
+}
+
+fn file(media_type: &str, name: &str, bytes: Vec<u8>) -> HttpResponse {
+    let mut response = HttpResponse::Ok();
+    response.content_type(media_type).insert_header((CONTENT_SECURITY_POLICY, ALLOWED));
+    if let Ok(place) = HeaderValue::from_str(&format!("inline; filename=\"{name}\"")) {
+        response.insert_header((CONTENT_DISPOSITION, place));
+    }
+    response.body(bytes)
+}
+
+impl Responder for Printed {
+    type Body = BoxBody;
+
+    fn respond_to(self, request: &HttpRequest) -> HttpResponse {
+        if preferred(request, &[HTML, PDF]) != Some(PDF) {
+            let text = html(&self.document).into_bytes();
+            return file("text/html; charset=utf-8", &format!("{}.html", self.name), text);
+        }
+        match pdf(&self.document) {
+            Ok(bytes) => file(PDF, &format!("{}.pdf", self.name), bytes),
+            Err(PdfError::Characters(_)) => HttpResponse::from_error(Problem::new(
+                ProblemCode::NotAcceptable,
+                "The text has characters that the fonts for PDF do not have. Request text/html.",
+            )),
+            Err(error) => HttpResponse::from_error(Problem::internal(error)),
+        }
+    }
+}
+
+impl Responder for Spreadsheet {
+    type Body = BoxBody;
+
+    fn respond_to(self, _: &HttpRequest) -> HttpResponse {
+        file("text/csv; charset=utf-8", &format!("{}.csv", self.name), self.bytes)
+    }
+}
+
+/// Text or bytes, with the beginning of such a file as the example.
+fn body(example: &str) -> Content {
+    let schema = ObjectBuilder::new().schema_type(SchemaType::Type(Type::String)).build();
+    content(RefOr::T(Schema::Object(schema)), Value::from(example))
+}
+
+impl Answers for Printed {
+    const PRODUCES: &'static [&'static str] = &[HTML, PDF];
+
+    fn describe(sketch: &mut Sketch) {
+        let about = "The document. Send `Accept: application/pdf` for PDF.";
+        sketch.answer_with(200, about, &[], HTML, body("<!DOCTYPE html>"));
+        sketch.answer_with(200, about, &[], PDF, body("%PDF-1.7"));
+    }
+}
+
+impl Answers for Spreadsheet {
+    const PRODUCES: &'static [&'static str] = &[CSV];
+
+    fn describe(sketch: &mut Sketch) {
+        let example = body("Figure,Count\r\nSittings held,12\r\n");
+        sketch.answer_with(200, "The table.", &[], CSV, example);
+    }
+}

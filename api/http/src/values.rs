@@ -1,0 +1,76 @@
+//! Codes, times of day and reasons, as many requests and responses have them.
+
+use chrono::NaiveTime;
+use permanence_api_macros::dto;
+use permanence_core::Code;
+
+use crate::problem::{FieldError, Problem};
+use crate::{Patch, Reply};
+
+/// Parses a code from the request body.
+pub fn code(pointer: &str, text: &str) -> Reply<Code> {
+    Code::new(text).map_err(|fault| {
+        Problem::invalid(vec![FieldError::body(pointer, "invalid_value", fault.expected)])
+    })
+}
+
+/// Parses an optional code from the request body.
+pub fn optional_code(pointer: &str, text: Option<&String>) -> Reply<Option<Code>> {
+    text.map(|text| code(pointer, text)).transpose()
+}
+
+/// Parses a list of codes from the request body.
+pub fn codes(pointer: &str, texts: &[String]) -> Reply<Vec<Code>> {
+    texts
+        .iter()
+        .enumerate()
+        .map(|(index, text)| code(&format!("{pointer}/{index}"), text))
+        .collect()
+}
+
+/// Parses an optional time of day from the request body.
+pub fn time(pointer: &str, text: Option<&String>) -> Reply<Option<NaiveTime>> {
+    let read = |text: &String| {
+        NaiveTime::parse_from_str(text, "%H:%M").map_err(|_| {
+            let message = "The value must be a time of day in the format HH:MM, for example 13:30.";
+            Problem::invalid(vec![FieldError::body(pointer, "invalid_value", message)])
+        })
+    };
+    text.map(read).transpose()
+}
+
+/// A time of day in the format of the API.
+pub fn time_text(time: Option<NaiveTime>) -> Option<String> {
+    time.map(|time| time.format("%H:%M").to_string())
+}
+
+/// Codes in the format of the API.
+pub fn texts<T: ToString>(codes: &[T]) -> Vec<String> {
+    codes.iter().map(T::to_string).collect()
+}
+
+/// A value of a patch for a member that cannot be cleared.
+pub fn kept<T>(pointer: &str, patch: Patch<T>) -> Reply<Option<T>> {
+    match patch {
+        Patch::Absent => Ok(None),
+        Patch::Value(value) => Ok(Some(value)),
+        Patch::Null => {
+            let fault = FieldError::body(
+                pointer,
+                "required",
+                "This member is required and cannot be set to null.",
+            );
+            Err(Problem::invalid(vec![fault]))
+        }
+    }
+}
+
+/// Reason for a change.
+#[dto(input)]
+#[schema(as = ChangeReason)]
+pub struct Reason {
+    /// Reason, recorded in the history.
+    #[rule(len(1, 2000))]
+    #[schema(example = "The carers asked for more time.")]
+    pub reason: String,
+}

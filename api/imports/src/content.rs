@@ -1,0 +1,322 @@
+//! Transfers the files of an import: from the request to the database, and from there to a folder on the worker's disk.
+//!
+//! A whole file is never held in memory.
+
+use std::fs::{DirBuilder, File};
+use std::io;
+use std::io::Write as _;
+use std::path::{Path, PathBuf};
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use chrono::TimeDelta;
+use permanence_core::CouncilCode;
+use permanence_core::care::CollectionYear;
+use permanence_service::{Caller, ServiceError, Services};
+use permanence_store::ids::ImportId;
+use permanence_store::{Conn, StoreError, Tx};
+use sha2::{Digest as _, Sha256};
+
+use crate::record::{Import, ImportFile};
+use crate::store_chunks::{
+    CHUNK, import_chunk_add_in_txn, import_chunk_get, import_chunks_left,
+    import_chunks_remove_in_txn,
+};
+
+const LOG_TARGET: &str = "permanence_api::imports::content";
+
+/// Number of chunks removed in one transaction.
+const REMOVED_AT_ONCE: i64 = 8;
+/// Age after which the files of an unfinished upload are removed.
+const GIVEN_UP_AFTER: TimeDelta = TimeDelta::hours(24);
+/// Name prefix of the workers' folders.
+const FOLDER: &str = "permanence-import-";
+
+/// A new import whose files are being uploaded.
+pub struct Arriving {
+    services: Services,
+    council: CouncilCode,
+    pub id: ImportId,
+    pub files: Vec<ImportFile>,
+    /// Whether nothing is held back. Set it before the files are complete.
+    pub confirmed: bool,
+    hashes: Vec<[u8; 32]>,
+    open: Option<OpenFile>,
+}
+
+/// The file that is being uploaded.
+struct OpenFile {
+    hash: Sha256,
+    pieces: i64,
+    piece: Vec<u8>,
+}
+
+impl Arriving {
+    /// Starts a new import without files.
+    ///
+    /// # Errors
+    ///
+    /// [`ServiceError::NotFound`] if the council is not on this server.
+    pub fn begin(services: &Services, caller: &Caller) -> Result<Self, ServiceError> {
+        services.council(caller)?;
+        Ok(Self {
+            services: services.clone(),
+            council: caller.council.clone(),
+            id: ImportId::generate(),
+            files: Vec::new(),
+            confirmed: false,
+            hashes: Vec::new(),
+            open: None,
+        })
+    }
+
+    /// Number of files so far.
+    #[must_use]
+    pub fn count(&self) -> usize {
+        self.files.len()
+    }
+
+    /// Completes the current file and starts the next one.
+    pub async fn file(
+        &mut self,
+        name: String,
+        collection_year: Option<i32>,
+    ) -> Result<(), ServiceError> {
+        self.close().await?;
+        let mut hash = Sha256::new();
+        hash.update(name.len().to_le_bytes());
+        hash.update(&name);
+        hash.update(collection_year.unwrap_or_default().to_le_bytes());
+        self.open = Some(OpenFile { hash, pieces: 0, piece: Vec::new() });
+        self.files.push(ImportFile { name, bytes: 0, collection_year, content: None });
+        Ok(())
+    }
+
+    /// Appends bytes to the current file.
+    pub async fn write(&mut self, mut bytes: &[u8]) -> Result<(), ServiceError> {
+        if self.open.is_none() {
+            return Ok(());
+        }
+        if let Some(file) = self.files.last_mut() {
+            file.bytes += u64::try_from(bytes.len()).unwrap_or_default();
+        }
+        while let Some(open) = self.open.as_mut().filter(|_| !bytes.is_empty()) {
+            let fits = bytes.len().min(CHUNK.saturating_sub(open.piece.len()));
+            let (now, later) = bytes.split_at(fits);
+            open.piece.extend_from_slice(now);
+            bytes = later;
+            if open.piece.len() >= CHUNK {
+                self.keep_piece().await?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn close(&mut self) -> Result<(), ServiceError> {
+        if self.open.as_ref().is_some_and(|open| !open.piece.is_empty() || open.pieces == 0) {
+            self.keep_piece().await?;
+        }
+        if let Some(open) = self.open.take() {
+            self.hashes.push(open.hash.finalize().into());
+        }
+        Ok(())
+    }
+
+    async fn keep_piece(&mut self) -> Result<(), ServiceError> {
+        let Some(open) = &mut self.open else {
+            return Ok(());
+        };
+        let file = i64::try_from(self.files.len().saturating_sub(1)).unwrap_or_default();
+        let (council, id, seq) = (self.council.clone(), self.id, open.pieces);
+        let piece = std::mem::take(&mut open.piece);
+        open.pieces += 1;
+        // This thread also serves other requests.
+        let mut hash = open.hash.clone();
+        let hashed = tokio::task::spawn_blocking(move || {
+            hash.update(&piece);
+            (hash, piece)
+        });
+        let (hash, piece) = hashed.await.map_err(|_| StoreError::Abandoned)?;
+        open.hash = hash;
+        self.services
+            .store
+            .write_once(async move |tx: &mut Tx| {
+                import_chunk_add_in_txn(tx, &council, id, (file, seq), &piece).await
+            })
+            .await?;
+        Ok(())
+    }
+
+    /// Completes the last file and returns a hash over the names, years and contents, independent of the order of the files.
+    pub async fn complete(&mut self) -> Result<String, ServiceError> {
+        self.close().await?;
+        let mut parts = self.hashes.clone();
+        parts.sort_unstable();
+        let mut whole = Sha256::new();
+        parts.iter().for_each(|part| whole.update(part));
+        if self.confirmed {
+            // The same files with a confirmation are another import.
+            whole.update("confirmed");
+        }
+        let hash = whole.finalize();
+        Ok(hash.iter().map(|byte| format!("{byte:02x}")).collect())
+    }
+
+    /// Removes the uploaded files, because no import will use them.
+    pub async fn give_up(self) {
+        if let Err(cause) = remove(&self.services, &self.council, self.id).await {
+            tracing::warn!(target: LOG_TARGET,
+                error = &cause as &dyn std::error::Error,
+                "files of a rejected import not removed; the worker will remove them later"
+            );
+        }
+    }
+}
+
+/// Removes the files of an import, a few chunks at a time.
+pub(crate) async fn remove(
+    services: &Services,
+    council: &CouncilCode,
+    id: ImportId,
+) -> Result<(), StoreError> {
+    loop {
+        let council = council.clone();
+        let removed = services
+            .store
+            .write(async move |tx: &mut Tx| {
+                import_chunks_remove_in_txn(tx, &council, id, REMOVED_AT_ONCE).await
+            })
+            .await?;
+        if removed == 0 {
+            return Ok(());
+        }
+    }
+}
+
+/// Removes the remains of abandoned uploads and stopped workers from the database and from this disk.
+pub(crate) async fn tidy(services: &Services) -> Result<(), StoreError> {
+    let before = permanence_store::clock::Clock::System.now() - GIVEN_UP_AFTER;
+    loop {
+        let left = services
+            .store
+            .list(async move |conn: &mut Conn| import_chunks_left(conn, before).await)
+            .await?;
+        match left {
+            Some((council, id)) => remove(services, &council, id).await?,
+            None => break,
+        }
+    }
+    let Ok(entries) = std::fs::read_dir(&services.scratch) else {
+        return Ok(());
+    };
+    for entry in entries.flatten() {
+        let name = entry.file_name();
+        let id = name.to_str().and_then(|name| name.strip_prefix(FOLDER)?.parse::<ImportId>().ok());
+        let touched = entry.metadata().and_then(|about| about.modified()).ok();
+        let is_old = touched.is_some_and(|at| chrono::DateTime::<chrono::Utc>::from(at) < before);
+        if id.is_some() && is_old {
+            std::fs::remove_dir_all(entry.path())?;
+        }
+    }
+    Ok(())
+}
+
+/// The folder of one import on the worker's disk; it is removed when this value is dropped.
+pub(crate) struct Folder(PathBuf);
+
+impl Folder {
+    /// Creates an empty folder that only this user can read.
+    pub(crate) fn create(services: &Services, id: ImportId) -> io::Result<Self> {
+        let path = services.scratch.join(format!("{FOLDER}{id}"));
+        if path.exists() {
+            std::fs::remove_dir_all(&path)?;
+        }
+        let mut builder = DirBuilder::new();
+        #[cfg(unix)]
+        std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
+        builder.create(&path)?;
+        Ok(Self(path))
+    }
+
+    pub(crate) fn path(&self) -> &Path {
+        &self.0
+    }
+}
+
+impl Drop for Folder {
+    fn drop(&mut self) {
+        if let Err(cause) = std::fs::remove_dir_all(&self.0) {
+            tracing::warn!(target: LOG_TARGET,
+                error = &cause as &dyn std::error::Error,
+                "folder of an import not removed; a later run will remove it"
+            );
+        }
+    }
+}
+
+/// A file of an import on the worker's disk.
+#[derive(Debug, Clone)]
+pub(crate) struct Unpacked {
+    /// File name, for the report.
+    pub(crate) name: String,
+    /// Path of its content.
+    pub(crate) path: PathBuf,
+    /// Collection year, if the request states it.
+    pub(crate) year: Option<CollectionYear>,
+}
+
+/// Writes the files of an import into its folder.
+pub(crate) async fn unpack(
+    services: &Services,
+    council: &CouncilCode,
+    import: &Import,
+    folder: &Folder,
+) -> Result<Vec<Unpacked>, StoreError> {
+    let mut unpacked = Vec::with_capacity(import.files.len());
+    for (place, file) in (0_i64..).zip(&import.files) {
+        let path = folder.path().join(place.to_string());
+        let mut out = File::create(&path)?;
+        match &file.content {
+            Some(text) => {
+                let content = STANDARD
+                    .decode(text)
+                    .map_err(|_| StoreError::Corrupt("a file of an import is not valid base64"))?;
+                out.write_all(&content)?;
+            }
+            None => write_pieces(services, council, import.id, (place, file), &mut out).await?,
+        }
+        unpacked.push(Unpacked {
+            name: file.name.clone(),
+            path,
+            year: file.collection_year.map(CollectionYear::starting),
+        });
+    }
+    Ok(unpacked)
+}
+
+async fn write_pieces(
+    services: &Services,
+    council: &CouncilCode,
+    id: ImportId,
+    (place, file): (i64, &ImportFile),
+    out: &mut File,
+) -> Result<(), StoreError> {
+    let mut written = 0_u64;
+    for seq in 0.. {
+        let council = council.clone();
+        let piece = services
+            .store
+            .list(async move |conn: &mut Conn| {
+                import_chunk_get(conn, &council, id, (place, seq)).await
+            })
+            .await?;
+        let Some(piece) = piece else { break };
+        out.write_all(&piece)?;
+        written += u64::try_from(piece.len()).unwrap_or_default();
+    }
+    if written == file.bytes {
+        Ok(())
+    } else {
+        Err(StoreError::Corrupt("some content of an import's files is missing"))
+    }
+}

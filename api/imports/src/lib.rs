@@ -1,0 +1,19 @@
+//! Imports of returns and lists: upload, queue, processing, report and undo.
+
+pub(crate) mod content;
+pub mod folders;
+pub(crate) mod progress;
+pub(crate) mod queue;
+pub mod record;
+pub(crate) mod report;
+pub mod routes;
+pub(crate) mod routes_form;
+pub mod service;
+pub mod store;
+pub mod store_chunks;
+pub mod store_issues;
+pub mod store_work;
+pub mod summary;
+pub mod undo;
+pub(crate) mod views;
+pub mod work;

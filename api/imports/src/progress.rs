@@ -1,0 +1,154 @@
+//! Progress of an import, for clients and for a worker that resumes it.
+
+use std::collections::HashMap;
+
+use permanence_returns::Child;
+use permanence_store::ids::CaseId;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use sha2::{Digest as _, Sha256};
+
+use crate::record::{Import, ImportIssue};
+use crate::report::{Line, Places};
+use crate::work::changes::Counts;
+
+/// Current stage of an import.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Stage {
+    /// Not started, or ended.
+    #[default]
+    None,
+    /// The files are being read.
+    Reading,
+    /// Children are being compared with the records, and changes written.
+    Writing,
+}
+
+/// Progress of an import.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct Progress {
+    /// Number of children in the files; 0 until they are read.
+    pub children: u32,
+    /// Number of children processed.
+    pub children_done: u32,
+    /// Current stage.
+    pub stage: Stage,
+    /// Whether the sender accepts that the files are older than the stored data, or remove much of it.
+    pub(crate) confirmed: bool,
+    /// How often a worker has started on the import without finishing it or returning it to the queue.
+    pub(crate) attempts: u32,
+    /// The point from which another worker can resume.
+    pub(crate) checkpoint: Checkpoint,
+}
+
+/// What has been written, up to the last transaction.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub(crate) struct Checkpoint {
+    /// Number of children processed, in the order of the files.
+    pub(crate) children: u32,
+    /// Hash of their references, which detects a different order of children.
+    pub(crate) digest: String,
+    /// Number of issues in the report.
+    pub(crate) lines: i64,
+    /// Number of issues that are not about a child.
+    pub(crate) loose: usize,
+    pub(crate) errors: u32,
+    pub(crate) warnings: u32,
+    pub(crate) notices: u32,
+    pub(crate) counts: Counts,
+}
+
+impl Progress {
+    /// The last stored progress of an import.
+    pub fn of(import: &Import) -> Self {
+        serde_json::from_value(import.progress.clone()).unwrap_or_default()
+    }
+
+    /// The progress while the import is running. Limited to the counted children, because those who appear only in tables such as
+    /// reviews are not counted in advance.
+    pub fn document(&self) -> Value {
+        json!({
+            "children": self.children,
+            "childrenDone": self.checkpoint.children.min(self.children),
+            "stage": self.stage,
+            "confirmed": self.confirmed,
+            "attempts": self.attempts,
+            "checkpoint": self.checkpoint,
+        })
+    }
+
+    /// The progress at the end; `whole` if all children have been processed.
+    pub(crate) fn finished(&self, whole: bool) -> Value {
+        let done = if whole { self.children } else { self.checkpoint.children.min(self.children) };
+        json!({ "children": self.children, "childrenDone": done, "confirmed": self.confirmed })
+    }
+}
+
+impl Checkpoint {
+    /// Numbers issues for the report and counts them.
+    pub(crate) fn put(
+        &mut self,
+        lines: Vec<Line>,
+        places: &mut Places,
+        case_of: &HashMap<String, CaseId>,
+    ) -> Vec<ImportIssue> {
+        lines
+            .into_iter()
+            .map(|line| {
+                match line.severity() {
+                    "error" => self.errors += 1,
+                    "warning" => self.warnings += 1,
+                    _ => self.notices += 1,
+                }
+                self.lines += 1;
+                places.put(line, self.lines, case_of)
+            })
+            .collect()
+    }
+}
+
+/// A position in the sequence of children.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Place {
+    children: u32,
+    digest: [u8; 32],
+    /// Issues so far that are not about a child.
+    pub(crate) loose: usize,
+}
+
+impl Place {
+    /// Moves past these children.
+    pub(crate) fn pass(&mut self, children: &[Child]) {
+        for child in children {
+            let mut hash = Sha256::new();
+            hash.update(self.digest);
+            hash.update(&child.reference);
+            self.digest = hash.finalize().into();
+            self.children += 1;
+        }
+    }
+
+    /// Number of children between this position and the checkpoint.
+    pub(crate) fn before(&self, checkpoint: &Checkpoint) -> usize {
+        let left = checkpoint.children.saturating_sub(self.children);
+        usize::try_from(left).unwrap_or(usize::MAX)
+    }
+
+    /// Whether this position is the checkpoint, with the same children before it.
+    pub(crate) fn is_at(&self, checkpoint: &Checkpoint) -> bool {
+        self.children == checkpoint.children && self.digest() == checkpoint.digest
+    }
+
+    /// Moves the checkpoint to this position.
+    pub(crate) fn mark(&self, checkpoint: &mut Checkpoint) {
+        checkpoint.children = self.children;
+        checkpoint.digest = self.digest();
+    }
+
+    fn digest(&self) -> String {
+        self.digest.iter().map(|byte| format!("{byte:02x}")).collect()
+    }
+}

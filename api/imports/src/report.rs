@@ -1,0 +1,197 @@
+//! Issues of an import's report and their positions in it.
+
+use std::collections::HashMap;
+
+use permanence_returns::report::{Action, Issue, Rule};
+use permanence_store::ids::CaseId;
+
+use crate::record::ImportIssue;
+
+/// An issue without a position.
+#[derive(Debug, Clone)]
+pub(crate) struct Line {
+    /// Reference of the child that it is about.
+    child: Option<String>,
+    /// Position of its table, for files with several tables.
+    table: i64,
+    /// The issue; its case and position are not known yet.
+    text: ImportIssue,
+}
+
+/// Assigns positions to issues, so that the report is sorted by file and row, independent of the order in which issues are written.
+#[derive(Debug, Clone)]
+pub(crate) struct Places {
+    files: Vec<String>,
+    /// Positions of names that were looked up before: sheets of a workbook and files of an archive have names of their own.
+    known: HashMap<String, i64>,
+}
+
+/// Number of bits of a position for the table, the row and the issue number.
+const TABLE: u32 = 6;
+const ROW: u32 = 29;
+const NUMBER: u32 = 19;
+/// File position of issues that are not about a file: they come last.
+const NO_FILE: i64 = 511;
+
+impl Places {
+    /// Positions in a report on these files.
+    pub(crate) fn of<'a>(names: impl Iterator<Item = &'a str>) -> Self {
+        Self { files: names.map(str::to_owned).collect(), known: HashMap::new() }
+    }
+
+    /// Position of a file, or of the archive or workbook that contains it.
+    fn file(&mut self, name: &str) -> i64 {
+        if let Some(place) = self.known.get(name) {
+            return *place;
+        }
+        let holding =
+            self.files.iter().zip(0..).filter(|(file, _)| name.starts_with(file.as_str()));
+        let place = holding.max_by_key(|(file, _)| file.len()).map_or(NO_FILE, |(_, place)| place);
+        self.known.insert(name.to_owned(), place);
+        place
+    }
+
+    /// Assigns a position to an issue.
+    ///
+    /// `number` counts all issues in the order in which they are written, so that two issues about the same row have different
+    /// positions.
+    pub(crate) fn put(
+        &mut self,
+        line: Line,
+        number: i64,
+        case_of: &HashMap<String, CaseId>,
+    ) -> ImportIssue {
+        let file = line.text.file.as_ref().map(|name| self.file(name));
+        let row = line.text.line.unwrap_or_default();
+        let parts = [(file.unwrap_or(NO_FILE), TABLE), (line.table, ROW), (row, NUMBER)];
+        let seq = parts.into_iter().fold(0, |seq, (part, next)| (seq | part) << next);
+        ImportIssue {
+            seq: seq | (number & ((1 << NUMBER) - 1)),
+            case_id: line.text.case_id.or_else(|| case_of.get(&line.child?).copied()),
+            ..line.text
+        }
+    }
+}
+
+impl Line {
+    /// An issue about a whole case, defined by this service.
+    pub(crate) fn of_case(
+        reference: &str,
+        rule: &str,
+        severity: &str,
+        action: &str,
+        message: &str,
+    ) -> Self {
+        Self {
+            child: Some(reference.to_owned()),
+            table: 0,
+            text: ImportIssue {
+                seq: 0,
+                file: None,
+                line: None,
+                field: None,
+                rule: rule.to_owned(),
+                severity: severity.to_owned(),
+                action: action.to_owned(),
+                message: message.to_owned(),
+                case_id: None,
+            },
+        }
+    }
+
+    /// The same issue, linked to this case.
+    pub(crate) const fn about(mut self, case: CaseId) -> Self {
+        self.text.case_id = Some(case);
+        self
+    }
+
+    /// Severity.
+    pub(crate) fn severity(&self) -> &str {
+        &self.text.severity
+    }
+
+    /// Reference of the child that it is about.
+    pub(crate) fn child(&self) -> Option<&str> {
+        self.child.as_deref()
+    }
+}
+
+impl From<Issue> for Line {
+    fn from(issue: Issue) -> Self {
+        let text = issue.rule.text();
+        let table = issue.table.filter(|_| issue.file.is_empty());
+        Self {
+            child: issue.child,
+            table: issue.table.map_or(0, |table| table as i64 + 1),
+            text: ImportIssue {
+                seq: 0,
+                file: (!issue.file.is_empty()).then_some(issue.file),
+                line: issue.row.map(i64::from),
+                field: issue.column.or_else(|| Some(table?.name().to_owned())),
+                rule: issue.rule.id().to_owned(),
+                severity: issue.severity.as_str().to_owned(),
+                action: issue.action.as_str().to_owned(),
+                message: issue
+                    .rows
+                    .map_or_else(|| text.to_owned(), |rows| format!("{text} Rows: {rows}.")),
+                case_id: None,
+            },
+        }
+    }
+}
+
+/// An issue about a case, or about one member of it or of its records.
+pub(crate) fn of_rule(reference: &str, rule: Rule, action: Action, member: Option<&str>) -> Line {
+    let mut line =
+        Line::of_case(reference, rule.id(), rule.severity().as_str(), action.as_str(), rule.text());
+    line.text.field = member.map(str::to_owned);
+    line
+}
+
+/// Several cases have references like the child's, so none of them is changed.
+pub(crate) fn several_cases(reference: &str) -> Line {
+    Line::of_case(
+        reference,
+        "case_ambiguous",
+        "error",
+        "child_not_used",
+        "Several cases match this child: their references differ only in leading zeros or capital letters. None of them was changed.",
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use super::*;
+
+    fn at(file: &str, row: Option<i64>) -> Line {
+        let mut line = Line::of_case("7", "141", "error", "row_not_used", "No date.");
+        line.text.file = (!file.is_empty()).then(|| file.to_owned());
+        line.text.line = row;
+        line
+    }
+
+    #[test]
+    fn issues_are_sorted_by_file_and_row_regardless_of_write_order() {
+        let mut places = Places::of(["b.csv", "a.csv"].into_iter());
+        let lines = [
+            at("", None),
+            at("a.csv", Some(2)),
+            at("b.csv", Some(1_000_000)),
+            at("b.csv", Some(9)),
+            at("b.csv", None),
+            at("b.csv", Some(9)),
+        ];
+        let mut placed: Vec<(i64, usize)> = lines
+            .into_iter()
+            .enumerate()
+            .map(|(at, line)| {
+                (places.put(line, i64::try_from(at).unwrap(), &HashMap::new()).seq, at)
+            })
+            .collect();
+        placed.sort_unstable();
+        let order: Vec<usize> = placed.iter().map(|(_, at)| *at).collect();
+        assert_eq!(order, [4, 3, 5, 2, 1, 0]);
+        assert!(placed.iter().all(|(seq, _)| *seq >= 0));
+    }
+}

@@ -1,0 +1,294 @@
+//! Imports of files exported by a council's systems. Permissions: `imports.write` and `imports.read`.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use permanence_api_macros::{dto, op};
+use permanence_core::care::CollectionYear;
+use permanence_http::auth::{Authz, scope};
+use permanence_http::problem::{FieldError, Problem};
+use permanence_http::{
+    Accepted, Idempotency, JsonOrForm, Listing, Page, Path, Query, Reply, Routes, StoredAnswer,
+    Tagged, off_worker,
+};
+use permanence_service::{Caller, Creation, Idempotent, ServiceError};
+use permanence_store::StoreError;
+use permanence_store::idempotency::FirstAnswer;
+use permanence_store::ids::ImportId;
+use uuid::Uuid;
+
+use crate::record::{Import, ImportStatus, IssueFilter};
+use crate::routes_form::{Received, receive};
+use crate::service;
+use crate::service::{NewFile, NewImport};
+use crate::views::{ImportIssueView, ImportKind, ImportView, IssueSeverity};
+
+/// Registers the routes of this module.
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_imports).add(create_import).add(get_import).add(list_import_issues);
+}
+
+/// Path of an import.
+#[dto(path)]
+pub struct ImportPath {
+    /// Id of the import.
+    pub import_id: Uuid,
+}
+
+/// Encoding of a file's content.
+#[dto(code)]
+pub enum ContentEncoding {
+    /// Plain text in UTF-8.
+    Utf8,
+    /// Base64 with padding, for any content.
+    Base64,
+}
+
+/// Filters for imports.
+#[dto(query, paged)]
+pub struct ListImports {
+    /// Only imports with these statuses. Repeat the parameter for several.
+    #[rule(items(0, 4))]
+    pub status: Vec<ImportStatus>,
+}
+
+/// Files to import together.
+#[dto(input)]
+pub struct ImportCreate {
+    /// Kind of data.
+    pub kind: ImportKind,
+    /// Whether to create only the report. The report and the totals are the same as those of a real import; nothing else is stored.
+    #[serde(default)]
+    #[schema(example = false)]
+    pub dry_run: bool,
+    /// Whether to import files that are older than the stored data or lack many of its records, and to withdraw the records
+    /// that they lack. Send it only after you have read the report of the same files.
+    #[serde(default)]
+    #[schema(example = false)]
+    pub confirm: bool,
+    /// The files: all tables, for any number of collection years, in any order.
+    #[rule(items(1, 500), nested)]
+    pub files: Vec<ImportFileCreate>,
+}
+
+/// A file to import.
+#[dto(both)]
+pub struct ImportFileCreate {
+    /// File name or path, for the report. Must not contain control characters. The name does not matter: tables are recognised by
+    /// their columns.
+    #[rule(len(1, 1000))]
+    #[schema(pattern = r"^[^\x00-\x1F\x7F-\x9F]*$")]
+    #[schema(example = "2024-25-reviews.csv")]
+    pub name: String,
+    /// Content of the file.
+    #[rule(len(0, 67108864))]
+    #[schema(example = "CHILD,DOB,REVIEW,REVIEW_CODE\r\n0031415,04/05/2017,12/11/2024,PN1\r\n")]
+    pub content: String,
+    /// Encoding of `content`; defaults to `utf8`.
+    pub encoding: Option<ContentEncoding>,
+    /// Collection year, if the files do not show it: `2024-25` runs from 1 April 2024 to 31 March 2025.
+    #[rule(len(7, 7), pattern = "^20[0-9]{2}-[0-9]{2}$")]
+    #[schema(example = "2024-25")]
+    pub collection_year: Option<String>,
+}
+
+/// Filters for issues.
+#[dto(query, paged)]
+pub struct ListImportIssues {
+    /// Only issues with these severities. Repeat the parameter for several.
+    #[rule(items(0, 3))]
+    pub severity: Vec<IssueSeverity>,
+    /// Only issues of these rules. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["141"]))]
+    pub rule: Vec<String>,
+}
+
+/// List imports
+///
+/// Returns the latest import first, each with its progress and result.
+#[op(get "/v1/councils/{council}/imports", tag = "Integration")]
+async fn list_imports(
+    who: Authz<scope::ImportsRead>,
+    query: Query<ListImports>,
+    listing: Listing,
+) -> Reply<Page<ImportView>> {
+    let before = listing.after::<ImportId>(&query.0)?;
+    let status = query.status.clone();
+    let found = service::list(who.services(), &who.caller(), status, before, query.limit).await?;
+    let views: Vec<ImportView> = found
+        .0
+        .iter()
+        .map(|followed| ImportView::of(&followed.import, followed.undo.as_ref()))
+        .collect::<Reply<_>>()?;
+    listing.page(views, found.1)
+}
+
+/// Import files
+///
+/// Files are recognised by their columns, and several collection years are merged into one history for each child.
+/// Send the files within JSON, or as a form (`multipart/form-data`) if they are large: a form is stored as it arrives.
+/// The response is immediate; poll its `Location` until `status` is `succeeded` or `failed`.
+/// One bad row does not reject the others: the report lists every row that was skipped or changed.
+/// A table that is older than the stored data, or lacks many of its records, is not used unless `confirm` is true.
+/// Sending the same files again returns the same import, as long as it is the latest.
+#[op(post "/v1/councils/{council}/imports", tag = "Integration")]
+async fn create_import(
+    who: Authz<scope::ImportsWrite>,
+    key: Idempotency,
+    body: JsonOrForm<ImportCreate>,
+) -> Reply<Accepted<ImportView>> {
+    let caller = who.caller();
+    let made = match body {
+        JsonOrForm::Json(body) => {
+            let (confirm, once) = (body.confirm, once(&key, &caller));
+            let new = off_worker(move || new_import(body)).await??;
+            service::create_confirmed(who.services(), &caller, new, confirm, once).await?
+        }
+        JsonOrForm::Form(mut form) => {
+            let Received { arriving, hash, dry_run } =
+                receive(who.services(), &caller, &mut form).await?;
+            let once = once(&key, &caller);
+            service::create_of(who.services(), &caller, arriving, hash, dry_run, once).await?
+        }
+    };
+    let answer = match made {
+        Creation::New(import) => {
+            let place = location(&caller, &import);
+            Accepted::new(ImportView::of(&import, None)?, place, 1)
+        }
+        Creation::Again(first) => Accepted::replay(
+            StoredAnswer {
+                location: first.location.unwrap_or_default(),
+                etag: None,
+                body: serde_json::from_str(&first.body).map_err(Problem::internal)?,
+            },
+            1,
+        ),
+    };
+    Ok(answer)
+}
+
+/// Get an import
+///
+/// While the import is running, `stage` and `progress` show how far it is; afterwards `result` contains the totals.
+/// `undo` is present once a request to undo the import has been made.
+#[op(get "/v1/councils/{council}/imports/{importId}", tag = "Integration")]
+async fn get_import(
+    who: Authz<scope::ImportsRead>,
+    path: Path<ImportPath>,
+) -> Reply<Tagged<ImportView>> {
+    let followed = service::get(who.services(), &who.caller(), path.import_id.into()).await?;
+    let (version, undo) = (followed.import.version, followed.undo.as_ref());
+    let view = ImportView::of(&followed.import, undo)?;
+    Ok(match undo {
+        Some(_) => Tagged::computed(view, version),
+        None => Tagged::new(view, version),
+    })
+}
+
+/// List import issues
+///
+/// Returns the issues of an import's report, sorted by file and row.
+/// The list grows while the import is running, and is complete when the import has ended.
+#[op(get "/v1/councils/{council}/imports/{importId}/issues", tag = "Integration")]
+async fn list_import_issues(
+    who: Authz<scope::ImportsRead>,
+    path: Path<ImportPath>,
+    query: Query<ListImportIssues>,
+    listing: Listing,
+) -> Reply<Page<ImportIssueView>> {
+    let filter = IssueFilter {
+        severity: query.severity.iter().map(|severity| severity.as_str().to_owned()).collect(),
+        rule: query.rule.clone(),
+        hidden: who.caller().scope.hidden,
+    };
+    let after = listing.after::<i64>(&query.0)?;
+    let id: ImportId = path.import_id.into();
+    let (issues, next) =
+        service::list_issues(who.services(), &who.caller(), id, filter, after, query.limit).await?;
+    listing.page(issues.into_iter().map(ImportIssueView::from), next)
+}
+
+pub(crate) fn location(caller: &Caller, import: &Import) -> String {
+    format!("/v1/councils/{}/imports/{}", caller.council, import.id)
+}
+
+/// The idempotency key of the request and the response to store with it.
+fn once(key: &Idempotency, caller: &Caller) -> Idempotent<Import> {
+    let Some(claim) = key.claim(&caller.council) else {
+        return Idempotent::unkeyed();
+    };
+    let caller = caller.clone();
+    Idempotent::keyed_within(claim, caller.scope.clone(), move |import| {
+        let unwritable = |_| {
+            ServiceError::Internal(StoreError::Corrupt("a response cannot be serialised as JSON"))
+        };
+        let view = ImportView::of(import, None).map_err(|_| {
+            ServiceError::Internal(StoreError::Corrupt(
+                "an import cannot be converted to its API view",
+            ))
+        })?;
+        Ok(FirstAnswer {
+            status: 202,
+            body: serde_json::to_string(&view).map_err(unwritable)?,
+            location: Some(location(&caller, import)),
+            etag: None,
+        })
+    })
+}
+
+/// Maximum length of a file name, in characters.
+pub(crate) const MAX_NAME_LENGTH: usize = 1_000;
+
+/// Whether a file name is valid.
+pub(crate) fn is_usable_name(name: &str) -> bool {
+    (1..=MAX_NAME_LENGTH).contains(&name.chars().count()) && !name.chars().any(char::is_control)
+}
+
+fn new_import(body: ImportCreate) -> Result<NewImport, Problem> {
+    // This is the only kind so far. A new kind must be handled here before the code compiles.
+    let ImportKind::Ssda903 = body.kind;
+    let mut faults = Vec::new();
+    let mut files = Vec::new();
+    for (place, file) in body.files.into_iter().enumerate() {
+        let content = match file.encoding {
+            Some(ContentEncoding::Base64) => STANDARD.decode(&file.content).ok(),
+            Some(ContentEncoding::Utf8) | None => Some(file.content.into_bytes()),
+        };
+        if content.is_none() {
+            let pointer = format!("/files/{place}/content");
+            faults.push(FieldError::body(
+                pointer,
+                "not_base64",
+                "The content must be base64 with padding.",
+            ));
+        }
+        if !is_usable_name(&file.name) {
+            let pointer = format!("/files/{place}/name");
+            let message = "A file name must not contain control characters.";
+            faults.push(FieldError::body(pointer, "invalid_value", message));
+        }
+        let year = file.collection_year.as_deref().map(year_of);
+        if year == Some(None) {
+            let pointer = format!("/files/{place}/collectionYear");
+            let message =
+                "The collection year must consist of two consecutive years, such as 2024-25.";
+            faults.push(FieldError::body(pointer, "invalid_value", message));
+        }
+        files.push(NewFile {
+            name: file.name,
+            content: content.unwrap_or_default(),
+            collection_year: year.flatten(),
+        });
+    }
+    if faults.is_empty() {
+        Ok(NewImport { dry_run: body.dry_run, files })
+    } else {
+        Err(Problem::invalid(faults))
+    }
+}
+
+/// The first calendar year of a collection year, if the text is valid.
+pub(crate) fn year_of(text: &str) -> Option<i32> {
+    text.parse().ok().map(CollectionYear::first_year)
+}

@@ -1,0 +1,202 @@
+//! Imports uploaded as a form: files are stored while the form is being read.
+
+use permanence_http::problem::{FieldError, Problem};
+use permanence_http::{Form, FormParts, Part};
+use permanence_service::{Caller, Services};
+use serde_json::json;
+use utoipa::openapi::schema::{ArrayBuilder, ObjectBuilder, SchemaType, Type};
+
+use crate::routes::{ImportCreate, MAX_NAME_LENGTH, is_usable_name, year_of};
+use crate::service::Arriving;
+
+/// Number of errors after which the rest of a form is not read.
+const MAX_FAULTS: usize = 1_000;
+
+/// Maximum number of files in an import.
+const MAX_FILES: usize = 500;
+
+impl FormParts for ImportCreate {
+    fn form() -> ObjectBuilder {
+        let text = || ObjectBuilder::new().schema_type(SchemaType::Type(Type::String));
+        ObjectBuilder::new()
+            .schema_type(SchemaType::Type(Type::Object))
+            .description(Some(
+                "The same request as a form, for returns of any size: files are stored as they arrive.",
+            ))
+            .property(
+                "kind",
+                text()
+                    .enum_values(Some(["ssda903"]))
+                    .description(Some("Kind of data.")),
+            )
+            .property(
+                "dryRun",
+                text()
+                    .enum_values(Some(["true", "false"]))
+                    .description(Some("Whether to create only the report and store nothing else.")),
+            )
+            .property(
+                "confirm",
+                text()
+                    .enum_values(Some(["true", "false"]))
+                    .description(Some("Whether to import files that are older than the stored data or lack many of its records.")),
+            )
+            .property(
+                "collectionYear",
+                text()
+                    .pattern(Some("^20[0-9]{2}-[0-9]{2}$"))
+                    .examples([json!("2024-25")])
+                    .description(Some(
+                        "Collection year of the next file in the form, if the file does not show it.",
+                    )),
+            )
+            .property(
+                "files",
+                ArrayBuilder::new()
+                    .items(text().content_encoding("binary").content_media_type("text/csv"))
+                    .min_items(Some(1))
+                    .max_items(Some(MAX_FILES))
+                    .description(Some(
+                        "One part for each file, with its file name: CSV tables or the department's XML.",
+                    )),
+            )
+            .required("kind")
+            .required("files")
+    }
+}
+
+/// A form whose files are stored.
+pub(crate) struct Received {
+    /// The stored files.
+    pub(crate) arriving: Arriving,
+    /// Hash over all files.
+    pub(crate) hash: String,
+    /// Whether this is a dry run.
+    pub(crate) dry_run: bool,
+}
+
+/// The members of a form other than its files.
+#[derive(Debug, Default)]
+struct Said {
+    kind: bool,
+    dry_run: bool,
+    confirm: bool,
+    year: Option<i32>,
+    faults: Vec<FieldError>,
+}
+
+/// Stores the files of a form. If the form has an error, the files are removed again.
+pub(crate) async fn receive(
+    services: &Services,
+    caller: &Caller,
+    form: &mut Form,
+) -> Result<Received, Problem> {
+    let mut arriving = Arriving::begin(services, caller)?;
+    match read(form, &mut arriving).await {
+        Ok((dry_run, hash)) => {
+            form.is_equal_to(&format!("{dry_run} {hash}"));
+            Ok(Received { arriving, hash, dry_run })
+        }
+        Err(problem) => {
+            arriving.give_up().await;
+            Err(problem)
+        }
+    }
+}
+
+/// Reads a form to its end and reports all errors together. Returns whether this is a dry run, and the hash over all files.
+async fn read(form: &mut Form, arriving: &mut Arriving) -> Result<(bool, String), Problem> {
+    let mut said = Said::default();
+    while let Some(mut part) = form.next().await? {
+        match part.name().to_owned().as_str() {
+            "files" => said.file(form, &mut part, arriving).await?,
+            name => {
+                let text = form.text(&mut part).await?;
+                said.text(name, text.as_deref());
+            }
+        }
+        if said.faults.len() >= MAX_FAULTS {
+            return Err(Problem::invalid(said.faults));
+        }
+    }
+    if !said.kind {
+        said.faults.push(FieldError::body("/kind", "missing_member", "This part is required."));
+    }
+    if arriving.count() == 0 && said.faults.is_empty() {
+        let message = format!("An import must have 1 to {MAX_FILES} files.");
+        said.faults.push(FieldError::body("/files", "too_few", message));
+    }
+    if !said.faults.is_empty() {
+        return Err(Problem::invalid(said.faults));
+    }
+    arriving.confirmed = said.confirm;
+    Ok((said.dry_run, arriving.complete().await?))
+}
+
+impl Said {
+    fn text(&mut self, name: &str, text: Option<&str>) {
+        let is_good = match name {
+            "kind" => {
+                self.kind = true;
+                text == Some("ssda903")
+            }
+            "dryRun" => {
+                self.dry_run = text == Some("true");
+                matches!(text, Some("true" | "false"))
+            }
+            "confirm" => {
+                self.confirm = text == Some("true");
+                matches!(text, Some("true" | "false"))
+            }
+            "collectionYear" => {
+                self.year = text.and_then(year_of);
+                self.year.is_some()
+            }
+            _ => {
+                self.faults.push(FieldError::body(
+                    "",
+                    "unknown_member",
+                    "The form has a part with an unknown name.",
+                ));
+                true
+            }
+        };
+        if !is_good {
+            self.faults.push(FieldError::body(
+                format!("/{name}"),
+                "invalid_value",
+                "This is not one of the allowed values.",
+            ));
+        }
+    }
+
+    async fn file(
+        &mut self,
+        form: &mut Form,
+        part: &mut Part,
+        arriving: &mut Arriving,
+    ) -> Result<(), Problem> {
+        let place = arriving.count();
+        let name = part.file_name().unwrap_or_default();
+        let year = self.year.take();
+        if place >= MAX_FILES {
+            let message = format!("An import must have 1 to {MAX_FILES} files.");
+            return Err(Problem::invalid(vec![FieldError::body("/files", "too_many", message)]));
+        }
+        if !is_usable_name(&name) {
+            let message = format!(
+                "A file name must have 1 to {MAX_NAME_LENGTH} characters and no control characters."
+            );
+            let pointer = format!("/files/{place}/name");
+            self.faults.push(FieldError::body(pointer, "invalid_value", message));
+        }
+        arriving.file(name, year).await?;
+        while let Some(bytes) = form.bytes(part).await? {
+            // After an error the rest is read only to find further errors.
+            if self.faults.is_empty() {
+                arriving.write(&bytes).await?;
+            }
+        }
+        Ok(())
+    }
+}

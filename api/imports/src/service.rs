@@ -1,0 +1,316 @@
+//! Creates imports from uploaded files and reports their results.
+//!
+//! The request only stores the files (`content`); they are processed afterwards (`queue`, `work`), so that the response is
+//! immediate for returns of any size.
+//! Sending the same content again returns the same import, as long as it is the latest.
+
+use std::collections::HashSet;
+
+use permanence_core::care::Coverage;
+use permanence_returns::report::Section;
+use permanence_service::pages::{one_more, page};
+use permanence_service::{
+    Audited, Caller, Creation, Fault, Idempotent, ServiceError, Services, Subject,
+};
+use permanence_store::ids::ImportId;
+use permanence_store::{Conn, Tx};
+use serde::{Deserialize, Serialize};
+
+use crate::record::{Import, ImportIssue, ImportStatus, IssueFilter};
+use crate::store::{import_create_in_txn, import_get, import_latest, import_list};
+use crate::store_issues::import_issue_list;
+use crate::undo::record::ImportUndo;
+use crate::undo::store::{import_undo_get, import_undo_list};
+
+pub use crate::content::Arriving;
+pub use crate::progress::{Progress, Stage};
+pub use crate::queue::{Queue, Worker, release_all};
+pub use crate::undo::service::{UndoProgress, UndoResult, undo};
+
+/// The statutory return on looked-after children (SSDA903), as the kind of an import and the source of its records.
+pub const SSDA903: &str = "ssda903";
+
+/// A file to import.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewFile {
+    /// File name, for the report.
+    pub name: String,
+    /// Content of the file.
+    pub content: Vec<u8>,
+    /// Collection year by its first calendar year, if the request states it.
+    pub collection_year: Option<i32>,
+}
+
+/// Files to import.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewImport {
+    /// Whether this is a dry run.
+    pub dry_run: bool,
+    /// The files, which are read together.
+    pub files: Vec<NewFile>,
+}
+
+/// An import, with the request to undo it if there is one.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Followed {
+    /// The import, without the content of its files.
+    pub import: Import,
+    /// The request to undo it.
+    pub undo: Option<ImportUndo>,
+}
+
+/// Result of an import.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub struct ImportResult {
+    /// Rows in all files: the sum of used and unused rows.
+    pub rows_read: u32,
+    /// Rows added to a history.
+    pub rows_used: u32,
+    /// Rows not used, each listed in the report.
+    pub rows_not_used: u32,
+    /// Number of children in the files.
+    pub children: u32,
+    /// Cases created.
+    pub cases_created: u32,
+    /// Cases whose personal details, team or worker changed.
+    pub cases_updated: u32,
+    /// Cases closed because the period of care ended.
+    pub cases_closed: u32,
+    /// Cases reopened because a new period of care began.
+    pub cases_reopened: u32,
+    /// Care events created.
+    pub events_created: u32,
+    /// Care events changed.
+    pub events_changed: u32,
+    /// Care events withdrawn because the returns no longer contain them.
+    pub events_withdrawn: u32,
+    /// Issues about data that could not be used.
+    pub errors: u32,
+    /// Issues about contradictions in data that was used.
+    pub warnings: u32,
+    /// Informational issues.
+    pub notices: u32,
+    /// Collection years, such as `2024-25`.
+    pub collection_years: Vec<String>,
+    /// Totals for each table of each file.
+    pub sections: Vec<Section>,
+    /// Coverage of this and all earlier imports.
+    pub coverage: Coverage,
+}
+
+/// Creates an import from files in memory; the [`Worker`] processes it.
+///
+/// # Errors
+///
+/// [`ServiceError::Invalid`] if two files have the same name, [`ServiceError::NotFound`] if the council is not on this server.
+pub async fn create(
+    services: &Services,
+    caller: &Caller,
+    new: NewImport,
+    once: Idempotent<Import>,
+) -> Result<Creation<Import>, ServiceError> {
+    create_confirmed(services, caller, new, false, once).await
+}
+
+/// As [`create`]; if `confirmed`, nothing is held back for being older or for removing records.
+pub(super) async fn create_confirmed(
+    services: &Services,
+    caller: &Caller,
+    new: NewImport,
+    confirmed: bool,
+    once: Idempotent<Import>,
+) -> Result<Creation<Import>, ServiceError> {
+    one_name_each(new.files.iter().map(|file| file.name.as_str()))?;
+    let mut arriving = Arriving::begin(services, caller)?;
+    arriving.confirmed = confirmed;
+    for file in new.files {
+        let kept = async {
+            arriving.file(file.name, file.collection_year).await?;
+            arriving.write(&file.content).await
+        };
+        if let Err(cause) = kept.await {
+            arriving.give_up().await;
+            return Err(cause);
+        }
+    }
+    let hash = match arriving.complete().await {
+        Ok(hash) => hash,
+        Err(cause) => {
+            arriving.give_up().await;
+            return Err(cause);
+        }
+    };
+    create_of(services, caller, arriving, hash, new.dry_run, once).await
+}
+
+/// Creates an import from uploaded files, and removes the files if it does not need them.
+///
+/// # Errors
+///
+/// As [`create`].
+pub async fn create_of(
+    services: &Services,
+    caller: &Caller,
+    arriving: Arriving,
+    content_hash: String,
+    dry_run: bool,
+    once: Idempotent<Import>,
+) -> Result<Creation<Import>, ServiceError> {
+    let now = services.now();
+    let import = Import {
+        id: arriving.id,
+        kind: SSDA903.to_owned(),
+        status: ImportStatus::Queued,
+        dry_run,
+        content_hash,
+        files: arriving.files.clone(),
+        progress: Progress { confirmed: arriving.confirmed, ..Progress::default() }.finished(false),
+        result: serde_json::json!({}),
+        problem: None,
+        created_by: caller.actor.id.clone(),
+        version: 1,
+        created_at: now,
+        updated_at: now,
+        finished_at: None,
+    };
+    let own = caller.clone();
+    let made = async {
+        one_name_each(arriving.files.iter().map(|file| file.name.as_str()))?;
+        services
+            .store
+            .write(async move |tx: &mut Tx| {
+                once.run_in_txn(tx, now, async |tx| {
+                    if !import.dry_run
+                        && let Some(latest) = import_latest(tx, &own.council).await?
+                        && latest.content_hash == import.content_hash
+                    {
+                        return Ok(without_content(latest));
+                    }
+                    import_create_in_txn(tx, &own.council, &import).await?;
+                    own.record(tx, now, &import, None)?;
+                    Ok(import)
+                })
+                .await
+            })
+            .await
+    };
+    let made = made.await;
+    if matches!(&made, Ok(Creation::New(import)) if import.id == arriving.id) {
+        services.imports.notify_one();
+    } else {
+        arriving.give_up().await;
+    }
+    made
+}
+
+/// Returns an import with its progress and result.
+///
+/// # Errors
+///
+/// [`ServiceError::NotFound`] if the council has no import with this id.
+pub async fn get(
+    services: &Services,
+    caller: &Caller,
+    id: ImportId,
+) -> Result<Followed, ServiceError> {
+    services
+        .store
+        .read(async |conn: &mut Conn| {
+            let import = import_get(conn, &caller.council, id).await?;
+            Ok(Followed {
+                import: without_content(import.ok_or(ServiceError::NotFound)?),
+                undo: import_undo_get(conn, &caller.council, id).await?,
+            })
+        })
+        .await
+}
+
+/// Lists imports, latest first. The second value is the position of the next page, if there is one.
+pub async fn list(
+    services: &Services,
+    caller: &Caller,
+    status: Vec<ImportStatus>,
+    before: Option<ImportId>,
+    limit: u16,
+) -> Result<(Vec<Followed>, Option<ImportId>), ServiceError> {
+    let council = caller.council.clone();
+    let (imports, undos) = services
+        .store
+        .list(async move |conn: &mut Conn| {
+            let imports = import_list(conn, &council, &status, before, one_more(limit)).await?;
+            let ids: Vec<ImportId> = imports.iter().map(|import| import.id).collect();
+            let undos = import_undo_list(conn, &council, &ids).await?;
+            Ok::<_, ServiceError>((imports, undos))
+        })
+        .await?;
+    let (imports, next) = page(imports, limit, |import| import.id);
+    let followed = imports.into_iter().map(|import| Followed {
+        undo: undos.iter().find(|undo| undo.import_id == import.id).cloned(),
+        import: without_content(import),
+    });
+    Ok((followed.collect(), next))
+}
+
+/// Lists the issues of an import. The second value is the position of the next page, if there is one.
+///
+/// # Errors
+///
+/// [`ServiceError::NotFound`] if the council has no import with this id.
+pub async fn list_issues(
+    services: &Services,
+    caller: &Caller,
+    id: ImportId,
+    filter: IssueFilter,
+    after: Option<i64>,
+    limit: u16,
+) -> Result<(Vec<ImportIssue>, Option<i64>), ServiceError> {
+    let council = caller.council.clone();
+    let issues = services
+        .store
+        .list(async move |conn: &mut Conn| {
+            import_get(conn, &council, id).await?.ok_or(ServiceError::NotFound)?;
+            let rows = one_more(limit);
+            let found = import_issue_list(conn, &council, id, &filter, after, rows).await?;
+            Ok::<_, ServiceError>(found)
+        })
+        .await?;
+    Ok(page(issues, limit, |issue| issue.seq))
+}
+
+fn one_name_each<'a>(names: impl Iterator<Item = &'a str>) -> Result<(), ServiceError> {
+    let mut seen = HashSet::new();
+    let faults: Vec<Fault> = names
+        .enumerate()
+        .filter(|(_, name)| !seen.insert(*name))
+        .map(|(place, _)| {
+            let pointer = format!("/files/{place}/name");
+            Fault::new(pointer, "not_unique", "Another file in this import has the same name.")
+        })
+        .collect();
+    if faults.is_empty() { Ok(()) } else { Err(ServiceError::Invalid(faults)) }
+}
+
+pub(crate) fn without_content(mut import: Import) -> Import {
+    import.files.iter_mut().for_each(|file| file.content = None);
+    import
+}
+
+impl Audited for Import {
+    fn subject(&self) -> Subject {
+        Subject { kind: "import", id: self.id.untyped(), version: self.version, case_id: None }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn duplicate_file_names_are_rejected_with_their_position() {
+        let refused = one_name_each(["a.csv", "b.csv", "a.csv"].into_iter());
+        let Err(ServiceError::Invalid(faults)) = refused else { unreachable!("it was accepted") };
+        let pointers: Vec<_> = faults.iter().map(|fault| fault.pointer.as_str()).collect();
+        assert_eq!(pointers, ["/files/2/name"]);
+    }
+}

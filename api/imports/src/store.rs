@@ -1,0 +1,81 @@
+//! Imports with their status, progress and result.
+//!
+//! Table `imports`. The content of the files is in `import_chunks` until the import has ended.
+//! See `import_work` for the assignment to workers and `import_issues` for the report.
+
+use diesel::{
+    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
+};
+use permanence_core::CouncilCode;
+use permanence_store::coverage::is_not_undone;
+use permanence_store::ids::ImportId;
+use permanence_store::schema::imports;
+use permanence_store::{Conn, StoreError, code_fields, on, row};
+
+use crate::record::{Import, ImportStatus};
+pub use permanence_store::coverage::import_coverage;
+
+row! {
+    Import in imports {
+        key { id }
+        fields {
+            kind, status, dry_run, content_hash, files, progress, result, problem, created_by,
+            version, created_at, updated_at, finished_at,
+        }
+    }
+    create import_create_in_txn;
+    get import_get(ImportId);
+    update import_update_in_txn;
+}
+
+code_fields!(ImportStatus);
+
+/// Lists imports, latest first; if statuses are given, only imports with one of them.
+pub async fn import_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    status: &[ImportStatus],
+    before: Option<ImportId>,
+    limit: i64,
+) -> Result<Vec<Import>, StoreError> {
+    let status: Vec<&str> = status.iter().map(|status| status.as_str()).collect();
+    Ok(on!(
+        conn,
+        load({
+            let mut query = imports::table
+                .filter(imports::council.eq(council.as_str()))
+                .order(imports::id.desc())
+                .limit(limit)
+                .select(Import::as_select())
+                .into_boxed::<Db>();
+            if !status.is_empty() {
+                query = query.filter(imports::status.eq_any(&status));
+            }
+            if let Some(before) = before {
+                query = query.filter(imports::id.lt(before));
+            }
+            query
+        })
+    )?)
+}
+
+/// The latest import of a council, without dry runs, failed imports and imports with a request to undo them.
+pub async fn import_latest(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Option<Import>, StoreError> {
+    Ok(on!(
+        conn,
+        get_result(
+            imports::table
+                .filter(imports::council.eq(council.as_str()))
+                .filter(imports::dry_run.eq(false))
+                .filter(imports::status.ne(ImportStatus::Failed.as_str()))
+                .filter(is_not_undone())
+                .order(imports::id.desc())
+                .limit(1)
+                .select(Import::as_select())
+        )
+    )
+    .optional()?)
+}

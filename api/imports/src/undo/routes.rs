@@ -1,0 +1,117 @@
+//! Undoing an import. Permission: `imports.write`.
+
+use chrono::{DateTime, Utc};
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, scope};
+use permanence_http::problem::Problem;
+use permanence_http::{Accepted, Json, Path, Reply, Routes};
+
+use super::record::ImportUndo;
+use super::work::FAILED;
+use crate::record::ImportStatus;
+use crate::routes::{ImportPath, location};
+use crate::service as imports;
+use crate::service::{UndoProgress, UndoResult};
+use crate::views::ImportView;
+
+/// Registers the routes of this module.
+pub fn configure(routes: &mut Routes) {
+    routes.add(undo_import);
+}
+
+/// A request to undo an import.
+#[dto(input)]
+pub struct ImportUndoCreate {
+    /// Reason for undoing the import. The history stores it with every record that changes.
+    #[rule(len(1, 2000))]
+    #[schema(example = "The files belong to another council.")]
+    pub reason: String,
+}
+
+/// A request to undo an import, with its progress and result.
+#[dto]
+pub struct ImportUndoView {
+    /// Status.
+    pub status: ImportStatus,
+    /// The reason.
+    #[rule(len(1, 2000))]
+    #[schema(example = "The files belong to another council.")]
+    pub reason: String,
+    /// Number of cases changed by the import; 0 until they are counted.
+    #[rule(range(0, 10000000))]
+    #[schema(example = 1)]
+    pub cases: u32,
+    /// Number of cases processed.
+    #[rule(range(0, 10000000))]
+    #[schema(example = 1)]
+    pub cases_done: u32,
+    /// Cases created by the import and now closed.
+    #[rule(range(0, 10000000))]
+    #[schema(example = 1)]
+    pub cases_closed: u32,
+    /// Cases that the import changed, closed or reopened, now restored to their earlier state.
+    #[rule(range(0, 10000000))]
+    #[schema(example = 0)]
+    pub cases_restored: u32,
+    /// Care events created by the import and now withdrawn.
+    #[rule(range(0, 100000000))]
+    #[schema(example = 1)]
+    pub events_withdrawn: u32,
+    /// Care events that the import changed or withdrew, now restored to their earlier state.
+    #[rule(range(0, 100000000))]
+    #[schema(example = 0)]
+    pub events_restored: u32,
+    /// Reason for the failure.
+    #[rule(len(1, 2000))]
+    #[schema(example = json!(FAILED))]
+    pub problem: Option<String>,
+    /// Time of the request.
+    pub created_at: DateTime<Utc>,
+    /// Time of completion.
+    pub finished_at: Option<DateTime<Utc>>,
+}
+
+impl TryFrom<&ImportUndo> for ImportUndoView {
+    type Error = Problem;
+
+    fn try_from(undo: &ImportUndo) -> Result<Self, Problem> {
+        let progress: UndoProgress =
+            serde_json::from_value(undo.progress.clone()).map_err(Problem::internal)?;
+        let result: UndoResult =
+            serde_json::from_value(undo.result.clone()).map_err(Problem::internal)?;
+        Ok(Self {
+            status: undo.status,
+            reason: undo.reason.clone(),
+            cases: progress.cases,
+            cases_done: progress.cases_done,
+            cases_closed: result.cases_closed,
+            cases_restored: result.cases_restored,
+            events_withdrawn: result.events_withdrawn,
+            events_restored: result.events_restored,
+            problem: undo.problem.clone(),
+            created_at: undo.created_at,
+            finished_at: undo.finished_at,
+        })
+    }
+}
+
+/// Undo an import
+///
+/// Restores what the import changed: cases that it created are closed, care events that it created are withdrawn, and all other
+/// changes are reverted.
+/// Nothing is deleted: the history keeps the import and the reason for undoing it.
+/// The response is immediate; poll its `Location` until `undo.status` is `succeeded` or `failed`.
+/// Repeating the request has no effect, except after a failure: then the work resumes where it stopped.
+/// A 409 lists later changes that depend on the import. Undo those first, and later imports before earlier ones.
+#[op(post "/v1/councils/{council}/imports/{importId}/undo", tag = "Integration", also(409))]
+async fn undo_import(
+    who: Authz<scope::ImportsWrite>,
+    path: Path<ImportPath>,
+    body: Json<ImportUndoCreate>,
+) -> Reply<Accepted<ImportView>> {
+    let caller = who.caller();
+    let id = path.import_id.into();
+    let followed = imports::undo(who.services(), &caller, id, body.0.reason).await?;
+    let view = ImportView::of(&followed.import, followed.undo.as_ref())?;
+    Ok(Accepted::new(view, location(&caller, &followed.import), 1))
+}

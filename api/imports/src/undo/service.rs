@@ -1,0 +1,375 @@
+//! Undoing an import: the request, and the check that nothing depends on the import.
+//!
+//! Interpretation:
+//!
+//! - Imports are undone in reverse order, latest first, because each was compared with the records left by the ones before it.
+//! - A record that has changed since blocks the undo, unless its content is the same as the import left it.
+//! - A case created by the import cannot be undone while other records need it, such as bookings, decisions and forms. Withdrawn
+//!   records and facts do not block.
+
+use std::collections::{BTreeMap, HashMap};
+
+use chrono::{DateTime, Utc};
+use permanence_service::{Caller, Fault, ServiceError, Services};
+use permanence_store::audit::imports::{
+    audit_cases_changed_after, audit_cases_of_import, audit_changes_of_cases,
+};
+use permanence_store::audit::record::{AuditEvent, CaseEvent};
+use permanence_store::ids::{AnyId, CaseId, ImportId};
+use permanence_store::{Conn, StoreError, Tx};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use super::record::ImportUndo;
+use super::store::{import_undo_create_in_txn, import_undo_get, import_undo_update_in_txn};
+use crate::record::{Import, ImportStatus};
+use crate::service::{Followed, without_content};
+use crate::store::{import_get, import_list};
+use crate::work::sources::SOURCE_FACTS;
+
+/// Number of audit events read at a time.
+const STRIDE: i64 = 1_000;
+/// Maximum number of blocking records listed in the error.
+const NAMED: usize = 20;
+
+/// Progress of undoing an import.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct UndoProgress {
+    /// Number of cases changed by the import; 0 until they are counted.
+    pub cases: u32,
+    /// Number of cases processed.
+    pub cases_done: u32,
+    /// Position in the audit trail of the last processed case.
+    pub(crate) after: i64,
+    pub(crate) restored: UndoResult,
+}
+
+/// Result of undoing an import.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct UndoResult {
+    /// Cases created by the import and now closed.
+    pub cases_closed: u32,
+    /// Cases that the import changed, closed or reopened, now restored to their earlier state.
+    pub cases_restored: u32,
+    /// Care events created by the import and now withdrawn.
+    pub events_withdrawn: u32,
+    /// Care events that the import changed or withdrew, now restored to their earlier state.
+    pub events_restored: u32,
+}
+
+/// Accepts a request to undo an import; the worker processes it.
+///
+/// Repeating the request has no effect, unless it failed: then it resumes where it stopped.
+///
+/// # Errors
+///
+/// [`ServiceError::NotFound`] if the council has no import with this id, [`ServiceError::Conflict`] if it has not ended, there
+/// is nothing to undo, or strict access hides one of its cases from the caller, [`ServiceError::BuiltOn`] if later changes depend on it.
+pub async fn undo(
+    services: &Services,
+    caller: &Caller,
+    id: ImportId,
+    reason: String,
+) -> Result<Followed, ServiceError> {
+    let (asking, strict) = (caller.clone(), services.access.strict);
+    let (import, known) = services
+        .store
+        .list(async move |conn: &mut Conn| {
+            let import = import_get(conn, &asking.council, id).await?;
+            let import = without_content(import.ok_or(ServiceError::NotFound)?);
+            let known = import_undo_get(conn, &asking.council, id).await?;
+            if known.as_ref().is_none_or(|undo| undo.status == ImportStatus::Failed) {
+                may_be_undone(conn, &asking, &import, strict).await?;
+            }
+            Ok::<_, ServiceError>((import, known))
+        })
+        .await?;
+    let now = services.now();
+    let undo = match known {
+        Some(undo) if undo.status != ImportStatus::Failed => {
+            return Ok(Followed { import, undo: Some(undo) });
+        }
+        Some(failed) => {
+            ImportUndo { status: ImportStatus::Queued, problem: None, finished_at: None, ..failed }
+        }
+        None => ImportUndo {
+            import_id: id,
+            status: ImportStatus::Queued,
+            reason,
+            progress: serde_json::to_value(UndoProgress::default()).map_err(StoreError::from)?,
+            result: serde_json::json!({}),
+            problem: None,
+            created_by: caller.actor.id.clone(),
+            version: 0,
+            created_at: now,
+            updated_at: now,
+            finished_at: None,
+        },
+    };
+    let own = caller.clone();
+    let about = import.clone();
+    let outcome = services
+        .store
+        .write(async move |tx: &mut Tx| {
+            let undo = if undo.version == 0 {
+                let undo = ImportUndo { version: 1, ..undo };
+                import_undo_create_in_txn(tx, &own.council, &undo).await?;
+                undo
+            } else {
+                let again = import_undo_update_in_txn(tx, &own.council, undo).await?;
+                again.ok_or(ServiceError::Stale)?
+            };
+            let why = Some(undo.reason.clone());
+            own.record(tx, now, &about, why)?;
+            Ok(undo)
+        })
+        .await;
+    let undo = match outcome {
+        Ok(undo) => undo,
+        // A concurrent request asked for the same.
+        Err(ServiceError::AlreadyExists(_) | ServiceError::Stale) => services
+            .store
+            .read(async |conn: &mut Conn| import_undo_get(conn, &caller.council, id).await)
+            .await?
+            .ok_or(ServiceError::NotFound)?,
+        Err(cause) => return Err(cause),
+    };
+    services.imports.notify_one();
+    Ok(Followed { import, undo: Some(undo) })
+}
+
+async fn may_be_undone(
+    conn: &mut Conn,
+    caller: &Caller,
+    import: &Import,
+    strict: bool,
+) -> Result<(), ServiceError> {
+    let conflict = |text: &str| Err(ServiceError::Conflict(text.to_owned()));
+    if import.dry_run {
+        return conflict("This import was a dry run: there is nothing to undo.");
+    }
+    if [ImportStatus::Queued, ImportStatus::Running].contains(&import.status) {
+        return conflict("This import has not ended yet. Undo it afterwards.");
+    }
+    if strict && changed_hidden_case(conn, caller, import.id).await? {
+        return conflict(
+            "This import changed a case that you may not read. Only a caller with access to all its cases can undo it. Ask someone with the permission access.manage.",
+        );
+    }
+    let council = &caller.council;
+    if let Some(later) = later_import(conn, caller, import.id).await? {
+        let message = format!("A later import depends on this one. Undo import {later} first.");
+        let fault = Fault::new("", "later_import", message);
+        return Err(ServiceError::BuiltOn(vec![fault]));
+    }
+    let first = audit_cases_of_import(conn, council, import.id, 0, 1).await?;
+    let Some((mut after, _)) = first.first().copied() else {
+        let changed = ["casesCreated", "eventsCreated", "eventsChanged", "eventsWithdrawn"];
+        let number = |name: &&str| import.result.get(*name).and_then(Value::as_u64);
+        if changed.iter().filter_map(number).any(|number| number > 0) {
+            return conflict(
+                "This import cannot be undone: it was created by an earlier version of the service, which did not record enough information.",
+            );
+        }
+        return Ok(());
+    };
+    let mut faults = Vec::new();
+    loop {
+        let (cases, next) =
+            audit_cases_changed_after(conn, council, import.id, after, STRIDE).await?;
+        for some in cases.chunks(100) {
+            let events = audit_changes_of_cases(conn, council, some).await?;
+            for (case_id, events) in by_case(events) {
+                let named = Some(case_id).filter(|id| !caller.scope.hidden.contains(id));
+                faults.extend(Undoing::of(import.id, &events).in_the_way(named));
+            }
+        }
+        match next {
+            Some(next) if faults.len() < NAMED => after = next,
+            _ => break,
+        }
+    }
+    faults.truncate(NAMED);
+    if faults.is_empty() { Ok(()) } else { Err(ServiceError::BuiltOn(faults)) }
+}
+
+/// Whether an import changed a case that is hidden from the caller.
+async fn changed_hidden_case(
+    conn: &mut Conn,
+    caller: &Caller,
+    id: ImportId,
+) -> Result<bool, ServiceError> {
+    let mut after = 0;
+    loop {
+        let cases = audit_cases_of_import(conn, &caller.council, id, after, STRIDE).await?;
+        if cases.iter().any(|(_, case_id)| caller.scope.hidden.contains(case_id)) {
+            return Ok(true);
+        }
+        let Some((last, _)) = cases.last() else { return Ok(false) };
+        after = *last;
+    }
+}
+
+/// The latest import after this one that changed data and has not been undone.
+async fn later_import(
+    conn: &mut Conn,
+    caller: &Caller,
+    id: ImportId,
+) -> Result<Option<ImportId>, ServiceError> {
+    let mut before = None;
+    loop {
+        let page = import_list(conn, &caller.council, &[], before, 100).await?;
+        if page.is_empty() {
+            return Ok(None);
+        }
+        for import in &page {
+            if import.id <= id {
+                return Ok(None);
+            }
+            let undo = import_undo_get(conn, &caller.council, import.id).await?;
+            let is_undone = undo.is_some_and(|undo| undo.status == ImportStatus::Succeeded);
+            let has_changed = import.status != ImportStatus::Failed
+                || !audit_cases_of_import(conn, &caller.council, import.id, 0, 1).await?.is_empty();
+            if !import.dry_run && !is_undone && has_changed {
+                return Ok(Some(import.id));
+            }
+        }
+        before = page.last().map(|import| import.id);
+    }
+}
+
+/// Groups changes by case.
+pub(crate) fn by_case(events: Vec<CaseEvent>) -> BTreeMap<CaseId, Vec<CaseEvent>> {
+    let mut cases: BTreeMap<CaseId, Vec<CaseEvent>> = BTreeMap::new();
+    for event in events {
+        if let Some(case_id) = event.event.case_id {
+            cases.entry(case_id).or_default().push(event);
+        }
+    }
+    cases
+}
+
+/// A record that an import changed.
+pub(crate) struct Touched<'a> {
+    /// State before the import; `None` if the import created it.
+    pub(crate) before: Option<&'a AuditEvent>,
+    /// State after the import.
+    left: &'a AuditEvent,
+    /// Current state.
+    pub(crate) now: &'a AuditEvent,
+}
+
+/// The changes needed to undo an import in one case.
+pub(crate) struct Undoing<'a> {
+    /// Whether the import has already been undone in this case.
+    pub(crate) is_done: bool,
+    /// Records that the import changed, in the order of the changes.
+    pub(crate) touched: Vec<Touched<'a>>,
+    /// Current state of the case's other records.
+    others: Vec<&'a AuditEvent>,
+}
+
+impl<'a> Undoing<'a> {
+    /// Builds the changes from all audit events of the case.
+    pub(crate) fn of(import: ImportId, events: &'a [CaseEvent]) -> Self {
+        let mut records: HashMap<(&str, AnyId), Vec<&CaseEvent>> = HashMap::new();
+        let mut order = Vec::new();
+        let mut is_done = false;
+        for event in events {
+            let own = event.import_id == Some(import);
+            is_done |= own && event.event.operation == "undoImport";
+            let Some(id) = event.event.subject_id else {
+                continue;
+            };
+            let key = (event.event.subject_kind.as_str(), id);
+            let of_record = records.entry(key).or_default();
+            if of_record.is_empty() {
+                order.push(key);
+            }
+            of_record.push(event);
+        }
+        let (mut touched, mut others) = (Vec::new(), Vec::new());
+        for key in order {
+            let of_record = records.remove(&key).unwrap_or_default();
+            let own = |event: &&&CaseEvent| event.import_id == Some(import);
+            let Some(now) = of_record.last() else {
+                continue;
+            };
+            let first = of_record.iter().position(|event| own(&event));
+            match (first, of_record.iter().rfind(own)) {
+                (Some(first), Some(left)) => touched.push(Touched {
+                    before: first
+                        .checked_sub(1)
+                        .and_then(|before| of_record.get(before))
+                        .map(|before| &before.event),
+                    left: &left.event,
+                    now: &now.event,
+                }),
+                _ => others.push(&now.event),
+            }
+        }
+        Self { is_done, touched, others }
+    }
+
+    /// Errors for the changes in this case that depend on the import.
+    ///
+    /// Without `case_id` the faults say nothing about the case.
+    pub(crate) fn in_the_way(&self, case_id: Option<CaseId>) -> Vec<Fault> {
+        if self.is_done {
+            return Vec::new();
+        }
+        let fault = |event: &AuditEvent, code: &str| {
+            let Some(case_id) = case_id else {
+                return Fault::new("", "later_change", "A case has changed since the import.");
+            };
+            let what = event.subject_kind.replace('_', " ");
+            let message = format!(
+                "{} has changed a {what} of case {case_id} since the import. Undo that change first.",
+                event.operation
+            );
+            Fault::new("", code, message)
+        };
+        let changed = self
+            .touched
+            .iter()
+            .filter(|record| content(record.left) != content(record.now))
+            .map(|record| fault(record.now, "later_change"));
+        let opened = self
+            .touched
+            .iter()
+            .any(|record| record.left.subject_kind == "case" && record.before.is_none());
+        let others = self
+            .others
+            .iter()
+            .filter(|event| opened && is_in_use(event))
+            .map(|event| fault(event, "later_record"));
+        changed.chain(others).collect()
+    }
+}
+
+/// The content of a record, without the members that change with every update.
+fn content(event: &AuditEvent) -> Option<Value> {
+    let mut record: Value = serde_json::from_str(event.document.as_deref()?).ok()?;
+    if let Value::Object(members) = &mut record {
+        members.remove("version");
+        members.remove("updatedAt");
+    }
+    Some(record)
+}
+
+/// Whether a record depends on its case: it is still active and not a fact.
+fn is_in_use(event: &AuditEvent) -> bool {
+    let record = content(event).unwrap_or_default();
+    let ended = ["withdrawnOn", "leftOn"]
+        .iter()
+        .any(|name| record.get(name).is_some_and(|day| !day.is_null()));
+    let status = record.get("status").and_then(Value::as_str);
+    let is_over = matches!(status, Some("withdrawn" | "removed_from_list" | "cancelled"));
+    let is_fact = ["case_fact", SOURCE_FACTS].contains(&event.subject_kind.as_str());
+    !is_fact && !ended && !is_over
+}
+
+/// A timestamp shared by all records of one transaction.
+pub(crate) type At = DateTime<Utc>;

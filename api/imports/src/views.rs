@@ -1,0 +1,386 @@
+//! API views of imports and their reports.
+
+use chrono::{DateTime, Utc};
+use permanence_api_macros::dto;
+use permanence_http::Operations;
+use permanence_http::problem::Problem;
+use permanence_returns::YearFrom;
+use permanence_returns::report::Section;
+use permanence_service::rights::Right;
+use uuid::Uuid;
+
+use crate::record::{Import, ImportIssue, ImportStatus};
+use crate::service::{ImportResult, Progress, Stage};
+use crate::undo::record::ImportUndo;
+use crate::undo::routes::ImportUndoView;
+use crate::work::FAILED;
+
+/// Kind of data to import.
+#[dto(code)]
+pub enum ImportKind {
+    /// The statutory return on looked-after children (SSDA903), as CSV tables or as the department's XML.
+    /// Lists and extracts of other sources can be included: each table is recognised by its columns.
+    Ssda903,
+}
+
+/// Current stage of an import.
+#[dto(code)]
+pub enum ImportStage {
+    /// The files are being read.
+    Reading,
+    /// Children are being compared with the records, and changes written.
+    Writing,
+}
+
+/// How the collection year of a table was determined.
+#[dto(code)]
+pub enum ImportYearFrom {
+    /// The request states the year.
+    Stated,
+    /// The dates of its reviews, or the end dates of its episodes, are in that year.
+    Dates,
+    /// Its dates allow several years, and its name contains one of them.
+    Name,
+    /// Its dates allow several years, and the latest date is in this year.
+    LatestDate,
+    /// It has no such dates, and was imported with files of this year.
+    OtherFiles,
+}
+
+/// Severity of an issue.
+#[dto(code)]
+pub enum IssueSeverity {
+    /// Data could not be used.
+    Error,
+    /// Data contradicts itself or the rules of the return, but was used.
+    Warning,
+    /// Information only.
+    Notice,
+}
+
+/// An import with its progress and result.
+#[dto]
+pub struct ImportView {
+    /// Id.
+    pub id: Uuid,
+    /// Kind of data.
+    pub kind: ImportKind,
+    /// Status.
+    pub status: ImportStatus,
+    /// Whether this was a dry run.
+    pub dry_run: bool,
+    /// The files.
+    #[rule(items(1, 500))]
+    pub files: Vec<ImportFileView>,
+    /// Progress, as a number of children.
+    pub progress: ImportProgressView,
+    /// Current stage; null before the start and after the end.
+    pub stage: Option<ImportStage>,
+    /// Result; null until the import has succeeded.
+    pub result: Option<ImportResultView>,
+    /// Reason for the failure; null if there is none.
+    #[rule(len(1, 2000))]
+    #[schema(example = json!(FAILED))]
+    pub problem: Option<String>,
+    /// The request to undo the import; null if there is none.
+    pub undo: Option<ImportUndoView>,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["undoImport"]))]
+    pub operations: Operations,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Time of completion.
+    pub finished_at: Option<DateTime<Utc>>,
+}
+
+/// A file of an import.
+#[dto]
+pub struct ImportFileView {
+    /// File name.
+    #[rule(len(1, 1000))]
+    #[schema(example = "2024-25-reviews.csv")]
+    pub name: String,
+    /// Size in bytes.
+    #[rule(range(0, 1000000000000i64))]
+    #[schema(example = 64)]
+    pub bytes: u64,
+    /// Collection year stated in the request.
+    #[rule(len(7, 7))]
+    #[schema(example = "2024-25")]
+    pub collection_year: Option<String>,
+}
+
+/// Progress of an import.
+#[dto]
+pub struct ImportProgressView {
+    /// Number of children in the files; 0 until they are read.
+    #[rule(range(0, 10000000))]
+    #[schema(example = 1)]
+    pub children: u32,
+    /// Number of children processed.
+    #[rule(range(0, 10000000))]
+    #[schema(example = 1)]
+    pub children_done: u32,
+}
+
+/// Result of an import. `rowsRead` is always the sum of `rowsUsed` and `rowsNotUsed`, and the report lists everything that was
+/// not used.
+#[dto]
+pub struct ImportResultView {
+    /// Rows in all files.
+    #[rule(range(0, 100000000))]
+    #[schema(example = 1)]
+    pub rows_read: u32,
+    /// Rows added to a history.
+    #[rule(range(0, 100000000))]
+    #[schema(example = 1)]
+    pub rows_used: u32,
+    /// Rows not used.
+    #[rule(range(0, 100000000))]
+    #[schema(example = 0)]
+    pub rows_not_used: u32,
+    /// Number of children in the files.
+    #[rule(range(0, 10000000))]
+    #[schema(example = 1)]
+    pub children: u32,
+    /// Cases created.
+    #[rule(range(0, 10000000))]
+    #[schema(example = 1)]
+    pub cases_created: u32,
+    /// Cases whose personal details, team or worker changed.
+    #[rule(range(0, 10000000))]
+    #[schema(example = 0)]
+    pub cases_updated: u32,
+    /// Cases closed because the period of care ended.
+    #[rule(range(0, 10000000))]
+    #[schema(example = 0)]
+    pub cases_closed: u32,
+    /// Cases reopened because a new period of care began.
+    #[rule(range(0, 10000000))]
+    #[schema(example = 0)]
+    pub cases_reopened: u32,
+    /// Care events created.
+    #[rule(range(0, 100000000))]
+    #[schema(example = 1)]
+    pub events_created: u32,
+    /// Care events changed.
+    #[rule(range(0, 100000000))]
+    #[schema(example = 0)]
+    pub events_changed: u32,
+    /// Care events withdrawn because the returns no longer contain them.
+    #[rule(range(0, 100000000))]
+    #[schema(example = 0)]
+    pub events_withdrawn: u32,
+    /// Issues about data that could not be used.
+    #[rule(range(0, 100000000))]
+    #[schema(example = 0)]
+    pub errors: u32,
+    /// Issues about contradictions in data that was used.
+    #[rule(range(0, 100000000))]
+    #[schema(example = 0)]
+    pub warnings: u32,
+    /// Informational issues.
+    #[rule(range(0, 100000000))]
+    #[schema(example = 1)]
+    pub notices: u32,
+    /// Collection years whose episodes were read.
+    #[rule(items(0, 100))]
+    #[schema(example = json!(["2024-25"]))]
+    pub collection_years: Vec<String>,
+    /// Totals for each table of each file.
+    #[rule(items(0, 10000))]
+    pub sections: Vec<ImportSectionView>,
+}
+
+/// Totals for one table in one file.
+#[dto]
+pub struct ImportSectionView {
+    /// File name.
+    #[rule(len(1, 1000))]
+    #[schema(example = "2024-25-reviews.csv")]
+    pub file: String,
+    /// Name of the table, recognised by its columns; null if it was not recognised.
+    #[rule(len(1, 50))]
+    #[schema(example = "reviews")]
+    pub table: Option<String>,
+    /// Collection year of the table.
+    #[rule(len(7, 7))]
+    #[schema(example = "2024-25")]
+    pub collection_year: Option<String>,
+    /// How the collection year was determined.
+    pub year_from: Option<ImportYearFrom>,
+    /// Rows read.
+    #[rule(range(0, 100000000))]
+    #[schema(example = 1)]
+    pub rows_read: u32,
+    /// Rows used.
+    #[rule(range(0, 100000000))]
+    #[schema(example = 1)]
+    pub rows_used: u32,
+    /// Rows not used.
+    #[rule(range(0, 100000000))]
+    #[schema(example = 0)]
+    pub rows_not_used: u32,
+    /// Columns of the table that this service does not store.
+    #[rule(items(0, 100))]
+    #[schema(example = json!(["DOB"]))]
+    pub columns_not_kept: Vec<String>,
+}
+
+/// An issue in the report: what was wrong and what was done. It never contains a value from the files.
+#[dto]
+pub struct ImportIssueView {
+    /// File name; null if the issue is not about a file.
+    #[rule(len(1, 1000))]
+    #[schema(example = "2024-25-episodes.csv")]
+    pub file: Option<String>,
+    /// Row number; the header is row 1. In XML, the number of the record within its table. Null if the issue is about the whole
+    /// file.
+    #[rule(range(1, 100000000))]
+    #[schema(example = 17)]
+    pub row: Option<i64>,
+    /// Column name. If the issue is not about a file: the table, or the member that a user corrected.
+    #[rule(len(1, 200))]
+    #[schema(example = "DECOM")]
+    pub column: Option<String>,
+    /// The rule: a number of the department's validation rules, or a name defined by this service.
+    #[rule(len(1, 50))]
+    #[schema(example = "141")]
+    pub rule: String,
+    /// Severity.
+    pub severity: IssueSeverity,
+    /// The action taken, such as `row_not_used` or `kept_as_it_stands`.
+    #[rule(len(1, 50))]
+    #[schema(example = "row_not_used")]
+    pub action: String,
+    /// Description of the problem.
+    #[rule(len(1, 500))]
+    #[schema(example = "The day on which the episode began is not a date.")]
+    pub message: String,
+    /// The related case.
+    pub case_id: Option<Uuid>,
+}
+
+fn year_text(first: i32) -> String {
+    permanence_core::care::CollectionYear::starting(first).to_string()
+}
+
+impl ImportView {
+    /// Builds the view of an import and its request to undo it.
+    pub(crate) fn of(import: &Import, undo: Option<&ImportUndo>) -> Result<Self, Problem> {
+        let progress: Progress =
+            serde_json::from_value(import.progress.clone()).map_err(Problem::internal)?;
+        let result = match import.status {
+            ImportStatus::Succeeded => {
+                let result: ImportResult =
+                    serde_json::from_value(import.result.clone()).map_err(Problem::internal)?;
+                Some(result.into())
+            }
+            _ => None,
+        };
+        Ok(Self {
+            id: import.id.into(),
+            kind: ImportKind::Ssda903,
+            status: import.status,
+            dry_run: import.dry_run,
+            files: import
+                .files
+                .iter()
+                .map(|file| ImportFileView {
+                    name: file.name.clone(),
+                    bytes: file.bytes,
+                    collection_year: file.collection_year.map(year_text),
+                })
+                .collect(),
+            progress: ImportProgressView {
+                children: progress.children,
+                children_done: progress.children_done,
+            },
+            stage: match progress.stage {
+                Stage::None => None,
+                Stage::Reading => Some(ImportStage::Reading),
+                Stage::Writing => Some(ImportStage::Writing),
+            },
+            result,
+            problem: import.problem.clone(),
+            undo: undo.map(ImportUndoView::try_from).transpose()?,
+            operations: Operations::of([(
+                "undoImport",
+                Right::ImportsWrite,
+                import.status == ImportStatus::Succeeded && !import.dry_run && undo.is_none(),
+            )]),
+            created_at: import.created_at,
+            finished_at: import.finished_at,
+        })
+    }
+}
+
+impl From<ImportResult> for ImportResultView {
+    fn from(result: ImportResult) -> Self {
+        Self {
+            rows_read: result.rows_read,
+            rows_used: result.rows_used,
+            rows_not_used: result.rows_not_used,
+            children: result.children,
+            cases_created: result.cases_created,
+            cases_updated: result.cases_updated,
+            cases_closed: result.cases_closed,
+            cases_reopened: result.cases_reopened,
+            events_created: result.events_created,
+            events_changed: result.events_changed,
+            events_withdrawn: result.events_withdrawn,
+            errors: result.errors,
+            warnings: result.warnings,
+            notices: result.notices,
+            collection_years: result.collection_years,
+            sections: result.sections.into_iter().map(ImportSectionView::from).collect(),
+        }
+    }
+}
+
+impl From<YearFrom> for ImportYearFrom {
+    fn from(reason: YearFrom) -> Self {
+        match reason {
+            YearFrom::Stated => Self::Stated,
+            YearFrom::Dates => Self::Dates,
+            YearFrom::Name => Self::Name,
+            YearFrom::LatestDate => Self::LatestDate,
+            YearFrom::OtherFiles => Self::OtherFiles,
+        }
+    }
+}
+
+impl From<Section> for ImportSectionView {
+    fn from(section: Section) -> Self {
+        Self {
+            file: section.file,
+            table: section.table.map(|table| table.name().to_owned()),
+            collection_year: section.year.map(|year| year.to_string()),
+            year_from: section.year_from.map(ImportYearFrom::from),
+            rows_read: section.read,
+            rows_used: section.used,
+            rows_not_used: section.not_used,
+            columns_not_kept: section.columns_not_kept,
+        }
+    }
+}
+
+impl From<ImportIssue> for ImportIssueView {
+    fn from(issue: ImportIssue) -> Self {
+        Self {
+            file: issue.file,
+            row: issue.line,
+            column: issue.field,
+            rule: issue.rule,
+            severity: match issue.severity.as_str() {
+                "error" => IssueSeverity::Error,
+                "warning" => IssueSeverity::Warning,
+                _ => IssueSeverity::Notice,
+            },
+            action: issue.action,
+            message: issue.message,
+            case_id: issue.case_id.map(Uuid::from),
+        }
+    }
+}

@@ -1,0 +1,307 @@
+//! Determines what the children of a return change: new cases, changed cases, care events and their history.
+//!
+//! This module writes nothing. Comparing the same children with the same records gives the same changes, and none if the records
+//! are up to date.
+//! An interrupted import can therefore safely be restarted.
+
+use std::collections::HashMap;
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_cases::care_events::history::EventDraft;
+use permanence_cases::care_events::record::CareEvent;
+use permanence_cases::facts::record::ListedFacts;
+use permanence_cases::imported::Imported;
+use permanence_cases::record::{Case, CaseStatus};
+use permanence_core::care::{Coverage, Teller};
+use permanence_returns::report::{Action, Rule};
+use permanence_returns::{Child, Refresh};
+use permanence_service::{Caller, ServiceError};
+use permanence_store::StoreError;
+use permanence_store::audit::record::{CaseChanges, ChangedRecord};
+use permanence_store::ids::{CareEventId, CaseId, ImportId};
+use serde::{Deserialize, Serialize};
+
+use super::matching::Matched;
+use super::standing::is_in_care;
+use super::stored::{SOURCES, Stored};
+use crate::report::{Line, of_rule};
+
+/// The reason for closing a case whose import was undone.
+pub const IMPORT_UNDONE: &str = "import_undone";
+
+/// Context shared by all children of an import.
+#[derive(Debug, Clone)]
+pub(crate) struct Context {
+    pub(crate) caller: Caller,
+    pub(crate) import: ImportId,
+    pub(crate) now: DateTime<Utc>,
+    pub(crate) today: NaiveDate,
+    pub(crate) refresh: Refresh,
+    pub(crate) dry_run: bool,
+}
+
+/// Number of changes.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Counts {
+    pub(crate) cases_created: u32,
+    pub(crate) cases_updated: u32,
+    pub(crate) cases_closed: u32,
+    pub(crate) cases_reopened: u32,
+    pub(crate) events_created: u32,
+    pub(crate) events_changed: u32,
+    pub(crate) events_withdrawn: u32,
+}
+
+impl Counts {
+    pub(crate) fn add(&mut self, other: &Self) {
+        self.cases_created += other.cases_created;
+        self.cases_updated += other.cases_updated;
+        self.cases_closed += other.cases_closed;
+        self.cases_reopened += other.cases_reopened;
+        self.events_created += other.events_created;
+        self.events_changed += other.events_changed;
+        self.events_withdrawn += other.events_withdrawn;
+    }
+}
+
+/// The changes for some children.
+#[derive(Debug, Default)]
+pub(crate) struct Changes {
+    pub(crate) new_cases: Vec<Case>,
+    pub(crate) changed_cases: Vec<Case>,
+    pub(crate) new_events: Vec<CareEvent>,
+    pub(crate) changed_events: Vec<CareEvent>,
+    pub(crate) listed: Vec<ListedFacts>,
+    pub(crate) history: Vec<CaseChanges>,
+    pub(crate) counts: Counts,
+    pub(crate) lines: Vec<Line>,
+    /// The case of each child by reference. A dry run leaves out new cases, because they are not created.
+    pub(crate) case_of: HashMap<String, CaseId>,
+    /// Open cases whose child an earlier extract had, and this one lacks.
+    pub(crate) absent: Vec<CaseId>,
+}
+
+/// The comparison of one child with its case.
+pub(super) struct Update<'a> {
+    pub(super) context: &'a Context,
+    pub(super) child: &'a Child,
+    pub(super) stored: &'a Stored,
+    pub(super) case: Case,
+    pub(super) is_new: bool,
+    /// The changed records, for the history of the case.
+    pub(super) records: Vec<ChangedRecord>,
+    pub(super) changes: &'a mut Changes,
+}
+
+impl Changes {
+    /// Whether there is nothing to write.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.history.is_empty() && self.lines.is_empty()
+    }
+
+    /// Compares a child with the stored records.
+    pub(super) fn child(
+        &mut self,
+        context: &Context,
+        matched: &Matched,
+    ) -> Result<(), ServiceError> {
+        let Matched { child, case, stored, may_rename } = matched;
+        let is_new = case.is_none();
+        let before = case.clone().unwrap_or_else(|| new_case(context, child));
+        let mut update = Update {
+            context,
+            child,
+            stored,
+            case: before.clone(),
+            is_new,
+            records: Vec::new(),
+            changes: self,
+        };
+        update.identify(*may_rename);
+        update.compare()?;
+        let is_first_import = context.refresh.earlier == Coverage::default();
+        if is_new && !is_first_import && update.case.status == CaseStatus::Open {
+            update.line(Rule::CameIntoCare, Action::KeptAsItStands, None);
+        }
+        let Update { mut case, mut records, .. } = update;
+        // The history shows a new case as open before it is closed.
+        let before = match is_new {
+            true => Case {
+                status: CaseStatus::Open,
+                closed_on: None,
+                closed_reason: None,
+                ..case.clone()
+            },
+            false => before,
+        };
+        if case != before {
+            case.version += 1;
+            case.updated_at = context.now;
+            records.insert(0, of_case(&case)?);
+        }
+        if is_new {
+            records.insert(0, of_case(&before)?);
+            self.counts.cases_created += 1;
+            self.new_cases.push(case);
+        } else if case.version != before.version {
+            self.counts.cases_updated += u32::from(is_updated(&before, &case));
+            self.changed_cases.push(case);
+        }
+        if !(is_new && context.dry_run) {
+            self.case_of.insert(child.reference.clone(), before.id);
+        }
+        if !records.is_empty() {
+            self.history.push(context.changes(before.id, records));
+        }
+        Ok(())
+    }
+}
+
+impl Update<'_> {
+    fn compare(&mut self) -> Result<(), ServiceError> {
+        let mut imported = Imported::of(&self.case);
+        let behind = std::mem::take(&mut imported.known_to);
+        let mut merging = self.context.refresh.child(self.child, &behind);
+        let lists = self.listed(&mut merging)?;
+        let mut lasts = Vec::new();
+        for source in SOURCES {
+            if self.stored.events.is_empty() && !self.child.is_in(source) {
+                continue;
+            }
+            let stored = self.stored.history(source);
+            let last = stored.episodes.last().cloned();
+            let after = merging.history(source, stored);
+            if let Some(last) = &last {
+                self.report_move(last, &after);
+            }
+            lasts.extend(self.events(source, &after)?.map(|last| (source, last)));
+        }
+        let allocations = merging.allocations();
+        let (behind, mut issues) = merging.finish();
+        let by_episodes =
+            lasts.iter().map(|(source, last)| self.by_episode(*source, last, &behind));
+        let by_lists = lists.iter().filter_map(|list| self.by_list(list, &behind));
+        let standings: Vec<_> = by_episodes.chain(by_lists).collect();
+        imported.known_to = behind;
+        let latest = lasts.iter().filter_map(|(_, last)| last.source.years.last().copied()).max();
+        self.person(latest, is_in_care(&standings));
+        self.allocate(&allocations, latest, &mut imported);
+        imported.write(&mut self.case);
+        if Teller::ALL.into_iter().any(|source| self.child.is_in(source))
+            || !self.records.is_empty()
+        {
+            self.settle(&standings);
+        }
+        if standings.is_empty() {
+            self.settle_care_leaver();
+        }
+        // A child who has left drops out of lists, and a user who closed a case knows why it is missing.
+        let (is_open, by_user) = (self.case.status == CaseStatus::Open, self.is_closed_by_user());
+        issues.retain(|issue| {
+            let is_of_return = issue.table.is_some_and(|table| table.source() == Teller::Ssda903);
+            let is_absence = matches!(issue.rule, Rule::ChildAbsent | Rule::EpisodeNotContinued);
+            !is_absence || is_open || (is_of_return && !by_user)
+        });
+        if is_open && issues.iter().any(|issue| issue.rule == Rule::ChildAbsent) {
+            self.changes.absent.push(self.case.id);
+        }
+        self.changes.lines.extend(issues.into_iter().map(Line::from));
+        Ok(())
+    }
+
+    /// Adds an issue about the case, or about one member of it or of its records.
+    pub(super) fn line(&mut self, rule: Rule, action: Action, member: Option<&str>) {
+        self.changes.lines.push(of_rule(&self.child.reference, rule, action, member));
+    }
+}
+
+/// Whether something changed that users see, other than the status.
+fn is_updated(old: &Case, new: &Case) -> bool {
+    (&old.reference, old.date_of_birth, &old.sex, &old.team, &old.social_worker)
+        != (&new.reference, new.date_of_birth, &new.sex, &new.team, &new.social_worker)
+        || (old.closed_reason == new.closed_reason && old.closed_on != new.closed_on)
+}
+
+impl Context {
+    /// The changes of the import in one case, for the history.
+    fn changes(&self, case_id: CaseId, records: Vec<ChangedRecord>) -> CaseChanges {
+        CaseChanges {
+            council: self.caller.council.clone(),
+            occurred_at: self.now,
+            actor: self.caller.actor.clone(),
+            operation: "createImport".to_owned(),
+            case_id,
+            why: None,
+            request_id: None,
+            import_id: Some(self.import),
+            records,
+        }
+    }
+}
+
+fn new_case(context: &Context, child: &Child) -> Case {
+    Case {
+        id: CaseId::generate(),
+        reference: child.reference.clone(),
+        given_name: None,
+        family_name: None,
+        date_of_birth: child.date_of_birth(),
+        sex: child.sex.clone(),
+        social_worker: None,
+        team: None,
+        service: None,
+        status: CaseStatus::Open,
+        closed_on: None,
+        closed_reason: None,
+        source: child.source().as_str().to_owned(),
+        details: serde_json::json!({}),
+        version: 1,
+        created_at: context.now,
+        updated_at: context.now,
+        restricted: false,
+    }
+}
+
+/// A new event from a source.
+pub(crate) fn new_event(
+    context: &Context,
+    case_id: CaseId,
+    source: &str,
+    draft: EventDraft,
+) -> CareEvent {
+    CareEvent {
+        id: CareEventId::generate(),
+        case_id,
+        kind: draft.kind.to_owned(),
+        started_on: draft.started_on,
+        ended_on: draft.ended_on,
+        details: draft.details,
+        source: source.to_owned(),
+        source_key: Some(draft.source_key),
+        withdrawn_on: None,
+        version: 1,
+        created_at: context.now,
+        updated_at: context.now,
+    }
+}
+
+/// A case, for the history.
+pub(crate) fn of_case(case: &Case) -> Result<ChangedRecord, ServiceError> {
+    Ok(ChangedRecord {
+        kind: "case",
+        id: case.id.untyped(),
+        version: case.version,
+        document: serde_json::to_string(case).map_err(StoreError::from)?,
+    })
+}
+
+/// A care event, for the history.
+pub(crate) fn of_event(event: &CareEvent) -> Result<ChangedRecord, ServiceError> {
+    Ok(ChangedRecord {
+        kind: "care_event",
+        id: event.id.untyped(),
+        version: event.version,
+        document: serde_json::to_string(event).map_err(StoreError::from)?,
+    })
+}

@@ -1,0 +1,202 @@
+//! Reads the children of an import a few at a time and compares each with the stored records.
+//!
+//! This runs while the changes of the previous children are being written.
+
+use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
+
+use permanence_cases::record::Case;
+use permanence_returns::{Batch, Child, Reader};
+use permanence_service::ServiceError;
+use permanence_store::StoreError;
+use permanence_store::ids::CaseId;
+
+use super::changes::{Changes, Context};
+use super::ended::Ended;
+use super::matching::Matcher;
+use crate::progress::{Checkpoint, Place};
+use crate::report::Line;
+
+/// Maximum number of issues written in one transaction.
+const MAX_LINES: usize = 2_000;
+
+/// Something to write.
+pub(crate) enum Step {
+    /// Issues that are not about a child.
+    Lines(Vec<Line>, Place),
+    /// The changes for some children.
+    Children(Box<Compared>),
+    /// Nothing: an earlier worker has already written it.
+    Passed,
+}
+
+/// Children with their changes.
+pub(crate) struct Compared {
+    children: Vec<Child>,
+    about: Vec<Line>,
+    cases: Vec<CaseId>,
+    pub(crate) count: usize,
+    pub(crate) changes: Changes,
+    pub(crate) place: Place,
+}
+
+/// The children of one import.
+pub(crate) struct Children<'a> {
+    matcher: Matcher<'a>,
+    context: Arc<Context>,
+    reader: Option<Reader>,
+    waiting: Vec<Child>,
+    /// Issues about the waiting children.
+    lines: HashMap<String, Vec<Line>>,
+    loose: Vec<Line>,
+    place: Place,
+    /// The progress of an earlier worker.
+    done: Checkpoint,
+    /// Open cases whose child an earlier extract had, and this one lacks.
+    pub(super) absent: HashSet<CaseId>,
+}
+
+impl<'a> Children<'a> {
+    pub(super) fn new(
+        matcher: Matcher<'a>,
+        context: Context,
+        reader: Reader,
+        done: Checkpoint,
+    ) -> Self {
+        Self {
+            matcher,
+            context: Arc::new(context),
+            reader: Some(reader),
+            waiting: Vec::new(),
+            lines: HashMap::new(),
+            loose: Vec::new(),
+            place: Place::default(),
+            done,
+            absent: HashSet::new(),
+        }
+    }
+
+    /// The reader of the files; complete after the last child.
+    pub(crate) fn reader(&self) -> Result<&Reader, Ended> {
+        Ok(self.reader.as_ref().ok_or(READING)?)
+    }
+
+    /// Whether this import has processed the case.
+    pub(crate) fn has_seen(&self, case: &Case) -> bool {
+        self.matcher.seen.contains(&case.id)
+    }
+
+    /// The next step, with about `size` children; `None` after the last one.
+    pub(crate) async fn next(&mut self, size: usize) -> Result<Option<Step>, Ended> {
+        loop {
+            if !self.loose.is_empty() {
+                return Ok(Some(self.loose_lines()));
+            }
+            if !self.waiting.is_empty() {
+                return self.some(size).await.map(Some);
+            }
+            if !self.lines.is_empty() {
+                // Issues about children without any usable data.
+                let mut rest: Vec<(String, Vec<Line>)> = self.lines.drain().collect();
+                rest.sort_by(|(one, _), (other, _)| one.cmp(other));
+                self.loose = rest.into_iter().flat_map(|(_, lines)| lines).collect();
+                continue;
+            }
+            let (reader, batch) = next_batch(self.reader.take().ok_or(READING)?).await?;
+            self.reader = Some(reader);
+            let Some(batch) = batch else {
+                return Ok(None);
+            };
+            // Children are taken from the end.
+            self.waiting = batch.children;
+            self.waiting.reverse();
+            for line in batch.issues.into_iter().map(Line::from) {
+                match line.child() {
+                    Some(child) => self.lines.entry(child.to_owned()).or_default().push(line),
+                    None => self.loose.push(line),
+                }
+            }
+        }
+    }
+
+    fn loose_lines(&mut self) -> Step {
+        let rest = self.loose.split_off(self.loose.len().min(MAX_LINES));
+        let mut now = std::mem::replace(&mut self.loose, rest);
+        let written = self.done.loose.saturating_sub(self.place.loose);
+        self.place.loose += now.len();
+        now.drain(..written.min(now.len()));
+        if now.is_empty() { Step::Passed } else { Step::Lines(now, self.place.clone()) }
+    }
+
+    async fn some(&mut self, size: usize) -> Result<Step, Ended> {
+        let before = self.place.before(&self.done);
+        let size = if before > 0 { before } else { size };
+        let mut now = self.waiting.split_off(self.waiting.len().saturating_sub(size.max(1)));
+        now.reverse();
+        self.place.pass(&now);
+        let about: Vec<Line> =
+            now.iter().flat_map(|child| self.lines.remove(&child.reference)).flatten().collect();
+        if before == 0 {
+            let compared = self.compare(now, about).await?;
+            return Ok(Step::Children(Box::new(compared)));
+        }
+        self.pass(now).await?;
+        if self.place.before(&self.done) == 0 && !self.place.is_at(&self.done) {
+            return Err(Ended::Reordered);
+        }
+        Ok(Step::Passed)
+    }
+
+    /// Skips children that an earlier worker has processed.
+    async fn pass(&mut self, children: Vec<Child>) -> Result<(), Ended> {
+        let reader = self.reader.as_mut().ok_or(READING)?;
+        for some in children.chunks(500) {
+            self.matcher.matches(some.to_vec(), reader, &mut Vec::new()).await?;
+        }
+        Ok(())
+    }
+
+    /// Compares children with the stored records; `about` contains their issues.
+    pub(crate) async fn compare(
+        &mut self,
+        children: Vec<Child>,
+        mut about: Vec<Line>,
+    ) -> Result<Compared, Ended> {
+        let count = children.len();
+        let reader = self.reader.as_mut().ok_or(READING)?;
+        let matched = self.matcher.matches(children, reader, &mut about).await?;
+        let context = Arc::clone(&self.context);
+        let mut changes = Changes { lines: about.clone(), ..Changes::default() };
+        let compared = tokio::task::spawn_blocking(move || {
+            matched.iter().try_for_each(|matched| changes.child(&context, matched))?;
+            let children: Vec<Child> = matched.into_iter().map(|matched| matched.child).collect();
+            Ok::<_, ServiceError>((children, changes))
+        });
+        let (children, changes) = compared.await.map_err(|_| READING)??;
+        self.absent.extend(&changes.absent);
+        let cases: Vec<CaseId> = changes.case_of.values().copied().collect();
+        self.matcher.seen.extend(&cases);
+        Ok(Compared { children, about, cases, count, changes, place: self.place.clone() })
+    }
+
+    /// Compares the same children again, because one of their records was changed in the meantime.
+    pub(crate) async fn again(&mut self, compared: Compared) -> Result<Compared, Ended> {
+        for case in &compared.cases {
+            self.matcher.seen.remove(case);
+        }
+        let place = compared.place;
+        let again = self.compare(compared.children, compared.about).await?;
+        Ok(Compared { place, ..again })
+    }
+}
+
+/// The thread that reads or compares has panicked.
+pub(super) const READING: StoreError =
+    StoreError::Corrupt("reading the files of an import stopped unexpectedly");
+
+/// Reads the next children on a separate thread.
+pub(super) async fn next_batch(mut reader: Reader) -> Result<(Reader, Option<Batch>), Ended> {
+    let read =
+        tokio::task::spawn_blocking(move || reader.next_batch().map(|batch| (reader, batch)));
+    Ok(read.await.map_err(|_| READING)??)
+}

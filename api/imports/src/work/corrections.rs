@@ -1,0 +1,108 @@
+//! Finds what users corrected in imported records. It is read from the audit log, which also has the corrections that were
+//! made under earlier versions.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+
+use permanence_cases::care_events::record::CareEvent;
+use permanence_store::StoreError;
+use permanence_store::audit::imports::{CORRECTED_KINDS, IMPORTED};
+use permanence_store::audit::record::CaseEvent;
+use permanence_store::ids::AnyId;
+use serde_json::{Value, json};
+
+/// The members of cases and care events that both imports and users write, besides the details of an event.
+const MEMBERS: [&str; 6] =
+    ["dateOfBirth", "sex", "closedOn", "startedOn", "endedOn", "withdrawnOn"];
+/// A remark of a user. It stays with the event, but does not contradict the files.
+pub(super) const NOTE: &str = "note";
+
+/// The corrected members of one record, each with the value that it had before.
+pub(super) type Corrected = BTreeMap<String, Value>;
+
+/// The corrections in one case, by record.
+#[derive(Debug, Default)]
+pub(super) struct Corrections(HashMap<AnyId, Corrected>);
+
+impl Corrections {
+    /// Reads all changes of a case, oldest first. A correction ends when a user restores the earlier value.
+    pub(super) fn of(changes: &[CaseEvent]) -> Result<Self, StoreError> {
+        let mut corrections = Self::default();
+        let mut states: HashMap<AnyId, Corrected> = HashMap::new();
+        for CaseEvent { import_id, event } in changes {
+            let (Some(id), Some(document)) = (event.subject_id, &event.document) else { continue };
+            if !CORRECTED_KINDS.contains(&event.subject_kind.as_str()) {
+                continue;
+            }
+            let now = members(&serde_json::from_str(document)?);
+            let corrected = corrections.0.entry(id).or_default();
+            let Some(before) = states.insert(id, now.clone()) else { continue };
+            let is_imported = import_id.is_some() || event.operation == IMPORTED;
+            for name in before.keys().chain(now.keys()).collect::<BTreeSet<_>>() {
+                let [old, new] = [&before, &now].map(|it| it.get(name).unwrap_or(&Value::Null));
+                if old != new
+                    && (is_imported || corrected.entry(name.clone()).or_insert(old.clone()) == new)
+                {
+                    corrected.remove(name);
+                }
+            }
+        }
+        Ok(corrections)
+    }
+
+    /// Whether no user has changed the case or any of its care events.
+    pub(super) fn is_untouched(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// The corrections of a record, if it has any.
+    pub(super) fn of_record(&self, id: AnyId) -> Option<&Corrected> {
+        self.0.get(&id).filter(|corrected| !corrected.is_empty())
+    }
+
+    /// The value of a member before it was corrected.
+    pub(super) fn before(&self, id: AnyId, name: &str) -> Option<&Value> {
+        self.0.get(&id)?.get(name)
+    }
+
+    /// The event as its source gave it, if it was corrected since.
+    pub(super) fn as_imported(&self, event: &CareEvent) -> Option<CareEvent> {
+        let corrected = self.of_record(event.id.untyped())?;
+        let mut imported = event.clone();
+        corrected.iter().for_each(|(name, value)| set(&mut imported, name, value));
+        // The key has the first day that the source gave last.
+        let day = event.source_key.as_deref().and_then(|key| key.rsplit(':').next()?.parse().ok());
+        imported.started_on = day.or(imported.started_on);
+        Some(imported)
+    }
+
+    /// Carries the corrections of a stored event over to its new version. Returns the members that differed.
+    pub(super) fn carry(&self, stored: &CareEvent, new: &mut CareEvent) -> Vec<&str> {
+        let Some(corrected) = self.of_record(stored.id.untyped()) else { return Vec::new() };
+        let (kept, given) = (members(&json!(stored)), members(&json!(new)));
+        let mut names: Vec<&str> = corrected.keys().map(String::as_str).collect();
+        names.retain(|name| kept.get(*name) != given.get(*name));
+        names.iter().for_each(|name| set(new, name, kept.get(*name).unwrap_or(&Value::Null)));
+        names.retain(|name| *name != NOTE);
+        names
+    }
+}
+
+fn members(record: &Value) -> Corrected {
+    let own = record.as_object().into_iter().flatten();
+    let own = own.filter(|(name, _)| MEMBERS.contains(&name.as_str()));
+    let details = record.get("details").and_then(Value::as_object).into_iter().flatten();
+    let all = own.chain(details.filter(|(name, _)| *name != "source"));
+    all.map(|(name, value)| (name.clone(), value.clone())).collect()
+}
+
+fn set(event: &mut CareEvent, name: &str, value: &Value) {
+    let day = value.as_str().and_then(|day| day.parse().ok());
+    match (name, &mut event.details) {
+        ("startedOn", _) => event.started_on = day,
+        ("endedOn", _) => event.ended_on = day,
+        ("withdrawnOn", _) => event.withdrawn_on = day,
+        (_, Value::Object(details)) if value.is_null() => drop(details.shift_remove(name)),
+        (_, Value::Object(details)) => drop(details.insert(name.to_owned(), value.clone())),
+        _ => {}
+    }
+}

@@ -1,0 +1,296 @@
+//! Processes one import, from its files to its report.
+//!
+//! Children are compared with the records outside any transaction.
+//! Their changes are written in short transactions, together with their issues and the progress of the import, so that another
+//! worker can resume from there.
+
+pub mod changes;
+mod children;
+mod corrections;
+mod ended;
+mod matching;
+mod outcome;
+pub(crate) mod pace;
+mod particulars;
+mod records;
+pub mod sources;
+mod standing;
+mod stored;
+mod trial;
+mod writer;
+
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use futures_util::future::join;
+use permanence_cases::record::CaseStatus;
+use permanence_core::CouncilCode;
+use permanence_core::care::Coverage;
+use permanence_returns::report::{Action, Issue, Rule};
+use permanence_returns::{Child, Holds, Reader, SourceFile, is_unusual};
+use permanence_service::{ServiceError, Services};
+use permanence_store::coverage::import_coverage;
+use permanence_store::{Conn, StoreError};
+
+use self::changes::Context;
+use self::children::{Children, Compared, Step};
+use self::ended::Ended;
+use self::matching::Matcher;
+use self::outcome::result_of;
+use self::writer::Writer;
+use crate::content::{Folder, Unpacked, remove, unpack};
+use crate::progress::Stage;
+use crate::queue::release;
+use crate::record::{Import, ImportStatus};
+use crate::service::without_content;
+
+const LOG_TARGET: &str = "permanence_api::imports::work";
+
+/// Interval of updates while the files are read, so that no other worker resumes the import.
+const TOUCH_EVERY: Duration = Duration::from_secs(10);
+/// Number of attempts for children whose records were changed in the meantime.
+const TRIES: u32 = 8;
+
+/// Message for the caller after a failure; the cause is logged.
+pub(super) const FAILED: &str =
+    "The import failed. Everything imported so far is kept; send the same files again to continue.";
+
+/// Number of attempts during which the process may end.
+const ATTEMPTS: u32 = 2;
+
+/// Message for the caller if the process ended during each attempt.
+const STOPPED: &str = "The server stopped twice while it processed this import, probably because the files need more memory than it has. Everything imported so far is kept. Send the files in smaller parts, or as a form instead of JSON.";
+
+/// Time for which an interrupted import waits for the database.
+const DATABASE_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Processes an import that this process has claimed.
+pub async fn work_on(services: &Services, council: CouncilCode, import: Import) {
+    let id = import.id;
+    let mut writer = Writer::new(services, council, import);
+    let mut ended = match writer.progress.attempts {
+        ..=ATTEMPTS => run(&mut writer).await,
+        _ => Err(Ended::Repeatedly),
+    };
+    if matches!(ended, Err(Ended::Reordered)) {
+        // Records that were already imported are found again and stay unchanged.
+        ended = match writer.begin_again().await {
+            Ok(()) => run(&mut writer).await,
+            ended => ended,
+        };
+    }
+    match ended {
+        Ok(()) => {
+            tracing::info!(target: LOG_TARGET, import = %id, council = %writer.council, "import finished")
+        }
+        Err(Ended::Lost | Ended::Reordered) => {
+            tracing::warn!(target: LOG_TARGET, import = %id, "another process resumed this import");
+            return;
+        }
+        Err(Ended::Failed(cause @ (ServiceError::Unavailable(_) | ServiceError::Busy(_)))) => {
+            tracing::warn!(target: LOG_TARGET, import = %id, error = &cause as &dyn std::error::Error, "import interrupted; it continues when the database can be used again");
+            release_soon(&writer).await;
+            return;
+        }
+        Err(ended) => {
+            let problem = match ended {
+                Ended::Failed(cause) => {
+                    tracing::error!(target: LOG_TARGET, import = %id, error = &cause as &dyn std::error::Error, "import failed");
+                    FAILED
+                }
+                _ => {
+                    tracing::error!(target: LOG_TARGET, import = %id, "import failed: the process ended during each attempt");
+                    STOPPED
+                }
+            };
+            if let Err(cause) = give_up(&writer, problem).await {
+                tracing::error!(target: LOG_TARGET, import = %id, error = &cause as &dyn std::error::Error, "failure of an import not recorded; it stays open");
+                return;
+            }
+        }
+    }
+    if let Err(cause) = remove(services, &writer.council, id).await {
+        tracing::warn!(target: LOG_TARGET, import = %id, error = &cause as &dyn std::error::Error, "files of a finished import not removed; will retry");
+    }
+}
+
+async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
+    writer.progress.stage = Stage::Reading;
+    writer.touch().await?;
+    let folder = Folder::create(writer.services, writer.import.id)?;
+    let files = unpack(writer.services, &writer.council, &writer.import, &folder).await?;
+    writer.import = without_content(writer.import.clone());
+    let earlier = earlier_coverage(writer).await?;
+    let matcher = Matcher::new(writer.services, writer.council.clone()).await?;
+    let (has_cases, confirmed) = (!matcher.known.is_empty(), writer.progress.confirmed);
+    let mut reader =
+        open(writer, &folder, files.clone(), &earlier, &matcher, Holds::default()).await?;
+    if has_cases {
+        let holds = trial::holds(writer, matcher.clone(), reader, &earlier).await?;
+        reader = open(writer, &folder, files, &earlier, &matcher, holds).await?;
+    }
+    writer.progress.stage = Stage::Writing;
+    writer.progress.children = reader.children();
+    writer.touch().await?;
+    let context = Context {
+        caller: writer.caller(),
+        import: writer.import.id,
+        now: writer.services.now(),
+        today: writer.services.today(),
+        refresh: reader.refresh(&earlier, confirmed),
+        dry_run: writer.import.dry_run,
+    };
+    let done = writer.progress.checkpoint.clone();
+    let mut children = Children::new(matcher, context, reader, done);
+    let mut step = None;
+    loop {
+        // The next children are compared while the previous ones are written.
+        let size = writer.pace.size();
+        let (next, written) = join(children.next(size), writer.step(&mut step)).await;
+        match (written, step.take()) {
+            (Err(ended), Some(Step::Children(compared))) if ended.is_passing() => {
+                write_again(writer, &mut children, *compared).await?;
+            }
+            (written, _) => written?,
+        }
+        step = next?;
+        if step.is_none() {
+            break;
+        }
+    }
+    if has_cases {
+        compare_the_rest(writer, &mut children).await?;
+    }
+    let reader = children.reader()?;
+    let after = reader.refresh(&earlier, confirmed).after;
+    let result = result_of(reader.sections(), reader.coverage(), &writer.progress, after);
+    let mut import = writer.import.clone();
+    import.status = ImportStatus::Succeeded;
+    import.result = serde_json::to_value(result).map_err(StoreError::from)?;
+    writer.close(import).await
+}
+
+async fn earlier_coverage(writer: &Writer<'_>) -> Result<Coverage, StoreError> {
+    let council = writer.council.clone();
+    writer
+        .services
+        .store
+        .list(async move |conn: &mut Conn| import_coverage(conn, &council).await)
+        .await
+}
+
+/// Reads the files on a separate thread, and updates the import in the meantime to keep it.
+async fn open(
+    writer: &mut Writer<'_>,
+    folder: &Folder,
+    files: Vec<Unpacked>,
+    earlier: &Coverage,
+    matcher: &Matcher<'_>,
+    holds: Holds,
+) -> Result<Reader, Ended> {
+    let (scratch, earlier) = (folder.path().to_owned(), earlier.clone());
+    let (today, cases) = (writer.services.today(), Arc::clone(&matcher.known));
+    let mut reading = tokio::task::spawn_blocking(move || {
+        let files: Vec<SourceFile<'_>> = files
+            .iter()
+            .map(|file| SourceFile {
+                name: &file.name,
+                content: file.path.clone().into(),
+                year: file.year,
+            })
+            .collect();
+        let context = permanence_returns::Context { today, earlier: &earlier, scratch: &scratch };
+        permanence_returns::open_after(&files, &context, &cases, holds)
+    });
+    loop {
+        match tokio::time::timeout(TOUCH_EVERY, &mut reading).await {
+            Ok(Ok(reader)) => return Ok(reader?),
+            Ok(Err(_)) => {
+                return Err(StoreError::Corrupt(
+                    "reading the files of an import stopped unexpectedly",
+                )
+                .into());
+            }
+            Err(_) => writer.touch().await?,
+        }
+    }
+}
+
+/// Compares and writes children again until there is no conflict with another writer.
+async fn write_again(
+    writer: &mut Writer<'_>,
+    children: &mut Children<'_>,
+    mut compared: Compared,
+) -> Result<(), Ended> {
+    let mut last = ServiceError::Stale.into();
+    for attempt in 1..TRIES {
+        tokio::time::sleep(Duration::from_millis(20 << attempt)).await;
+        compared = children.again(compared).await?;
+        match writer.children(&mut compared).await {
+            Err(ended) if ended.is_passing() => last = ended,
+            ended => return ended,
+        }
+    }
+    Err(last)
+}
+
+/// Compares the cases of the children who are not in the files, and warns if they are many.
+async fn compare_the_rest(
+    writer: &mut Writer<'_>,
+    children: &mut Children<'_>,
+) -> Result<(), Ended> {
+    let (mut after, mut open) = (None, 0);
+    loop {
+        let cases = stored::next_cases(writer.services, &writer.council, &mut after).await?;
+        if cases.is_empty() {
+            break;
+        }
+        writer.touch().await?;
+        open += cases.iter().filter(|case| case.status == CaseStatus::Open).count();
+        let mut gone: Vec<Child> = cases
+            .into_iter()
+            .filter(|case| !children.has_seen(case))
+            .map(|case| {
+                let mut child = Child::default();
+                child.reference = case.reference;
+                child
+            })
+            .collect();
+        while !gone.is_empty() {
+            let rest = gone.split_off(gone.len().min(writer.pace.size()));
+            let now = std::mem::replace(&mut gone, rest);
+            let mut compared = children.compare(now, Vec::new()).await?;
+            if compared.changes.is_empty() {
+                continue;
+            }
+            match writer.children(&mut compared).await {
+                Err(ended) if ended.is_passing() => write_again(writer, children, compared).await?,
+                ended => ended?,
+            }
+        }
+    }
+    if is_unusual(children.absent.len(), open) && !writer.progress.confirmed {
+        writer.line(Issue::of_file("", Rule::ManyAbsent, Action::HeldBack).into()).await?;
+    }
+    Ok(())
+}
+
+/// Returns an interrupted import to the queue as soon as the database accepts it.
+async fn release_soon(writer: &Writer<'_>) {
+    let since = Instant::now();
+    while since.elapsed() < DATABASE_TIMEOUT
+        && release(writer.services, &writer.council, writer.import.id).await.is_err()
+    {
+        tokio::time::sleep(Duration::from_secs(1)).await;
+    }
+}
+
+async fn give_up(writer: &Writer<'_>, problem: &str) -> Result<(), ServiceError> {
+    let mut import = without_content(writer.import.clone());
+    import.status = ImportStatus::Failed;
+    import.problem = Some(problem.to_owned());
+    match writer.close(import).await {
+        Ok(()) | Err(Ended::Lost | Ended::Reordered | Ended::Repeatedly) => Ok(()),
+        Err(Ended::Failed(cause)) => Err(cause),
+    }
+}

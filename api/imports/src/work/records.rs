@@ -1,0 +1,152 @@
+//! Stores the history from one source as care events with the name of that source.
+//!
+//! Only content counts as a change, and what a user corrected stays.
+
+use std::collections::BTreeMap;
+
+use permanence_cases::care_events::history::{EPISODE, EventDraft, drafts, history};
+use permanence_cases::care_events::record::CareEvent;
+use permanence_core::care::{CareHistory, Coverage, Episode, EpisodeStart, Teller};
+use permanence_returns::report::{Action, Rule};
+use permanence_service::ServiceError;
+use serde_json::Value;
+
+use super::changes::{Update, new_event, of_event};
+use super::corrections::NOTE;
+
+impl Update<'_> {
+    /// Creates, changes and withdraws events so that they show this history. Returns its last episode, with the corrections.
+    pub fn events(
+        &mut self,
+        source: Teller,
+        after: &CareHistory,
+    ) -> Result<Option<Episode>, ServiceError> {
+        let (code, stored) = (source.as_str(), self.stored);
+        let own = stored.events.iter().filter(|event| event.source == code);
+        let mut by_key: BTreeMap<&str, &CareEvent> =
+            own.filter_map(|event| Some((event.source_key.as_deref()?, event))).collect();
+        let was_known = !by_key.is_empty();
+        let paired = |draft: EventDraft| (by_key.remove(draft.source_key.as_str()), draft);
+        let wanted: Vec<_> = drafts(after, code).into_iter().map(paired).collect();
+        let mut gone: Vec<&CareEvent> = by_key.into_values().collect();
+        let mut standing = Vec::new();
+        for (event, draft) in wanted {
+            // If the source changes the first day of a corrected event, the corrections go with it.
+            let is_twin = |event: &&CareEvent| {
+                stored.corrections.of_record(event.id.untyped()).is_some() && is_twin(event, &draft)
+            };
+            match event.or_else(|| Some(gone.remove(gone.iter().position(is_twin)?))) {
+                Some(event) => standing.push(self.renew(source, event, draft)?),
+                None => {
+                    let event = new_event(self.context, self.case.id, code, draft);
+                    self.changes.counts.events_created += 1;
+                    self.records.push(of_event(&event)?);
+                    standing.extend(was_known.then(|| event.clone()));
+                    self.changes.new_events.push(event);
+                }
+            }
+        }
+        if !was_known {
+            return Ok(after.episodes.last().cloned());
+        }
+        for event in gone.into_iter().filter(|event| event.withdrawn_on.is_none()) {
+            self.withdraw(source, event, &mut standing)?;
+        }
+        let episodes = standing.iter().filter(|event| event.kind == EPISODE);
+        Ok(history(None, episodes, Coverage::default()).0.episodes.pop())
+    }
+
+    /// Reports that the child has other carers than in the last stored episode.
+    pub(super) fn report_move(&mut self, before: &Episode, after: &CareHistory) {
+        let later = after.episodes.iter().skip_while(|it| it.started_on != before.started_on);
+        let mut starts = later.skip(1).filter_map(|episode| episode.start);
+        if starts.any(|start| start != EpisodeStart::StartedCare && !start.keeps_carer()) {
+            self.line(Rule::Moved, Action::KeptAsItStands, None);
+        }
+    }
+
+    fn renew(
+        &mut self,
+        source: Teller,
+        event: &CareEvent,
+        draft: EventDraft,
+    ) -> Result<CareEvent, ServiceError> {
+        let mut new = CareEvent {
+            started_on: draft.started_on,
+            ended_on: draft.ended_on,
+            details: draft.details,
+            source_key: Some(draft.source_key),
+            withdrawn_on: None,
+            ..event.clone()
+        };
+        if self.stored.corrections.of_record(event.id.untyped()).is_some() {
+            let given = new.clone();
+            for name in self.stored.corrections.carry(event, &mut new) {
+                self.differs(source, event, name);
+            }
+            new.note_uncorrected(&given);
+        }
+        let is_changed = content(event) != content(&new);
+        self.changes.counts.events_changed += u32::from(is_changed);
+        // The years of a record show whether the latest return still has it, so they are stored without being counted.
+        let [years, new_years] = [event, &new].map(|it| it.details.pointer("/source/years"));
+        let [day, new_day] =
+            [event, &new].map(|it| it.details.pointer("/source/knownOn")?.as_str());
+        let is_moved = years != new_years || new_day < day || event.source_key != new.source_key;
+        if is_changed || is_moved || !event.has_same_uncorrected(&new) {
+            self.write(new.clone())?;
+        }
+        Ok(new)
+    }
+
+    /// Withdraws an event that the source no longer has, unless a user has vouched for it.
+    fn withdraw(
+        &mut self,
+        source: Teller,
+        event: &CareEvent,
+        standing: &mut Vec<CareEvent>,
+    ) -> Result<(), ServiceError> {
+        let corrected = self.stored.corrections.of_record(event.id.untyped());
+        let is_repeated =
+            standing.iter().any(|it| (&it.kind, it.started_on) == (&event.kind, event.started_on));
+        if !is_repeated && corrected.is_some_and(|it| it.keys().any(|name| name != NOTE)) {
+            self.differs(source, event, "withdrawnOn");
+            standing.push(event.clone());
+            return Ok(());
+        }
+        self.changes.counts.events_withdrawn += 1;
+        self.line(Rule::RecordWithdrawn, Action::RecordsWithdrawn, Some(&event.kind));
+        self.write(CareEvent { withdrawn_on: Some(self.context.today), ..event.clone() })
+    }
+
+    fn differs(&mut self, source: Teller, event: &CareEvent, name: &str) {
+        if self.child.is_in(source) {
+            let member = format!("{}.{name}", event.kind);
+            self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some(&member));
+        }
+    }
+
+    fn write(&mut self, mut event: CareEvent) -> Result<(), ServiceError> {
+        event.version += 1;
+        event.updated_at = self.context.now;
+        self.records.push(of_event(&event)?);
+        self.changes.changed_events.push(event);
+        Ok(())
+    }
+}
+
+/// Whether a new record is a stored one with another key.
+fn is_twin(event: &CareEvent, draft: &EventDraft) -> bool {
+    let overlaps = event.ended_on.is_none_or(|end| draft.started_on < Some(end))
+        && draft.ended_on.is_none_or(|end| event.started_on < Some(end));
+    event.kind == draft.kind
+        && (event.started_on == draft.started_on
+            || (draft.kind == EPISODE && overlaps && event.withdrawn_on.is_none()))
+}
+
+/// An event without the place from which it was read.
+fn content(event: &CareEvent) -> ([Option<chrono::NaiveDate>; 3], BTreeMap<&String, &Value>) {
+    let details = event.details.as_object().into_iter().flatten();
+    let details = details.filter(|(name, _)| *name != "source").collect();
+    ([event.started_on, event.ended_on, event.withdrawn_on], details)
+}

@@ -1,0 +1,84 @@
+//! Stores the facts that lists of other sources contain about a child. They are kept beside the records of the return and never
+//! replace them.
+
+use std::collections::BTreeSet;
+
+use permanence_cases::facts::record::ListedFacts;
+use permanence_returns::Merging;
+use permanence_service::ServiceError;
+use permanence_store::StoreError;
+use permanence_store::audit::record::ChangedRecord;
+use permanence_store::ids::AnyId;
+use serde::Serialize;
+use sha2::{Digest as _, Sha256};
+
+use super::changes::Update;
+
+/// Record type of a list's facts in the history.
+pub const SOURCE_FACTS: &str = "source_facts";
+
+impl Update<'_> {
+    /// Compares a child's facts from lists with the stored ones, and returns the facts stored afterwards.
+    pub fn listed(&mut self, merging: &mut Merging<'_>) -> Result<Vec<ListedFacts>, ServiceError> {
+        let stored = &self.stored.lists;
+        let names = stored.iter().map(|list| list.list.as_str());
+        let names: BTreeSet<&str> =
+            names.chain(self.child.facts.iter().map(|it| it.list)).collect();
+        let mut after = Vec::new();
+        for name in names {
+            let before = stored.iter().find(|list| list.list == name);
+            let known = before.filter(|list| !list.is_undone());
+            let Some(row) = merging.list(name, known.map(|it| (it.known_on, it.facts.as_slice())))
+            else {
+                after.extend(known.cloned());
+                continue;
+            };
+            let list = ListedFacts {
+                case_id: self.case.id,
+                source: row.by,
+                list: name.to_owned(),
+                known_on: row.known_on,
+                facts: row.facts,
+                file: row.file,
+                line: i64::from(row.row),
+                version: before.map_or(0, |before| before.version) + 1,
+                recorded_at: self.context.now,
+            };
+            self.records.push(of_list(&list)?);
+            self.changes.listed.push(list.clone());
+            after.push(list);
+        }
+        Ok(after)
+    }
+}
+
+/// The facts of a list on a case, for the history.
+pub(crate) fn of_list(list: &ListedFacts) -> Result<ChangedRecord, ServiceError> {
+    /// The audit trail reads the id of a changed record from its content.
+    #[derive(Serialize)]
+    struct Identified<'a> {
+        id: AnyId,
+        #[serde(flatten)]
+        list: &'a ListedFacts,
+    }
+    let id = id_of(list);
+    Ok(ChangedRecord {
+        kind: SOURCE_FACTS,
+        id,
+        version: list.version,
+        document: serde_json::to_string(&Identified { id, list }).map_err(StoreError::from)?,
+    })
+}
+
+/// Derives an id from the case and the list, because these facts have no id of their own.
+fn id_of(list: &ListedFacts) -> AnyId {
+    let digest = Sha256::new()
+        .chain_update(list.case_id.as_uuid())
+        .chain_update(list.source.as_str())
+        .chain_update(&list.list)
+        .finalize();
+    let mut bytes = [0; 16];
+    let pairs = bytes.iter_mut().zip(digest);
+    pairs.for_each(|(byte, of_digest)| *byte = of_digest);
+    uuid::Builder::from_custom_bytes(bytes).into_uuid().into()
+}

@@ -1,0 +1,166 @@
+//! Closes and reopens the cases that imports created. A case that a user created stays open until a user closes it.
+//!
+//! A case is closed only if a source states that the child left care, and no source has the child in care on that day or later.
+
+use chrono::{Months, NaiveDate};
+use permanence_cases::closure::is_reopened;
+use permanence_cases::facts::record::ListedFacts;
+use permanence_cases::imported::is_imported;
+use permanence_cases::record::CaseStatus;
+use permanence_core::care::{ADULT_AGE, EndReason, Episode, EpisodeStart, LegalStatus, Teller};
+use permanence_core::contract::fact;
+use permanence_returns::format::Table;
+use permanence_returns::report::{Action, Rule};
+use permanence_returns::{Behind, left_care_on};
+
+use super::changes::{IMPORT_UNDONE, Update};
+
+/// The reason for closing the case of a child who left care.
+const LEFT_CARE: &str = "left_care";
+/// The reason for closing the case of an adult who is only in the header of the return.
+const CARE_LEAVER: &str = "care_leaver";
+
+/// What one source says about the child's last time in care.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Standing {
+    /// The first day of the time in care, if the last record shows it.
+    since: Option<NaiveDate>,
+    left_on: Option<NaiveDate>,
+    known_on: NaiveDate,
+    /// Whether a refused row may say otherwise.
+    is_in_doubt: bool,
+}
+
+impl Update<'_> {
+    /// The standing according to the last episode of a source.
+    pub(super) fn by_episode(&self, source: Teller, last: &Episode, behind: &Behind) -> Standing {
+        let council = &self.context.refresh.after;
+        let table = Table::Episodes.in_source(source).unwrap_or(Table::Episodes);
+        let left_on = left_care_on(last).filter(|_| !is_between_breaks(last, self.context.today));
+        let known_on = match (last.ended_on.filter(|_| left_on.is_none()), last.source.years.last())
+        {
+            (Some(ended_on), _) => ended_on.pred_opt().unwrap_or(ended_on),
+            (None, Some(year)) => {
+                behind.coverage(council).known_to.get(year).copied().unwrap_or(year.last_day())
+            }
+            (None, None) => behind.known_on(
+                table.name(),
+                last.source.known_on.unwrap_or(last.started_on),
+                council,
+            ),
+        };
+        let is_in_doubt = self.child.may_have_episode_after(table, Some(last));
+        Standing {
+            since: (last.start == Some(EpisodeStart::StartedCare)).then_some(last.started_on),
+            left_on,
+            known_on: known_on.max(last.started_on),
+            is_in_doubt,
+        }
+    }
+
+    /// The standing according to a list.
+    pub(super) fn by_list(&self, list: &ListedFacts, behind: &Behind) -> Option<Standing> {
+        let fact = |name: &str| list.facts.iter().find(|fact| fact.name == name);
+        let looked_after = fact(fact::LOOKED_AFTER)?;
+        let since = looked_after.holds_from?;
+        // A child who has short breaks is not counted as looked after, but has not left.
+        let has_left = looked_after.value == false
+            && fact(fact::SHORT_BREAKS_STARTED_ON).is_none_or(|it| it.value.is_null());
+        Some(Standing {
+            since: Some(since),
+            left_on: has_left.then_some(since),
+            known_on: behind.known_on(&list.list, list.known_on, &self.context.refresh.after),
+            is_in_doubt: self.child.may_have_episode_after(Table::AnnexAList8, None),
+        })
+    }
+
+    /// Closes or reopens the case. The standings are in the order of precedence of their sources.
+    pub fn settle(&mut self, standings: &[Standing]) {
+        if !is_imported(&self.case) {
+            return;
+        }
+        let left = leaving(standings).filter(|(day, _)| *day <= self.context.today);
+        let reason = self.case.closed_reason.as_deref().unwrap_or_default();
+        let is_settled = [LEFT_CARE, CARE_LEAVER, IMPORT_UNDONE].contains(&reason);
+        let by_user = self.is_closed_by_user();
+        let is_back = standings.iter().any(|it| it.since > self.case.closed_on);
+        match (self.case.status, left) {
+            // The user who reopened the case knows more than the files.
+            (CaseStatus::Open, Some((day, _))) if is_reopened(&self.case, day) => {
+                self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some("status"));
+            }
+            (CaseStatus::Open, None | Some((_, true))) => {}
+            (CaseStatus::Closed, Some(_)) if by_user => {}
+            (CaseStatus::Closed, Some((day, _))) if reason == LEFT_CARE => {
+                self.case.closed_on = Some(day)
+            }
+            (_, Some((day, _))) => self.close(day, LEFT_CARE, Rule::LeftCare),
+            (CaseStatus::Closed, None) if standings.is_empty() && reason != IMPORT_UNDONE => {}
+            (CaseStatus::Closed, None) if by_user && !(is_settled && is_back) => {
+                self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some("status"));
+            }
+            (CaseStatus::Closed, None) if standings.is_empty() && !self.child.opens_case => {}
+            (CaseStatus::Closed, None) => {
+                self.case.status = CaseStatus::Open;
+                self.case.closed_on = None;
+                self.case.closed_reason = None;
+                self.changes.counts.cases_reopened += 1;
+                self.line(Rule::InCareAgain, Action::CaseReopened, None);
+            }
+        }
+    }
+
+    pub(super) fn is_closed_by_user(&self) -> bool {
+        self.case.closed_reason.as_deref().is_some_and(|reason| {
+            ![LEFT_CARE, CARE_LEAVER, IMPORT_UNDONE].contains(&reason)
+                || self.stored.corrections.before(self.case.id.untyped(), "closedOn").is_some()
+        })
+    }
+
+    /// Closes the case that a header alone opened for an adult, when the episodes turn out to have none of theirs.
+    pub(super) fn settle_care_leaver(&mut self) {
+        let today = self.context.today;
+        if self.case.status == CaseStatus::Open
+            && Teller::of(&self.case.source) == Teller::Ssda903
+            && self.context.refresh.has_episodes()
+            && !self.child.opens_case
+            && !self.child.may_have_episode_after(Table::Episodes, None)
+            && self.stored.events.is_empty()
+            && self.stored.corrections.is_untouched()
+            && self.case.date_of_birth.and_then(|born| today.years_since(born)) >= Some(ADULT_AGE)
+        {
+            self.close(today, CARE_LEAVER, Rule::CareLeaver);
+        }
+    }
+
+    fn close(&mut self, day: NaiveDate, reason: &str, rule: Rule) {
+        self.case.status = CaseStatus::Closed;
+        self.case.closed_on = Some(day);
+        self.case.closed_reason = Some(reason.to_owned());
+        self.changes.counts.cases_closed += 1;
+        self.line(rule, Action::CaseClosed, None);
+    }
+}
+
+/// Whether the child went home after a short break, and the series may go on. It ends after six months without a break.
+fn is_between_breaks(last: &Episode, today: NaiveDate) -> bool {
+    use EndReason::{HomePlanned, HomeUnplanned, OtherHome, OtherReason};
+    last.legal_status == Some(LegalStatus::ShortBreaksEach)
+        && matches!(last.end, Some(HomePlanned | HomeUnplanned | OtherHome | OtherReason))
+        && last.ended_on.and_then(|end| end.checked_add_months(Months::new(6))) >= Some(today)
+}
+
+/// Whether no source ends the child's time in care.
+pub(super) fn is_in_care(standings: &[Standing]) -> bool {
+    !standings.is_empty() && leaving(standings).is_none()
+}
+
+/// The day on which the child left care, and whether a refused row puts it in doubt.
+fn leaving(standings: &[Standing]) -> Option<(NaiveDate, bool)> {
+    let latest = standings.iter().filter_map(|it| it.left_on).max()?;
+    if standings.iter().any(|it| it.left_on.is_none() && it.known_on >= latest) {
+        return None;
+    }
+    let first = standings.iter().find(|it| it.known_on >= latest || it.left_on == Some(latest))?;
+    Some((first.left_on?, first.is_in_doubt))
+}

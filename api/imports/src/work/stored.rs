@@ -1,0 +1,135 @@
+//! Loads what earlier imports and users have stored about the children of an import.
+
+use std::borrow::Cow;
+use std::collections::HashMap;
+
+use permanence_cases::care_events::history::{EPISODE, history};
+use permanence_cases::care_events::record::CareEvent;
+use permanence_cases::care_events::store::care_event_list_of_source;
+use permanence_cases::facts::record::ListedFacts;
+use permanence_cases::facts::store_sources::source_facts_list_for_cases;
+use permanence_cases::record::Case;
+use permanence_cases::store::{CaseCursor, CaseFilter, CasePage, CaseSort, case_list};
+use permanence_core::CouncilCode;
+use permanence_core::care::{CareHistory, Coverage, Teller};
+use permanence_core::contract::fact;
+use permanence_returns::Identity;
+use permanence_service::Services;
+use permanence_store::audit::imports::{audit_cases_corrected, audit_changes_of_cases};
+use permanence_store::ids::CaseId;
+use permanence_store::{CaseScope, Conn, StoreError};
+use serde_json::Value;
+
+use super::changes::IMPORT_UNDONE;
+use super::corrections::Corrections;
+use crate::undo::service::by_case;
+
+const LOG_TARGET: &str = "permanence_api::imports::work::stored";
+
+/// The sources whose records are stored as care events.
+pub(super) const SOURCES: [Teller; 3] = [Teller::Ssda903, Teller::Ssd, Teller::CscApi];
+/// Number of cases read at a time.
+const CASES_AT_ONCE: i64 = 500;
+
+/// The imported records of one case.
+#[derive(Debug, Default)]
+pub(super) struct Stored {
+    /// Care events, also withdrawn ones.
+    pub(super) events: Vec<CareEvent>,
+    pub(super) lists: Vec<ListedFacts>,
+    pub(super) corrections: Corrections,
+}
+
+impl Stored {
+    /// The history as one source gave it, without the corrections of users.
+    pub(super) fn history(&self, source: Teller) -> CareHistory {
+        let own = self.events.iter().filter(|event| event.source == source.as_str());
+        let imported =
+            |event| self.corrections.as_imported(event).map_or(Cow::Borrowed(event), Cow::Owned);
+        let events: Vec<Cow<'_, CareEvent>> = own.map(imported).collect();
+        let (known, unreadable) =
+            history(None, events.iter().map(AsRef::as_ref), Coverage::default());
+        if unreadable > 0 {
+            tracing::warn!(target: LOG_TARGET,
+                unreadable,
+                "events of an earlier import ignored: they do not match the format of their kind"
+            );
+        }
+        known
+    }
+
+    /// What identifies the child of the case. An import that was undone leaves nothing that does.
+    pub(super) fn identity(&self, case: &Case) -> Identity {
+        let mut identity = Identity::default();
+        if case.closed_reason.as_deref() == Some(IMPORT_UNDONE) {
+            return identity;
+        }
+        let day = |value: &Value| value.as_str()?.parse::<chrono::NaiveDate>().ok();
+        identity.births.extend(case.date_of_birth);
+        identity
+            .births
+            .extend(self.corrections.before(case.id.untyped(), "dateOfBirth").and_then(day));
+        for event in self.events.iter().filter(|it| it.kind == EPISODE && it.withdrawn_on.is_none())
+        {
+            let days = [event.started_on, event.ended_on].into_iter().flatten();
+            identity.days.extend(days.map(|day| (Teller::of(&event.source), day)));
+        }
+        for list in &self.lists {
+            let care = list.facts.iter().filter(|fact| {
+                [fact::LOOKED_AFTER, fact::BECAME_LOOKED_AFTER_ON].contains(&fact.name.as_ref())
+            });
+            identity.days.extend(care.filter_map(|fact| Some((list.source, fact.holds_from?))));
+        }
+        identity
+    }
+}
+
+/// Loads the records of these cases.
+pub(super) async fn stored_of(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[CaseId],
+) -> Result<HashMap<CaseId, Stored>, StoreError> {
+    let mut stored: HashMap<CaseId, Stored> = HashMap::new();
+    if cases.is_empty() {
+        return Ok(stored);
+    }
+    for source in SOURCES {
+        for event in care_event_list_of_source(conn, council, cases, source.as_str()).await? {
+            stored.entry(event.case_id).or_default().events.push(event);
+        }
+    }
+    for list in source_facts_list_for_cases(conn, council, cases).await? {
+        stored.entry(list.case_id).or_default().lists.push(list);
+    }
+    // The log is read last: a correction that it lacks has changed a version, and so the write is repeated.
+    for some in audit_cases_corrected(conn, council, cases).await?.chunks(50) {
+        for (case_id, changes) in by_case(audit_changes_of_cases(conn, council, some).await?) {
+            stored.entry(case_id).or_default().corrections = Corrections::of(&changes)?;
+        }
+    }
+    Ok(stored)
+}
+
+/// The next cases of the council, in the order of their creation; none after the last one.
+pub(super) async fn next_cases(
+    services: &Services,
+    council: &CouncilCode,
+    after: &mut Option<CaseCursor>,
+) -> Result<Vec<Case>, StoreError> {
+    let (council, from) = (council.clone(), after.clone());
+    let cases = services
+        .store
+        .list(async move |conn: &mut Conn| {
+            let page = CasePage {
+                sort: CaseSort::Created,
+                descending: false,
+                after: from.as_ref(),
+                limit: CASES_AT_ONCE,
+            };
+            case_list(conn, &council, &CaseScope::all(), &CaseFilter::default(), page).await
+        })
+        .await?;
+    *after = cases.last().map(|last| CaseCursor::at(last, CaseSort::Created));
+    Ok(cases)
+}

@@ -1,0 +1,60 @@
+//! Reads all children of an import once without writing, to find the tables that must wait for a confirmation.
+
+use permanence_cases::imported::Imported;
+use permanence_cases::record::CaseStatus;
+use permanence_core::care::Coverage;
+use permanence_returns::{Holds, Reader, Trial};
+
+use super::children::{READING, next_batch};
+use super::ended::Ended;
+use super::matching::{Matched, Matcher};
+use super::stored::SOURCES;
+use super::writer::Writer;
+
+/// Number of children compared at a time.
+const CHILDREN_AT_ONCE: usize = 500;
+
+/// Compares the files with the stored records.
+pub(super) async fn holds(
+    writer: &mut Writer<'_>,
+    mut matcher: Matcher<'_>,
+    mut reader: Reader,
+    earlier: &Coverage,
+) -> Result<Holds, Ended> {
+    let refresh = reader.refresh(earlier, writer.progress.confirmed);
+    let mut trial = Trial::new(refresh, writer.services.today());
+    loop {
+        let batch;
+        (reader, batch) = next_batch(reader).await?;
+        let Some(mut children) = batch.map(|batch| batch.children) else {
+            return Ok(trial.holds(&reader));
+        };
+        while !children.is_empty() {
+            let some = children.split_off(children.len().saturating_sub(CHILDREN_AT_ONCE));
+            let matched = matcher.matches(some, &mut reader, &mut Vec::new()).await?;
+            let earlier = earlier.clone();
+            let added = tokio::task::spawn_blocking(move || {
+                matched.iter().for_each(|matched| add(&mut trial, matched, &earlier));
+                trial
+            });
+            trial = added.await.map_err(|_| READING)?;
+            writer.touch().await?;
+        }
+    }
+}
+
+fn add(trial: &mut Trial, Matched { child, case, stored, .. }: &Matched, earlier: &Coverage) {
+    let behind = case.as_ref().map(Imported::of).unwrap_or_default().known_to;
+    let is_open = case.as_ref().is_some_and(|case| case.status == CaseStatus::Open);
+    for source in SOURCES.into_iter().filter(|source| child.is_in(*source)) {
+        let history = stored.history(source);
+        trial.add(child, source, &history);
+        if is_open {
+            trial.add_open(child, source, &history, &behind);
+        }
+    }
+    trial.add_lists(child, is_open, |name| {
+        let list = stored.lists.iter().find(|list| list.list == name && !list.is_undone())?;
+        Some((behind.known_on(name, list.known_on, earlier), list.facts.as_slice()))
+    });
+}

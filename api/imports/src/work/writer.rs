@@ -1,0 +1,193 @@
+//! Writes an import in short transactions: changes with their history, their issues and the progress.
+
+use std::time::Instant;
+
+use permanence_cases::care_events::store::{
+    care_event_create_in_txn, care_event_update_all_in_txn,
+};
+use permanence_cases::facts::store_sources::source_facts_replace_in_txn;
+use permanence_cases::store::{case_create_all_in_txn, case_update_all_in_txn};
+use permanence_core::CouncilCode;
+use permanence_service::{Caller, ServiceError, Services};
+use permanence_store::audit::audit_record_changes_in_txn;
+use permanence_store::audit::record::Actor;
+use permanence_store::{CaseScope, Tx};
+
+use super::changes::Changes;
+use super::children::{Compared, Step};
+use super::ended::Ended;
+use super::pace::Pace;
+use crate::progress::{Checkpoint, Progress};
+use crate::record::{Import, ImportStatus};
+use crate::report::{Line, Places};
+use crate::store::import_update_in_txn;
+use crate::store_issues::{import_issues_add_in_txn, import_issues_remove_in_txn};
+use crate::store_work::import_touch_in_txn;
+
+/// Maximum number of children in one transaction.
+const MAX_CHILDREN: usize = 500;
+/// Number of new cases after which statistics are collected; then at four times as many, and so on.
+const FIRST_STATISTICS: u32 = 100;
+/// Number of issues removed in one transaction.
+const REMOVED_AT_ONCE: i64 = 2_000;
+
+/// Writes one import, and holds it by its version.
+pub(crate) struct Writer<'a> {
+    pub(crate) services: &'a Services,
+    pub(crate) council: CouncilCode,
+    pub(crate) import: Import,
+    pub(crate) progress: Progress,
+    pub(crate) pace: Pace,
+    places: Places,
+    statistics_at: u32,
+}
+
+impl<'a> Writer<'a> {
+    pub(crate) fn new(services: &'a Services, council: CouncilCode, import: Import) -> Self {
+        Self {
+            services,
+            council,
+            progress: Progress::of(&import),
+            places: Places::of(import.files.iter().map(|file| file.name.as_str())),
+            pace: Pace::new(MAX_CHILDREN),
+            statistics_at: FIRST_STATISTICS,
+            import,
+        }
+    }
+
+    pub(crate) fn caller(&self) -> Caller {
+        Caller {
+            council: self.council.clone(),
+            actor: Actor { id: self.import.created_by.clone(), role: None },
+            scope: CaseScope::all(),
+            rights: permanence_service::rights::Rights::default(),
+            request_id: None,
+            operation: "finishImport",
+        }
+    }
+
+    /// Writes a step. If records were changed in the meantime, the step keeps the children, so that they can be compared again.
+    pub(crate) async fn step(&mut self, step: &mut Option<Step>) -> Result<(), Ended> {
+        match step {
+            Some(Step::Lines(lines, place)) => {
+                let mut next = self.progress.checkpoint.clone();
+                next.loose = place.loose;
+                let changes = Changes { lines: std::mem::take(lines), ..Changes::default() };
+                self.write(changes, next, 0).await
+            }
+            Some(Step::Children(compared)) => self.children(compared).await,
+            Some(Step::Passed) | None => Ok(()),
+        }
+    }
+
+    pub(crate) async fn children(&mut self, compared: &mut Compared) -> Result<(), Ended> {
+        let mut next = self.progress.checkpoint.clone();
+        compared.place.mark(&mut next);
+        let changes = std::mem::take(&mut compared.changes);
+        self.write(changes, next, compared.count).await?;
+        if self.progress.checkpoint.counts.cases_created >= self.statistics_at {
+            self.statistics_at = self.statistics_at.saturating_mul(4);
+            self.services.store.collect_statistics().await?;
+        }
+        Ok(())
+    }
+
+    async fn write(
+        &mut self,
+        changes: Changes,
+        mut next: Checkpoint,
+        count: usize,
+    ) -> Result<(), Ended> {
+        next.counts.add(&changes.counts);
+        let lines = next.put(changes.lines, &mut self.places, &changes.case_of);
+        let mut import = self.import.clone();
+        let mut progress = self.progress.clone();
+        progress.checkpoint = next;
+        import.progress = progress.document();
+        import.updated_at = permanence_store::clock::Clock::System.now();
+        let (council, dry_run) = (self.council.clone(), import.dry_run);
+        let outcome = self
+            .services
+            .store
+            .write_once(async move |tx: &mut Tx| {
+                let begun = Instant::now();
+                if !import_touch_in_txn(tx, &council, &mut import).await? {
+                    return Ok::<_, ServiceError>(None);
+                }
+                if !dry_run {
+                    case_create_all_in_txn(tx, &council, &changes.new_cases).await?;
+                    care_event_create_in_txn(tx, &council, &changes.new_events).await?;
+                    let cases = case_update_all_in_txn(tx, &council, &changes.changed_cases);
+                    let current = cases.await?
+                        && care_event_update_all_in_txn(tx, &council, &changes.changed_events)
+                            .await?;
+                    if !current {
+                        return Err(ServiceError::Stale);
+                    }
+                    source_facts_replace_in_txn(tx, &council, &changes.listed).await?;
+                    for case in changes.history {
+                        audit_record_changes_in_txn(tx, case);
+                    }
+                }
+                import_issues_add_in_txn(tx, &council, import.id, lines).await?;
+                Ok(Some((import, begun)))
+            })
+            .await?;
+        let (import, begun) = outcome.ok_or(Ended::Lost)?;
+        self.pace.learn(count, begun.elapsed());
+        self.import.version = import.version;
+        self.progress = progress;
+        Ok(())
+    }
+
+    /// Adds an issue about the whole import.
+    pub(crate) async fn line(&mut self, line: Line) -> Result<(), Ended> {
+        let next = self.progress.checkpoint.clone();
+        self.write(Changes { lines: vec![line], ..Changes::default() }, next, 0).await
+    }
+
+    /// Stores the progress, which also keeps the import assigned to this worker.
+    pub(crate) async fn touch(&mut self) -> Result<(), Ended> {
+        let next = self.progress.checkpoint.clone();
+        self.write(Changes::default(), next, 0).await
+    }
+
+    /// Clears the report for a restart.
+    pub(crate) async fn begin_again(&mut self) -> Result<(), Ended> {
+        self.progress = Progress { confirmed: self.progress.confirmed, ..Progress::default() };
+        self.touch().await?;
+        loop {
+            let (council, id) = (self.council.clone(), self.import.id);
+            let removed = self
+                .services
+                .store
+                .write(async move |tx: &mut Tx| {
+                    import_issues_remove_in_txn(tx, &council, id, REMOVED_AT_ONCE).await
+                })
+                .await?;
+            if removed == 0 {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Stores the final state of the import.
+    pub(crate) async fn close(&self, mut import: Import) -> Result<(), Ended> {
+        let (caller, now) = (self.caller(), self.services.now());
+        import.progress = self.progress.finished(import.status == ImportStatus::Succeeded);
+        import.updated_at = permanence_store::clock::Clock::System.now();
+        import.finished_at = Some(now);
+        let closed = self
+            .services
+            .store
+            .write(async move |tx: &mut Tx| {
+                let Some(import) = import_update_in_txn(tx, &caller.council, import).await? else {
+                    return Ok::<_, ServiceError>(false);
+                };
+                caller.record(tx, now, &import, None)?;
+                Ok(true)
+            })
+            .await?;
+        if closed { Ok(()) } else { Err(Ended::Lost) }
+    }
+}

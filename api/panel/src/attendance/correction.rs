@@ -1,0 +1,112 @@
+//! A corrected attendance list can change whether the panel was quorate for a decision that is already recorded.
+
+use chrono::{DateTime, Utc};
+use permanence_core::contract::Quorum;
+use permanence_core::contract::code::PANEL_CHAIR;
+use permanence_core::{Answer, Code};
+use permanence_service::codes::postpones;
+use permanence_service::{Caller, CouncilContext, ServiceError};
+use permanence_store::{CaseScope, Conn, StoreError, Tx};
+use serde_json::Map;
+
+use super::quorum::{quorum, quorum_of_items};
+use super::record::Attendance;
+use crate::bookings::store::booking_list_of_sitting;
+use crate::decisions::record::{Decision, DecisionFilter, DecisionPage};
+use crate::decisions::store::decision_update_in_txn;
+use crate::decisions::store_list::decision_list;
+use crate::follow_ups::cancellation::cancel_in_txn;
+use crate::follow_ups::record::FollowUpKind;
+use crate::follow_ups::service::{Draft, Origin};
+use crate::follow_ups::store::{follow_up_create_in_txn, follow_up_list_of_decision};
+use crate::sittings::record::Sitting;
+
+/// Code of the action to confirm or withdraw a decision that was made without a quorum.
+const CONFIRM: &str = "confirm_decision";
+
+/// Number of decisions at one sitting that are checked.
+const MAX_DECISIONS: i64 = 1_000;
+
+/// A decision with the corrected answer on its quorum.
+#[derive(Debug, Clone)]
+pub(super) struct Corrected {
+    decision: Decision,
+    answer: Answer,
+    /// Whether the decision required a quorum that the panel did not have.
+    is_void: bool,
+}
+
+/// The decisions at a sitting for which a new attendance list changes the quorum.
+pub(super) async fn corrected(
+    context: &CouncilContext,
+    sitting: &Sitting,
+    attendance: &[Attendance],
+) -> Result<Vec<Corrected>, ServiceError> {
+    let (council, id) = (context.caller.council.clone(), sitting.id);
+    let read = async move |conn: &mut Conn| {
+        let filter = DecisionFilter { sitting_id: Some(id), ..DecisionFilter::default() };
+        let page = DecisionPage { descending: false, after: None, limit: MAX_DECISIONS };
+        let decisions = decision_list(conn, &council, &CaseScope::all(), &filter, page).await?;
+        let bookings = booking_list_of_sitting(conn, &council, id).await?;
+        Ok::<_, StoreError>((decisions, bookings))
+    };
+    let (decisions, bookings) = context.services.store.list(read).await?;
+    if decisions.is_empty() {
+        return Ok(Vec::new());
+    }
+    let sessions = quorum(context, sitting, attendance, &bookings).await?;
+    let items = quorum_of_items(context, sitting, attendance, &bookings, &sessions).await?;
+    let mut all = Vec::new();
+    for decision in decisions {
+        let item = items.iter().find(|item| Some(item.booking_id) == decision.booking_id);
+        let Some(item) = item else { continue };
+        let now = Quorum::of(&item.answer);
+        if Quorum::of_stored(&decision.quorum) == now {
+            continue;
+        }
+        let policy = context.policy(decision.decided_on)?;
+        let is_void = !now.allows_decisions() && !postpones(policy, &decision.outcome);
+        all.push(Corrected { decision, answer: item.answer.clone(), is_void });
+    }
+    Ok(all)
+}
+
+/// Stores the corrected quorum of a decision. If the panel was not quorate, its chair has to confirm or withdraw the decision.
+pub(super) async fn correct_in_txn(
+    tx: &mut Tx,
+    caller: &Caller,
+    one: Corrected,
+    why: Option<String>,
+    now: DateTime<Utc>,
+) -> Result<(), ServiceError> {
+    let Corrected { mut decision, answer, is_void } = one;
+    decision.quorum = serde_json::to_value(&answer).map_err(StoreError::from)?;
+    decision.updated_at = now;
+    let decision =
+        decision_update_in_txn(tx, &caller.council, decision).await?.ok_or(ServiceError::Stale)?;
+    caller.record(tx, now, &decision, why)?;
+    let known = follow_up_list_of_decision(tx, &caller.council, decision.id).await?;
+    let to_confirm = known.into_iter().filter(|one| one.code == *CONFIRM);
+    cancel_in_txn(tx, caller, to_confirm, "attendance_corrected", now).await?;
+    if !is_void {
+        return Ok(());
+    }
+    let code = |text: &str| Code::new(text).map_err(|_| StoreError::Corrupt("an invalid code"));
+    let draft = Draft {
+        kind: FollowUpKind::Action,
+        code: code(CONFIRM)?,
+        responsible_role: Some(code(PANEL_CHAIR)?),
+        due_on: None,
+        clauses: Quorum::clauses(&answer),
+        details: Map::new(),
+    };
+    let origin = Origin {
+        case_id: Some(decision.case_id),
+        booking_id: decision.booking_id,
+        sitting_id: decision.sitting_id,
+        decision_id: Some(decision.id),
+    };
+    let action = draft.into_follow_up(origin, now);
+    follow_up_create_in_txn(tx, &caller.council, std::slice::from_ref(&action)).await?;
+    caller.record(tx, now, &action, None)
+}

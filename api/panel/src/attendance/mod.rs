@@ -1,0 +1,9 @@
+//! Attendance at sittings, and quorum.
+
+mod correction;
+pub mod quorum;
+pub mod record;
+pub mod routes;
+pub mod scope;
+pub mod service;
+pub mod store;

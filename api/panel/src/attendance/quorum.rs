@@ -1,0 +1,145 @@
+//! The quorum of a sitting, for each session and for each item.
+
+use std::collections::HashMap;
+
+use permanence_core::contract::{Quorum, fact};
+use permanence_core::facts::FactValue;
+use permanence_core::{Answer, Capability, Code};
+use permanence_service::fact_sheet::FactSheet;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::Conn;
+use permanence_store::ids::{AttendanceId, BookingId, PanelMemberId};
+
+use super::record::Attendance;
+use crate::bookings::item::present;
+use crate::bookings::record::Booking;
+use crate::members::store::panel_member_get;
+use crate::people::names::Names;
+use crate::sittings::record::Sitting;
+
+/// The quorum for one item.
+#[derive(Debug, Clone)]
+pub struct ItemQuorum {
+    /// Id of the booking.
+    pub booking_id: BookingId,
+    /// Session that hears it.
+    pub session: Option<Code>,
+    /// The policy's answer.
+    pub answer: Answer,
+    /// Whether the panel is quorate for the session, but not for this item.
+    pub is_lost: bool,
+}
+
+/// Asks the policy about the quorum of each session with bookings, or once if there are none. Does nothing if no
+/// attendance is recorded.
+pub(super) async fn quorum(
+    context: &CouncilContext,
+    sitting: &Sitting,
+    attendance: &[Attendance],
+    bookings: &[Booking],
+) -> Result<Vec<(Option<Code>, Answer)>, ServiceError> {
+    if attendance.is_empty() {
+        return Ok(Vec::new());
+    }
+    let mut sessions: Vec<Option<Code>> = Vec::new();
+    for booking in bookings.iter().filter(|booking| booking.holds_place()) {
+        if !sessions.contains(&booking.session) {
+            sessions.push(booking.session.clone());
+        }
+    }
+    if sessions.is_empty() {
+        sessions.push(None);
+    }
+    let as_of = sitting.held_on.min(context.services.today());
+    let mut answers = Vec::new();
+    for session in sessions {
+        let of_session = |entry: &&Attendance| {
+            !entry.is_absent()
+                && entry.booking_id.is_none_or(|id| {
+                    bookings.iter().any(|booking| booking.id == id && booking.session == session)
+                })
+        };
+        let there: Vec<&Attendance> = attendance.iter().filter(of_session).collect();
+        let facts = quorum_facts(sitting, session.as_ref(), &there);
+        answers.push((session, context.ask(Capability::Quorum, as_of, facts.into_facts()).await?));
+    }
+    Ok(answers)
+}
+
+/// Asks the policy about the quorum for each item. Where the same people hear it as the rest of its session, the answer is that
+/// for the session.
+pub(super) async fn quorum_of_items(
+    context: &CouncilContext,
+    sitting: &Sitting,
+    attendance: &[Attendance],
+    bookings: &[Booking],
+    sessions: &[(Option<Code>, Answer)],
+) -> Result<Vec<ItemQuorum>, ServiceError> {
+    let as_of = sitting.held_on.min(context.services.today());
+    let mut items = Vec::new();
+    for booking in bookings.iter().filter(|booking| booking.holds_place()) {
+        let whole = sessions.iter().find(|(session, _)| *session == booking.session);
+        let Some((session, whole)) = whole else { continue };
+        let there: Vec<&Attendance> =
+            attendance.iter().filter(|entry| entry.is_for(booking.id)).collect();
+        let answer = if there.len() == attendance.len() {
+            whole.clone()
+        } else {
+            let mut facts = quorum_facts(sitting, session.as_ref(), &there);
+            facts.code(fact::REQUEST_TYPE, Some(&booking.request_type));
+            context.ask(Capability::Quorum, as_of, facts.into_facts()).await?
+        };
+        items.push(ItemQuorum {
+            booking_id: booking.id,
+            session: session.clone(),
+            is_lost: Quorum::of(whole).allows_decisions()
+                && !Quorum::of(&answer).allows_decisions(),
+            answer,
+        });
+    }
+    Ok(items)
+}
+
+/// The names of the people who attend: from the panel's members, or from the council's people.
+pub(crate) async fn names(
+    context: &CouncilContext,
+    attendance: &[Attendance],
+) -> Result<HashMap<AttendanceId, String>, ServiceError> {
+    let references = attendance.iter().filter_map(|entry| entry.person().map(str::to_owned));
+    let people = Names::load(context, [], [], references).await?;
+    let council = context.caller.council.clone();
+    let members: Vec<(AttendanceId, PanelMemberId)> =
+        attendance.iter().filter_map(|entry| Some((entry.id, entry.member_id()?))).collect();
+    let work = async move |conn: &mut Conn| {
+        let mut names = HashMap::new();
+        for (entry, member) in members {
+            if let Some(member) = panel_member_get(conn, &council, member).await? {
+                names.insert(entry, member.name);
+            }
+        }
+        Ok::<_, ServiceError>(names)
+    };
+    let mut names = context.services.store.list(work).await?;
+    for entry in attendance {
+        let name = entry.person().and_then(|person| people.by_reference(person));
+        if let Some(name) = name {
+            names.entry(entry.id).or_insert_with(|| name.to_owned());
+        }
+    }
+    Ok(names)
+}
+
+/// The facts for a policy question about the quorum.
+#[must_use]
+pub fn quorum_facts(sitting: &Sitting, session: Option<&Code>, there: &[&Attendance]) -> FactSheet {
+    let present = FactValue::List(there.iter().map(|entry| present(entry)).collect());
+    let mut sheet = FactSheet::default();
+    sheet
+        .code(fact::PANEL, Some(&sitting.panel))
+        .day(fact::PANEL_DATE, Some(sitting.held_on))
+        .code(fact::SESSION, session)
+        .code(fact::CHAIR, sitting.chaired_by(session).as_ref())
+        .set(fact::PRESENT, Some(present.clone()))
+        .set(fact::ATTENDED, Some(present));
+    sheet
+}

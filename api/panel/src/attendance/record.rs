@@ -1,0 +1,10 @@
+//! The attendance record of one person at a sitting.
+
+use permanence_core::panel;
+pub use permanence_core::panel::{Apology, Capacity};
+use permanence_service::records::RecordIds;
+
+pub use permanence_service::records::Attendance;
+
+/// An interest that a person declared in an item.
+pub type Interest = panel::Interest<RecordIds>;

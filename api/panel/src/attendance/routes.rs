@@ -1,0 +1,284 @@
+//! Attendance at sittings. Permission: `panel.manage`.
+
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, scope};
+use permanence_http::outcome::admits;
+use permanence_http::values::{code, optional_code};
+use permanence_http::{About, IfMatch, Json, Path, Reply, Routes, Tagged};
+use uuid::Uuid;
+
+use super::record::Capacity;
+use super::service::{AttendanceList, Present};
+use super::{record as stored, service};
+use crate::sittings::routes::SittingPath;
+use crate::sittings::views::SittingDetail;
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(record_attendance);
+}
+
+/// Attendance at a sitting: the complete list, which replaces the previous one.
+#[dto(both)]
+pub struct AttendanceRecord {
+    /// Everyone who attends.
+    #[rule(items(0, 500), nested)]
+    pub present: Vec<PresentInput>,
+    /// Role that chairs the sitting.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "head_of_service")]
+    pub chair: Option<String>,
+    /// Roles that chair single sessions, where they differ from the chair of the sitting.
+    #[serde(default)]
+    #[rule(items(0, 50), nested)]
+    pub session_chairs: Vec<SessionChair>,
+    /// People who sent their apologies.
+    #[serde(default)]
+    #[rule(items(0, 100), nested)]
+    #[schema(example = json!([]))]
+    pub apologies: Vec<ApologyRecord>,
+    /// Reason for a correction, recorded in the history.
+    #[rule(len(1, 2000))]
+    #[schema(example = json!(null))]
+    pub reason: Option<String>,
+}
+
+/// The apologies of a person who does not attend.
+#[dto(both)]
+pub struct ApologyRecord {
+    /// Role of the person, a code of the list `roles`.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "iro_manager")]
+    pub role: String,
+    /// The council's id for the person.
+    #[rule(len(1, 200))]
+    #[schema(example = "p-311")]
+    pub person_ref: Option<String>,
+    /// Reason.
+    #[rule(len(1, 2000))]
+    #[schema(example = "On leave.")]
+    pub reason: Option<String>,
+}
+
+/// An interest that a person declares in a booking.
+#[dto(both)]
+pub struct InterestRecord {
+    /// Id of the booking.
+    pub booking_id: Uuid,
+    /// The interest, in words.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Knows the carers.")]
+    pub interest: String,
+    /// Whether the person stands down for this booking. They then do not count for its quorum.
+    pub stands_down: bool,
+}
+
+/// A person at a sitting.
+#[dto(both)]
+pub struct PresentInput {
+    /// Role of the person, a code of the list `roles`.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "iro_manager")]
+    pub role: String,
+    /// Capacity in which the person attends.
+    pub capacity: Capacity,
+    /// How the person takes part, a code of the list `attendance_modes`.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "remote")]
+    pub mode: Option<String>,
+    /// The council's id for the person.
+    #[rule(len(1, 200))]
+    #[schema(example = "p-311")]
+    pub person_ref: Option<String>,
+    /// Id of the panel member, as returned by `listMembers`.
+    #[schema(example = json!(null))]
+    pub member_id: Option<Uuid>,
+    /// Role that the person substitutes for.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "connected_persons_team_manager")]
+    pub substitute_for: Option<String>,
+    /// Grade of the substitute, if the council's policy uses grades.
+    #[rule(len(1, 80))]
+    #[schema(example = "14")]
+    pub grade: Option<String>,
+    /// Grade of the member who is substituted, if the council's policy uses grades.
+    #[rule(len(1, 80))]
+    #[schema(example = "14")]
+    pub member_grade: Option<String>,
+    /// Id of the only booking that the person attends for. Default: all bookings.
+    pub booking_id: Option<Uuid>,
+    /// Interests that the person declares.
+    #[serde(default)]
+    #[rule(items(0, 100), nested)]
+    #[schema(example = json!([]))]
+    pub interests: Vec<InterestRecord>,
+}
+
+/// Chair of a session.
+#[dto(both)]
+pub struct SessionChair {
+    /// Session.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "staying_put")]
+    pub session: String,
+    /// Role that chairs the session.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "head_of_service")]
+    pub chair: String,
+}
+
+/// The recorded attendance of one person.
+#[dto]
+pub struct AttendanceView {
+    /// Id of the attendance record.
+    pub id: Uuid,
+    /// Role of the person.
+    #[rule(len(1, 80))]
+    #[schema(example = "iro_manager")]
+    pub role: String,
+    /// Capacity in which the person attends.
+    pub capacity: Capacity,
+    /// How the person takes part.
+    #[rule(len(1, 80))]
+    #[schema(example = "remote")]
+    pub mode: Option<String>,
+    /// The council's id for the person.
+    #[rule(len(1, 200))]
+    #[schema(example = "p-311")]
+    pub person_ref: Option<String>,
+    /// Id of the panel member.
+    pub member_id: Option<Uuid>,
+    /// Role that the person substitutes for.
+    #[rule(len(1, 80))]
+    #[schema(example = "connected_persons_team_manager")]
+    pub substitute_for: Option<String>,
+    /// Grade of the substitute.
+    #[rule(len(1, 80))]
+    #[schema(example = "14")]
+    pub grade: Option<String>,
+    /// Grade of the member who is substituted.
+    #[rule(len(1, 80))]
+    #[schema(example = "14")]
+    pub member_grade: Option<String>,
+    /// Id of the only booking that the person attends for; null for all.
+    pub booking_id: Option<Uuid>,
+    /// Name of the person, if the council has a record of them.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub name: Option<String>,
+    /// Interests that the person declared.
+    #[rule(items(0, 100))]
+    #[schema(example = json!([]))]
+    pub interests: Vec<InterestRecord>,
+    /// True if the person was taken off the list by someone who could not see this interest. The entry only keeps the interest.
+    pub absent: Option<bool>,
+}
+
+impl AttendanceView {
+    pub(crate) fn new(entry: &stored::Attendance, name: Option<&String>) -> Self {
+        Self {
+            id: entry.id.into(),
+            role: entry.role.to_string(),
+            capacity: entry.capacity,
+            mode: entry.mode.as_ref().map(ToString::to_string),
+            person_ref: entry.person().map(str::to_owned),
+            absent: entry.is_absent().then_some(true),
+            member_id: entry.member_id().map(Uuid::from),
+            substitute_for: entry.substitute_for.as_ref().map(ToString::to_string),
+            grade: text(entry, "grade"),
+            member_grade: text(entry, "memberGrade"),
+            booking_id: entry.booking_id.map(Uuid::from),
+            name: name.cloned(),
+            interests: entry.interests().into_iter().map(InterestRecord::from).collect(),
+        }
+    }
+}
+
+impl From<stored::Interest> for InterestRecord {
+    fn from(one: stored::Interest) -> Self {
+        Self {
+            booking_id: one.booking_id.into(),
+            interest: one.interest,
+            stands_down: one.stands_down,
+        }
+    }
+}
+
+impl From<stored::Apology> for ApologyRecord {
+    fn from(one: stored::Apology) -> Self {
+        Self { role: one.role.to_string(), person_ref: one.person_ref, reason: one.reason }
+    }
+}
+
+fn text(entry: &stored::Attendance, name: &str) -> Option<String> {
+    let value = entry.details.get(name)?;
+    value.as_str().map(str::to_owned)
+}
+
+impl From<InterestRecord> for stored::Interest {
+    fn from(one: InterestRecord) -> Self {
+        Self {
+            booking_id: one.booking_id.into(),
+            interest: one.interest,
+            stands_down: one.stands_down,
+        }
+    }
+}
+
+impl AttendanceRecord {
+    pub(crate) fn read(self) -> Reply<AttendanceList> {
+        let present = self.present.into_iter().enumerate().map(|(index, one)| {
+            let at = |name: &str| format!("/present/{index}/{name}");
+            Ok(Present {
+                role: code(&at("role"), &one.role)?,
+                capacity: one.capacity,
+                mode: optional_code(&at("mode"), one.mode.as_ref())?,
+                person_ref: one.person_ref,
+                member_id: one.member_id.map(Into::into),
+                substitute_for: optional_code(&at("substituteFor"), one.substitute_for.as_ref())?,
+                grade: one.grade,
+                member_grade: one.member_grade,
+                booking_id: one.booking_id.map(Into::into),
+                interests: one.interests.into_iter().map(stored::Interest::from).collect(),
+            })
+        });
+        let apologies = self.apologies.into_iter().enumerate().map(|(index, one)| {
+            Ok(stored::Apology {
+                role: code(&format!("/apologies/{index}/role"), &one.role)?,
+                person_ref: one.person_ref,
+                reason: one.reason,
+            })
+        });
+        let chairs = self.session_chairs.iter().enumerate().map(|(index, one)| {
+            let at = |name: &str| format!("/sessionChairs/{index}/{name}");
+            Ok((code(&at("session"), &one.session)?, code(&at("chair"), &one.chair)?))
+        });
+        Ok(AttendanceList {
+            present: present.collect::<Reply<_>>()?,
+            session_chairs: chairs.collect::<Reply<_>>()?,
+            chair: optional_code("/chair", self.chair.as_ref())?,
+            apologies: apologies.collect::<Reply<_>>()?,
+            reason: self.reason,
+        })
+    }
+}
+
+/// Record attendance
+///
+/// Replaces the complete attendance list of a sitting. Returns whether the panel is quorate, with the reasons. Before
+/// the day of the sitting the list shows who is expected; from that day on, recording it marks the sitting as held.
+///
+/// A correction also changes the `quorum` of decisions that are already recorded. If the panel was not quorate for one of them,
+/// its chair gets the action `confirm_decision`.
+#[op(put "/v1/councils/{council}/sittings/{sittingId}/attendance", tag = "Panel", also(409, 503))]
+async fn record_attendance(
+    who: Authz<scope::PanelManage>,
+    path: Path<SittingPath>,
+    version: IfMatch,
+    body: Json<AttendanceRecord>,
+) -> Reply<About<Tagged<SittingDetail>>> {
+    let list = body.0.read()?;
+    let context = who.context()?;
+    let attended = service::record(&context, path.sitting_id.into(), admits(version), list).await?;
+    Ok(SittingDetail::tagged(&attended))
+}

@@ -1,0 +1,112 @@
+//! The parts of an attendance list that belong to a child: interests, and people who attend for one item.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use permanence_cases::store::case_get;
+use permanence_http::openapi::set;
+use permanence_service::Caller;
+use permanence_store::ids::{AttendanceId, BookingId, CaseId};
+use permanence_store::{Conn, StoreError};
+use serde_json::json;
+
+use super::record::{Attendance, Capacity, Interest};
+use crate::bookings::record::Booking;
+use crate::bookings::store::booking_get;
+
+/// The bookings that a caller may see, with their cases.
+#[derive(Debug, Clone, Default)]
+pub struct Visible(BTreeMap<BookingId, CaseId>);
+
+impl Visible {
+    /// Those of a sitting, and those that its list still names after they have moved.
+    pub(crate) async fn of(
+        conn: &mut Conn,
+        caller: &Caller,
+        bookings: &[Booking],
+        attendance: &[Attendance],
+    ) -> Result<Self, StoreError> {
+        let mut all: BTreeMap<BookingId, CaseId> =
+            bookings.iter().map(|booking| (booking.id, booking.case_id)).collect();
+        let named = attendance.iter().flat_map(Attendance::bookings);
+        let moved: BTreeSet<BookingId> = named.filter(|id| !all.contains_key(id)).collect();
+        for id in moved {
+            let found = booking_get(conn, &caller.council, id).await?;
+            all.extend(found.map(|booking| (id, booking.case_id)));
+        }
+        let mut visible = BTreeMap::new();
+        for (booking, case) in all {
+            if case_get(conn, &caller.council, &caller.scope, case).await?.is_some() {
+                visible.insert(booking, case);
+            }
+        }
+        Ok(Self(visible))
+    }
+
+    /// The case of a booking, if the caller may see it.
+    pub(crate) fn case_of(&self, booking: BookingId) -> Option<CaseId> {
+        self.0.get(&booking).copied()
+    }
+
+    pub(crate) fn has(&self, booking: BookingId) -> bool {
+        self.0.contains_key(&booking)
+    }
+
+    /// Adds to a new list what the caller could not see in the stored one.
+    pub(super) fn keep_hidden(&self, stored: &[Attendance], list: &mut Vec<Attendance>) {
+        let is_hidden =
+            |old: &&Attendance| !old.is_absent() && old.booking_id.is_some_and(|id| !self.has(id));
+        let (hidden, others): (Vec<&Attendance>, Vec<&Attendance>) =
+            stored.iter().partition(is_hidden);
+        let mut kept: Vec<Attendance> = hidden.into_iter().cloned().collect();
+        for (old, place) in others.iter().zip(places(&others, list)) {
+            let mut interests = old.interests();
+            interests.retain(|interest| !self.has(interest.booking_id));
+            match place.and_then(|place| list.get_mut(place)) {
+                Some(new) => new.set_interests(&[new.interests(), interests].concat()),
+                None => kept.extend(interests.into_iter().map(|interest| absent(old, interest))),
+            }
+        }
+        list.extend(kept.into_iter().map(|old| Attendance { id: AttendanceId::generate(), ..old }));
+    }
+}
+
+/// The place of each stored person in the new list: by member or reference, and without those by role.
+fn places(stored: &[&Attendance], list: &[Attendance]) -> Vec<Option<usize>> {
+    let by_identity = |old: &&Attendance| {
+        let same =
+            list.iter().enumerate().filter(|(_, new)| is_same_person(old, new) == Some(true));
+        let closest =
+            same.min_by_key(|(_, new)| (new.role != old.role, new.booking_id != old.booking_id));
+        closest.map(|(place, _)| place)
+    };
+    let mut places: Vec<Option<usize>> = stored.iter().map(by_identity).collect();
+    let mut taken: BTreeSet<usize> = places.iter().flatten().copied().collect();
+    for (old, place) in stored.iter().zip(&mut places).filter(|(_, place)| place.is_none()) {
+        *place = list.iter().enumerate().position(|(place, new)| {
+            new.role == old.role && is_same_person(old, new).is_none() && !taken.contains(&place)
+        });
+        // An absent person has one entry for each interest.
+        taken.extend(place.filter(|_| !old.is_absent()));
+    }
+    places
+}
+
+/// `None` if the entries have nothing by which to tell.
+fn is_same_person(one: &Attendance, other: &Attendance) -> Option<bool> {
+    let references = one.person().zip(other.person()).map(|(one, other)| one == other);
+    references.or(one.member_id().zip(other.member_id()).map(|(one, other)| one == other))
+}
+
+/// Keeps the interest of someone who was taken off the list. Without `person_ref` the entry gives no access.
+fn absent(old: &Attendance, interest: Interest) -> Attendance {
+    let mut entry = Attendance {
+        booking_id: Some(interest.booking_id),
+        capacity: Capacity::Observer,
+        person_ref: None,
+        substitute_for: None,
+        ..old.clone()
+    };
+    set(&mut entry.details, "absent", json!({ "personRef": old.person() }));
+    entry.set_interests(&[interest]);
+    entry
+}

@@ -1,0 +1,353 @@
+//! Recording the attendance at a sitting, and checking the quorum.
+
+use std::collections::HashMap;
+
+use permanence_core::contract::{Quorum, fact};
+use permanence_core::{Answer, Capability, Code, Facts};
+use permanence_service::ask::refuse_blocked;
+use permanence_service::codes::known_code;
+use permanence_service::{Admits, CouncilContext, Fault, ServiceError, Subject};
+use permanence_store::ids::{AttendanceId, BookingId, PanelMemberId, SittingId};
+use permanence_store::{Conn, Tx};
+use serde_json::{Map, Value, json};
+
+use super::correction::{correct_in_txn, corrected};
+use super::quorum::{ItemQuorum, names, quorum, quorum_facts, quorum_of_items};
+use super::record::{Apology, Attendance, Capacity, Interest};
+use super::scope::Visible;
+use super::store::{attendance_list_of_sitting, attendance_replace_in_txn};
+use crate::bookings::record::{Booking, BookingFilter};
+use crate::bookings::settle::{Work, settle};
+use crate::bookings::store::booking_list_of_sitting;
+use crate::members::store::panel_member_get;
+use crate::sittings::record::{Sitting, SittingStatus};
+use crate::sittings::service::get as sitting;
+use crate::sittings::store::{sitting_lock_in_txn, sitting_update_in_txn};
+
+/// A person at a sitting.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Present {
+    /// Role of the person.
+    pub role: Code,
+    /// Capacity.
+    pub capacity: Capacity,
+    /// How the person takes part.
+    pub mode: Option<Code>,
+    /// The council's id for the person.
+    pub person_ref: Option<String>,
+    /// Id of the panel member.
+    pub member_id: Option<PanelMemberId>,
+    /// Role that the person substitutes for.
+    pub substitute_for: Option<Code>,
+    /// Grade of the substitute.
+    pub grade: Option<String>,
+    /// Grade of the member who is substituted.
+    pub member_grade: Option<String>,
+    /// Id of the only booking that the person attends for; `None` for all.
+    pub booking_id: Option<BookingId>,
+    /// Interests that the person declares.
+    pub interests: Vec<Interest>,
+}
+
+/// The complete attendance list of a sitting.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct AttendanceList {
+    /// Everyone who attends.
+    pub present: Vec<Present>,
+    /// Role that chairs the sitting.
+    pub chair: Option<Code>,
+    /// Roles that chair single sessions, where they differ from the chair of the sitting.
+    pub session_chairs: Vec<(Code, Code)>,
+    /// People who sent their apologies.
+    pub apologies: Vec<Apology>,
+    /// Reason for a correction.
+    pub reason: Option<String>,
+}
+
+/// A sitting with its attendance and the policy's answers on the quorum.
+#[derive(Debug, Clone)]
+pub struct Attended {
+    /// The sitting.
+    pub sitting: Sitting,
+    /// Everyone who attends.
+    pub attendance: Vec<Attendance>,
+    /// The answers on the quorum: one per session with bookings, or a single one if there are no sessions.
+    pub quorum: Vec<(Option<Code>, Answer)>,
+    /// The answer for each item that is heard.
+    pub items: Vec<ItemQuorum>,
+    /// Names of the people who attend.
+    pub names: HashMap<AttendanceId, String>,
+    /// The bookings whose parts the caller may see.
+    pub visible: Visible,
+}
+
+impl Attended {
+    async fn new(
+        context: &CouncilContext,
+        sitting: Sitting,
+        attendance: Vec<Attendance>,
+        bookings: &[Booking],
+    ) -> Result<Self, ServiceError> {
+        let quorum = quorum(context, &sitting, &attendance, bookings).await?;
+        let items = quorum_of_items(context, &sitting, &attendance, bookings, &quorum).await?;
+        let names = names(context, &attendance).await?;
+        let read =
+            async |conn: &mut Conn| Visible::of(conn, &context.caller, bookings, &attendance).await;
+        let visible = context.services.store.read(read).await?;
+        Ok(Self { sitting, attendance, quorum, items, names, visible })
+    }
+}
+
+/// Replaces the attendance list of a sitting. From the day of the sitting on, this marks it as held. Decisions that were already
+/// recorded get the corrected quorum.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the sitting is cancelled or
+/// skipped; [`ServiceError::Invalid`] for an unknown role, member or booking; [`ServiceError::Refused`] if the policy
+/// forbids a substitute.
+pub async fn record(
+    context: &CouncilContext,
+    id: SittingId,
+    admits: Admits,
+    list: AttendanceList,
+) -> Result<Attended, ServiceError> {
+    let before = sitting(context, id).await?;
+    if !admits(before.version) {
+        return Err(ServiceError::Stale);
+    }
+    if matches!(before.status, SittingStatus::Cancelled | SittingStatus::Skipped) {
+        return Err(ServiceError::Conflict("The sitting is cancelled or skipped.".into()));
+    }
+    check(context, &before, &list)?;
+    let (now, today) = (context.services.now(), context.services.today());
+    settle(context, &on_sitting(id), today, Work::Status).await?;
+    let mut attendance: Vec<Attendance> =
+        list.present.iter().map(|one| entry(one, id, now)).collect();
+    let mut after = before.clone();
+    after.details = details(after.details, &list);
+    // Rejects substitutes whom the policy does not allow.
+    let there: Vec<&Attendance> = attendance.iter().collect();
+    let asked = quorum_facts(&after, None, &there).into_facts();
+    let as_of = after.held_on.min(today);
+    let mut answer = context.ask(Capability::Quorum, as_of, asked).await?;
+    let policy = context.policy(as_of)?;
+    answer.findings.retain(|finding| Quorum::forbids_attendance(policy, finding));
+    refuse_blocked([&answer], "/present")?;
+    after.updated_at = now;
+    if after.held_on <= today {
+        after.status = SittingStatus::Held;
+    }
+    // The version of the sitting, which the transaction checks, changes with its list.
+    let complete = async |conn: &mut Conn| {
+        let council = &context.caller.council;
+        let stored = attendance_list_of_sitting(conn, council, id).await?;
+        let mut bookings = booking_list_of_sitting(conn, council, id).await?;
+        let visible = Visible::of(conn, &context.caller, &bookings, &stored).await?;
+        bookings.retain(|booking| visible.has(booking.id));
+        let mut faults = strange_bookings(&attendance, &bookings);
+        faults.extend(members(conn, council, &before, &mut attendance).await?);
+        visible.keep_hidden(&stored, &mut attendance);
+        if faults.is_empty() { Ok(()) } else { Err(ServiceError::Invalid(faults)) }
+    };
+    context.services.store.read(complete).await?;
+    let decisions = corrected(context, &after, &attendance).await?;
+    let (caller, why) = (context.caller.clone(), list.reason);
+    let work = async move |tx: &mut Tx| {
+        sitting_lock_in_txn(tx, &caller.council, id).await?;
+        let bookings = booking_list_of_sitting(tx, &caller.council, id).await?;
+        let changed =
+            sitting_update_in_txn(tx, &caller.council, after).await?.ok_or(ServiceError::Stale)?;
+        attendance_replace_in_txn(tx, &caller.council, id, &attendance).await?;
+        caller.record(tx, now, &changed, why.clone())?;
+        let named: Vec<BookingId> = attendance.iter().flat_map(Attendance::bookings).collect();
+        for booking in bookings.iter().filter(|one| one.holds_place() || named.contains(&one.id)) {
+            let document = of_booking(booking, &attendance);
+            let subject = Subject {
+                kind: "attendance",
+                id: booking.id.untyped(),
+                version: changed.version,
+                case_id: Some(booking.case_id),
+            };
+            caller.record_as(tx, now, subject, &document, why.clone())?;
+        }
+        for decision in decisions {
+            correct_in_txn(tx, &caller, decision, why.clone(), now).await?;
+        }
+        Ok::<_, ServiceError>((changed, attendance, bookings))
+    };
+    let (sitting, attendance, bookings) = context.services.store.write(work).await?;
+    Attended::new(context, sitting, attendance, &bookings).await
+}
+
+/// An error for each booking that a person refers to and that is not on the sitting.
+fn strange_bookings(attendance: &[Attendance], bookings: &[Booking]) -> Vec<Fault> {
+    let mut faults = Vec::new();
+    let mut check = |id: BookingId, pointer: String| {
+        if !bookings.iter().any(|own| own.id == id) {
+            let message = "This booking is not on the sitting.";
+            faults.push(Fault::new(pointer, "not_found", message));
+        }
+    };
+    for (index, entry) in attendance.iter().enumerate() {
+        if let Some(id) = entry.booking_id {
+            check(id, format!("/present/{index}/bookingId"));
+        }
+        for (place, interest) in entry.interests().iter().enumerate() {
+            let pointer = format!("/present/{index}/interests/{place}/bookingId");
+            check(interest.booking_id, pointer);
+        }
+    }
+    faults
+}
+
+/// Fills in the person of each panel member, and returns an error for each member who does not hold that post on the
+/// day of the sitting.
+async fn members(
+    conn: &mut Conn,
+    council: &permanence_core::CouncilCode,
+    sitting: &Sitting,
+    attendance: &mut [Attendance],
+) -> Result<Vec<Fault>, ServiceError> {
+    let mut faults = Vec::new();
+    for (index, entry) in attendance.iter_mut().enumerate() {
+        let Some(id) = entry.member_id() else {
+            continue;
+        };
+        let pointer = format!("/present/{index}/memberId");
+        match panel_member_get(conn, council, id).await? {
+            Some(member) if member.panel == sitting.panel && member.role == entry.role => {
+                let gone = member.to_on.is_some_and(|last| last < sitting.held_on);
+                if gone || member.from_on > sitting.held_on {
+                    let message = "The member's term does not include the day of the sitting.";
+                    faults.push(Fault::new(pointer, "not_in_office", message));
+                }
+                entry.person_ref = entry.person_ref.take().or(member.person_ref);
+            }
+            _ => {
+                let message = "The panel has no member with this id in this role.";
+                faults.push(Fault::new(pointer, "not_found", message));
+            }
+        }
+    }
+    Ok(faults)
+}
+
+fn on_sitting(id: SittingId) -> BookingFilter {
+    BookingFilter { sitting_id: Some(id), ..BookingFilter::default() }
+}
+
+fn check(
+    context: &CouncilContext,
+    sitting: &Sitting,
+    list: &AttendanceList,
+) -> Result<(), ServiceError> {
+    let policy = context.policy(sitting.held_on)?;
+    for (index, one) in list.present.iter().enumerate() {
+        known_code(policy, "roles", &format!("/present/{index}/role"), &one.role)?;
+        if let Some(role) = &one.substitute_for {
+            known_code(policy, "roles", &format!("/present/{index}/substituteFor"), role)?;
+        }
+        for (name, grade) in [("grade", &one.grade), ("memberGrade", &one.member_grade)] {
+            if grade.is_none() {
+                continue;
+            }
+            let entry = json!([{ "role": one.role, (name): grade }]);
+            let asked = Map::from_iter([(fact::PRESENT.to_owned(), entry)]);
+            if Facts::read(&asked, policy.dictionary()).is_err() {
+                return Err(ServiceError::invalid(
+                    format!("/present/{index}/{name}"),
+                    "unknown_fact",
+                    "The council's policy does not use grades.",
+                ));
+            }
+        }
+        if let Some(mode) = &one.mode {
+            known_code(policy, "attendance_modes", &format!("/present/{index}/mode"), mode)?;
+        }
+    }
+    if let Some(chair) = &list.chair {
+        known_code(policy, "roles", "/chair", chair)?;
+    }
+    for (index, apology) in list.apologies.iter().enumerate() {
+        known_code(policy, "roles", &format!("/apologies/{index}/role"), &apology.role)?;
+    }
+    for (index, (session, chair)) in list.session_chairs.iter().enumerate() {
+        known_code(policy, "roles", &format!("/sessionChairs/{index}/chair"), chair)?;
+        if !sitting.sessions.iter().any(|own| own.session == *session) {
+            let pointer = format!("/sessionChairs/{index}/session");
+            return Err(ServiceError::invalid(
+                pointer,
+                "unknown_code",
+                "The sitting has no session with this code.",
+            ));
+        }
+    }
+    Ok(())
+}
+
+fn entry(one: &Present, sitting_id: SittingId, now: chrono::DateTime<chrono::Utc>) -> Attendance {
+    Attendance {
+        id: AttendanceId::generate(),
+        sitting_id,
+        booking_id: one.booking_id,
+        role: one.role.clone(),
+        mode: one.mode.clone(),
+        capacity: one.capacity,
+        person_ref: one.person_ref.clone(),
+        substitute_for: one.substitute_for.clone(),
+        details: json!({
+            "grade": one.grade,
+            "memberGrade": one.member_grade,
+            "memberId": one.member_id,
+            "interests": one.interests,
+        }),
+        version: 1,
+        created_at: now,
+        updated_at: now,
+    }
+}
+
+fn details(before: Value, list: &AttendanceList) -> Value {
+    let mut members = match before {
+        Value::Object(members) => members,
+        _ => Map::new(),
+    };
+    let chairs: Map<String, Value> = list
+        .session_chairs
+        .iter()
+        .map(|(session, chair)| (session.to_string(), chair.to_string().into()))
+        .collect();
+    members.insert("chair".into(), json!(list.chair));
+    members.insert("chairs".into(), Value::Object(chairs));
+    members.insert("apologies".into(), json!(list.apologies));
+    Value::Object(members)
+}
+
+/// Returns a sitting with its attendance.
+///
+/// # Errors
+/// [`ServiceError::NotFound`], or any error of the policy.
+pub async fn of_sitting(context: &CouncilContext, id: SittingId) -> Result<Attended, ServiceError> {
+    let sitting = sitting(context, id).await?;
+    settle(context, &on_sitting(id), context.services.today(), Work::Status).await?;
+    let council = &context.caller.council;
+    let (attendance, bookings) = context
+        .services
+        .store
+        .read(async |conn: &mut Conn| {
+            let attendance = attendance_list_of_sitting(conn, council, id).await?;
+            let bookings = booking_list_of_sitting(conn, council, id).await?;
+            Ok::<_, ServiceError>((attendance, bookings))
+        })
+        .await?;
+    Attended::new(context, sitting, attendance, &bookings).await
+}
+
+/// The attendance for a booking, as a part of the history of its case.
+fn of_booking(booking: &Booking, attendance: &[Attendance]) -> Value {
+    let own = attendance.iter().filter_map(|entry| entry.limited_to(|id| id == booking.id));
+    let (there, away): (Vec<Attendance>, Vec<Attendance>) =
+        own.partition(|entry| entry.is_for(booking.id));
+    let away = Some(away).filter(|away| !away.is_empty());
+    json!({ "sittingId": booking.sitting_id, "bookingId": booking.id, "attendance": there, "away": away })
+}

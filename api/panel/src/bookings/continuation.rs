@@ -1,0 +1,104 @@
+//! Booking a case again after the panel has postponed it. The new booking takes over the papers and the legal advice of the
+//! earlier one, and refers to it.
+
+use chrono::{DateTime, Utc};
+use permanence_service::codes::postpones;
+use permanence_service::external::record::set_refs;
+use permanence_service::{Caller, CouncilContext, ServiceError};
+use permanence_store::Tx;
+use permanence_store::ids::{BookingId, LegalAdviceId, PaperworkId};
+use serde_json::{Value, json};
+
+use super::item::Item;
+use super::record::{Booking, BookingStatus};
+use super::service::load_as_stored;
+use crate::legal_advice::record::LegalAdvice;
+use crate::legal_advice::store::legal_advice_create_in_txn;
+use crate::papers::record::Paper;
+use crate::papers::store::paper_create_in_txn;
+
+/// What a booking takes over from an earlier one.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Carried {
+    pub(crate) papers: Vec<Paper>,
+    pub(crate) advice: Vec<LegalAdvice>,
+}
+
+/// Returns copies of the papers and the legal advice of an earlier booking.
+///
+/// # Errors
+/// [`ServiceError::Invalid`] if the earlier booking does not exist or is about something else; [`ServiceError::ConflictAt`]
+/// if its decision did not postpone it.
+pub(super) async fn carried_over(
+    context: &CouncilContext,
+    earlier: BookingId,
+    booking: &Booking,
+) -> Result<Carried, ServiceError> {
+    let pointer = "/continuesId";
+    let wrong = |message: &str| ServiceError::invalid(pointer, "not_found", message);
+    let item = load_as_stored(context, earlier).await.map_err(|error| match error {
+        ServiceError::NotFound => wrong("The booking does not exist or is outside your scope."),
+        other => other,
+    })?;
+    let before = &item.booking;
+    if (before.case_id, &before.request_type) != (booking.case_id, &booking.request_type) {
+        return Err(wrong("The booking must have the same case and type of request."));
+    }
+    let policy = context.policy(item.sitting.held_on)?;
+    let outcome = before.status_reason.clone().map(permanence_core::Code::new);
+    let was_postponed = before.status == BookingStatus::Decided
+        && matches!(outcome, Some(Ok(outcome)) if postpones(policy, &outcome));
+    if !was_postponed {
+        let message =
+            "The panel has not postponed this booking. Use moveBooking for one without a decision.";
+        return Err(ServiceError::conflict_at(pointer, "not_postponed", message));
+    }
+    let again = |paper: Paper| {
+        let mut details = paper.details;
+        // An id belongs to one paper, and the earlier one keeps it.
+        set_refs(&mut details, Vec::new());
+        if let Value::Object(details) = &mut details {
+            details.insert("carriedFrom".into(), json!(paper.id));
+        }
+        Paper {
+            id: PaperworkId::generate(),
+            booking_id: booking.id,
+            details,
+            version: 1,
+            created_at: booking.created_at,
+            updated_at: booking.created_at,
+            ..paper
+        }
+    };
+    let advised = |advice: LegalAdvice| LegalAdvice {
+        id: LegalAdviceId::generate(),
+        booking_id: Some(booking.id),
+        version: 1,
+        created_at: booking.created_at,
+        updated_at: booking.created_at,
+        ..advice
+    };
+    Ok(Carried {
+        papers: item.papers.into_iter().map(again).collect(),
+        advice: item.advice.into_iter().map(advised).collect(),
+    })
+}
+
+/// Stores what a new booking takes over.
+pub(super) async fn carry_over_in_txn(
+    tx: &mut Tx,
+    caller: &Caller,
+    item: &Item,
+    now: DateTime<Utc>,
+) -> Result<(), ServiceError> {
+    for paper in &item.papers {
+        paper_create_in_txn(tx, &caller.council, paper).await?;
+        caller.record(tx, now, paper, None)?;
+    }
+    for advice in &item.advice {
+        legal_advice_create_in_txn(tx, &caller.council, advice).await?;
+        // The readers of the audit log may not have access to privileged text.
+        caller.record(tx, now, &LegalAdvice { advice: None, ..advice.clone() }, None)?;
+    }
+    Ok(())
+}

@@ -1,0 +1,139 @@
+//! The work that a council's policy makes due for an item: notices, and its removal from the list of its sitting.
+//!
+//! A request does the due work of the items that it is about before anything else, and `permanence jobs run` does that of
+//! all items. So no answer depends on when the job ran.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_core::life_cycle::BookingMove;
+use permanence_core::panel::places::overlaps;
+use permanence_core::panel::{Assessment, Due};
+use permanence_service::{Caller, CouncilContext, ServiceError};
+use permanence_store::Tx;
+
+use super::item::Item;
+use super::judgement::Judgement;
+use super::record::{Booking, BookingStatus};
+use super::store::{booking_list_of_sitting, booking_update_in_txn};
+use crate::follow_ups::cancellation::cancel_in_txn;
+use crate::follow_ups::record::{FollowUp, FollowUpKind};
+use crate::follow_ups::service::{Draft, Origin};
+use crate::follow_ups::store::{follow_up_create_in_txn, follow_up_list_of_booking};
+use crate::follow_ups::upgraded::is_upgraded;
+use crate::sittings::waiting::fill_places_in_txn;
+
+/// The reason for the status of an item that was removed from the list.
+const PAPERS_MISSING: &str = "papers_missing";
+
+/// What is due for an item on the date of an assessment by [`assess`].
+pub(crate) fn due(item: &Item, judgement: &Judgement) -> Due {
+    let said = Assessment {
+        as_of: judgement.as_of,
+        held_on: item.sitting.held_on,
+        papers_due_on: judgement.papers_due_on,
+        missing_papers: judgement.missing_papers.as_deref(),
+        notices: &judgement.notices,
+    };
+    let mut due = Due::of(&item.booking, &item.notices, said);
+    // An earlier version has dealt with the notices of this sitting, and it is too late for others.
+    if said.held_on < said.as_of && item.notices.iter().any(is_upgraded) {
+        due.notices.clear();
+    }
+    due
+}
+
+/// Assesses an item, and returns what is due for it on that day.
+///
+/// An item that was removed from the list is assessed as if it was still on it: papers that were received in time may
+/// have been recorded later.
+pub(crate) async fn assess(
+    context: &CouncilContext,
+    item: &Item,
+    as_of: NaiveDate,
+) -> Result<(Judgement, Due), ServiceError> {
+    let judgement = if item.booking.status == BookingStatus::RemovedFromList {
+        let mut listed = item.clone();
+        listed.booking.status = BookingStatus::Listed;
+        listed.judge(context, as_of).await?
+    } else {
+        item.judge(context, as_of).await?
+    };
+    let due = due(item, &judgement);
+    Ok((judgement, due))
+}
+
+/// Does the due work of an item that a request creates or changes, and updates the item.
+///
+/// The caller holds the lock of the sitting, and has read the booking in the same transaction.
+pub(crate) async fn complete_in_txn(
+    tx: &mut Tx,
+    caller: &Caller,
+    item: &mut Item,
+    due: Due,
+    now: DateTime<Utc>,
+) -> Result<(), ServiceError> {
+    if due.is_empty() {
+        return Ok(());
+    }
+    let (booking, _) = carry_out_in_txn(tx, caller, item.booking.clone(), due, now).await?;
+    let mut notices = follow_up_list_of_booking(tx, &caller.council, booking.id).await?;
+    notices.retain(|one| one.kind == FollowUpKind::Notice);
+    (item.booking, item.notices) = (booking, notices);
+    Ok(())
+}
+
+/// Does the due work of an item. Returns the booking and the new notices.
+///
+/// The caller holds the lock of the sitting, and has read the booking in the same transaction.
+pub(crate) async fn carry_out_in_txn(
+    tx: &mut Tx,
+    caller: &Caller,
+    mut booking: Booking,
+    due: Due,
+    now: DateTime<Utc>,
+) -> Result<(Booking, Vec<FollowUp>), ServiceError> {
+    let request_id = caller.request_id.clone();
+    let caller = &Caller { request_id, ..Caller::of_jobs(&caller.council) };
+    let origin = Origin::from(&booking);
+    // Another request may have done the same in the meantime.
+    let known = follow_up_list_of_booking(tx, &caller.council, booking.id).await?;
+    let drafts = due.notices.into_iter().chain(due.removal);
+    let drafts = drafts.filter(|notice| notice.is_new(&known, &booking)).map(Draft::from);
+    let new: Vec<FollowUp> = drafts.map(|draft| draft.into_follow_up(origin, now)).collect();
+    follow_up_create_in_txn(tx, &caller.council, &new).await?;
+    for notice in &new {
+        caller.record(tx, now, notice, None)?;
+    }
+    let Some((wanted, status)) = due.list.and_then(|it| Some((it, booking.status.after(it)?)))
+    else {
+        return Ok((booking, new));
+    };
+    if wanted == BookingMove::Restore {
+        let outdated = known.into_iter().filter(FollowUp::is_about_removal);
+        cancel_in_txn(tx, caller, outdated, "papers_in_time", now).await?;
+        free_slot_in_txn(tx, caller, &mut booking).await?;
+    }
+    booking.status = status;
+    booking.status_reason = (wanted == BookingMove::Remove).then(|| PAPERS_MISSING.to_owned());
+    booking.updated_at = now;
+    let booking =
+        booking_update_in_txn(tx, &caller.council, booking).await?.ok_or(ServiceError::Stale)?;
+    caller.record(tx, now, &booking, None)?;
+    if wanted == BookingMove::Remove {
+        fill_places_in_txn(tx, caller, booking.sitting_id, now).await?;
+    }
+    Ok((booking, new))
+}
+
+/// Clears the slot of an item that returns to the list if another item has got it in the meantime.
+async fn free_slot_in_txn(
+    tx: &mut Tx,
+    caller: &Caller,
+    booking: &mut Booking,
+) -> Result<(), ServiceError> {
+    let others = booking_list_of_sitting(tx, &caller.council, booking.sitting_id).await?;
+    if others.iter().any(|other| overlaps(booking, other)) {
+        booking.slot_starts_at = None;
+        booking.slot_ends_at = None;
+    }
+    Ok(())
+}

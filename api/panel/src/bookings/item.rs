@@ -1,0 +1,239 @@
+//! An agenda item: a booking with all records that policy questions about it need.
+
+use chrono::NaiveDate;
+use permanence_cases::child::{Child, child_load};
+use permanence_core::contract::{code, fact};
+use permanence_core::facts::FactValue;
+use permanence_core::rulebook::Policy;
+use permanence_core::{Code, CouncilCode};
+use permanence_service::ServiceError;
+use permanence_service::fact_sheet::{FactSheet, code_list, local, record};
+use permanence_store::ids::{BookingId, DecisionId, SittingId};
+use permanence_store::{CaseScope, Conn, StoreError};
+use serde_json::{Value, json};
+
+use super::lists::decisions_of;
+use super::record::{Booking, BookingStatus};
+use super::store::{booking_get, booking_list_of_sitting};
+use crate::attendance::record::Attendance;
+use crate::attendance::store::attendance_list_of_sitting;
+use crate::follow_ups::record::{FollowUp, FollowUpKind};
+use crate::follow_ups::store::follow_up_list_of_booking;
+use crate::legal_advice::record::LegalAdvice;
+use crate::legal_advice::store::legal_advice_list_of_booking;
+use crate::papers::record::Paper;
+use crate::papers::store::paper_list_of_booking;
+use crate::sittings::record::{Sitting, SittingSession, SittingStatus};
+use crate::sittings::store::sitting_get;
+
+/// A booking with its related records.
+#[derive(Debug, Clone)]
+pub struct Item {
+    /// The booking.
+    pub booking: Booking,
+    /// Id of the decision, if there is one.
+    pub decision_id: Option<DecisionId>,
+    /// The sitting on which the case is booked.
+    pub sitting: Sitting,
+    /// The child.
+    pub child: Child,
+    /// Papers received.
+    pub papers: Vec<Paper>,
+    /// Legal advice.
+    pub advice: Vec<LegalAdvice>,
+    /// Attendance at the sitting.
+    pub attendance: Vec<Attendance>,
+    /// The other bookings of the sitting.
+    pub others: Vec<Booking>,
+    /// Notices sent about the booking.
+    pub notices: Vec<FollowUp>,
+}
+
+/// Loads an item if its case is within the scope.
+pub async fn item_load(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+    id: BookingId,
+) -> Result<Option<Item>, StoreError> {
+    let Some(mut booking) = booking_get(conn, council, id).await? else {
+        return Ok(None);
+    };
+    follow_target(conn, council, &mut booking).await?;
+    let Some(mut child) = child_load(conn, council, scope, booking.case_id).await? else {
+        return Ok(None);
+    };
+    // What the panel did with the item itself is a question to the policy, not a fact that it starts from.
+    child.stated.retain(|record| !record.is_of(id));
+    let decision_id = decisions_of(conn, council, [&booking]).await?.remove(&id);
+    let sitting = sitting_get(conn, council, booking.sitting_id)
+        .await?
+        .ok_or(StoreError::Corrupt("a booking without its sitting"))?;
+    let papers = paper_list_of_booking(conn, council, id).await?;
+    let advice = legal_advice_list_of_booking(conn, council, id).await?;
+    let attendance = attendance_list_of_sitting(conn, council, sitting.id).await?;
+    let mut others = booking_list_of_sitting(conn, council, sitting.id).await?;
+    others.retain(|other| other.id != id);
+    let mut notices = follow_up_list_of_booking(conn, council, id).await?;
+    notices.retain(|follow_up| follow_up.kind == FollowUpKind::Notice);
+    Ok(Some(Item {
+        booking,
+        decision_id,
+        sitting,
+        child,
+        papers,
+        advice,
+        attendance,
+        others,
+        notices,
+    }))
+}
+
+/// The sitting to which a deferred booking should move can itself be moved or cancelled.
+async fn follow_target(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    booking: &mut Booking,
+) -> Result<(), StoreError> {
+    let Some(target) = booking.details.get_mut("target") else { return Ok(()) };
+    let id = target.get("sittingId").cloned().map(serde_json::from_value::<SittingId>);
+    let Some(Ok(id)) = id else { return Ok(()) };
+    let sitting = sitting_get(conn, council, id).await?;
+    *target = match sitting.filter(|sitting| sitting.status != SittingStatus::Cancelled) {
+        Some(sitting) => json!({ "on": sitting.held_on, "sittingId": id }),
+        None => Value::Null,
+    };
+    Ok(())
+}
+
+impl Item {
+    /// The session that hears the item.
+    #[must_use]
+    pub fn session(&self) -> Option<&SittingSession> {
+        let code = self.booking.session.as_ref()?;
+        self.sitting.sessions.iter().find(|session| session.session == *code)
+    }
+
+    /// The role that is to chair the item.
+    #[must_use]
+    pub fn chair_role(&self) -> Option<&Code> {
+        self.session()
+            .and_then(|session| session.chair_role.as_ref())
+            .or(self.sitting.chair_role.as_ref())
+    }
+
+    /// The role that chaired the item, from the attendance record.
+    #[must_use]
+    pub fn chaired_by(&self) -> Option<Code> {
+        self.sitting.chaired_by(self.booking.session.as_ref())
+    }
+
+    /// The people who attended for the item.
+    pub fn attended(&self) -> impl Iterator<Item = &Attendance> {
+        self.attendance.iter().filter(|entry| entry.is_for(self.booking.id))
+    }
+
+    /// Returns the facts about the item as of a day.
+    ///
+    /// # Errors
+    /// Any error of [`Child::facts`].
+    pub fn facts(&self, policy: &Policy, as_of: NaiveDate) -> Result<FactSheet, ServiceError> {
+        let (booking, sitting) = (&self.booking, &self.sitting);
+        let mut sheet = FactSheet::from(self.child.facts(policy.dictionary(), as_of)?);
+        sheet.read(&booking.facts, policy.dictionary());
+        let status = match booking.status {
+            BookingStatus::RemovedFromList => code::REMOVED_FROM_LIST,
+            _ => code::LISTED,
+        };
+        sheet
+            .code(fact::REQUEST_TYPE, Some(&booking.request_type))
+            .code(fact::SESSION, booking.session.as_ref())
+            .code(fact::PANEL, Some(&sitting.panel))
+            .day(fact::PANEL_DATE, Some(sitting.held_on))
+            .time(fact::STARTS_AT, booking.slot_starts_at.or(sitting.starts_at))
+            .time(fact::SLOT_STARTS_AT, booking.slot_starts_at)
+            .time(fact::SLOT_ENDS_AT, booking.slot_ends_at)
+            .day(fact::BOOKED_ON, Some(booking.booked_on))
+            .code(fact::REQUESTED_BY, Code::new(booking.booked_by.clone()).ok().as_ref())
+            .code(fact::ITEM_STATUS, Code::new(status).ok().as_ref())
+            .answer(fact::MAINTAINED_BY_CHAIR, Some(booking.maintained_by_chair))
+            .set(fact::DOCUMENTS, Some(FactValue::List(self.papers.iter().map(document).collect())))
+            .set(fact::TAKEN_SLOTS, Some(FactValue::List(self.taken_slots().collect())));
+        let contents: Vec<Code> =
+            self.papers.iter().flat_map(|paper| paper.contents.clone()).collect();
+        if !contents.is_empty() {
+            sheet.set(fact::CONTENTS, Some(code_list(&contents)));
+        }
+        if !self.attendance.is_empty() {
+            let present = FactValue::List(self.attended().map(present).collect());
+            sheet.set(fact::PRESENT, Some(present.clone())).set(fact::ATTENDED, Some(present));
+            sheet.code(fact::CHAIR, self.chaired_by().as_ref());
+        }
+        if let Some(advice) = self.advice.last() {
+            let how = &advice.details;
+            sheet
+                .code(fact::LEGAL_ADVICE, how.kind.as_ref())
+                .code(fact::GIVEN_BY, Some(&advice.given_by))
+                .day(fact::GIVEN_ON, Some(advice.given_on))
+                .text(fact::EXCEPTIONAL_REASON, how.exceptional_reason.as_deref())
+                .day(fact::LEGAL_ADVICE_CONFIRMED_ON, how.confirmed_on);
+        }
+        Ok(sheet)
+    }
+
+    fn taken_slots(&self) -> impl Iterator<Item = FactValue> {
+        self.others
+            .iter()
+            .filter(|other| {
+                other.status == BookingStatus::Listed
+                    && other.session == self.booking.session
+                    && !other.is_heard_with(&self.booking)
+            })
+            .chain(std::iter::once(&self.booking))
+            .filter_map(|booking| {
+                let start = booking.slot_starts_at?;
+                Some(record([
+                    (fact::STARTS_AT, Some(FactValue::Time(start))),
+                    (fact::ENDS_AT, booking.slot_ends_at.map(FactValue::Time)),
+                ]))
+            })
+    }
+}
+
+/// The role that chaired a sitting, or one of its sessions.
+#[must_use]
+pub fn chaired_by(sitting: &Sitting, session: Option<&Code>) -> Option<Code> {
+    sitting.chaired_by(session)
+}
+
+fn document(paper: &Paper) -> FactValue {
+    let at = local(paper.received_at);
+    record([
+        (fact::DOCUMENT, Some(FactValue::Code(paper.document.clone()))),
+        (fact::RECEIVED_ON, at.as_date().map(FactValue::Date)),
+        (fact::RECEIVED_AT, Some(at)),
+        (fact::APPROVED_BY, Some(code_list(&paper.approvals))),
+        (fact::CONTENTS, Some(code_list(&paper.contents))),
+    ])
+}
+
+/// The attendance record of a person as a fact.
+#[must_use]
+pub fn present(entry: &Attendance) -> FactValue {
+    let grade = |name: &str| {
+        let grade = entry.details.get(name).and_then(Value::as_str);
+        grade.map(|grade| FactValue::Text(grade.to_owned()))
+    };
+    // The policy counts each person once, even if they hold several roles, so the fact identifies the person.
+    let member = entry.member_id().map(|id| id.to_string());
+    let person = member.or_else(|| entry.person_ref.clone());
+    record([
+        (fact::ROLE, Some(FactValue::Code(entry.role.clone()))),
+        (fact::NAME, person.map(FactValue::Text)),
+        (fact::ATTENDANCE_TYPE, Code::new(entry.capacity.as_str()).ok().map(FactValue::Code)),
+        (fact::SUBSTITUTE_FOR, entry.substitute_for.clone().map(FactValue::Code)),
+        (fact::MODE, entry.mode.clone().map(FactValue::Code)),
+        (fact::GRADE, grade("grade")),
+        (fact::MEMBER_GRADE, grade("memberGrade")),
+    ])
+}

@@ -1,0 +1,169 @@
+//! The policy's assessment of an item: its checklist of papers, its dates, and its status.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_core::contract::{NamedDay, Output, Papers, fact};
+use permanence_core::evaluation::{FollowUp, FollowUpKind};
+use permanence_core::{Answer, Capability, Code, Finding};
+use permanence_service::{CouncilContext, ServiceError};
+
+use super::item::Item;
+
+/// The policy's assessment of an item as of a day.
+#[derive(Debug, Clone)]
+pub struct Judgement {
+    /// Date of the assessment.
+    pub as_of: NaiveDate,
+    /// Edition of the policy that was applied.
+    pub edition: String,
+    /// Each paper with its status.
+    pub checklist: Vec<ChecklistEntry>,
+    /// Whether all required papers were received.
+    pub papers_complete: bool,
+    /// The required papers that have not arrived, if the policy says so.
+    pub missing_papers: Option<Vec<Code>>,
+    /// The last day on which papers are in time.
+    pub papers_due_on: Option<NaiveDate>,
+    /// All dates of the item.
+    pub dates: Vec<NamedDay>,
+    /// Status according to the policy, if it gives one.
+    pub item_status: Option<Code>,
+    /// The notices that the policy requires, each on its due date.
+    pub notices: Vec<FollowUp>,
+    /// Answer of the paperwork rules.
+    pub paperwork: Answer,
+    /// Answer of the booking rules.
+    pub booking: Answer,
+    /// All findings.
+    pub findings: Vec<Finding>,
+    /// Topics that the policy does not cover.
+    pub silent: Vec<String>,
+}
+
+/// A paper on the checklist.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ChecklistEntry {
+    /// Code of the paper; alternatives are joined by `|`.
+    pub document: Code,
+    /// Whether the paper is required.
+    pub required: bool,
+    /// Time of receipt.
+    pub received_at: Option<DateTime<Utc>>,
+    /// Whether the paper was received after the deadline.
+    pub late: bool,
+    /// Roles that approved the paper.
+    pub approvals: Vec<Code>,
+}
+
+impl Item {
+    /// Assesses the item as of a day.
+    pub async fn judge(
+        &self,
+        context: &CouncilContext,
+        as_of: NaiveDate,
+    ) -> Result<Judgement, ServiceError> {
+        let capabilities = [Capability::Paperwork, Capability::Booking, Capability::FollowUp];
+        let answers = self.ask(context, as_of, capabilities).await?;
+        self.judgement(context, as_of, answers)
+    }
+
+    /// Assesses the item, and also returns the answer of the routing rules.
+    pub async fn judge_with_route(
+        &self,
+        context: &CouncilContext,
+        as_of: NaiveDate,
+    ) -> Result<(Judgement, Answer), ServiceError> {
+        let capabilities =
+            [Capability::Paperwork, Capability::Booking, Capability::FollowUp, Capability::Routing];
+        let [paperwork, booking, after, routing] = self.ask(context, as_of, capabilities).await?;
+        let judgement = self.judgement(context, as_of, [paperwork, booking, after])?;
+        Ok((judgement, routing))
+    }
+
+    /// Asks the policy about the item. The first capability must be paperwork.
+    async fn ask<const N: usize>(
+        &self,
+        context: &CouncilContext,
+        as_of: NaiveDate,
+        capabilities: [Capability; N],
+    ) -> Result<[Answer; N], ServiceError> {
+        let policy = context.policy(as_of)?;
+        let mut facts = self.facts(policy, as_of)?;
+        let Some(last) = self.papers.iter().map(|paper| paper.received_at).max() else {
+            return context.ask_several(capabilities, as_of, facts.into_facts()).await;
+        };
+        let known = facts.clone().into_facts();
+        let answers = context.ask_several(capabilities, as_of, known).await?;
+        if !answers.first().is_some_and(|answer| Papers::of(policy, answer).is_complete()) {
+            return Ok(answers);
+        }
+        // `submitted_at` is the time of the last paper, and is known only once the papers are complete.
+        facts.moment(fact::SUBMITTED_AT, Some(last));
+        context.ask_several(capabilities, as_of, facts.into_facts()).await
+    }
+
+    fn judgement(
+        &self,
+        context: &CouncilContext,
+        as_of: NaiveDate,
+        [paperwork, booking, after]: [Answer; 3],
+    ) -> Result<Judgement, ServiceError> {
+        let policy = context.policy(as_of)?;
+        let panel = policy.panel(Some(self.sitting.panel.as_str()));
+        let mut dates: Vec<NamedDay> = Vec::new();
+        let own = panel.and_then(|panel| panel.papers_due(self.sitting.held_on));
+        let papers_due_on = own.as_ref().map(|day| day.on);
+        let days = [&paperwork, &booking, &after].map(|answer| NamedDay::all(policy, answer));
+        for day in days.into_iter().flatten().chain(own) {
+            if !dates.iter().any(|known| known.name == day.name && known.on == day.on) {
+                dates.push(day);
+            }
+        }
+        dates.sort_by(|one, other| (one.on, &one.name).cmp(&(other.on, &other.name)));
+        let late = |at| panel.is_some_and(|panel| panel.is_late(self.sitting.held_on, at));
+        let mut silent: Vec<String> = Vec::new();
+        for topic in paperwork.silent.iter().chain(&booking.silent) {
+            if !silent.contains(topic) {
+                silent.push(topic.clone());
+            }
+        }
+        let answers = [&paperwork, &booking, &after].into_iter();
+        let asked = answers.flat_map(|answer| &answer.follow_ups);
+        let notices = asked.filter(|one| one.kind == FollowUpKind::Notice).cloned().collect();
+        let papers = Papers::of(policy, &paperwork);
+        Ok(Judgement {
+            as_of,
+            edition: paperwork.edition.clone(),
+            checklist: self.checklist(&papers, late),
+            papers_complete: papers.is_complete(),
+            missing_papers: papers.missing.known(),
+            papers_due_on,
+            dates,
+            item_status: Output::ItemStatus.code(policy, &paperwork).known(),
+            findings: paperwork.findings.iter().chain(&booking.findings).cloned().collect(),
+            silent,
+            notices,
+            paperwork,
+            booking,
+        })
+    }
+
+    fn checklist(
+        &self,
+        papers: &Papers,
+        late: impl Fn(DateTime<Utc>) -> bool,
+    ) -> Vec<ChecklistEntry> {
+        let entry = |(document, required): (Code, bool)| {
+            let paper =
+                self.papers.iter().rfind(|paper| Papers::serves(&paper.document, &document));
+            ChecklistEntry {
+                required,
+                received_at: paper.map(|paper| paper.received_at),
+                late: paper.is_some_and(|paper| late(paper.received_at)),
+                approvals: paper.map(|paper| paper.approvals.clone()).unwrap_or_default(),
+                document,
+            }
+        };
+        let received = self.papers.iter().map(|paper| &paper.document);
+        papers.checklist(received).into_iter().map(entry).collect()
+    }
+}

@@ -1,0 +1,158 @@
+//! Lists of bookings and agendas, with the decision on each booking.
+
+use std::collections::BTreeMap;
+
+use chrono::NaiveTime;
+use permanence_cases::record::Case;
+use permanence_cases::store::case_get;
+use permanence_core::{Code, CouncilCode};
+use permanence_service::pages::{one_more, page};
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::{BookingId, DecisionId, SittingId};
+use permanence_store::{Conn, StoreError};
+
+use super::record::{Booking, BookingFilter, BookingStatus};
+use super::settle::{Work, settle};
+use super::store::{booking_list, booking_list_of_sitting};
+use crate::attendance::quorum::names;
+use crate::attendance::record::{Attendance, Capacity};
+use crate::attendance::store::attendance_list_of_sitting;
+use crate::decisions::store_list::decision_ids_of_bookings;
+use crate::papers::store::paper_list_of_booking;
+use crate::people::names::Names;
+use crate::sittings::record::{Sitting, SittingSession};
+use crate::sittings::store::sitting_get;
+
+/// A booking in a list.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Listed {
+    /// The booking.
+    pub booking: Booking,
+    /// Id of the decision, if there is one.
+    pub decision_id: Option<DecisionId>,
+}
+
+/// Lists bookings, oldest first. Also returns the cursor of the next page, if there is one.
+pub async fn list(
+    context: &CouncilContext,
+    filter: BookingFilter,
+    after: Option<BookingId>,
+    limit: u16,
+) -> Result<(Vec<Listed>, Option<BookingId>), ServiceError> {
+    settle(context, &filter, context.services.today(), Work::Status).await?;
+    let (council, scope) = (context.caller.council.clone(), context.caller.scope.clone());
+    let (bookings, next) = context
+        .services
+        .store
+        .list(async move |conn: &mut Conn| {
+            let rows = one_more(limit);
+            let bookings = booking_list(conn, &council, &scope, &filter, after, rows).await?;
+            let (bookings, next) = page(bookings, limit, |booking| booking.id);
+            let listed = listed(conn, &council, bookings).await?;
+            Ok::<_, StoreError>((listed, next))
+        })
+        .await?;
+    Ok((bookings, next))
+}
+
+/// Adds the decisions to bookings.
+async fn listed(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    bookings: Vec<Booking>,
+) -> Result<Vec<Listed>, StoreError> {
+    let mut decisions = decisions_of(conn, council, &bookings).await?;
+    let with_decision =
+        |booking: Booking| Listed { decision_id: decisions.remove(&booking.id), booking };
+    Ok(bookings.into_iter().map(with_decision).collect())
+}
+
+/// An item on the agenda of a sitting.
+#[derive(Debug, Clone, PartialEq)]
+pub struct AgendaItem {
+    /// The booking, with its decision.
+    pub listed: Listed,
+    /// The child's case.
+    pub case: Case,
+    /// The papers that were received.
+    pub papers: Vec<Code>,
+    /// Role and name of each person who presents the case.
+    pub presenters: Vec<(Code, Option<String>)>,
+    /// Name of the child's social worker.
+    pub social_worker_name: Option<String>,
+}
+
+/// Returns the agenda of a sitting in the order of sessions and slots. Cases outside the caller's scope are left out.
+///
+/// # Errors
+/// [`ServiceError::NotFound`] if the sitting does not exist.
+pub async fn agenda(
+    context: &CouncilContext,
+    id: SittingId,
+) -> Result<(Sitting, Vec<AgendaItem>), ServiceError> {
+    let on_sitting = BookingFilter { sitting_id: Some(id), ..BookingFilter::default() };
+    settle(context, &on_sitting, context.services.today(), Work::Status).await?;
+    let (council, scope) = (context.caller.council.clone(), context.caller.scope.clone());
+    let (sitting, mut entries, attendance) = context
+        .services
+        .store
+        .list(async move |conn: &mut Conn| {
+            let sitting = sitting_get(conn, &council, id).await?.ok_or(ServiceError::NotFound)?;
+            let mut entries = Vec::new();
+            let bookings = booking_list_of_sitting(conn, &council, id).await?;
+            for listed in listed(conn, &council, bookings).await? {
+                let case_id = listed.booking.case_id;
+                if let Some(case) = case_get(conn, &council, &scope, case_id).await? {
+                    let papers = paper_list_of_booking(conn, &council, listed.booking.id).await?;
+                    let papers = papers.into_iter().map(|paper| paper.document).collect();
+                    let (presenters, social_worker_name) = (Vec::new(), None);
+                    let item = AgendaItem { listed, case, papers, presenters, social_worker_name };
+                    entries.push(item);
+                }
+            }
+            let mut attendance = attendance_list_of_sitting(conn, &council, id).await?;
+            attendance.retain(|entry| entry.capacity == Capacity::Presenter);
+            Ok::<_, ServiceError>((sitting, entries, attendance))
+        })
+        .await?;
+    entries.retain(|item| item.listed.booking.holds_place());
+    entries.sort_by_key(|item| running_order(&sitting, &item.listed.booking));
+    let names = names(context, &attendance).await?;
+    let workers = entries.iter().filter_map(|item| item.case.social_worker.clone());
+    let people = Names::load(context, [], [], workers).await?;
+    for item in &mut entries {
+        let presents = |entry: &&Attendance| entry.is_for(item.listed.booking.id);
+        let presenters = attendance.iter().filter(presents);
+        item.presenters =
+            presenters.map(|entry| (entry.role.clone(), names.get(&entry.id).cloned())).collect();
+        let worker = item.case.social_worker.as_deref();
+        item.social_worker_name =
+            worker.and_then(|worker| people.by_reference(worker)).map(str::to_owned);
+    }
+    Ok((sitting, entries))
+}
+
+/// Sorts the bookings of a sitting by session and slot.
+pub(crate) fn running_order(
+    sitting: &Sitting,
+    booking: &Booking,
+) -> (Option<usize>, bool, Option<NaiveTime>, BookingId) {
+    let is_own = |session: &SittingSession| Some(&session.session) == booking.session.as_ref();
+    let session = sitting.sessions.iter().position(is_own);
+    (session, booking.slot_starts_at.is_none(), booking.slot_starts_at, booking.id)
+}
+
+/// Returns the decision on each booking. Only bookings with status `decided` are looked up, so that the status and the
+/// decision always match.
+pub async fn decisions_of(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    bookings: impl IntoIterator<Item = &Booking>,
+) -> Result<BTreeMap<BookingId, DecisionId>, StoreError> {
+    let decided: Vec<BookingId> = bookings
+        .into_iter()
+        .filter(|booking| booking.status == BookingStatus::Decided)
+        .map(|booking| booking.id)
+        .collect();
+    decision_ids_of_bookings(conn, council, &decided).await
+}

@@ -1,0 +1,18 @@
+//! Bookings of cases on sittings.
+
+pub(crate) mod additions;
+pub mod adjournment;
+pub(crate) mod continuation;
+pub(crate) mod due;
+pub mod external;
+pub mod item;
+pub mod judgement;
+pub mod lists;
+pub mod moves;
+pub mod record;
+pub mod routes;
+pub mod routes_external;
+pub mod service;
+pub mod settle;
+pub mod store;
+pub mod views;

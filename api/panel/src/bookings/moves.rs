@@ -1,0 +1,264 @@
+//! Withdrawing, deferring and moving a booking before it is heard.
+
+use std::collections::BTreeSet;
+
+use chrono::NaiveDate;
+use permanence_core::contract::{Output, fact};
+use permanence_core::facts::FactValue;
+use permanence_core::life_cycle::BookingMove;
+use permanence_core::panel::places::place;
+use permanence_core::rulebook::Policy;
+use permanence_core::{Answer, Capability};
+use permanence_service::{Admits, CouncilContext, ServiceError};
+use permanence_store::Tx;
+use permanence_store::ids::{BookingId, ItemId, SittingId};
+use serde_json::{Value, json};
+
+use super::continuation::Carried;
+use super::item::Item;
+use super::record::{Booking, BookingFilter, BookingStatus};
+use super::service::{Judged, admit, judged, load};
+use super::settle::{Work, settle};
+use super::store::{booking_get, booking_update_in_txn};
+use crate::follow_ups::cancellation::cancel_notices_in_txn;
+use crate::sittings::free::{Wanted, rooms_after};
+use crate::sittings::places::{
+    MAX_TRIES, Place, check_place_in_txn, check_return_in_txn, join_in_txn, lost_slot, places,
+    taken,
+};
+use crate::sittings::record::Sitting;
+use crate::sittings::store::sitting_lock_in_txn;
+use crate::sittings::waiting::fill_places_in_txn;
+
+/// The sitting to which a deferred booking should move.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Target {
+    /// Date.
+    pub on: NaiveDate,
+    /// The sitting on that day, if it exists.
+    pub sitting_id: Option<SittingId>,
+}
+
+/// Withdraws a booking.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the booking is decided, deferred
+/// or withdrawn.
+pub async fn withdraw(
+    context: &CouncilContext,
+    id: BookingId,
+    admits: Admits,
+    reason: String,
+) -> Result<Judged, ServiceError> {
+    let item = load(context, id).await?;
+    let item = change(context, item, admits, reason, |booking| {
+        let is_waiting = booking.is_waiting();
+        let wanted = if is_waiting { BookingMove::StopWaiting } else { BookingMove::Withdraw };
+        booking.status = booking.after(wanted)?;
+        Ok(())
+    })
+    .await?;
+    judged(context, item, None).await
+}
+
+/// Defers a booking. It stays off every agenda until it is moved to a sitting; also returns the sitting to which it
+/// should move.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the booking is decided, deferred
+/// or withdrawn.
+pub async fn defer(
+    context: &CouncilContext,
+    id: BookingId,
+    admits: Admits,
+    reason: String,
+) -> Result<(Judged, Option<Target>), ServiceError> {
+    let item = load(context, id).await?;
+    let target = target(context, &item).await?;
+    let noted =
+        target.as_ref().map(|target| json!({ "on": target.on, "sittingId": target.sitting_id }));
+    let item = change(context, item, admits, reason, move |booking| {
+        booking.status = booking.after(BookingMove::Defer)?;
+        booking.note("target", json!(noted));
+        Ok(())
+    })
+    .await?;
+    Ok((judged(context, item, None).await?, target))
+}
+
+/// The sitting to which a deferred item should move: the one given by the policy, otherwise the panel's next sitting with
+/// room for it.
+pub(crate) async fn target(
+    context: &CouncilContext,
+    item: &Item,
+) -> Result<Option<Target>, ServiceError> {
+    let today = context.services.today();
+    let policy = context.policy(today)?;
+    let wanted = Wanted {
+        request_type: item.booking.request_type.clone(),
+        service: item.child.case.service.clone(),
+        panel: Some(item.sitting.panel.clone()),
+        from: today,
+    };
+    let rooms = rooms_after(context, wanted, item.sitting.held_on.max(today)).await?;
+    let days = |full: bool| {
+        let days = rooms.iter().filter(|(_, free)| !(full && *free));
+        let days: Vec<FactValue> =
+            days.map(|(sitting, _)| FactValue::Date(sitting.held_on)).collect();
+        (!days.is_empty()).then_some(FactValue::List(days))
+    };
+    let mut without = item.facts(policy, today)?;
+    without.set(fact::PANEL_DATES, days(false)).set(fact::FULL_SITTINGS, days(true));
+    let mut with = without.clone();
+    with.day(fact::DEFERRED_ON, Some(item.sitting.held_on));
+    let facts = vec![without.into_facts(), with.into_facts()];
+    let answers = context.ask_each(Capability::Booking, today, facts).await?;
+    let said = said_of_deferral(policy, &answers).filter(|day| *day > item.sitting.held_on);
+    let fits = |sitting: &Sitting| said.is_none_or(|day| sitting.held_on == day);
+    let free = rooms.iter().find(|(sitting, free)| *free && fits(sitting));
+    Ok(match (free, said) {
+        (Some((sitting, _)), _) => {
+            Some(Target { on: sitting.held_on, sitting_id: Some(sitting.id) })
+        }
+        (None, Some(on)) => Some(Target { on, sitting_id: None }),
+        (None, None) => None,
+    })
+}
+
+/// The target date that the policy gives because of the deferral. Dates that it also gives without the deferral do not
+/// count.
+fn said_of_deferral(policy: &Policy, answers: &[Answer]) -> Option<NaiveDate> {
+    let [without, with] = answers else { return None };
+    let [before, now] = [without, with].map(|it| Output::TargetSitting.by_clause(policy, it));
+    now.iter().filter(|one| !before.contains(one)).find_map(|(_, day)| day.as_str()?.parse().ok())
+}
+
+/// Moves an item to another sitting, or to another slot of the same sitting.
+///
+/// # Errors
+/// As for [`create`](super::service::create); also [`ServiceError::Stale`], and [`ServiceError::Conflict`] if the
+/// booking is decided or withdrawn.
+pub async fn move_to(
+    context: &CouncilContext,
+    id: BookingId,
+    admits: Admits,
+    to: Place,
+    reason: String,
+) -> Result<Judged, ServiceError> {
+    for _ in 1..MAX_TRIES {
+        let moved = move_once(context, id, &admits, to.clone(), reason.clone()).await;
+        if !lost_slot(&to, &moved) {
+            return moved;
+        }
+    }
+    move_once(context, id, &admits, to, reason).await
+}
+
+async fn move_once(
+    context: &CouncilContext,
+    id: BookingId,
+    admits: &Admits,
+    to: Place,
+    reason: String,
+) -> Result<Judged, ServiceError> {
+    let item = load(context, id).await?;
+    if !admits(item.booking.version) {
+        return Err(ServiceError::Stale);
+    }
+    let status = item.booking.after(BookingMove::Relocate)?;
+    let on_sitting = BookingFilter { sitting_id: Some(to.sitting_id), ..BookingFilter::default() };
+    settle(context, &on_sitting, context.services.today(), Work::Status).await?;
+    let (child, sitting, mut others) = places(context, item.booking.case_id, to.sitting_id).await?;
+    let with = to.with;
+    others.retain(|other| other.id != id);
+    let before = item.booking.clone();
+    let mut moved = item.booking.clone();
+    moved.moved_from =
+        Some(moved.sitting_id).filter(|from| *from != sitting.id).or(moved.moved_from);
+    moved.sitting_id = sitting.id;
+    moved.status = status;
+    // The chair keeps a case on the list of one sitting; another slot of that sitting changes nothing.
+    moved.maintained_by_chair &= before.sitting_id == sitting.id;
+    moved.note("target", Value::Null);
+    place(
+        &mut moved,
+        &to,
+        child.case.service.as_deref(),
+        &sitting,
+        &mut others,
+        ItemId::generate(),
+    )?;
+    let carried = Carried { papers: item.papers, advice: item.advice };
+    let admitted = admit(context, moved, (child, sitting, others), carried).await?;
+    let (goal, seen) = (admitted.item.booking.clone(), admitted.item.sitting.clone());
+    let (now, today) = (context.services.now(), context.services.today());
+    let caller = context.caller.clone();
+    let why = reason.clone();
+    let work = async move |tx: &mut Tx| {
+        // Always in the same order, or two moves in opposite directions would wait for each other.
+        for sitting in BTreeSet::from([before.sitting_id, goal.sitting_id]) {
+            sitting_lock_in_txn(tx, &caller.council, sitting).await?;
+        }
+        join_in_txn(tx, &caller, &goal, with, now).await?;
+        check_place_in_txn(tx, &caller.council, &goal, &seen, today).await?;
+        let mut changed = goal;
+        changed.status_reason = Some(reason);
+        changed.updated_at = now;
+        let changed = booking_update_in_txn(tx, &caller.council, changed).await.map_err(taken)?;
+        let changed = changed.ok_or(ServiceError::Stale)?;
+        caller.record(tx, now, &changed, Some(why))?;
+        if before.sitting_id != changed.sitting_id {
+            cancel_notices_in_txn(tx, &caller, &before, "booking_moved", now).await?;
+        }
+        if before.status == BookingStatus::Listed {
+            fill_places_in_txn(tx, &caller, before.sitting_id, now).await?;
+        }
+        Ok::<_, ServiceError>(())
+    };
+    context.services.store.write(work).await?;
+    judged(context, load(context, id).await?, None).await
+}
+
+/// Changes a booking, records the audit event, and returns the updated item.
+pub(crate) async fn change(
+    context: &CouncilContext,
+    item: Item,
+    admits: Admits,
+    why: String,
+    change: impl FnOnce(&mut Booking) -> Result<(), ServiceError> + Clone + Send + 'static,
+) -> Result<Item, ServiceError> {
+    if !admits(item.booking.version) {
+        return Err(ServiceError::Stale);
+    }
+    let now = context.services.now();
+    let caller = context.caller.clone();
+    let (id, sitting, version) = (item.booking.id, item.booking.sitting_id, item.booking.version);
+    let work = async move |tx: &mut Tx| {
+        sitting_lock_in_txn(tx, &caller.council, sitting).await?;
+        let mut booking =
+            booking_get(tx, &caller.council, id).await?.ok_or(ServiceError::NotFound)?;
+        if booking.version != version {
+            return Err(ServiceError::Stale);
+        }
+        let was = booking.status;
+        change(&mut booking)?;
+        if booking.status == BookingStatus::Listed && was != BookingStatus::Listed {
+            check_return_in_txn(tx, &caller.council, &booking).await?;
+        }
+        booking.status_reason = Some(why.clone());
+        booking.updated_at = now;
+        let changed = booking_update_in_txn(tx, &caller.council, booking).await.map_err(taken)?;
+        let changed = changed.ok_or(ServiceError::Stale)?;
+        caller.record(tx, now, &changed, Some(why))?;
+        if !changed.is_active() {
+            let because = format!("booking_{}", changed.status.as_str());
+            cancel_notices_in_txn(tx, &caller, &changed, &because, now).await?;
+        }
+        if was == BookingStatus::Listed {
+            fill_places_in_txn(tx, &caller, sitting, now).await?;
+        }
+        Ok(changed)
+    };
+    let booking = context.services.store.write(work).await?;
+    Ok(Item { booking, ..item })
+}

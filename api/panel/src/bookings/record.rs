@@ -1,0 +1,20 @@
+//! The booking record.
+
+use permanence_core::Code;
+pub use permanence_core::panel::BookingStatus;
+use permanence_store::ids::{CaseId, SittingId};
+
+pub use permanence_service::records::Booking;
+
+/// Filter for a list of bookings; an empty member does not restrict the list.
+#[derive(Debug, Clone, Default)]
+pub struct BookingFilter {
+    /// Bookings of this case.
+    pub case_id: Option<CaseId>,
+    /// Bookings on this sitting.
+    pub sitting_id: Option<SittingId>,
+    /// Matches any of these values.
+    pub status: Vec<BookingStatus>,
+    /// Matches any of these values.
+    pub request_type: Vec<Code>,
+}

@@ -1,0 +1,314 @@
+//! Bookings of cases on sittings. Permissions: `panel.read` and `panel.book`; `panel.decide` to defer a booking and
+//! `panel.manage` to move it. All within the caller's scope.
+
+use chrono::NaiveDate;
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, scope};
+use permanence_http::filters::Filters;
+use permanence_http::outcome::{admits, created, once};
+use permanence_http::values::{Reason, code, optional_code, time};
+use permanence_http::{
+    Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
+};
+use permanence_service::external::record::ExternalRef;
+use permanence_store::ids::BookingId;
+use serde_json::{Map, Value};
+use uuid::Uuid;
+
+use super::lists::Listed;
+use super::record::{BookingFilter, BookingStatus};
+use super::service::{Judged, NewBooking};
+use super::views::{BookingSummary, BookingView};
+use super::{adjournment, lists, moves, service};
+use crate::people::names::Names;
+use crate::sittings::places::Place;
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(list_bookings)
+        .add(create_booking)
+        .add(get_booking)
+        .add(withdraw_booking)
+        .add(defer_booking)
+        .add(adjourn_booking)
+        .add(move_booking);
+}
+
+/// Path of a booking.
+#[dto(path)]
+pub struct BookingPath {
+    /// Id of the booking.
+    pub booking_id: Uuid,
+}
+
+/// Filters of a list of bookings.
+#[dto(query, paged)]
+pub struct ListBookings {
+    /// Only bookings of this case.
+    pub case_id: Option<Uuid>,
+    /// Only bookings on this sitting.
+    pub sitting_id: Option<Uuid>,
+    /// Only bookings with this status. Repeat the parameter for several.
+    #[rule(items(0, 5))]
+    pub status: Vec<BookingStatus>,
+    /// Only bookings with this type of request. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["permanent_fostering_match"]))]
+    pub request_type: Vec<String>,
+}
+
+/// Date of an assessment.
+#[dto(query)]
+pub struct AsOf {
+    /// Date as of which the policy assesses the booking. Default: today.
+    #[schema(example = "2026-03-19")]
+    pub as_of: Option<NaiveDate>,
+}
+
+/// A new booking.
+#[dto(input)]
+pub struct BookingCreate {
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// Id of the sitting.
+    pub sitting_id: Uuid,
+    /// Session of the sitting. Default: the session that hears this type of request.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "permanent_fostering")]
+    pub session: Option<String>,
+    /// Start of the slot, in local time. Default: the first free slot.
+    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[schema(example = "10:00")]
+    pub slot_start_time: Option<String>,
+    /// End of the slot, in local time. Default: the start plus the session's slot length.
+    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[schema(example = "10:30")]
+    pub slot_end_time: Option<String>,
+    /// Type of request to the panel, a code of the list `request_types`.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "permanent_fostering_match")]
+    pub request_type: String,
+    /// Role that requests the booking, a code of the list `roles`.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "social_worker")]
+    pub requested_by: String,
+    /// Whether to put the booking on the waiting list if the sitting or session is full. It is then `deferred` with the
+    /// reason `waiting_list`, and gets the next free place. Default: false, and a full sitting returns 409.
+    #[schema(example = false)]
+    pub wait_if_full: Option<bool>,
+    /// Id of the booking of a brother or sister on this sitting. The children are then one item: they are heard together and
+    /// share one place, and each gets a decision of their own. `session` and the slot are those of that booking.
+    #[schema(example = json!(null))]
+    pub with_booking_id: Option<Uuid>,
+    /// Id of an earlier booking of the case for the same type of request, if the panel postponed its decision. Its papers and
+    /// legal advice are taken over.
+    #[schema(example = json!(null))]
+    pub continues_id: Option<Uuid>,
+    /// Facts about this booking, named as in the council's fact dictionary.
+    #[serde(default)]
+    #[schema(value_type = Object, example = json!({"providerType": "in_house"}))]
+    pub facts: Map<String, Value>,
+    /// Ids of the booking in other systems.
+    #[serde(default)]
+    #[rule(items(0, 20), nested)]
+    pub external_refs: Vec<ExternalRef>,
+}
+
+/// New place of a booking.
+#[dto(input)]
+pub struct Relocation {
+    /// Id of the sitting. To change only the slot, send the current sitting.
+    pub sitting_id: Uuid,
+    /// Session of the sitting. Default: the session that hears this type of request.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "permanent_fostering")]
+    pub session: Option<String>,
+    /// Start of the slot, in local time. Default: the first free slot.
+    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[schema(example = "10:00")]
+    pub slot_start_time: Option<String>,
+    /// End of the slot, in local time. Default: the start plus the session's slot length.
+    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[schema(example = "10:30")]
+    pub slot_end_time: Option<String>,
+    /// Id of the booking of a brother or sister on that sitting with whom the case is to be heard as one item. Without it a
+    /// case leaves the item of its siblings.
+    #[schema(example = json!(null))]
+    pub with_booking_id: Option<Uuid>,
+    /// Reason, recorded in the history.
+    #[rule(len(1, 2000))]
+    #[schema(example = "The carers asked for more time.")]
+    pub reason: String,
+}
+
+/// Adjournment of a booking.
+#[dto(input)]
+pub struct BookingAdjournment {
+    /// Reason, recorded in the history.
+    #[rule(len(1, 2000))]
+    #[schema(example = "The carers' report has to be read first.")]
+    pub reason: String,
+    /// What the panel has heard so far.
+    #[rule(len(1, 20000))]
+    #[schema(example = "The social worker presented the plan.")]
+    pub heard: Option<String>,
+}
+
+/// List bookings
+///
+/// Returns bookings of the cases within the caller's scope, oldest first. `getBooking` adds the checklist of papers and
+/// the dates.
+#[op(get "/v1/councils/{council}/bookings", tag = "Panel")]
+async fn list_bookings(
+    who: Authz<scope::PanelRead>,
+    query: Query<ListBookings>,
+    listing: Listing,
+) -> Reply<Page<BookingSummary>> {
+    let after = listing.after::<BookingId>(&query.0)?;
+    let context = who.context()?;
+    let mut named = Filters::of_records(&context.council);
+    let filter = BookingFilter {
+        case_id: query.case_id.map(Into::into),
+        sitting_id: query.sitting_id.map(Into::into),
+        status: query.status.clone(),
+        request_type: named.codes("requestType", &query.request_type, "request_types"),
+    };
+    named.check()?;
+    let (found, next) = lists::list(&context, filter, after, query.limit).await?;
+    let names = Names::load(&context, found.iter().map(|one| one.booking.case_id), [], []).await?;
+    let view = |listed: &Listed| {
+        let case = names.case(listed.booking.case_id);
+        BookingSummary::new(&listed.booking, listed.decision_id, case)
+    };
+    listing.page(found.iter().map(view), next)
+}
+
+/// Book a case on a sitting
+///
+/// The council's policy checks the session, slot, type of request and remit. If it forbids the booking, the response is
+/// 422 with the clause; if it only flags a problem, the booking is created and the finding returned. The response
+/// includes the checklist of papers and all dates of the booking.
+#[op(post "/v1/councils/{council}/bookings", tag = "Panel", also(409, 503))]
+async fn create_booking(
+    who: Authz<scope::PanelBook>,
+    key: Idempotency,
+    body: Json<BookingCreate>,
+) -> Reply<Created<BookingView>> {
+    let context = who.context()?;
+    let council = context.caller.council.clone();
+    let answer = move |judged: &Judged| Ok(BookingView::created(&council, judged));
+    let new = new_booking(body.0)?;
+    let made = service::create(&context, new, once(&key, &context.caller, answer.clone())).await?;
+    created(made, answer)
+}
+
+/// Converts a request.
+pub(super) fn new_booking(body: BookingCreate) -> Reply<NewBooking> {
+    Ok(NewBooking {
+        case_id: body.case_id.into(),
+        place: Place {
+            sitting_id: body.sitting_id.into(),
+            session: optional_code("/session", body.session.as_ref())?,
+            slot_starts_at: time("/slotStartTime", body.slot_start_time.as_ref())?,
+            slot_ends_at: time("/slotEndTime", body.slot_end_time.as_ref())?,
+            or_wait: body.wait_if_full.unwrap_or_default(),
+            with: body.with_booking_id.map(Into::into),
+        },
+        continues: body.continues_id.map(Into::into),
+        request_type: code("/requestType", &body.request_type)?,
+        requested_by: code("/requestedBy", &body.requested_by)?,
+        facts: body.facts,
+        external_refs: body.external_refs,
+    })
+}
+
+/// Get a booking
+///
+/// Returns the booking with its checklist of papers, its dates, and the policy's status and findings. With `asOf` the
+/// policy assesses it for another day, past or future.
+#[op(get "/v1/councils/{council}/bookings/{bookingId}", tag = "Panel", also(503))]
+async fn get_booking(
+    who: Authz<scope::PanelRead>,
+    path: Path<BookingPath>,
+    query: Query<AsOf>,
+) -> Reply<Tagged<BookingView>> {
+    let context = who.context()?;
+    let judged = service::get(&context, path.booking_id.into(), query.as_of).await?;
+    Ok(BookingView::tagged(&judged))
+}
+
+/// Withdraw a booking
+///
+/// Removes the case from the sitting or its waiting list permanently and frees the slot, which the next case on the waiting
+/// list gets. The case can be booked again.
+#[op(post "/v1/councils/{council}/bookings/{bookingId}/withdrawal", tag = "Panel", also(409, 503))]
+async fn withdraw_booking(
+    who: Authz<scope::PanelBook>,
+    path: Path<BookingPath>,
+    version: IfMatch,
+    body: Json<Reason>,
+) -> Reply<Tagged<BookingView>> {
+    let context = who.context()?;
+    let judged =
+        moves::withdraw(&context, path.booking_id.into(), admits(version), body.0.reason).await?;
+    Ok(BookingView::tagged(&judged))
+}
+
+/// Defer a booking
+///
+/// Removes the booking from its sitting. `target` in the response is the sitting to which it should move: the one given
+/// by the policy, otherwise the panel's next sitting. Use `moveBooking` to put it on an agenda again.
+#[op(post "/v1/councils/{council}/bookings/{bookingId}/deferral", tag = "Panel", also(409, 503))]
+async fn defer_booking(
+    who: Authz<scope::PanelDecide>,
+    path: Path<BookingPath>,
+    version: IfMatch,
+    body: Json<Reason>,
+) -> Reply<Tagged<BookingView>> {
+    let context = who.context()?;
+    let (judged, _) =
+        moves::defer(&context, path.booking_id.into(), admits(version), body.0.reason).await?;
+    Ok(BookingView::tagged(&judged))
+}
+
+/// Adjourn a booking
+///
+/// For a case that the panel has begun to hear and will go on with at another sitting. The booking becomes `deferred`, with
+/// `target` as after `deferBooking`, and `adjournments` keeps what was heard. Use `moveBooking` to put it on an agenda again.
+#[op(post "/v1/councils/{council}/bookings/{bookingId}/adjournment", tag = "Panel", also(409, 503))]
+async fn adjourn_booking(
+    who: Authz<scope::PanelRecord>,
+    path: Path<BookingPath>,
+    version: IfMatch,
+    body: Json<BookingAdjournment>,
+) -> Reply<Tagged<BookingView>> {
+    let BookingAdjournment { reason, heard } = body.0;
+    let (context, id) = (who.context()?, path.booking_id.into());
+    let judged = adjournment::adjourn(&context, id, admits(version), reason, heard).await?;
+    Ok(BookingView::tagged(&judged))
+}
+
+/// Move a booking
+///
+/// Moves a booking to another sitting, or to another slot of the same sitting. The policy checks it like a new booking.
+/// Its status becomes `listed` again, and it keeps its papers.
+#[op(post "/v1/councils/{council}/bookings/{bookingId}/relocation", tag = "Panel", also(409, 503))]
+async fn move_booking(
+    who: Authz<scope::PanelManage>,
+    path: Path<BookingPath>,
+    version: IfMatch,
+    body: Json<Relocation>,
+) -> Reply<Tagged<BookingView>> {
+    let to = Place {
+        sitting_id: body.sitting_id.into(),
+        session: optional_code("/session", body.session.as_ref())?,
+        slot_starts_at: time("/slotStartTime", body.slot_start_time.as_ref())?,
+        slot_ends_at: time("/slotEndTime", body.slot_end_time.as_ref())?,
+        or_wait: false,
+        with: body.with_booking_id.map(Into::into),
+    };
+    let (context, id) = (who.context()?, path.booking_id.into());
+    let judged = moves::move_to(&context, id, admits(version), to, body.0.reason).await?;
+    Ok(BookingView::tagged(&judged))
+}

@@ -1,0 +1,281 @@
+//! Creating and reading bookings.
+
+use chrono::NaiveDate;
+use permanence_cases::child::Child;
+use permanence_core::contract::Output;
+use permanence_core::panel::Due;
+use permanence_core::panel::places::place;
+use permanence_core::rulebook::{Panel, Policy};
+use permanence_core::{Answer, Code};
+use permanence_service::ask::refuse_blocked;
+use permanence_service::codes::known_code;
+use permanence_service::external::record::{ExternalRef, ReferredKind, refs_in, set_refs};
+use permanence_service::external::service::claim_in_txn;
+use permanence_service::fact_sheet::read_sent;
+use permanence_service::{Audited, CouncilContext, Creation, Fault, Idempotent, ServiceError};
+use permanence_store::ids::{BookingId, CaseId, ItemId};
+use permanence_store::{Conn, Tx};
+use serde_json::{Map, Value, json};
+
+use super::continuation::{Carried, carried_over, carry_over_in_txn};
+use super::due::{complete_in_txn, due};
+use super::item::{Item, item_load};
+use super::judgement::Judgement;
+use super::record::{Booking, BookingFilter, BookingStatus};
+use super::settle::{Work, settle, settled};
+use super::store::booking_create_in_txn;
+use crate::follow_ups::creation::asked_for;
+use crate::follow_ups::overdue::notify_of_booking;
+use crate::follow_ups::record::FollowUp;
+use crate::follow_ups::service::Origin;
+use crate::follow_ups::store::follow_up_create_in_txn;
+use crate::sittings::places::{
+    MAX_TRIES, Place, check_place_in_txn, join_in_txn, lost_slot, places, taken,
+};
+use crate::sittings::record::Sitting;
+
+/// A new booking.
+#[derive(Debug, Clone, PartialEq)]
+pub struct NewBooking {
+    /// Id of the case.
+    pub case_id: CaseId,
+    /// Sitting, session and slot.
+    pub place: Place,
+    /// Type of request to the panel.
+    pub request_type: Code,
+    /// Role that requests the booking.
+    pub requested_by: Code,
+    /// Facts about the booking, by their API names.
+    pub facts: Map<String, Value>,
+    /// The earlier booking that it continues; its papers and legal advice are taken over.
+    pub continues: Option<BookingId>,
+    /// Ids in other systems.
+    pub external_refs: Vec<ExternalRef>,
+}
+
+/// An item with the policy's assessment.
+#[derive(Debug, Clone)]
+pub struct Judged {
+    /// The item.
+    pub item: Item,
+    /// The policy's assessment.
+    pub judgement: Judgement,
+}
+
+impl Judged {
+    /// Replaces the booking with its latest stored state.
+    #[must_use]
+    pub fn with(mut self, booking: Booking) -> Self {
+        self.item.booking = booking;
+        self
+    }
+}
+
+/// Books a case on a sitting. Findings that only flag a problem are returned; if the policy forbids the booking, it is
+/// rejected with the clause.
+///
+/// # Errors
+/// [`ServiceError::Refused`] if the policy forbids the booking; [`ServiceError::Conflict`] if the slot is taken or the
+/// sitting is over or cancelled; [`ServiceError::Invalid`] if the sitting does not exist, or the case does not exist or
+/// is outside the caller's scope.
+pub async fn create(
+    context: &CouncilContext,
+    new: NewBooking,
+    once: Idempotent<Judged>,
+) -> Result<Creation<Judged>, ServiceError> {
+    for _ in 1..MAX_TRIES {
+        let made = create_once(context, new.clone(), once.clone()).await;
+        if !lost_slot(&new.place, &made) {
+            return made;
+        }
+    }
+    create_once(context, new, once).await
+}
+
+async fn create_once(
+    context: &CouncilContext,
+    new: NewBooking,
+    once: Idempotent<Judged>,
+) -> Result<Creation<Judged>, ServiceError> {
+    let (now, today) = (context.services.now(), context.services.today());
+    // Errors are returned only after the idempotency check: a repeated request must get its first response, even if the
+    // slot has been taken since.
+    let with = new.place.with;
+    let planned = plan(context, new).await;
+    let caller = context.caller.clone();
+    let work = async move |tx: &mut Tx| {
+        once.run_in_txn(tx, now, async |tx| {
+            let (mut judged, due) = planned?;
+            let drafts = asked_for(&judged.judgement.booking);
+            let booking = &judged.item.booking;
+            let sitting = &judged.item.sitting;
+            join_in_txn(tx, &caller, booking, with, now).await?;
+            check_place_in_txn(tx, &caller.council, booking, sitting, today).await?;
+            booking_create_in_txn(tx, &caller.council, booking).await.map_err(taken)?;
+            caller.record(tx, now, booking, None)?;
+            let refs = refs_in(&booking.details);
+            if !refs.is_empty() {
+                let of = (ReferredKind::Booking, booking.id.untyped());
+                claim_in_txn(tx, &caller, of, &refs).await?;
+            }
+            carry_over_in_txn(tx, &caller, &judged.item, now).await?;
+            let origin = Origin::from(booking);
+            let arisen: Vec<FollowUp> =
+                drafts.into_iter().map(|draft| draft.into_follow_up(origin, now)).collect();
+            follow_up_create_in_txn(tx, &caller.council, &arisen).await?;
+            for one in &arisen {
+                caller.record(tx, now, one, None)?;
+            }
+            complete_in_txn(tx, &caller, &mut judged.item, due, now).await?;
+            Ok(judged)
+        })
+        .await
+    };
+    context.services.store.write(work).await
+}
+
+/// Returns the new item, and what is due for it at once because it is booked late.
+async fn plan(context: &CouncilContext, new: NewBooking) -> Result<(Judged, Due), ServiceError> {
+    let (today, now) = (context.services.today(), context.services.now());
+    let on_sitting =
+        BookingFilter { sitting_id: Some(new.place.sitting_id), ..BookingFilter::default() };
+    settle(context, &on_sitting, today, Work::Status).await?;
+    let (child, sitting, mut others) = places(context, new.case_id, new.place.sitting_id).await?;
+    let policy = context.policy(today)?;
+    known_code(policy, "request_types", "/requestType", &new.request_type)?;
+    known_code(policy, "roles", "/requestedBy", &new.requested_by)?;
+    read_sent("/facts", &new.facts, policy.dictionary())?;
+    let mut details = json!({});
+    set_refs(&mut details, new.external_refs);
+    let mut booking = Booking {
+        id: BookingId::generate(),
+        case_id: new.case_id,
+        sitting_id: sitting.id,
+        session: None,
+        slot_starts_at: None,
+        slot_ends_at: None,
+        request_type: new.request_type,
+        status: BookingStatus::Listed,
+        status_reason: None,
+        maintained_by_chair: false,
+        booked_by: new.requested_by.to_string(),
+        booked_on: today,
+        moved_from: None,
+        facts: new.facts,
+        details,
+        version: 1,
+        created_at: now,
+        updated_at: now,
+        item_id: None,
+        continues_id: new.continues,
+    };
+    place(
+        &mut booking,
+        &new.place,
+        child.case.service.as_deref(),
+        &sitting,
+        &mut others,
+        ItemId::generate(),
+    )?;
+    let carried = match new.continues {
+        Some(earlier) => carried_over(context, earlier, &booking).await?,
+        None => Carried::default(),
+    };
+    let judged = admit(context, booking, (child, sitting, others), carried).await?;
+    let due = due(&judged.item, &judged.judgement);
+    Ok((judged, due))
+}
+
+/// Asks the policy whether it allows the booking at this place.
+pub(crate) async fn admit(
+    context: &CouncilContext,
+    booking: Booking,
+    (child, sitting, others): (Child, Sitting, Vec<Booking>),
+    carried: Carried,
+) -> Result<Judged, ServiceError> {
+    let today = context.services.today();
+    let policy = context.policy(today)?;
+    let item = Item {
+        booking,
+        decision_id: None,
+        sitting,
+        child,
+        papers: carried.papers,
+        advice: carried.advice,
+        attendance: Vec::new(),
+        others,
+        notices: Vec::new(),
+    };
+    let (judgement, routing) = item.judge_with_route(context, today).await?;
+    refuse_blocked([&routing, &judgement.booking], "/requestType")?;
+    if let Some(panel) = policy.panel(Some(item.sitting.panel.as_str())) {
+        panel_takes(policy, panel, &item.booking.request_type, &routing)?;
+    }
+    Ok(Judged { item, judgement })
+}
+
+/// The rulebook lists all request types that a panel hears.
+fn panel_takes(
+    policy: &Policy,
+    panel: &Panel,
+    kind: &Code,
+    routing: &Answer,
+) -> Result<(), ServiceError> {
+    if panel.request_types.is_empty() || panel.request_types.contains(kind) {
+        return Ok(());
+    }
+    let cited = Output::InRemit.clauses(policy, routing);
+    let clauses = if cited.is_empty() { panel.clauses.clone() } else { cited };
+    let message = "The panel does not hear this type of request.";
+    let fault =
+        Fault::new("/requestType", "request_type_not_panel_business", message).citing(clauses);
+    Err(ServiceError::Refused(vec![fault]))
+}
+
+/// Returns an item with the policy's assessment as of a day; `None` means today.
+///
+/// # Errors
+/// [`ServiceError::NotFound`], or any error of the policy.
+pub async fn get(
+    context: &CouncilContext,
+    id: BookingId,
+    as_of: Option<NaiveDate>,
+) -> Result<Judged, ServiceError> {
+    notify_of_booking(context, id).await?;
+    let (item, judgement) = settled(context, load_as_stored(context, id).await?).await?;
+    let today = context.services.today();
+    match judgement.filter(|_| as_of.is_none_or(|day| day == today)) {
+        Some(judgement) => Ok(Judged { item, judgement }),
+        None => judged(context, item, as_of).await,
+    }
+}
+
+/// Loads an item within the caller's scope, and does its due work first.
+pub(crate) async fn load(context: &CouncilContext, id: BookingId) -> Result<Item, ServiceError> {
+    let (item, _) = settled(context, load_as_stored(context, id).await?).await?;
+    Ok(item)
+}
+
+/// Loads an item within the caller's scope, without its due work.
+pub(crate) async fn load_as_stored(
+    context: &CouncilContext,
+    id: BookingId,
+) -> Result<Item, ServiceError> {
+    let (council, scope) = (&context.caller.council, &context.caller.scope);
+    let found = context
+        .services
+        .store
+        .read(async |conn: &mut Conn| item_load(conn, council, scope, id).await)
+        .await?;
+    found.ok_or(ServiceError::NotFound)
+}
+
+/// Adds the policy's assessment to an item.
+pub(crate) async fn judged(
+    context: &CouncilContext,
+    item: Item,
+    as_of: Option<NaiveDate>,
+) -> Result<Judged, ServiceError> {
+    let judgement = item.judge(context, as_of.unwrap_or_else(|| context.services.today())).await?;
+    Ok(Judged { item, judgement })
+}

@@ -1,0 +1,136 @@
+//! Stores bookings: one for each case, sitting and type of request.
+//!
+//! Table `bookings`. A unique index prevents two bookings of the same slot.
+
+use chrono::NaiveDate;
+use diesel::{
+    BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, OptionalExtension as _,
+    QueryDsl as _, SelectableHelper as _,
+};
+use permanence_core::{Code, CouncilCode};
+use permanence_store::ids::{BookingId, SittingId};
+use permanence_store::schema::bookings;
+use permanence_store::{CaseScope, Conn, Row as _, StoreError, on, page_by_id, row, within_scope};
+
+use super::record::{Booking, BookingFilter, BookingStatus};
+
+row! {
+    BookingRow(Booking) in bookings {
+        key { id }
+        fields {
+            case_id, sitting_id, session, slot_starts_at, slot_ends_at, request_type, status,
+            status_reason, maintained_by_chair, booked_by, booked_on, moved_from, facts, details,
+            version, created_at, updated_at, item_id, continues_id,
+        }
+    }
+    create booking_create_in_txn;
+    get booking_get(BookingId);
+    update booking_update_in_txn;
+}
+
+/// Lists all bookings of a sitting, oldest first.
+pub async fn booking_list_of_sitting(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    sitting_id: SittingId,
+) -> Result<Vec<Booking>, StoreError> {
+    let rows: Vec<BookingRow> = on!(
+        conn,
+        load(
+            bookings::table
+                .filter(bookings::council.eq(council.as_str()))
+                .filter(bookings::sitting_id.eq(sitting_id))
+                .order(bookings::id.asc())
+                .select(BookingRow::as_select())
+        )
+    )?;
+    Ok(BookingRow::records(rows))
+}
+
+/// Lists bookings of cases within the scope, oldest first.
+pub async fn booking_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+    filter: &BookingFilter,
+    after: Option<BookingId>,
+    limit: i64,
+) -> Result<Vec<Booking>, StoreError> {
+    use bookings::dsl;
+    let status: Vec<&str> = filter.status.iter().map(|status| status.as_str()).collect();
+    let request_type: Vec<&str> = filter.request_type.iter().map(Code::as_str).collect();
+    let rows: Vec<BookingRow> = on!(
+        conn,
+        load({
+            let mut query = page_by_id!(bookings, BookingRow, council, after, limit);
+            within_scope!(query, council, scope, case: dsl::case_id, sitting: dsl::sitting_id);
+            if let Some(case_id) = filter.case_id {
+                query = query.filter(dsl::case_id.eq(case_id));
+            }
+            if let Some(sitting_id) = filter.sitting_id {
+                query = query.filter(dsl::sitting_id.eq(sitting_id));
+            }
+            if !status.is_empty() {
+                query = query.filter(dsl::status.eq_any(&status));
+            }
+            if !request_type.is_empty() {
+                query = query.filter(dsl::request_type.eq_any(&request_type));
+            }
+            query
+        })
+    )?;
+    Ok(BookingRow::records(rows))
+}
+
+/// A booking with the panel and the day of its sitting.
+#[derive(Debug, Clone)]
+pub struct Placed {
+    /// The booking.
+    pub booking: Booking,
+    /// Panel.
+    pub panel: String,
+    /// Date of the sitting.
+    pub held_on: NaiveDate,
+}
+
+/// Lists the active bookings (`listed` or `removed_from_list`) to which the case and the sitting of a filter apply, oldest
+/// first, with their sittings.
+pub async fn booking_list_placed(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    filter: &BookingFilter,
+    after: Option<BookingId>,
+    limit: i64,
+) -> Result<Vec<Placed>, StoreError> {
+    use permanence_store::schema::sittings;
+    let active = [BookingStatus::Listed.as_str(), BookingStatus::RemovedFromList.as_str()];
+    let rows: Vec<(BookingRow, String, NaiveDate)> = on!(
+        conn,
+        load({
+            let mut query = bookings::table
+                .inner_join(
+                    sittings::table.on(sittings::council
+                        .eq(bookings::council)
+                        .and(sittings::id.eq(bookings::sitting_id))),
+                )
+                .filter(bookings::council.eq(council.as_str()))
+                .filter(bookings::status.eq_any(active))
+                .order(bookings::id.asc())
+                .select((BookingRow::as_select(), sittings::panel, sittings::held_on))
+                .limit(limit)
+                .into_boxed::<Db>();
+            if let Some(case_id) = filter.case_id {
+                query = query.filter(bookings::case_id.eq(case_id));
+            }
+            if let Some(sitting_id) = filter.sitting_id {
+                query = query.filter(bookings::sitting_id.eq(sitting_id));
+            }
+            if let Some(after) = after {
+                query = query.filter(bookings::id.gt(after));
+            }
+            query
+        })
+    )?;
+    let placed = |(BookingRow(booking), panel, held_on)| Placed { booking, panel, held_on };
+    Ok(rows.into_iter().map(placed).collect())
+}

@@ -1,0 +1,320 @@
+//! Bookings as the API returns them.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_api_macros::dto;
+use permanence_cases::record::Case;
+use permanence_cases::views::ChildName;
+use permanence_core::life_cycle::BookingMove;
+use permanence_core::{CouncilCode, Finding};
+use permanence_http::values::{texts, time_text};
+use permanence_http::{Created, Operations, Tagged};
+use permanence_service::external::record::{ExternalRef, refs_in};
+use permanence_service::rights::Right;
+use permanence_store::ids::DecisionId;
+use serde_json::Value;
+use uuid::Uuid;
+
+use super::adjournment::{Adjournment, adjournments};
+use super::judgement::ChecklistEntry;
+use super::record::{Booking, BookingStatus};
+use super::service::Judged;
+use crate::follow_ups::views::FollowUpView;
+use crate::papers::views::PaperView;
+use crate::views::NamedDayView;
+
+/// A booking in a list.
+#[dto]
+pub struct BookingSummary {
+    /// Unique id.
+    pub id: Uuid,
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// Id of the sitting.
+    pub sitting_id: Uuid,
+    /// Session of the sitting.
+    #[rule(len(1, 80))]
+    #[schema(example = "permanent_fostering")]
+    pub session: Option<String>,
+    /// Start of the slot, in local time.
+    #[rule(len(5, 5))]
+    #[schema(example = "10:00")]
+    pub slot_start_time: Option<String>,
+    /// End of the slot, in local time.
+    #[rule(len(5, 5))]
+    #[schema(example = "10:30")]
+    pub slot_end_time: Option<String>,
+    /// Type of request to the panel.
+    #[rule(len(1, 80))]
+    #[schema(example = "permanent_fostering_match")]
+    pub request_type: String,
+    /// Status of the booking.
+    pub status: BookingStatus,
+    /// Id of the decision, for `getDecision`; null until the booking is decided.
+    #[schema(example = json!(null))]
+    pub decision_id: Option<Uuid>,
+    /// Reason for the status.
+    #[rule(len(1, 2000))]
+    #[schema(example = "The carers asked for more time.")]
+    pub status_reason: Option<String>,
+    /// Whether the chair kept the booking on the agenda although papers were missing.
+    pub maintained_by_chair: bool,
+    /// Role that requested the booking.
+    #[rule(len(1, 80))]
+    #[schema(example = "social_worker")]
+    pub requested_by: String,
+    /// Date of the booking.
+    #[schema(example = "2026-03-02")]
+    pub booked_on: NaiveDate,
+    /// Id of the previous sitting, if the booking was moved.
+    pub moved_from_id: Option<Uuid>,
+    /// The child.
+    pub child: Option<ChildName>,
+    /// Id of the item, if the case is heard together with those of siblings: their bookings have the same one.
+    pub item_id: Option<Uuid>,
+    /// Id of the earlier booking that this one continues.
+    pub continues_id: Option<Uuid>,
+    /// Ids of the booking in other systems.
+    #[rule(items(0, 20))]
+    pub external_refs: Vec<ExternalRef>,
+    /// Operations that the caller may call next. Their other conditions, such as the day of the sitting, still apply.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["withdrawBooking"]))]
+    pub operations: Operations,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}
+
+/// A paper on the checklist.
+#[dto]
+pub struct ChecklistEntryView {
+    /// Code of the paper; alternatives are joined by `|`.
+    #[rule(len(1, 200))]
+    #[schema(example = "child_chronology")]
+    pub document: String,
+    /// Status of the paper.
+    pub status: PaperStatus,
+    /// Whether the paper is required.
+    pub required: bool,
+    /// Time of receipt.
+    pub received_at: Option<DateTime<Utc>>,
+    /// Whether the paper was received after the deadline.
+    pub late: bool,
+    /// Roles that approved the paper.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["team_manager"]))]
+    pub approvals: Vec<String>,
+}
+
+/// Status of a paper.
+#[dto(code)]
+pub enum PaperStatus {
+    /// The paper was received.
+    Received,
+    /// The paper was not received.
+    Missing,
+}
+
+/// The sitting to which a deferred booking should move.
+#[dto]
+pub struct TargetSitting {
+    /// Date of the sitting.
+    #[schema(example = "2026-04-29")]
+    pub on: NaiveDate,
+    /// Id of the sitting on that day; null if it does not exist yet.
+    pub sitting_id: Option<Uuid>,
+}
+
+/// An adjournment of a booking.
+#[dto]
+pub struct AdjournmentView {
+    /// Date of the sitting.
+    #[schema(example = "2026-03-25")]
+    pub adjourned_on: NaiveDate,
+    /// Id of the sitting.
+    pub sitting_id: Uuid,
+    /// Reason.
+    #[rule(len(1, 2000))]
+    #[schema(example = "The carers' report has to be read first.")]
+    pub reason: String,
+    /// What the panel had heard.
+    #[rule(len(1, 20000))]
+    #[schema(example = "The social worker presented the plan.")]
+    pub heard: Option<String>,
+}
+
+/// A booking with its checklist of papers, its dates and the policy's assessment as of a day.
+#[dto]
+pub struct BookingView {
+    /// The booking.
+    pub booking: BookingSummary,
+    /// Date of the sitting.
+    #[schema(example = "2026-03-25")]
+    pub held_on: NaiveDate,
+    /// Facts sent with the booking.
+    #[schema(value_type = Object, example = json!({"providerType": "in_house"}))]
+    pub facts: Value,
+    /// Date as of which the policy assessed the booking.
+    #[schema(example = "2026-03-02")]
+    pub as_of: NaiveDate,
+    /// Edition of the policy that was applied.
+    #[rule(len(1, 80))]
+    #[schema(example = "2025")]
+    pub edition: String,
+    /// Papers that were received, oldest first.
+    #[rule(items(0, 1000))]
+    pub papers: Vec<PaperView>,
+    /// Sittings at which the panel began with the case and adjourned it, oldest first.
+    #[rule(items(0, 100))]
+    pub adjournments: Vec<AdjournmentView>,
+    /// Each paper with its status, in the order of the policy.
+    #[rule(items(0, 200))]
+    pub checklist: Vec<ChecklistEntryView>,
+    /// Whether all required papers were received.
+    pub papers_complete: bool,
+    /// All dates of the booking, earliest first.
+    #[rule(items(0, 200))]
+    pub dates: Vec<NamedDayView>,
+    /// Status of the booking according to the policy on that date; null if the policy gives none.
+    #[rule(len(1, 80))]
+    #[schema(example = "listed")]
+    pub policy_status: Option<String>,
+    /// Findings of the policy.
+    #[rule(items(0, 500))]
+    pub findings: Vec<Finding>,
+    /// Topics that the policy does not cover.
+    #[rule(items(0, 100))]
+    #[schema(example = json!([]))]
+    pub silent: Vec<String>,
+    /// Sitting to which a deferred booking should move.
+    pub target: Option<TargetSitting>,
+    /// Notices about the booking that are or were due, such as reminders. They are open until they are sent.
+    #[rule(items(0, 500))]
+    pub notices: Vec<FollowUpView>,
+}
+
+impl BookingSummary {
+    pub fn new(booking: &Booking, decision_id: Option<DecisionId>, case: Option<&Case>) -> Self {
+        Self {
+            id: booking.id.into(),
+            case_id: booking.case_id.into(),
+            sitting_id: booking.sitting_id.into(),
+            session: booking.session.as_ref().map(ToString::to_string),
+            slot_start_time: time_text(booking.slot_starts_at),
+            slot_end_time: time_text(booking.slot_ends_at),
+            request_type: booking.request_type.to_string(),
+            status: booking.status,
+            decision_id: decision_id.map(Uuid::from),
+            status_reason: booking.status_reason.clone(),
+            maintained_by_chair: booking.maintained_by_chair,
+            requested_by: booking.booked_by.clone(),
+            booked_on: booking.booked_on,
+            moved_from_id: booking.moved_from.map(Uuid::from),
+            child: case.map(ChildName::from),
+            item_id: booking.item_id.map(Uuid::from),
+            continues_id: booking.continues_id.map(Uuid::from),
+            external_refs: refs_in(&booking.details),
+            operations: operations(booking),
+            created_at: booking.created_at,
+            updated_at: booking.updated_at,
+        }
+    }
+}
+
+/// Operations that the state of a booking allows.
+pub(crate) fn operations(booking: &Booking) -> Operations {
+    let can = |wanted| booking.status.after(wanted).is_some();
+    let is_open = booking.is_active() || booking.status == BookingStatus::Deferred;
+    let is_withdrawn = booking.status == BookingStatus::Withdrawn;
+    Operations::of([
+        ("submitPaperwork", Right::PanelBook, is_open),
+        ("recordLegalAdvice", Right::LegalAdvice, !is_withdrawn),
+        ("moveBooking", Right::PanelManage, can(BookingMove::Relocate)),
+        ("withdrawBooking", Right::PanelBook, can(BookingMove::Withdraw) || booking.is_waiting()),
+        ("deferBooking", Right::PanelDecide, can(BookingMove::Defer)),
+        ("adjournBooking", Right::PanelRecord, can(BookingMove::Adjourn)),
+        ("overridePaperworkRemoval", Right::PanelDecide, can(BookingMove::Keep)),
+        ("recordRecommendation", Right::PanelRecord, can(BookingMove::Decide)),
+        ("recordDecision", Right::PanelRecord, can(BookingMove::Decide)),
+    ])
+}
+
+impl From<&Adjournment> for AdjournmentView {
+    fn from(one: &Adjournment) -> Self {
+        Self {
+            adjourned_on: one.on,
+            sitting_id: one.sitting_id.into(),
+            reason: one.reason.clone(),
+            heard: one.heard.clone(),
+        }
+    }
+}
+
+impl From<&ChecklistEntry> for ChecklistEntryView {
+    fn from(entry: &ChecklistEntry) -> Self {
+        Self {
+            document: entry.document.to_string(),
+            status: if entry.received_at.is_some() {
+                PaperStatus::Received
+            } else {
+                PaperStatus::Missing
+            },
+            required: entry.required,
+            received_at: entry.received_at,
+            late: entry.late,
+            approvals: texts(&entry.approvals),
+        }
+    }
+}
+
+impl From<&Judged> for BookingView {
+    fn from(judged: &Judged) -> Self {
+        let (item, judgement) = (&judged.item, &judged.judgement);
+        let target = item.booking.details.get("target");
+        let target = target.and_then(|target| {
+            Some(TargetSitting {
+                on: target.get("on")?.as_str()?.parse().ok()?,
+                sitting_id: target
+                    .get("sittingId")
+                    .and_then(Value::as_str)
+                    .and_then(|id| id.parse().ok()),
+            })
+        });
+        let today = judgement.as_of;
+        Self {
+            booking: BookingSummary::new(&item.booking, item.decision_id, Some(&item.child.case)),
+            held_on: item.sitting.held_on,
+            facts: Value::Object(item.booking.facts.clone()),
+            as_of: judgement.as_of,
+            edition: judgement.edition.clone(),
+            papers: item.papers.iter().map(PaperView::from).collect(),
+            adjournments: adjournments(&item.booking).iter().map(AdjournmentView::from).collect(),
+            checklist: judgement.checklist.iter().map(ChecklistEntryView::from).collect(),
+            papers_complete: judgement.papers_complete,
+            dates: judgement.dates.iter().map(NamedDayView::from).collect(),
+            policy_status: judgement.item_status.as_ref().map(ToString::to_string),
+            findings: judgement.findings.clone(),
+            silent: judgement.silent.clone(),
+            target,
+            notices: item
+                .notices
+                .iter()
+                .map(|notice| FollowUpView::new(notice, today).about(&item.child.case))
+                .collect(),
+        }
+    }
+}
+
+impl BookingView {
+    /// The response to a request that added something to a booking, or created it.
+    pub fn created(council: &CouncilCode, judged: &Judged) -> Created<Self> {
+        let location = format!("/v1/councils/{council}/bookings/{}", judged.item.booking.id);
+        Created::new(Self::from(judged), location, judged.item.booking.version)
+    }
+
+    /// The current state of the booking, with its version.
+    pub fn tagged(judged: &Judged) -> Tagged<Self> {
+        Tagged::computed(Self::from(judged), judged.item.booking.version)
+    }
+}

@@ -1,0 +1,7 @@
+//! Calendars that other programs subscribe to: sittings and due dates, without the name of any child.
+
+mod content;
+pub mod record;
+pub mod routes;
+pub mod service;
+pub mod store;

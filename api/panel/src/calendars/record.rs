@@ -1,0 +1,41 @@
+//! The record of a calendar feed.
+
+use chrono::{DateTime, Utc};
+use permanence_core::Code;
+use permanence_store::ids::{CalendarFeedId, PersonId};
+use serde::Serialize;
+
+/// Whose dates a calendar has.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum CalendarOf {
+    /// The sittings of a panel, with their deadlines.
+    Panel(Code),
+    /// The sittings, cases and tasks of a person.
+    Person(PersonId),
+}
+
+/// A calendar with an address of its own. The audit log stores its JSON form, without the address.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct CalendarFeed {
+    /// Unique id.
+    pub id: CalendarFeedId,
+    /// Hash of the key in the address. The key itself is not stored.
+    #[serde(skip)]
+    pub key_hash: Vec<u8>,
+    /// Whose dates it has.
+    pub of: CalendarOf,
+    /// What it is for.
+    pub description: Option<String>,
+    /// The caller who created it.
+    pub created_by: String,
+    /// Time from which the address no longer works.
+    pub revoked_at: Option<DateTime<Utc>>,
+    /// Version, starting at 1; each change increments it.
+    pub version: i64,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}

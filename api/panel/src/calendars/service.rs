@@ -1,0 +1,194 @@
+//! Creating and revoking calendar feeds, and reading a calendar by its address.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use permanence_core::{Code, CouncilCode};
+use permanence_service::pages::{one_more, page};
+use permanence_service::rights::{Right, Rights};
+use permanence_service::{
+    Admits, Audited, Caller, CouncilContext, Creation, Idempotent, ServiceError, Services, Subject,
+};
+use permanence_store::audit::record::Actor;
+use permanence_store::ids::CalendarFeedId;
+use permanence_store::{CaseScope, Conn, StoreError, Tx};
+use sha2::{Digest as _, Sha256};
+
+use super::content;
+use super::record::{CalendarFeed, CalendarOf};
+use super::store::{
+    calendar_feed_create_in_txn, calendar_feed_find, calendar_feed_get, calendar_feed_list,
+    calendar_feed_update_in_txn,
+};
+use crate::people::service::{Named, find};
+use crate::people::store::person_list_known;
+
+/// A new calendar feed.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewFeed {
+    /// The panel whose sittings it has.
+    pub panel: Option<Code>,
+    /// The person whose dates it has. Default: the caller.
+    pub person: Option<Named>,
+    /// What it is for.
+    pub description: Option<String>,
+}
+
+/// A feed with the key in its address, which only its creation returns.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct WithKey {
+    /// The feed.
+    pub feed: CalendarFeed,
+    /// The key.
+    pub key: String,
+}
+
+/// Creates a calendar feed.
+///
+/// # Errors
+/// [`ServiceError::Invalid`] if the panel or the person does not exist, or if the person is another one and the caller does not
+/// manage the panel; with strict access also if the person has left.
+pub async fn create(
+    context: &CouncilContext,
+    new: NewFeed,
+    once: Idempotent<WithKey>,
+) -> Result<Creation<WithKey>, ServiceError> {
+    let now = context.services.now();
+    let mut random = [0; 24];
+    aws_lc_rs::rand::fill(&mut random)
+        .map_err(|_| StoreError::unavailable("the system has no random numbers"))?;
+    let key = URL_SAFE_NO_PAD.encode(random);
+    let of = whose(context, &new).await;
+    let (caller, description) = (context.caller.clone(), new.description);
+    let work = async move |tx: &mut Tx| {
+        once.run_in_txn(tx, now, async |tx| {
+            let feed = CalendarFeed {
+                id: CalendarFeedId::generate(),
+                key_hash: hash(&key),
+                of: of?,
+                description,
+                created_by: caller.actor.id.clone(),
+                revoked_at: None,
+                version: 1,
+                created_at: now,
+                updated_at: now,
+            };
+            calendar_feed_create_in_txn(tx, &caller.council, &feed).await?;
+            caller.record(tx, now, &feed, None)?;
+            Ok(WithKey { feed, key })
+        })
+        .await
+    };
+    context.services.store.write(work).await
+}
+
+async fn whose(context: &CouncilContext, new: &NewFeed) -> Result<CalendarOf, ServiceError> {
+    if let Some(panel) = &new.panel {
+        let today = context.services.today();
+        return Ok(CalendarOf::Panel(context.panel(today, Some(panel.as_str()))?.code.clone()));
+    }
+    let me = &context.caller.actor.id;
+    let named = new.person.clone().unwrap_or_else(|| Named::Reference(me.clone()));
+    let person = find(context, named, "/personId").await?;
+    let is_own = person.reference.as_ref() == Some(me);
+    if !is_own && !context.caller.rights.has(Right::PanelManage) {
+        let message = "Only those who manage panels can create calendars of others.";
+        return Err(ServiceError::invalid("/personId", "not_yourself", message));
+    }
+    if context.services.access.strict && person.has_left(context.services.today()) {
+        let message = "This person has left, so their calendar would not work.";
+        return Err(ServiceError::invalid("/personId", "has_left", message));
+    }
+    Ok(CalendarOf::Person(person.id))
+}
+
+fn hash(key: &str) -> Vec<u8> {
+    Sha256::digest(key.as_bytes()).to_vec()
+}
+
+/// Lists calendar feeds: all for callers who manage panels, their own for others. Also returns the cursor of the next page.
+pub async fn list(
+    context: &CouncilContext,
+    after: Option<CalendarFeedId>,
+    limit: u16,
+) -> Result<(Vec<CalendarFeed>, Option<CalendarFeedId>), ServiceError> {
+    let caller = context.caller.clone();
+    let work = async move |conn: &mut Conn| {
+        let own = (!caller.rights.has(Right::PanelManage)).then_some(caller.actor.id.as_str());
+        calendar_feed_list(conn, &caller.council, own, after, one_more(limit)).await
+    };
+    Ok(page(context.services.store.list(work).await?, limit, |feed| feed.id))
+}
+
+/// Ends the address of a calendar.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if it has already ended.
+pub async fn revoke(
+    context: &CouncilContext,
+    id: CalendarFeedId,
+    admits: Admits,
+) -> Result<CalendarFeed, ServiceError> {
+    let (now, caller) = (context.services.now(), context.caller.clone());
+    let work = async move |tx: &mut Tx| {
+        let found = calendar_feed_get(tx, &caller.council, id).await?;
+        let is_own = |feed: &CalendarFeed| feed.created_by == caller.actor.id;
+        let feed = found
+            .filter(|feed| is_own(feed) || caller.rights.has(Right::PanelManage))
+            .ok_or(ServiceError::NotFound)?;
+        if !admits(feed.version) {
+            return Err(ServiceError::Stale);
+        }
+        if feed.revoked_at.is_some() {
+            return Err(ServiceError::Conflict("The address no longer works.".into()));
+        }
+        let feed = CalendarFeed { revoked_at: Some(now), updated_at: now, ..feed };
+        let kept = calendar_feed_update_in_txn(tx, &caller.council, feed).await?;
+        let feed = kept.ok_or(ServiceError::Stale)?;
+        caller.record(tx, now, &feed, None)?;
+        Ok(feed)
+    };
+    context.services.store.write(work).await
+}
+
+/// Writes the calendar with this key in its address.
+///
+/// # Errors
+/// [`ServiceError::NotFound`] if there is none, its address was revoked, or its person or its creator has left.
+pub async fn read(
+    services: &Services,
+    council: &CouncilCode,
+    key: &str,
+) -> Result<String, ServiceError> {
+    let key_hash = hash(key);
+    let read = async |conn: &mut Conn| calendar_feed_find(conn, council, &key_hash).await;
+    let feed = services.store.read::<_, StoreError, _>(read).await?;
+    let feed = feed.filter(|feed| feed.revoked_at.is_none()).ok_or(ServiceError::NotFound)?;
+    let creator = [feed.created_by.clone()];
+    let read = async |conn: &mut Conn| person_list_known(conn, council, &[], &creator).await;
+    let known = services.store.read::<_, StoreError, _>(read).await?;
+    if known.iter().any(|person| person.has_left(services.today())) {
+        return Err(ServiceError::NotFound);
+    }
+    let caller = Caller {
+        council: council.clone(),
+        actor: Actor { id: feed.created_by, role: None },
+        scope: CaseScope::default(),
+        rights: Rights::default(),
+        request_id: None,
+        operation: "getCalendar",
+    };
+    let council = services.council(&caller)?.clone();
+    let context = CouncilContext { services: services.clone(), caller, council };
+    content::write(&context, &feed.of).await
+}
+
+impl Audited for CalendarFeed {
+    fn subject(&self) -> Subject {
+        Subject {
+            kind: "calendar_feed",
+            id: self.id.untyped(),
+            version: self.version,
+            case_id: None,
+        }
+    }
+}

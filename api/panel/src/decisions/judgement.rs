@@ -1,0 +1,358 @@
+//! Checking a decision against the council's policy before it is stored: quorum, outcome and decision maker. Also
+//! prepares the decision record and its follow-ups.
+
+use chrono::NaiveDate;
+use permanence_core::contract::code::PANEL_CHAIR;
+use permanence_core::contract::{Output, Quorum, fact};
+use permanence_core::facts::FactValue;
+use permanence_core::life_cycle::BookingMove;
+use permanence_core::rulebook::Policy;
+use permanence_core::{Answer, Capability, Code, Facts, Finding};
+use permanence_service::ask::fault;
+use permanence_service::codes::{known_code, postpones};
+use permanence_service::fact_sheet::{FactSheet, read_sent, record};
+use permanence_service::{CouncilContext, Fault, ServiceError};
+use permanence_store::ids::DecisionId;
+use permanence_store::{Conn, StoreError};
+use serde_json::{Value, json};
+use sha2::{Digest as _, Sha256};
+
+use super::recommendation::RECOMMENDATION;
+use super::record::{Decision, DecisionKind};
+use super::recorder::recorder;
+use super::service::{NewAction, NewDecision};
+use super::store_list::decision_ids_of_bookings;
+use crate::attendance::quorum::quorum_facts;
+use crate::attendance::record::Attendance;
+use crate::bookings::item::Item;
+use crate::follow_ups::creation::arising;
+use crate::follow_ups::service::Draft;
+use crate::refusal::{Member, refuse};
+
+/// Recorded as the decision maker if the policy names no role.
+const PANEL: &str = "panel";
+
+/// Code of the action to review a decision.
+const REVIEW: &str = "review_decision";
+
+/// The facts that members of a decision set.
+pub(crate) const MEMBERS: [Member; 5] = [
+    (fact::OUTCOME, "/outcome"),
+    (fact::DECIDED_BY, "/decidedBy"),
+    (fact::RATIONALE, "/rationale"),
+    (fact::ACTION_PLAN_TIMESCALE, "/timescale"),
+    (fact::CHAIR_DECISION, "/chairDecision"),
+];
+
+/// What is to be stored for a decision: the item as assessed, the decision, and its follow-ups.
+pub(crate) type Planned = (Item, Decision, Vec<Draft>);
+
+/// The policy's answer on a decision, with the question.
+pub(crate) struct Judged {
+    pub(crate) answer: Answer,
+    pub(crate) hash: String,
+    pub(crate) facts: Facts,
+}
+
+/// Checks a decision on an item against the council's policy, and prepares the records to store.
+pub(crate) async fn judge_item(
+    context: &CouncilContext,
+    item: Item,
+    new: &NewDecision,
+) -> Result<Planned, ServiceError> {
+    let decided_on = new.decided_on.unwrap_or(item.sitting.held_on);
+    let today = context.services.today();
+    not_before_sitting(decided_on, item.sitting.held_on, today)?;
+    check(context, new, decided_on, today)?;
+    reviewed_later(new, decided_on)?;
+    item.booking.after(BookingMove::Decide)?;
+    let policy = context.policy(decided_on)?;
+    let quorum = quorum(context, &item, decided_on).await?.answer;
+    // Without a quorum the panel can still defer an item.
+    if !postpones(policy, &new.outcome) {
+        refuse_without_quorum(&quorum)?;
+    }
+    let judged = judge(context, policy, &item, new, decided_on).await?;
+    refuse(policy, &[&judged.answer], &MEMBERS, "/outcome")?;
+    let (decision, drafts) =
+        prepare(context, policy, &item, new, decided_on, judged, quorum).await?;
+    Ok((item, decision, drafts))
+}
+
+pub(super) fn check(
+    context: &CouncilContext,
+    new: &NewDecision,
+    decided_on: NaiveDate,
+    today: NaiveDate,
+) -> Result<(), ServiceError> {
+    not_ahead(decided_on, today)?;
+    if new.rationale.trim().is_empty() {
+        return Err(ServiceError::invalid(
+            "/rationale",
+            "rationale_missing",
+            "The reasons for the decision are required.",
+        ));
+    }
+    let policy = context.policy(decided_on)?;
+    known_code(policy, "outcomes", "/outcome", &new.outcome)?;
+    // `panel` is not a role: policies use it for a decision of the panel as a whole.
+    if let Some(role) = new.decided_by.as_ref().filter(|role| **role != *PANEL) {
+        known_code(policy, "roles", "/decidedBy", role)?;
+    }
+    for (index, action) in new.actions.iter().enumerate() {
+        for (member, role) in
+            [("responsibleRole", &action.responsible_role), ("assignedTo", &action.assigned_to)]
+        {
+            if let Some(role) = role {
+                known_code(policy, "roles", &format!("/actions/{index}/{member}"), role)?;
+            }
+        }
+    }
+    for (index, view) in new.member_views.iter().enumerate() {
+        known_code(policy, "roles", &format!("/memberViews/{index}/role"), &view.role)?;
+    }
+    read_sent("/facts", &new.facts, policy.dictionary()).map(drop)
+}
+
+fn reviewed_later(new: &NewDecision, decided_on: NaiveDate) -> Result<(), ServiceError> {
+    if new.review_on.is_none_or(|day| day >= decided_on) {
+        return Ok(());
+    }
+    let message = "The date of the review must not be before the date of the decision.";
+    Err(ServiceError::invalid("/reviewOn", "out_of_order", message))
+}
+
+/// Rejects a decision on a sitting that is still ahead, or dated before it.
+pub(super) fn not_before_sitting(
+    decided_on: NaiveDate,
+    held_on: NaiveDate,
+    today: NaiveDate,
+) -> Result<(), ServiceError> {
+    let (code, message) = if held_on > today {
+        ("in_the_future", "The sitting has not taken place yet, so it cannot have decided.")
+    } else if decided_on < held_on {
+        ("out_of_order", "The date of the decision must not be before the date of the sitting.")
+    } else {
+        return Ok(());
+    };
+    Err(ServiceError::invalid("/decidedOn", code, message))
+}
+
+/// Rejects a decision date in the future.
+pub(crate) fn not_ahead(decided_on: NaiveDate, today: NaiveDate) -> Result<(), ServiceError> {
+    if decided_on <= today {
+        return Ok(());
+    }
+    Err(ServiceError::invalid(
+        "/decidedOn",
+        "in_the_future",
+        "The date of the decision must not be in the future.",
+    ))
+}
+
+pub(super) async fn quorum(
+    context: &CouncilContext,
+    item: &Item,
+    as_of: NaiveDate,
+) -> Result<Judged, ServiceError> {
+    let there: Vec<&Attendance> = item.attended().collect();
+    let mut facts = quorum_facts(&item.sitting, item.booking.session.as_ref(), &there);
+    facts.code(fact::REQUEST_TYPE, Some(&item.booking.request_type));
+    ask(context, Capability::Quorum, as_of, facts.into_facts()).await
+}
+
+/// Rejects the decision unless the panel is quorate, or the policy has no quorum.
+pub(super) fn refuse_without_quorum(answer: &Answer) -> Result<(), ServiceError> {
+    if Quorum::of(answer).allows_decisions() {
+        return Ok(());
+    }
+    let mut faults: Vec<Fault> = Quorum::reasons(answer).map(|it| fault(it, "")).collect();
+    if faults.is_empty() {
+        faults.push(
+            Fault::new("", "not_quorate", "The panel is not quorate.")
+                .citing(Quorum::clauses(answer)),
+        );
+    }
+    Err(ServiceError::Refused(faults))
+}
+
+/// Adds the facts of the decision to those of its item.
+pub(crate) fn add_decision(
+    sheet: &mut FactSheet,
+    new: &NewDecision,
+    decided_on: NaiveDate,
+    policy: &Policy,
+) {
+    let views = new.member_views.iter().map(|view| {
+        record([
+            (fact::ROLE, Some(FactValue::Code(view.role.clone()))),
+            (fact::VIEW, view.view.clone().map(FactValue::Text)),
+            (fact::DISSENTS, Some(FactValue::Boolean(view.dissents))),
+        ])
+    });
+    let conditions = new.conditions.iter().cloned().map(FactValue::Text).collect();
+    let dissent = new.member_views.iter().any(|view| view.dissents);
+    sheet
+        .read(&new.facts, policy.dictionary())
+        .code(fact::OUTCOME, Some(&new.outcome))
+        .day(fact::DECIDED_ON, Some(decided_on))
+        .text(fact::RATIONALE, Some(&new.rationale))
+        .set(fact::ACTION_PLAN_TIMESCALE, new.timescale.as_deref().and_then(timescale))
+        .answer(fact::CONSENSUS, if dissent { Some(false) } else { new.consensus })
+        .code(fact::CHAIR_DECISION, new.chair_decision.as_ref())
+        .code(fact::DECIDED_BY, new.decided_by.as_ref())
+        .set(fact::CONDITIONS, Some(FactValue::List(conditions)));
+    if !new.member_views.is_empty() {
+        sheet
+            .set(fact::MEMBER_VIEWS, Some(FactValue::List(views.collect())))
+            .answer(fact::VIEWS_RECORDED, Some(true));
+    }
+}
+
+/// A timescale is a date or a text.
+fn timescale(text: &str) -> Option<FactValue> {
+    let text = text.trim();
+    let day = text.parse().map(FactValue::Date);
+    (!text.is_empty()).then(|| day.unwrap_or_else(|_| FactValue::Text(text.to_owned())))
+}
+
+async fn judge(
+    context: &CouncilContext,
+    policy: &Policy,
+    item: &Item,
+    new: &NewDecision,
+    decided_on: NaiveDate,
+) -> Result<Judged, ServiceError> {
+    let mut sheet = item.facts(policy, decided_on)?;
+    sheet.code(fact::FORUM, Some(&item.sitting.panel));
+    add_decision(&mut sheet, new, decided_on, policy);
+    ask(context, Capability::Decision, decided_on, sheet.into_facts()).await
+}
+
+/// Asks the policy, and keeps the facts and a hash of the question as evidence.
+pub(crate) async fn ask(
+    context: &CouncilContext,
+    capability: Capability,
+    as_of: NaiveDate,
+    facts: Facts,
+) -> Result<Judged, ServiceError> {
+    let question = json!({ "capability": capability, "asOf": as_of, "facts": facts.to_json() });
+    let hash =
+        Sha256::digest(question.to_string()).iter().map(|byte| format!("{byte:02x}")).collect();
+    let answer = context.ask(capability, as_of, facts.clone()).await?;
+    Ok(Judged { answer, hash, facts })
+}
+
+async fn prepare(
+    context: &CouncilContext,
+    policy: &Policy,
+    item: &Item,
+    new: &NewDecision,
+    decided_on: NaiveDate,
+    judged: Judged,
+    quorum: Answer,
+) -> Result<(Decision, Vec<Draft>), ServiceError> {
+    let without = item.facts(policy, decided_on)?.into_facts();
+    let mut actions = new.actions.clone();
+    actions.extend(new.review_on.and_then(review));
+    let drafts = arising(context, decided_on, without, judged.facts.clone(), &actions).await?;
+    let findings: Vec<&Finding> = judged.answer.findings.iter().chain(&quorum.findings).collect();
+    let findings = serde_json::to_value(findings).map_err(StoreError::from)?;
+    let said = Output::DecidedBy.code(policy, &judged.answer).known().map(String::from);
+    let by_chair = said.as_deref().is_some_and(|role| is_chair(policy, item, role));
+    let decided_by =
+        new.decided_by.as_ref().map(Code::to_string).or(said).unwrap_or_else(|| PANEL.to_owned());
+    let kind = if by_chair { DecisionKind::Chair } else { DecisionKind::Panel };
+    let mut decision =
+        decision(context, item.booking.case_id, kind, new, decided_on, decided_by, &judged);
+    decision.booking_id = Some(item.booking.id);
+    decision.sitting_id = Some(item.sitting.id);
+    decision.findings = findings;
+    decision.quorum = serde_json::to_value(&quorum).map_err(StoreError::from)?;
+    decision.details = json!({
+        "chair": item.chaired_by(),
+        "results": judged.answer.results,
+        "recordedBy": recorder(context).await?,
+        "onBehalfOf": new.on_behalf_of,
+        "reviewOn": new.review_on,
+        "previousDecisionId": previous(context, item).await?,
+        "recommendationId": item.booking.details.get(RECOMMENDATION),
+    });
+    Ok((decision, drafts))
+}
+
+/// The action to review a decision.
+fn review(on: NaiveDate) -> Option<NewAction> {
+    Some(NewAction {
+        action: Code::new(REVIEW).ok()?,
+        description: None,
+        responsible_role: None,
+        assigned_to: None,
+        due_on: Some(on),
+    })
+}
+
+/// The decision that postponed the item, if this booking continues an earlier one.
+async fn previous(
+    context: &CouncilContext,
+    item: &Item,
+) -> Result<Option<DecisionId>, ServiceError> {
+    let Some(earlier) = item.booking.continues_id else { return Ok(None) };
+    let council = &context.caller.council;
+    let read = async |conn: &mut Conn| decision_ids_of_bookings(conn, council, &[earlier]).await;
+    Ok(context.services.store.read(read).await?.remove(&earlier))
+}
+
+/// Whether a role is the chair's: the general role, a chair named for the panel in the rulebook, or the role that is to
+/// chair this item.
+fn is_chair(policy: &Policy, item: &Item, role: &str) -> bool {
+    let panel = policy.panel(Some(item.sitting.panel.as_str()));
+    let named = panel.is_some_and(|panel| panel.chair.iter().any(|chair| *chair == *role));
+    role == PANEL_CHAIR || named || item.chair_role().is_some_and(|chair| *chair == *role)
+}
+
+/// Builds the decision record, including the edition and the plugin that assessed it.
+pub(crate) fn decision(
+    context: &CouncilContext,
+    case_id: permanence_store::ids::CaseId,
+    kind: DecisionKind,
+    new: &NewDecision,
+    decided_on: NaiveDate,
+    decided_by: String,
+    judged: &Judged,
+) -> Decision {
+    let now = context.services.now();
+    let plugin = context.council.plugin();
+    let dissent = new.member_views.iter().any(|view| view.dissents);
+    Decision {
+        id: DecisionId::generate(),
+        case_id,
+        booking_id: None,
+        sitting_id: None,
+        kind,
+        outcome: new.outcome.clone(),
+        rationale: new.rationale.clone(),
+        conditions: new.conditions.clone(),
+        timescale: new.timescale.clone(),
+        dissent: new.member_views.clone(),
+        consensus: if dissent { Some(false) } else { new.consensus },
+        decided_by,
+        decided_on,
+        ratified_on: None,
+        ratified_by: None,
+        facts: Value::Object(judged.facts.to_json()),
+        findings: Value::Array(Vec::new()),
+        quorum: Value::Null,
+        details: json!({}),
+        edition: judged.answer.edition.clone(),
+        plugin_id: plugin.id.clone(),
+        plugin_version: plugin.version.clone(),
+        plugin_digest: plugin.digest.to_string(),
+        operation: Capability::Decision.as_str().to_owned(),
+        request_hash: judged.hash.clone(),
+        version: 1,
+        created_at: now,
+        updated_at: now,
+        withdrawn_on: None,
+    }
+}

@@ -1,0 +1,18 @@
+//! Decisions of panels, and urgent decisions outside panel.
+
+pub mod judgement;
+pub mod ratification;
+pub mod recommendation;
+pub mod record;
+pub mod recorder;
+pub mod routes;
+pub mod routes_recommendation;
+pub mod routes_urgent;
+pub mod routes_withdrawal;
+pub mod service;
+pub mod store;
+pub mod store_list;
+pub mod urgent;
+pub mod views;
+pub(crate) mod views_status;
+pub mod withdrawal;

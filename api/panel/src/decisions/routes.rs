@@ -1,0 +1,235 @@
+//! Decisions. Permissions: `panel.read` and `panel.record`, within the caller's scope.
+
+use chrono::NaiveDate;
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, scope};
+use permanence_http::filters::Filters;
+use permanence_http::outcome::{admits, created, once};
+use permanence_http::values::{code, optional_code};
+use permanence_http::{
+    Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
+};
+use serde_json::{Map, Value};
+use uuid::Uuid;
+
+use super::record::{Decision, DecisionCursor, DecisionFilter, DecisionKind, DecisionStatus};
+use super::service::{Decided, NewAction, NewDecision};
+use super::views::{ActionSet, Consensus, DecisionSummary, DecisionView, MemberViewRecord};
+use super::{record as stored, service};
+use crate::bookings::routes::BookingPath;
+use crate::people::names::Names;
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(record_decision).add(list_decisions).add(get_decision);
+}
+
+/// Path of a decision.
+#[dto(path)]
+pub struct DecisionPath {
+    /// Id of the decision.
+    pub decision_id: Uuid,
+}
+
+/// Filters and sort order of a list of decisions.
+#[dto(query, paged)]
+pub struct ListDecisions {
+    /// Only decisions on this case.
+    pub case_id: Option<Uuid>,
+    /// Only decisions at this sitting.
+    pub sitting_id: Option<Uuid>,
+    /// Only decisions on or after this date.
+    #[schema(example = "2026-01-01")]
+    pub decided_from: Option<NaiveDate>,
+    /// Only decisions on or before this date.
+    #[schema(example = "2026-12-31")]
+    pub decided_to: Option<NaiveDate>,
+    /// Only decisions with this outcome. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["approved"]))]
+    pub outcome: Vec<String>,
+    /// Only decisions of this type; `urgent` are those made outside panel. Repeat the parameter for several. Default: all
+    /// but recommendations.
+    #[rule(items(0, 4))]
+    pub kind: Vec<DecisionKind>,
+    /// Only decisions with this status. Default: decisions in force. Repeat the parameter for several.
+    #[rule(items(0, 2))]
+    pub status: Vec<DecisionStatus>,
+    /// Sort order; a leading minus reverses it. Default: by date.
+    #[rule(len(1, 20), pattern = "^-?decidedOn$")]
+    #[schema(example = "-decidedOn")]
+    pub sort: Option<String>,
+}
+
+/// A panel's decision on a booking.
+#[dto(input)]
+pub struct DecisionRecord {
+    /// Outcome, a code of the list `outcomes` that the council allows for this type of request.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "approved")]
+    pub outcome: String,
+    /// Reasons for the decision.
+    #[rule(len(1, 20000))]
+    #[schema(example = "The carers meet the child's needs, and the child wants to stay.")]
+    pub rationale: String,
+    /// Conditions of the decision.
+    #[serde(default)]
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["Contact is reviewed in six months."]))]
+    pub conditions: Vec<String>,
+    /// Timescale: a date, or a text. Either meets a policy that requires a timescale.
+    #[rule(len(1, 500))]
+    #[schema(example = "Before the summer.")]
+    pub timescale: Option<String>,
+    /// Whether the members agreed. If a member dissents, `not_reached` is recorded.
+    pub consensus: Option<Consensus>,
+    /// Views of the members.
+    #[serde(default)]
+    #[rule(items(0, 100), nested)]
+    pub member_views: Vec<MemberViewRecord>,
+    /// Decision of the chair, if the members did not agree.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "approved")]
+    pub chair_decision: Option<String>,
+    /// Role that decided. Default: as in the council's policy.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "panel_chair")]
+    pub decided_by: Option<String>,
+    /// Date of the decision, not in the future and not before the sitting. Default: the date of the sitting.
+    #[schema(example = "2026-02-25")]
+    pub decided_on: Option<NaiveDate>,
+    /// Actions set by the panel, in addition to those required by the policy.
+    #[serde(default)]
+    #[rule(items(0, 50), nested)]
+    pub actions: Vec<ActionSet>,
+    /// Further facts, named as in the council's fact dictionary.
+    #[serde(default)]
+    #[schema(value_type = Object, example = json!({"rebookNeeded": true}))]
+    pub facts: Map<String, Value>,
+    /// Name of the person who decided, if you record the decision for them. Required without the permission `panel.decide`.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub on_behalf_of: Option<String>,
+    /// Date on which the decision is reviewed, not before the decision. It adds the action `review_decision`.
+    #[schema(example = "2026-08-26")]
+    pub review_on: Option<NaiveDate>,
+    /// Whether the decision also applies to the brothers and sisters who are heard as one item with the child. Each gets a
+    /// decision of their own, or the response is an error and none is recorded. Cases outside your scope stay undecided.
+    #[schema(example = false)]
+    pub for_siblings: Option<bool>,
+}
+
+impl DecisionRecord {
+    pub(crate) fn read(self) -> Reply<NewDecision> {
+        let views = self.member_views.into_iter().enumerate().map(|(index, view)| {
+            Ok(stored::MemberView {
+                role: code(&format!("/memberViews/{index}/role"), &view.role)?,
+                view: view.view,
+                dissents: view.dissents,
+            })
+        });
+        let actions = self.actions.into_iter().enumerate().map(|(index, action)| {
+            let at = |name: &str| format!("/actions/{index}/{name}");
+            Ok(NewAction {
+                action: code(&at("action"), &action.action)?,
+                description: action.description,
+                responsible_role: optional_code(
+                    &at("responsibleRole"),
+                    action.responsible_role.as_ref(),
+                )?,
+                assigned_to: optional_code(&at("assignedTo"), action.assigned_to.as_ref())?,
+                due_on: action.due_on,
+            })
+        });
+        Ok(NewDecision {
+            outcome: code("/outcome", &self.outcome)?,
+            rationale: self.rationale,
+            conditions: self.conditions,
+            timescale: self.timescale,
+            consensus: match self.consensus {
+                Some(Consensus::Reached) => Some(true),
+                Some(Consensus::NotReached) => Some(false),
+                Some(Consensus::NotRecorded) | None => None,
+            },
+            member_views: views.collect::<Reply<_>>()?,
+            chair_decision: optional_code("/chairDecision", self.chair_decision.as_ref())?,
+            decided_by: optional_code("/decidedBy", self.decided_by.as_ref())?,
+            decided_on: self.decided_on,
+            actions: actions.collect::<Reply<_>>()?,
+            facts: self.facts,
+            on_behalf_of: self.on_behalf_of,
+            review_on: self.review_on,
+            for_siblings: self.for_siblings.unwrap_or_default(),
+        })
+    }
+}
+
+/// Record a decision
+///
+/// A decision can be recorded from the day of the sitting on, also for the person who made it (`onBehalfOf`). The council's
+/// policy checks the quorum, if it has one, the outcome and the decision maker. If it forbids the decision, the response is
+/// 422 with the clauses, and nothing is stored. Otherwise the decision is stored with the edition and plugin that assessed
+/// it. Its follow-ups are created at the same time: actions, letters, records and distribution, with responsible roles and
+/// due dates.
+#[op(post "/v1/councils/{council}/bookings/{bookingId}/decision", tag = "Panel", also(409, 503))]
+async fn record_decision(
+    who: Authz<scope::PanelRecord>,
+    path: Path<BookingPath>,
+    version: IfMatch,
+    key: Idempotency,
+    body: Json<DecisionRecord>,
+) -> Reply<Created<DecisionView>> {
+    let context = who.context()?;
+    let (council, today) = (context.caller.council.clone(), context.services.today());
+    let answer = move |decided: &Decided| Ok(DecisionView::created(&council, decided, today));
+    let once = once(&key, &context.caller, answer.clone());
+    let (id, new) = (path.booking_id.into(), body.0.read()?);
+    let made = service::record_decision(&context, id, admits(version), new, once).await?;
+    created(made, answer)
+}
+
+/// List decisions
+///
+/// Returns decisions in date order, on the cases within the caller's scope: those of panels, of chairs, and those made
+/// outside panel. `getDecision` adds the reasons, the policy's findings and the follow-ups.
+#[op(get "/v1/councils/{council}/decisions", tag = "Panel")]
+async fn list_decisions(
+    who: Authz<scope::PanelRead>,
+    query: Query<ListDecisions>,
+    listing: Listing,
+) -> Reply<Page<DecisionSummary>> {
+    let after = listing.after::<DecisionCursor>(&query.0)?;
+    let context = who.context()?;
+    let mut named = Filters::of_records(&context.council);
+    let filter = DecisionFilter {
+        case_id: query.case_id.map(Into::into),
+        sitting_id: query.sitting_id.map(Into::into),
+        from: query.decided_from,
+        to: query.decided_to,
+        outcome: named.codes("outcome", &query.outcome, "outcomes"),
+        kind: query.kind.clone(),
+        status: query.status.clone(),
+    };
+    named.check()?;
+    let descending = query.sort.as_deref().is_some_and(|sort| sort.starts_with('-'));
+    let (found, next) = service::list(&context, filter, descending, after, query.limit).await?;
+    let names = Names::load(&context, found.iter().map(|one| one.case_id), [], []).await?;
+    let view = |one: &Decision| DecisionSummary::new(one, names.case(one.case_id));
+    listing.page(found.iter().map(view), next)
+}
+
+/// Get a decision
+///
+/// Returns the decision with the edition and plugin that assessed it, and the current status of its follow-ups.
+#[op(get "/v1/councils/{council}/decisions/{decisionId}", tag = "Panel")]
+async fn get_decision(
+    who: Authz<scope::PanelRead>,
+    path: Path<DecisionPath>,
+) -> Reply<Tagged<DecisionView>> {
+    let context = who.context()?;
+    let decided = service::get(&context, path.decision_id.into()).await?;
+    Ok(Tagged::computed(
+        DecisionView::new(&decided, context.services.today()),
+        decided.decision.version,
+    ))
+}

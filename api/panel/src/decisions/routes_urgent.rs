@@ -1,0 +1,145 @@
+//! Urgent decisions outside panel, and their ratification. Permission: `panel.decide`, within the caller's scope.
+
+use chrono::NaiveDate;
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, scope};
+use permanence_http::outcome::{admits, created, once};
+use permanence_http::values::code;
+use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes};
+use serde_json::{Map, Value};
+use uuid::Uuid;
+
+use super::routes::{DecisionPath, DecisionRecord};
+use super::service::{Decided, NewDecision};
+use super::urgent::NewUrgentDecision;
+use super::views::DecisionView;
+use super::{ratification, urgent};
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(record_urgent_decision).add(ratify_urgent_decision);
+}
+
+/// An urgent decision made outside panel.
+#[dto(input)]
+pub struct UrgentDecisionRecord {
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// Type of request, a code of the list `request_types`.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "special_guardianship_support")]
+    pub request_type: String,
+    /// Role that decided.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "head_of_service")]
+    pub decided_by: String,
+    /// Reason why the decision could not wait for the panel.
+    #[rule(len(1, 2000))]
+    #[schema(example = "The court decides before the next panel.")]
+    pub reason: Option<String>,
+    /// Outcome, a code of the list `outcomes`.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "approved")]
+    pub outcome: String,
+    /// Reasons for the decision.
+    #[rule(len(1, 20000))]
+    #[schema(example = "The support plan meets the assessed needs.")]
+    pub rationale: String,
+    /// Conditions of the decision.
+    #[serde(default)]
+    #[rule(items(0, 50))]
+    #[schema(example = json!([]))]
+    pub conditions: Vec<String>,
+    /// Timescale: a date, or a text. Either meets a policy that requires a timescale.
+    #[rule(len(1, 500))]
+    #[schema(example = "Before the hearing.")]
+    pub timescale: Option<String>,
+    /// Date of the decision, not in the future. Default: today.
+    #[schema(example = "2026-02-27")]
+    pub decided_on: Option<NaiveDate>,
+    /// Further facts, named as in the council's fact dictionary.
+    #[serde(default)]
+    #[schema(value_type = Object, example = json!({}))]
+    pub facts: Map<String, Value>,
+}
+
+/// The panel's decision that ratifies or refuses an urgent decision.
+#[dto(input)]
+pub struct RatificationRecord {
+    /// Id of the panel booking, for the same case and type of request as the urgent decision.
+    pub booking_id: Uuid,
+    /// The panel's decision on that booking.
+    #[rule(nested)]
+    pub decision: DecisionRecord,
+}
+
+impl UrgentDecisionRecord {
+    fn read(self) -> Reply<NewUrgentDecision> {
+        let decided_by = code("/decidedBy", &self.decided_by)?;
+        Ok(NewUrgentDecision {
+            case_id: self.case_id.into(),
+            request_type: code("/requestType", &self.request_type)?,
+            reason: self.reason,
+            decision: NewDecision {
+                outcome: code("/outcome", &self.outcome)?,
+                rationale: self.rationale,
+                conditions: self.conditions,
+                timescale: self.timescale,
+                consensus: None,
+                member_views: Vec::new(),
+                chair_decision: None,
+                decided_by: Some(decided_by.clone()),
+                decided_on: self.decided_on,
+                actions: Vec::new(),
+                facts: self.facts,
+                on_behalf_of: None,
+                review_on: None,
+                for_siblings: false,
+            },
+            decided_by,
+        })
+    }
+}
+
+/// Record a decision outside panel
+///
+/// For requests that cannot wait for the next sitting. The council's policy determines which requests qualify, who may
+/// decide and for which reasons; any other decision returns 422 with the clause. If the policy does not cover urgent
+/// decisions, the decision is recorded, and the missing topics are stored with it.
+#[op(post "/v1/councils/{council}/urgent-decisions", tag = "Panel", also(409, 503))]
+async fn record_urgent_decision(
+    who: Authz<scope::PanelDecide>,
+    key: Idempotency,
+    body: Json<UrgentDecisionRecord>,
+) -> Reply<Created<DecisionView>> {
+    let context = who.context()?;
+    let (council, today) = (context.caller.council.clone(), context.services.today());
+    let answer = move |decided: &Decided| Ok(DecisionView::created(&council, decided, today));
+    let once = once(&key, &context.caller, answer.clone());
+    let made = urgent::record(&context, body.0.read()?, once).await?;
+    created(made, answer)
+}
+
+/// Ratify a decision outside panel
+///
+/// For an urgent decision that the council's policy refers to the panel; the due date is in its action
+/// `ratify_urgent_decision`. The panel's decision on the booking is recorded by the same rules as any other. A
+/// favourable outcome ratifies the urgent decision, a deferral leaves the ratification open, and any other outcome
+/// refuses it.
+#[op(post "/v1/councils/{council}/decisions/{decisionId}/ratification", tag = "Panel", also(409, 503))]
+async fn ratify_urgent_decision(
+    who: Authz<scope::PanelDecide>,
+    path: Path<DecisionPath>,
+    version: IfMatch,
+    key: Idempotency,
+    body: Json<RatificationRecord>,
+) -> Reply<Created<DecisionView>> {
+    let context = who.context()?;
+    let (council, today) = (context.caller.council.clone(), context.services.today());
+    let answer = move |decided: &Decided| Ok(DecisionView::created(&council, decided, today));
+    let once = once(&key, &context.caller, answer.clone());
+    let (id, booking_id) = (path.decision_id.into(), body.0.booking_id.into());
+    let new = body.0.decision.read()?;
+    let made = ratification::ratify(&context, id, admits(version), booking_id, new, once).await?;
+    created(made, answer)
+}

@@ -1,0 +1,70 @@
+//! Withdrawing and correcting decisions. Permission: `panel.decide`, within the caller's scope.
+
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, scope};
+use permanence_http::outcome::{admits, created, once};
+use permanence_http::values::Reason;
+use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes, Tagged};
+
+use super::routes::{DecisionPath, DecisionRecord};
+use super::service::Decided;
+use super::views::DecisionView;
+use super::withdrawal;
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(withdraw_decision).add(correct_decision);
+}
+
+/// The correction of a decision.
+#[dto(input)]
+pub struct DecisionCorrection {
+    /// Reason, recorded in the history and with the withdrawn decision.
+    #[rule(len(1, 2000))]
+    #[schema(example = "The outcome was recorded wrongly.")]
+    pub reason: String,
+    /// The decision that the panel made.
+    #[rule(nested)]
+    pub decision: DecisionRecord,
+}
+
+/// Withdraw a decision
+///
+/// For a decision that was recorded by mistake. It stays on record with the reason. Its booking is on the agenda again, its
+/// open follow-ups are cancelled, and an urgent decision that it ratified or refused awaits ratification again. Follow-ups
+/// that are already completed stay completed.
+#[op(post "/v1/councils/{council}/decisions/{decisionId}/withdrawal", tag = "Panel", also(409))]
+async fn withdraw_decision(
+    who: Authz<scope::PanelDecide>,
+    path: Path<DecisionPath>,
+    version: IfMatch,
+    body: Json<Reason>,
+) -> Reply<Tagged<DecisionView>> {
+    let context = who.context()?;
+    let id = path.decision_id.into();
+    let decided = withdrawal::withdraw(&context, id, admits(version), body.0.reason).await?;
+    let view = DecisionView::new(&decided, context.services.today());
+    Ok(Tagged::computed(view, decided.decision.version))
+}
+
+/// Correct a decision
+///
+/// Withdraws a panel's decision and records another one on the same booking, with its own follow-ups. The council's policy
+/// checks it like any other decision; if it forbids the correction, nothing changes.
+#[op(post "/v1/councils/{council}/decisions/{decisionId}/correction", tag = "Panel", also(409, 503))]
+async fn correct_decision(
+    who: Authz<scope::PanelDecide>,
+    path: Path<DecisionPath>,
+    version: IfMatch,
+    key: Idempotency,
+    body: Json<DecisionCorrection>,
+) -> Reply<Created<DecisionView>> {
+    let context = who.context()?;
+    let (council, today) = (context.caller.council.clone(), context.services.today());
+    let answer = move |decided: &Decided| Ok(DecisionView::created(&council, decided, today));
+    let once = once(&key, &context.caller, answer.clone());
+    let (id, DecisionCorrection { reason, decision }) = (path.decision_id.into(), body.0);
+    let new = decision.read()?;
+    let made = withdrawal::correct(&context, id, admits(version), reason, new, once).await?;
+    created(made, answer)
+}

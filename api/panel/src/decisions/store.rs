@@ -1,0 +1,44 @@
+//! Stores the decisions of panels, chairs and authorised officers, with the policy that assessed them.
+//!
+//! Table `decisions`. Unique indexes prevent a second decision and a second recommendation on the same booking, unless the
+//! first was withdrawn.
+
+use diesel::{
+    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
+};
+use permanence_store::ids::DecisionId;
+use permanence_store::schema::decisions;
+use permanence_store::{StoreError, row};
+
+use super::record::{Decision, DecisionKind};
+
+row! {
+    DecisionRow(Decision) in decisions {
+        key { id }
+        fields {
+            case_id, booking_id, sitting_id, outcome, rationale, conditions, timescale, dissent,
+            consensus, decided_by, decided_on, ratified_on, ratified_by, facts, findings, quorum,
+            details, edition, plugin_id, plugin_version, plugin_digest, operation, request_hash,
+            version, created_at, updated_at, withdrawn_on,
+        }
+        write |decision| {
+            kind: stored_kind(decision.kind).as_str().to_owned(),
+            recommends: decision.kind == DecisionKind::Recommendation,
+        }
+        read { kind: kind_of(&kind, recommends)? }
+    }
+    create decision_create_in_txn;
+    get decision_get(DecisionId);
+    update decision_update_in_txn;
+}
+
+/// The first format of the table has no kind for recommendations.
+fn stored_kind(kind: DecisionKind) -> DecisionKind {
+    if kind == DecisionKind::Recommendation { DecisionKind::Panel } else { kind }
+}
+
+fn kind_of(stored: &str, recommends: bool) -> Result<DecisionKind, StoreError> {
+    let kind =
+        recommends.then_some(DecisionKind::Recommendation).or(DecisionKind::from_code(stored));
+    kind.ok_or(StoreError::Corrupt("a decision's kind"))
+}

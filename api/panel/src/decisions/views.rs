@@ -1,0 +1,338 @@
+//! Decisions as the API returns them.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_api_macros::dto;
+use permanence_cases::record::Case;
+use permanence_cases::views::ChildName;
+use permanence_core::contract::Quorum;
+use permanence_core::life_cycle::DecisionMove;
+use permanence_core::{CouncilCode, Finding};
+use permanence_http::{Created, Operations};
+use permanence_service::rights::Right;
+use serde_json::Value;
+use uuid::Uuid;
+
+use super::ratification::{Ratification, RatificationState};
+use super::record::{Decision, DecisionKind, DecisionStatus, MemberView};
+use super::recorder::{Recorder, on_behalf_of};
+use super::service::Decided;
+use super::views_status::{RatificationStatus, RatificationView, RecorderView, WithdrawalView};
+use super::withdrawal::corrects;
+use crate::follow_ups::views::FollowUpView;
+use crate::views::QuorumState;
+
+/// Whether the members agreed.
+#[dto(code)]
+pub enum Consensus {
+    /// All members agreed.
+    Reached,
+    /// Not all members agreed.
+    NotReached,
+    /// Not recorded.
+    NotRecorded,
+}
+
+/// A member's view on a booking.
+#[dto(both)]
+pub struct MemberViewRecord {
+    /// Role of the member.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "iro_manager")]
+    pub role: String,
+    /// View, in the member's words.
+    #[rule(len(1, 4000))]
+    #[schema(example = "Contact with the siblings is not settled.")]
+    pub view: Option<String>,
+    /// Whether the member dissents.
+    pub dissents: bool,
+}
+
+/// An action set by the panel.
+#[dto(both)]
+pub struct ActionSet {
+    /// Action, a code.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "update_care_plan")]
+    pub action: String,
+    /// Description, as text.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Bring the care plan in line with the decision.")]
+    pub description: Option<String>,
+    /// Role responsible for the action. Default: as in the council's policy.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "team_manager")]
+    pub responsible_role: Option<String>,
+    /// Role that carries out the action, if different.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "social_worker")]
+    pub assigned_to: Option<String>,
+    /// Due date.
+    #[schema(example = "2026-04-10")]
+    pub due_on: Option<NaiveDate>,
+}
+
+/// The policy and plugin that assessed a decision.
+#[dto]
+pub struct JudgedBy {
+    /// Edition of the policy.
+    #[rule(len(1, 80))]
+    #[schema(example = "2025")]
+    pub edition: String,
+    /// Id of the council's plugin.
+    #[rule(len(1, 200))]
+    #[schema(example = "anytown")]
+    pub plugin: String,
+    /// Version of the plugin.
+    #[rule(len(1, 80))]
+    #[schema(example = "0.1.0")]
+    pub plugin_version: String,
+    /// SHA-256 of the plugin.
+    #[rule(len(64, 64))]
+    #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
+    pub plugin_digest: String,
+    /// Capability that the plugin was asked for.
+    #[rule(len(1, 80))]
+    #[schema(example = "decision")]
+    pub operation: String,
+    /// SHA-256 of the question to the plugin.
+    #[rule(len(64, 64))]
+    #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
+    pub request_hash: String,
+}
+
+/// A decision in a list.
+#[dto]
+pub struct DecisionSummary {
+    /// Unique id.
+    pub id: Uuid,
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// Id of the booking; null for a decision outside panel.
+    pub booking_id: Option<Uuid>,
+    /// Id of the sitting; null for a decision outside panel.
+    pub sitting_id: Option<Uuid>,
+    /// Type of decision.
+    pub kind: DecisionKind,
+    /// Outcome.
+    #[rule(len(1, 80))]
+    #[schema(example = "approved")]
+    pub outcome: String,
+    /// Role that decided, or `panel`.
+    #[rule(len(1, 80))]
+    #[schema(example = "panel")]
+    pub decided_by: String,
+    /// Date of the decision.
+    #[schema(example = "2026-02-25")]
+    pub decided_on: NaiveDate,
+    /// Status of the ratification of a decision made outside panel; null if the policy requires none.
+    pub ratification_status: Option<RatificationStatus>,
+    /// Status of the decision.
+    pub status: DecisionStatus,
+    /// The child.
+    pub child: Option<ChildName>,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["withdrawDecision"]))]
+    pub operations: Operations,
+    /// Time of recording.
+    pub created_at: DateTime<Utc>,
+}
+
+/// A decision with its follow-ups.
+#[dto]
+pub struct DecisionView {
+    /// Unique id.
+    pub id: Uuid,
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// Id of the booking; null for a decision outside panel.
+    pub booking_id: Option<Uuid>,
+    /// Id of the sitting; null for a decision outside panel.
+    pub sitting_id: Option<Uuid>,
+    /// Type of decision.
+    pub kind: DecisionKind,
+    /// Outcome.
+    #[rule(len(1, 80))]
+    #[schema(example = "approved")]
+    pub outcome: String,
+    /// Reasons for the decision.
+    #[rule(len(1, 20000))]
+    #[schema(example = "The carers meet the child's needs, and the child wants to stay.")]
+    pub rationale: String,
+    /// Conditions of the decision.
+    #[rule(items(0, 50))]
+    #[schema(example = json!([]))]
+    pub conditions: Vec<String>,
+    /// Timescale: a date, or a text. Either meets a policy that requires a timescale.
+    #[rule(len(1, 500))]
+    #[schema(example = "Before the summer.")]
+    pub timescale: Option<String>,
+    /// Whether the members agreed.
+    pub consensus: Consensus,
+    /// Views of the members.
+    #[rule(items(0, 100))]
+    pub member_views: Vec<MemberViewRecord>,
+    /// Role that decided, or `panel`.
+    #[rule(len(1, 80))]
+    #[schema(example = "panel")]
+    pub decided_by: String,
+    /// Date of the decision.
+    #[schema(example = "2026-02-25")]
+    pub decided_on: NaiveDate,
+    /// Whether the panel was quorate, according to the latest attendance list; null for a decision outside panel.
+    pub quorum: Option<QuorumState>,
+    /// Findings of the policy, which did not prevent the decision.
+    #[rule(items(0, 500))]
+    pub findings: Vec<Finding>,
+    /// The policy and plugin that assessed the decision.
+    pub judged_by: JudgedBy,
+    /// Ratification of a decision made outside panel; null if the policy requires none.
+    pub ratification: Option<RatificationView>,
+    /// Id of the urgent decision that this decision ratifies or refuses, if any.
+    pub ratifies: Option<Uuid>,
+    /// Status of the decision.
+    pub status: DecisionStatus,
+    /// Withdrawal of the decision; null while it is in force.
+    pub withdrawal: Option<WithdrawalView>,
+    /// Id of the withdrawn decision that this decision corrects, if any.
+    pub corrects: Option<Uuid>,
+    /// Id of the decision that postponed the case, if the panel heard it again.
+    pub previous_decision_id: Option<Uuid>,
+    /// Id of the panel's recommendation on which it was decided, if there was one.
+    pub recommendation_id: Option<Uuid>,
+    /// Date on which the decision is reviewed.
+    #[schema(example = "2026-08-26")]
+    pub review_on: Option<NaiveDate>,
+    /// The user who recorded it; null for a decision recorded before the service kept this.
+    pub recorded_by: Option<RecorderView>,
+    /// Name of the person who decided, if somebody else recorded the decision for them.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub on_behalf_of: Option<String>,
+    /// Follow-ups: actions, letters, records and distribution.
+    #[rule(items(0, 200))]
+    pub follow_ups: Vec<FollowUpView>,
+    /// The child.
+    pub child: ChildName,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["withdrawDecision"]))]
+    pub operations: Operations,
+    /// Time of recording.
+    pub created_at: DateTime<Utc>,
+}
+
+impl From<&MemberView> for MemberViewRecord {
+    fn from(view: &MemberView) -> Self {
+        Self { role: view.role.to_string(), view: view.view.clone(), dissents: view.dissents }
+    }
+}
+
+impl DecisionSummary {
+    pub fn new(decision: &Decision, case: Option<&Case>) -> Self {
+        Self {
+            id: decision.id.into(),
+            case_id: decision.case_id.into(),
+            booking_id: decision.booking_id.map(Uuid::from),
+            sitting_id: decision.sitting_id.map(Uuid::from),
+            kind: decision.kind,
+            outcome: decision.outcome.to_string(),
+            decided_by: decision.decided_by.clone(),
+            decided_on: decision.decided_on,
+            ratification_status: Ratification::of(decision).map(|it| it.state.into()),
+            status: decision.status(),
+            child: case.map(ChildName::from),
+            operations: operations(decision),
+            created_at: decision.created_at,
+        }
+    }
+}
+
+fn operations(decision: &Decision) -> Operations {
+    let in_force = decision.allows(DecisionMove::Withdraw);
+    let is_panels = matches!(decision.kind, DecisionKind::Panel | DecisionKind::Chair);
+    let state = Ratification::of(decision).map(|it| it.state);
+    let is_awaited = state == Some(RatificationState::Awaited);
+    let is_settled = state.is_some() && !is_awaited;
+    let decide = Right::PanelDecide;
+    Operations::of([
+        ("withdrawDecision", decide, in_force && !is_settled),
+        ("correctDecision", decide, in_force && is_panels && link(decision, "ratifies").is_none()),
+        ("ratifyUrgentDecision", decide, in_force && is_awaited),
+    ])
+}
+
+fn day(text: &str) -> Option<NaiveDate> {
+    text.parse().ok()
+}
+
+/// The id of another decision to which the details refer.
+fn link(decision: &Decision, name: &str) -> Option<Uuid> {
+    decision.details.get(name)?.as_str()?.parse().ok()
+}
+
+impl DecisionView {
+    pub(crate) fn new(decided: &Decided, today: NaiveDate) -> Self {
+        let Decision { dissent, .. } = &decided.decision;
+        let decision = &decided.decision;
+        Self {
+            id: decision.id.into(),
+            case_id: decision.case_id.into(),
+            booking_id: decision.booking_id.map(Uuid::from),
+            sitting_id: decision.sitting_id.map(Uuid::from),
+            kind: decision.kind,
+            outcome: decision.outcome.to_string(),
+            rationale: decision.rationale.clone(),
+            conditions: decision.conditions.clone(),
+            timescale: decision.timescale.clone(),
+            consensus: match decision.consensus {
+                Some(true) => Consensus::Reached,
+                Some(false) => Consensus::NotReached,
+                None => Consensus::NotRecorded,
+            },
+            member_views: dissent.iter().map(MemberViewRecord::from).collect(),
+            decided_by: decision.decided_by.clone(),
+            decided_on: decision.decided_on,
+            quorum: match &decision.quorum {
+                Value::Null => None,
+                answer => Some(Quorum::of_stored(answer).into()),
+            },
+            findings: serde_json::from_value(decision.findings.clone()).unwrap_or_default(),
+            judged_by: JudgedBy {
+                edition: decision.edition.clone(),
+                plugin: decision.plugin_id.clone(),
+                plugin_version: decision.plugin_version.clone(),
+                plugin_digest: decision.plugin_digest.clone(),
+                operation: decision.operation.clone(),
+                request_hash: decision.request_hash.clone(),
+            },
+            ratification: RatificationView::of(decision),
+            ratifies: link(decision, "ratifies"),
+            status: decision.status(),
+            withdrawal: WithdrawalView::of(decision),
+            corrects: corrects(decision).map(Uuid::from),
+            previous_decision_id: link(decision, "previousDecisionId"),
+            recommendation_id: link(decision, "recommendationId"),
+            review_on: decision.details.get("reviewOn").and_then(Value::as_str).and_then(day),
+            recorded_by: Recorder::of(decision).map(RecorderView::from),
+            on_behalf_of: on_behalf_of(decision),
+            child: ChildName::from(&decided.case),
+            operations: operations(decision),
+            follow_ups: decided
+                .follow_ups
+                .iter()
+                .map(|one| FollowUpView::new(one, today).about(&decided.case))
+                .collect(),
+            created_at: decision.created_at,
+        }
+    }
+
+    pub(crate) fn created(
+        council: &CouncilCode,
+        decided: &Decided,
+        today: NaiveDate,
+    ) -> Created<Self> {
+        let location = format!("/v1/councils/{council}/decisions/{}", decided.decision.id);
+        Created::new(Self::new(decided, today), location, decided.decision.version)
+    }
+}

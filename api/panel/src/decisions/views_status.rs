@@ -1,0 +1,117 @@
+//! The ratification and the withdrawal of a decision as the API returns them.
+
+use chrono::NaiveDate;
+use permanence_api_macros::dto;
+use permanence_http::values::texts;
+use uuid::Uuid;
+
+use super::ratification::{Ratification, RatificationState};
+use super::record::Decision;
+use super::recorder::Recorder;
+use super::withdrawal::Withdrawal;
+
+/// Status of the ratification of a decision made outside panel.
+#[dto(code)]
+pub enum RatificationStatus {
+    /// The panel has not decided yet.
+    Awaited,
+    /// Ratified by the panel.
+    Ratified,
+    /// Refused by the panel.
+    Refused,
+}
+
+/// The required ratification of a decision made outside panel.
+#[dto]
+pub struct RatificationView {
+    /// Status of the ratification.
+    pub status: RatificationStatus,
+    /// Date of the sitting at which the policy requires ratification; null if it gives none.
+    #[schema(example = "2026-03-25")]
+    pub due_on: Option<NaiveDate>,
+    /// Clauses that require ratification.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["ANY-RETROSPECTIVE-01"]))]
+    pub clauses: Vec<String>,
+    /// Id of the panel's decision that ratified or refused it.
+    pub decision_id: Option<Uuid>,
+    /// Date of ratification.
+    #[schema(example = "2026-03-25")]
+    pub ratified_on: Option<NaiveDate>,
+    /// Role that ratified the decision, or `panel`.
+    #[rule(len(1, 80))]
+    #[schema(example = "panel")]
+    pub ratified_by: Option<String>,
+}
+
+/// The withdrawal of a decision.
+#[dto]
+pub struct WithdrawalView {
+    /// Date of the withdrawal.
+    #[schema(example = "2026-03-27")]
+    pub withdrawn_on: NaiveDate,
+    /// Reason.
+    #[rule(len(1, 2000))]
+    #[schema(example = "It was recorded on the wrong booking.")]
+    pub reason: String,
+    /// Id of the decision that replaces it, if it was corrected.
+    pub corrected_by: Option<Uuid>,
+}
+
+/// The user who recorded a decision.
+#[dto]
+pub struct RecorderView {
+    /// Id of the user, by the `sub` claim of their token.
+    #[rule(len(1, 500))]
+    #[schema(example = "pa-7")]
+    pub id: String,
+    /// Role of the user.
+    #[rule(len(1, 80))]
+    #[schema(example = "panel_administrator")]
+    pub role: Option<String>,
+    /// Name of the user, if the council has a record of them.
+    #[rule(len(1, 200))]
+    #[schema(example = "Ellis Marlow")]
+    pub name: Option<String>,
+}
+
+impl From<Recorder> for RecorderView {
+    fn from(recorder: Recorder) -> Self {
+        Self { id: recorder.id, role: recorder.role, name: recorder.name }
+    }
+}
+
+impl WithdrawalView {
+    pub(super) fn of(decision: &Decision) -> Option<Self> {
+        let withdrawal = Withdrawal::of(decision)?;
+        Some(Self {
+            withdrawn_on: decision.withdrawn_on?,
+            reason: withdrawal.reason,
+            corrected_by: withdrawal.corrected_by.map(Uuid::from),
+        })
+    }
+}
+
+impl RatificationView {
+    pub(super) fn of(decision: &Decision) -> Option<Self> {
+        let ratification = Ratification::of(decision)?;
+        Some(Self {
+            status: ratification.state.into(),
+            due_on: ratification.due_on,
+            clauses: texts(&ratification.clauses),
+            decision_id: ratification.decision_id.map(Uuid::from),
+            ratified_on: decision.ratified_on,
+            ratified_by: decision.ratified_by.clone(),
+        })
+    }
+}
+
+impl From<RatificationState> for RatificationStatus {
+    fn from(state: RatificationState) -> Self {
+        match state {
+            RatificationState::Awaited => Self::Awaited,
+            RatificationState::Ratified => Self::Ratified,
+            RatificationState::Refused => Self::Refused,
+        }
+    }
+}

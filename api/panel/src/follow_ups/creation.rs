@@ -1,0 +1,152 @@
+//! Creating the follow-ups that the answers of the council's policy list, after a decision or with a booking.
+
+use chrono::NaiveDate;
+use permanence_core::contract::code::RATIFY;
+use permanence_core::contract::{Output, Reading, fact};
+use permanence_core::evaluation::{FollowUp, FollowUpKind as PolicyKind};
+use permanence_core::facts::FactValue;
+use permanence_core::rulebook::Policy;
+use permanence_core::{Answer, Capability, Effect, FactName, Facts};
+use permanence_service::{CouncilContext, ServiceError};
+use serde_json::{Map, Value, json};
+
+use super::record::FollowUpKind;
+use super::service::{Draft, notices};
+use crate::decisions::service::NewAction;
+
+/// Asks the policy for the follow-ups of a decision: those that it requires with the decision but not without it, and
+/// the actions set by the panel.
+pub async fn arising(
+    context: &CouncilContext,
+    as_of: NaiveDate,
+    without: Facts,
+    with: Facts,
+    set: &[NewAction],
+) -> Result<Vec<Draft>, ServiceError> {
+    let mut with = with;
+    // The decision always requires a letter, and the chair has not approved the minutes yet.
+    for (name, value) in [
+        (fact::LETTER_REQUESTED, FactValue::Boolean(true)),
+        (fact::DECISION_DATE, FactValue::Date(as_of)),
+        (fact::APPROVED_BY_CHAIR_ON, FactValue::None),
+    ] {
+        if let Ok(name) = FactName::new(name) {
+            with.insert(name, value);
+        }
+    }
+    let mut answers =
+        context.ask_each(Capability::FollowUp, as_of, vec![without, with]).await?.into_iter();
+    let (Some(without), Some(with)) = (answers.next(), answers.next()) else {
+        return Err(ServiceError::PluginFailed("an answer is missing".into()));
+    };
+    let mut drafts = drafts(&without, &with);
+    let policy = context.policy(as_of)?;
+    drafts.extend(set.iter().map(|action| set_by_panel(action, policy, &with)));
+    Ok(drafts)
+}
+
+/// An action set by the panel. If it names no responsible role, the policy's general role for actions is used.
+fn set_by_panel(action: &NewAction, policy: &Policy, answer: &Answer) -> Draft {
+    let said = Output::Responsible.code(policy, answer).known();
+    let clauses = said.iter().flat_map(|_| Output::Responsible.clauses(policy, answer)).collect();
+    let mut details = Map::new();
+    details.insert("setByPanel".into(), Value::Bool(true));
+    details.insert("description".into(), json!(action.description));
+    details.insert("assignedTo".into(), json!(action.assigned_to));
+    for output in [Output::ReportedTo, Output::ReportedAt] {
+        let value = match output.value(policy, answer) {
+            Reading::Known(value) => value,
+            Reading::Unknown => Value::Null,
+            Reading::Conflicting | Reading::NoRule => continue,
+        };
+        details.insert(output.name().into(), value);
+    }
+    Draft {
+        kind: FollowUpKind::Action,
+        code: action.action.clone(),
+        responsible_role: action.responsible_role.clone().or(said),
+        due_on: action.due_on,
+        clauses,
+        details,
+    }
+}
+
+/// The follow-ups of the answer with the decision, without the actions and notices that do not depend on the decision.
+fn drafts(without: &Answer, with: &Answer) -> Vec<Draft> {
+    let mut drafts: Vec<Draft> = Vec::new();
+    for one in &with.follow_ups {
+        if one.kind == PolicyKind::Notice {
+            if !lists(without, one) {
+                drafts.extend(notices(one, one.due_on));
+            }
+        } else if !names(with, one) {
+            join(&mut drafts, Draft::from(one));
+        } else if !names(without, one) {
+            drafts.push(Draft::from(one));
+        }
+    }
+    drafts
+}
+
+/// Whether an answer lists the same follow-up.
+fn lists(answer: &Answer, one: &FollowUp) -> bool {
+    answer.follow_ups.iter().any(|other| {
+        other.kind == one.kind && other.code == one.code && other.clauses == one.clauses
+    })
+}
+
+/// Whether the follow-up is an action among the findings of an answer.
+fn names(answer: &Answer, one: &FollowUp) -> bool {
+    answer.findings.iter().any(|finding| {
+        finding.effect == Effect::CreateAction
+            && finding.code == one.code
+            && finding.clauses == one.clauses
+            && finding.responsible_role == one.responsible_role
+    })
+}
+
+/// Adds a draft, or merges it with an existing draft of the same kind and code.
+fn join(drafts: &mut Vec<Draft>, draft: Draft) {
+    let known =
+        drafts.iter_mut().find(|known| known.kind == draft.kind && known.code == draft.code);
+    match known {
+        Some(known) => known.add(draft),
+        None => drafts.push(draft),
+    }
+}
+
+/// The follow-ups that a booking creates immediately. Notices are sent on their due date, and the ratification of an urgent
+/// decision is created with that decision.
+pub(crate) fn asked_for(answer: &Answer) -> Vec<Draft> {
+    let waits = |one: &&FollowUp| one.kind == PolicyKind::Notice || one.code == *RATIFY;
+    answer.follow_ups.iter().filter(|one| !waits(one)).map(Draft::from).collect()
+}
+
+impl From<&FollowUp> for Draft {
+    fn from(one: &FollowUp) -> Self {
+        Self {
+            kind: one.kind.into(),
+            code: one.code.clone(),
+            responsible_role: one.responsible_role.clone(),
+            due_on: one.due_on,
+            clauses: one.clauses.clone(),
+            details: one.details.clone(),
+        }
+    }
+}
+
+impl Draft {
+    /// Merges another draft of the same follow-up into this one, whose own values take precedence.
+    pub(crate) fn add(&mut self, other: Self) {
+        self.due_on = self.due_on.or(other.due_on);
+        self.responsible_role = self.responsible_role.take().or(other.responsible_role);
+        for clause in other.clauses {
+            if !self.clauses.contains(&clause) {
+                self.clauses.push(clause);
+            }
+        }
+        for (name, value) in other.details {
+            self.details.entry(name).or_insert(value);
+        }
+    }
+}

@@ -1,0 +1,118 @@
+//! Checking follow-ups of a decision against the council's policy: whether one may be completed now, and which others arise
+//! from it.
+
+use chrono::NaiveDate;
+use permanence_core::contract::fact;
+use permanence_core::facts::FactValue;
+use permanence_core::{Answer, Capability, FactName, Facts};
+use permanence_service::ask::refuse_blocked;
+use permanence_service::fact_sheet::FactSheet;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::FollowUpId;
+use permanence_store::{Conn, StoreError};
+use serde_json::Value;
+
+use super::record::{FollowUp, FollowUpKind};
+use super::service::visible;
+use super::store::{follow_up_get, follow_up_list_of_decision};
+use crate::decisions::record::Decision;
+use crate::decisions::store::decision_get;
+
+/// Member of a record's details that stores the date on which the chair approved it.
+pub(crate) const APPROVED_ON: &str = "approvedByChairOn";
+
+/// The decision that requires a follow-up, with what is known about it.
+pub(crate) struct Known {
+    pub(crate) decision: Decision,
+    /// All follow-ups of the decision.
+    pub(crate) follow_ups: Vec<FollowUp>,
+    /// The facts of the decision, with those that its follow-ups record.
+    pub(crate) facts: Facts,
+}
+
+/// Loads a follow-up of one kind within the caller's scope.
+pub(crate) async fn load(
+    context: &CouncilContext,
+    (kind, id): (FollowUpKind, FollowUpId),
+) -> Result<FollowUp, ServiceError> {
+    let (council, scope) = (&context.caller.council, &context.caller.scope);
+    context
+        .services
+        .store
+        .read(async |conn: &mut Conn| {
+            let found = follow_up_get(conn, council, id).await?;
+            let found = found.filter(|found| found.kind == kind).ok_or(ServiceError::NotFound)?;
+            visible(conn, council, scope, &found).await?;
+            Ok::<_, ServiceError>(found)
+        })
+        .await
+}
+
+/// Returns what is known about the decision that requires a follow-up; `None` if it belongs to no decision.
+pub(crate) async fn known(
+    context: &CouncilContext,
+    follow_up: &FollowUp,
+) -> Result<Option<Known>, ServiceError> {
+    let Some(decision_id) = follow_up.decision_id else {
+        return Ok(None);
+    };
+    let council = &context.caller.council;
+    let (decision, follow_ups) = context
+        .services
+        .store
+        .read(async |conn: &mut Conn| {
+            let decision = decision_get(conn, council, decision_id).await?;
+            let follow_ups = follow_up_list_of_decision(conn, council, decision_id).await?;
+            Ok::<_, ServiceError>((decision, follow_ups))
+        })
+        .await?;
+    let decision = decision.ok_or(StoreError::Corrupt("a follow-up without its decision"))?;
+    let dictionary = context.policy(decision.decided_on)?.dictionary();
+    let members = decision.facts.as_object().cloned().unwrap_or_default();
+    // The decision also stores what the server knows and this council's rules do not read.
+    let mut facts = FactSheet::default().read(&members, dictionary).clone().into_facts();
+    let approved = follow_ups.iter().find_map(|one| one.details.get(APPROVED_ON)?.as_str());
+    let approved = approved.and_then(|day| day.parse().ok());
+    insert(&mut facts, fact::LETTER_REQUESTED, FactValue::Boolean(true));
+    insert(&mut facts, fact::DECISION_DATE, FactValue::Date(decision.decided_on));
+    insert(
+        &mut facts,
+        fact::APPROVED_BY_CHAIR_ON,
+        approved.map_or(FactValue::None, FactValue::Date),
+    );
+    Ok(Some(Known { decision, follow_ups, facts }))
+}
+
+pub(crate) fn insert(facts: &mut Facts, name: &str, value: FactValue) {
+    if let Ok(name) = FactName::new(name) {
+        facts.insert(name, value);
+    }
+}
+
+/// Keeps only the findings of the clauses that require a follow-up: the answer also covers all others.
+pub(crate) fn only_about(follow_up: &FollowUp, answer: &mut Answer) {
+    let own = &follow_up.clauses;
+    answer.findings.retain(|finding| finding.clauses.iter().any(|id| own.contains(id)));
+}
+
+/// Returns an error with the clauses if the policy does not allow that a follow-up is completed on this day.
+pub(crate) async fn refuse_forbidden(
+    context: &CouncilContext,
+    follow_up: &FollowUp,
+    on: NaiveDate,
+) -> Result<(), ServiceError> {
+    let Some(Known { mut facts, .. }) = known(context, follow_up).await? else {
+        return Ok(());
+    };
+    if follow_up.kind == FollowUpKind::Distribution {
+        insert(&mut facts, fact::DISTRIBUTED_ON, FactValue::Date(on));
+    }
+    let mut answer = context.ask(Capability::FollowUp, on, facts).await?;
+    only_about(follow_up, &mut answer);
+    refuse_blocked([&answer], "/completedOn")
+}
+
+/// Whether the chair has approved a record.
+pub(crate) fn is_approved(record: &FollowUp) -> bool {
+    record.details.get(APPROVED_ON).is_some_and(Value::is_string)
+}

@@ -1,0 +1,179 @@
+//! Giving a follow-up to a person, reminding them of it, escalating it, and cancelling it.
+
+use chrono::NaiveDate;
+use permanence_core::Code;
+use permanence_core::contract::code::RATIFY;
+use permanence_core::life_cycle::FollowUpMove;
+use permanence_service::codes::known_code;
+use permanence_service::{Admits, CouncilContext, ServiceError};
+use permanence_store::ids::FollowUpId;
+use permanence_store::{Conn, Tx};
+use serde_json::{Map, Value, json};
+
+use super::cancellation::cancelled_because;
+use super::completion::{add_details, change_in_txn, load_in_txn};
+use super::judgement::load;
+use super::record::{FollowUp, FollowUpKind};
+use super::service::{Origin, notice};
+use super::store::{NO_DAY, follow_up_create_in_txn, follow_up_get};
+use crate::people::service::{Named, find};
+
+/// Code of the notice about an escalated follow-up.
+pub(crate) const ESCALATED: &str = "escalated";
+
+/// Member of a follow-up's details that lists its escalations.
+const ESCALATIONS: &str = "escalations";
+
+/// Changes to an open follow-up: `None` keeps a member, `Some(None)` clears it.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct FollowUpChanges {
+    /// The person who does it.
+    pub assignee: Option<Option<Named>>,
+    /// Date on which they are reminded.
+    pub remind_on: Option<Option<NaiveDate>>,
+    /// Due date of an action that the panel set.
+    pub due_on: Option<Option<NaiveDate>>,
+}
+
+/// Whether a caller can cancel a follow-up of this kind. What a policy requires after a decision stays until the decision is
+/// withdrawn.
+#[must_use]
+pub(crate) fn is_cancellable(one: &FollowUp) -> bool {
+    matches!(one.kind, FollowUpKind::Action | FollowUpKind::Notice) && one.code != *RATIFY
+}
+
+/// Changes who does a follow-up, and when.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if it is not open;
+/// [`ServiceError::Invalid`] if the person does not exist, or for a due date that the policy sets.
+pub async fn update(
+    context: &CouncilContext,
+    id: FollowUpId,
+    admits: Admits,
+    changes: FollowUpChanges,
+) -> Result<FollowUp, ServiceError> {
+    let assignee = match changes.assignee {
+        Some(Some(named)) => {
+            let pointer = match named {
+                Named::Id(_) => "/assigneeId",
+                Named::Reference(_) => "/assigneeRef",
+            };
+            Some(Some(find(context, named, pointer).await?.id))
+        }
+        Some(None) => Some(None),
+        None => None,
+    };
+    let (now, caller) = (context.services.now(), context.caller.clone());
+    let (remind_on, due_on) = (changes.remind_on, changes.due_on);
+    let work = async move |tx: &mut Tx| {
+        let follow_up = load_in_txn(tx, &caller, id, &admits).await?;
+        let edit = |one: &mut FollowUp| {
+            let by_panel = one.details.get("setByPanel") == Some(&Value::Bool(true));
+            if due_on.is_some_and(|due_on| due_on != one.due_on) && !by_panel {
+                let message = "The council's policy sets the due date of this follow-up.";
+                return Err(ServiceError::invalid("/dueOn", "set_by_policy", message));
+            }
+            one.assignee_id = assignee.unwrap_or(one.assignee_id);
+            one.remind_on = remind_on.unwrap_or(one.remind_on);
+            one.due_on = due_on.unwrap_or(one.due_on);
+            one.due_key = one.due_on.unwrap_or(NO_DAY);
+            Ok(())
+        };
+        change_in_txn(tx, &caller, follow_up, FollowUpMove::Edit, None, now, edit).await
+    };
+    context.services.store.write(work).await
+}
+
+/// Cancels an action or a notice that is no longer needed.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if it is not open, or the policy
+/// requires it.
+pub async fn cancel(
+    context: &CouncilContext,
+    id: FollowUpId,
+    admits: Admits,
+    reason: String,
+) -> Result<FollowUp, ServiceError> {
+    let (now, caller) = (context.services.now(), context.caller.clone());
+    let work = async move |tx: &mut Tx| {
+        let follow_up = load_in_txn(tx, &caller, id, &admits).await?;
+        if !is_cancellable(&follow_up) {
+            let reason = "The decision requires this. Withdraw the decision instead.";
+            return Err(ServiceError::Conflict(reason.into()));
+        }
+        let why = Some(reason.clone());
+        let edit = |one: &mut FollowUp| {
+            add_details(one, cancelled_because(&reason));
+            Ok(())
+        };
+        change_in_txn(tx, &caller, follow_up, FollowUpMove::Cancel, why, now, edit).await
+    };
+    context.services.store.write(work).await
+}
+
+/// Escalates an open follow-up: a notice asks a role to see to it. The default is the role to which the policy reports it.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if it is not open, or is a notice;
+/// [`ServiceError::Invalid`] for an unknown role, or if none is known.
+pub async fn escalate(
+    context: &CouncilContext,
+    id: FollowUpId,
+    admits: Admits,
+    to: Option<Code>,
+    reason: String,
+) -> Result<FollowUp, ServiceError> {
+    let (now, today, caller) =
+        (context.services.now(), context.services.today(), context.caller.clone());
+    let council = &caller.council;
+    let read = async |conn: &mut Conn| follow_up_get(conn, council, id).await;
+    let found = context.services.store.read(read).await?.ok_or(ServiceError::NotFound)?;
+    let found = load(context, (found.kind, id)).await?;
+    let to = match to.or_else(|| reported_to(&found)) {
+        Some(role) => role,
+        None => {
+            let message = "The policy names no role for this, so the request must name one.";
+            return Err(ServiceError::invalid("/to", "required", message));
+        }
+    };
+    known_code(context.policy(today)?, "roles", "/to", &to)?;
+    let code = Code::new(ESCALATED).map_err(|_| ServiceError::NotFound)?;
+    let work = async move |tx: &mut Tx| {
+        let follow_up = load_in_txn(tx, &caller, id, &admits).await?;
+        if follow_up.kind == FollowUpKind::Notice {
+            return Err(ServiceError::Conflict("A notice cannot be escalated.".into()));
+        }
+        let entry = json!({ "on": today, "to": to, "by": caller.actor.id, "reason": reason });
+        let edit = |one: &mut FollowUp| {
+            let mut all = match one.details.get(ESCALATIONS) {
+                Some(Value::Array(all)) => all.clone(),
+                _ => Vec::new(),
+            };
+            all.push(entry);
+            add_details(one, Map::from_iter([(ESCALATIONS.to_owned(), Value::Array(all))]));
+            Ok(())
+        };
+        let why = Some(reason.clone());
+        let follow_up =
+            change_in_txn(tx, &caller, follow_up, FollowUpMove::Edit, why, now, edit).await?;
+        let about = json!({
+            "followUpId": follow_up.id, "kind": follow_up.kind, "code": follow_up.code,
+            "dueOn": follow_up.due_on, "reason": reason,
+        });
+        let draft = notice(code, Some(to), Some(today), follow_up.clauses.clone(), about);
+        let notice = draft.into_follow_up(Origin::from(&follow_up), now);
+        follow_up_create_in_txn(tx, &caller.council, std::slice::from_ref(&notice)).await?;
+        caller.record(tx, now, &notice, None)?;
+        Ok(follow_up)
+    };
+    context.services.store.write(work).await
+}
+
+/// The role to which the policy reports a follow-up.
+fn reported_to(follow_up: &FollowUp) -> Option<Code> {
+    let said = follow_up.details.get("reportedTo")?;
+    let text = said.as_str().or_else(|| said.as_array()?.first()?.as_str())?;
+    Code::new(text).ok()
+}

@@ -1,0 +1,22 @@
+//! Follow-ups: actions, letters, records, distribution and notices.
+
+pub mod approval;
+pub(crate) mod cancellation;
+pub mod completion;
+pub mod creation;
+pub mod job_run;
+pub(crate) mod judgement;
+pub mod letters;
+pub mod management;
+pub mod overdue;
+pub mod record;
+pub mod reopening;
+pub mod routes;
+pub mod routes_completion;
+pub mod routes_management;
+pub mod routes_notices;
+pub mod service;
+pub mod store;
+mod store_job_runs;
+pub mod upgraded;
+pub mod views;

@@ -1,0 +1,175 @@
+//! Notices about follow-ups that are overdue or of which somebody is to be reminded: one for each date.
+//!
+//! Requests for notices create those that are due first, and so does `permanence jobs run`.
+
+use std::collections::BTreeSet;
+
+use chrono::NaiveDate;
+use permanence_core::Code;
+use permanence_service::{Caller, CouncilContext, ServiceError};
+use permanence_store::ids::{BookingId, FollowUpId};
+use permanence_store::{CaseScope, Conn, Tx};
+use serde_json::json;
+
+use super::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpState};
+use super::service::{Origin, notice};
+use super::store::{
+    follow_up_create_in_txn, follow_up_list, follow_up_list_of_booking, follow_up_list_to_remind,
+};
+use crate::follow_ups::job_run::JobRun;
+use crate::follow_ups::store_job_runs::{job_run_claim_in_txn, job_runs_claimed};
+
+/// The code of these notices, and the name of their claims.
+pub(crate) const OVERDUE: &str = "overdue";
+
+/// The same for a reminder on a date that somebody has set.
+pub(crate) const REMINDER: &str = "follow_up_reminder";
+
+/// The kinds of follow-up that can be overdue.
+const KINDS: [FollowUpKind; 4] =
+    [FollowUpKind::Action, FollowUpKind::Letter, FollowUpKind::Record, FollowUpKind::Distribution];
+
+/// Number of follow-ups read at a time.
+const PAGE: i64 = 200;
+
+/// Creates the notices that are due for follow-ups of these cases, bookings, sittings and decisions. Returns their number.
+pub async fn notify(
+    context: &CouncilContext,
+    about: &FollowUpFilter,
+    as_of: NaiveDate,
+) -> Result<usize, ServiceError> {
+    let mut made = 0;
+    for kind in KINDS {
+        let mut after: Option<(NaiveDate, FollowUpId)> = None;
+        loop {
+            let filter = FollowUpFilter {
+                case_id: about.case_id,
+                booking_id: about.booking_id,
+                sitting_id: about.sitting_id,
+                decision_id: about.decision_id,
+                overdue_on: Some(as_of),
+                ..FollowUpFilter::default()
+            };
+            let council = context.caller.council.clone();
+            let (page, claimed) = context
+                .services
+                .store
+                .list(async move |conn: &mut Conn| {
+                    let rows = (after.as_ref(), PAGE);
+                    let all = CaseScope::all();
+                    let page = follow_up_list(conn, &council, &all, kind, &filter, rows).await?;
+                    let subjects: Vec<String> = page.iter().map(subject).collect();
+                    let claimed = job_runs_claimed(conn, &council, OVERDUE, &subjects).await?;
+                    Ok::<_, ServiceError>((page, claimed))
+                })
+                .await?;
+            let full = i64::try_from(page.len()).is_ok_and(|count| count == PAGE);
+            after = page.last().map(|last| (last.due_key, last.id));
+            let claimed: BTreeSet<(String, NaiveDate)> = claimed.into_iter().collect();
+            for late in page {
+                if !claimed.contains(&(subject(&late), late.due_key)) {
+                    made += usize::from(one(context, late, OVERDUE, as_of).await?);
+                }
+            }
+            if !full {
+                break;
+            }
+        }
+    }
+    Ok(made + remind(context, about, as_of).await?)
+}
+
+/// Creates the notices for the reminders that are due.
+async fn remind(
+    context: &CouncilContext,
+    about: &FollowUpFilter,
+    as_of: NaiveDate,
+) -> Result<usize, ServiceError> {
+    let (mut made, mut after) = (0, None);
+    loop {
+        let (council, about) = (context.caller.council.clone(), about.clone());
+        let work = async move |conn: &mut Conn| {
+            let page = follow_up_list_to_remind(conn, &council, &about, as_of, after, PAGE).await?;
+            let subjects: Vec<String> = page.iter().map(subject).collect();
+            let claimed = job_runs_claimed(conn, &council, REMINDER, &subjects).await?;
+            Ok::<_, ServiceError>((page, claimed))
+        };
+        let (page, claimed) = context.services.store.list(work).await?;
+        let full = i64::try_from(page.len()).is_ok_and(|count| count == PAGE);
+        after = page.last().map(|last| last.id);
+        for follow_up in page {
+            let day = follow_up.remind_on.unwrap_or(as_of);
+            if !claimed.contains(&(subject(&follow_up), day)) {
+                made += usize::from(one(context, follow_up, REMINDER, as_of).await?);
+            }
+        }
+        if !full {
+            return Ok(made);
+        }
+    }
+}
+
+/// Creates the notices that are due for the follow-ups of a booking.
+pub(crate) async fn notify_of_booking(
+    context: &CouncilContext,
+    id: BookingId,
+) -> Result<(), ServiceError> {
+    let (today, council) = (context.services.today(), &context.caller.council);
+    let read = async |conn: &mut Conn| follow_up_list_of_booking(conn, council, id).await;
+    let all = context.services.store.read(read).await?;
+    let is_late = |one: &FollowUp| {
+        let is_due = one.due_key < today || one.remind_on.is_some_and(|day| day <= today);
+        KINDS.contains(&one.kind) && one.status == FollowUpState::Open && is_due
+    };
+    if !all.iter().any(is_late) {
+        return Ok(());
+    }
+    let filter = FollowUpFilter { booking_id: Some(id), ..FollowUpFilter::default() };
+    notify(context, &filter, today).await.map(drop)
+}
+
+fn subject(late: &FollowUp) -> String {
+    format!("{}:{}", late.kind.as_str(), late.id)
+}
+
+/// Creates the notice about a follow-up, unless another process has done so.
+async fn one(
+    context: &CouncilContext,
+    late: FollowUp,
+    job: &'static str,
+    as_of: NaiveDate,
+) -> Result<bool, ServiceError> {
+    let day = if job == REMINDER { late.remind_on } else { late.due_on };
+    let (Some(due_on), Ok(code)) = (day, Code::new(job)) else {
+        return Ok(false);
+    };
+    let now = context.services.now();
+    let request_id = context.caller.request_id.clone();
+    let caller = Caller { request_id, ..Caller::of_jobs(&context.caller.council) };
+    let run = JobRun {
+        job: job.into(),
+        subject: subject(&late),
+        due_on,
+        as_of,
+        ran_at: now,
+        outcome: "done",
+        details: json!({ "followUpId": late.id }),
+    };
+    let work = async move |tx: &mut Tx| {
+        if !job_run_claim_in_txn(tx, &caller.council, &run).await? {
+            return Ok::<_, ServiceError>(false);
+        }
+        let origin = Origin::from(&late);
+        let about = json!({
+            "followUpId": late.id, "kind": late.kind, "code": late.code, "dueOn": late.due_on,
+        });
+        let on = if job == REMINDER { Some(due_on) } else { due_on.succ_opt() };
+        let draft = notice(code, late.responsible_role, on, late.clauses, about);
+        let mut notice = draft.into_follow_up(origin, now);
+        notice.assignee_id = late.assignee_id;
+        follow_up_create_in_txn(tx, &caller.council, std::slice::from_ref(&notice)).await?;
+        caller.record(tx, now, &notice, None)?;
+        Ok(true)
+    };
+    context.services.store.write(work).await
+}

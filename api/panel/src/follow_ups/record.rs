@@ -1,0 +1,63 @@
+//! The follow-up record: an action, a letter, a record, a distribution or a notice.
+
+use chrono::NaiveDate;
+use permanence_api_macros::dto;
+use permanence_core::Code;
+pub use permanence_core::panel::{FollowUpKind, FollowUpState};
+use permanence_store::ids::{BookingId, CaseId, DecisionId, PersonId, SittingId};
+
+pub use permanence_service::records::FollowUp;
+
+/// Status by which a list of follow-ups is filtered. It has the statuses of the responses, and `completed` for both kinds of
+/// completion.
+#[dto(code)]
+pub enum FollowUpStanding {
+    /// Not completed, also if it is overdue.
+    Open,
+    /// Not completed, and past the due date.
+    Overdue,
+    /// Completed, on time or late.
+    Completed,
+    /// Completed on time, or without a due date.
+    CompletedOnTime,
+    /// Completed after the due date.
+    CompletedLate,
+    /// Cancelled.
+    Cancelled,
+}
+
+/// Follow-ups for a person: those assigned to them, and those that are assigned to nobody and for one of their roles.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Whose {
+    /// The person, if the council has a record of them.
+    pub person: Option<PersonId>,
+    /// Roles of the person.
+    pub roles: Vec<Code>,
+}
+
+/// Filter for a list of follow-ups; an empty member does not restrict the list.
+#[derive(Debug, Clone, Default)]
+pub struct FollowUpFilter {
+    /// Follow-ups of this case.
+    pub case_id: Option<CaseId>,
+    /// Follow-ups of this booking.
+    pub booking_id: Option<BookingId>,
+    /// Follow-ups of this sitting.
+    pub sitting_id: Option<SittingId>,
+    /// Follow-ups of this decision.
+    pub decision_id: Option<DecisionId>,
+    /// Matches any of these values.
+    pub status: Vec<FollowUpStanding>,
+    /// Date as of which the status applies.
+    pub today: NaiveDate,
+    /// Follow-ups assigned to this person.
+    pub assignee: Option<PersonId>,
+    /// Follow-ups for a person, by assignment or by role.
+    pub whose: Option<Whose>,
+    /// Matches any of these values.
+    pub role: Vec<Code>,
+    /// Matches any of these codes.
+    pub code: Vec<Code>,
+    /// Open follow-ups due before this date.
+    pub overdue_on: Option<NaiveDate>,
+}

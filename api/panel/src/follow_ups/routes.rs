@@ -1,0 +1,144 @@
+//! Lists of follow-ups: actions, letters, records and distribution. Permission: `panel.read`, within the caller's
+//! scope.
+
+use chrono::NaiveDate;
+use permanence_api_macros::{dto, op};
+use permanence_http::app::State;
+use permanence_http::auth::{Authz, scope};
+use permanence_http::filters::Filters;
+use permanence_http::{Listing, Page, Query, Reply, Routes};
+use permanence_service::CouncilContext;
+use permanence_store::ids::FollowUpId;
+use uuid::Uuid;
+
+use super::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
+use super::service;
+use super::views::FollowUpView;
+use crate::people::names::Names;
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_actions).add(list_letters).add(list_records).add(list_distribution);
+}
+
+/// Filters of a list of follow-ups.
+#[dto(query, paged)]
+pub struct ListFollowUps {
+    /// Only follow-ups of this case.
+    pub case_id: Option<Uuid>,
+    /// Only follow-ups of this booking.
+    pub booking_id: Option<Uuid>,
+    /// Only follow-ups of this sitting.
+    pub sitting_id: Option<Uuid>,
+    /// Only follow-ups of this decision.
+    pub decision_id: Option<Uuid>,
+    /// Only follow-ups with this status. Repeat the parameter for several.
+    #[rule(items(0, 6))]
+    pub status: Vec<FollowUpStanding>,
+    /// Only follow-ups assigned to this person.
+    pub assignee_id: Option<Uuid>,
+    /// Only follow-ups for which this role is responsible. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["social_worker"]))]
+    pub role: Vec<String>,
+    /// Only follow-ups with this code. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["visit_child"]))]
+    pub code: Vec<String>,
+    /// Only overdue follow-ups.
+    #[serde(default)]
+    #[schema(default = false, example = false)]
+    pub overdue: bool,
+}
+
+pub(super) async fn page(
+    who: Authz<scope::PanelRead>,
+    query: Query<ListFollowUps>,
+    listing: Listing,
+    state: State,
+    kind: FollowUpKind,
+) -> Reply<Page<FollowUpView>> {
+    let after = listing.after::<(NaiveDate, FollowUpId)>(&query.0)?;
+    let today = state.services.today();
+    let context = who.context()?;
+    let mut named = Filters::of_records(&context.council);
+    let filter = FollowUpFilter {
+        case_id: query.case_id.map(Into::into),
+        booking_id: query.booking_id.map(Into::into),
+        sitting_id: query.sitting_id.map(Into::into),
+        decision_id: query.decision_id.map(Into::into),
+        status: query.status.clone(),
+        today,
+        assignee: query.assignee_id.map(Into::into),
+        whose: None,
+        role: named.responsible("role", &query.role),
+        code: named.any_codes("code", &query.code),
+        overdue_on: query.overdue.then_some(today),
+    };
+    named.check()?;
+    let (found, next) = service::list(&context, kind, filter, after, query.limit).await?;
+    let names = names(&context, &found).await?;
+    let view = |one: &FollowUp| FollowUpView::new(one, today).naming(one, &names);
+    listing.page(found.iter().map(view), next)
+}
+
+/// The names of the children and people of a list.
+pub async fn names(context: &CouncilContext, found: &[FollowUp]) -> Reply<Names> {
+    let cases = found.iter().filter_map(|one| one.case_id);
+    let people = found.iter().filter_map(|one| one.assignee_id);
+    Ok(Names::load(context, cases, people, []).await?)
+}
+
+/// List actions
+///
+/// Returns actions, earliest due date first; actions without a due date come last. Each has the responsible role and
+/// the clauses that require it.
+#[op(get "/v1/councils/{council}/actions", tag = "Panel")]
+async fn list_actions(
+    who: Authz<scope::PanelRead>,
+    query: Query<ListFollowUps>,
+    listing: Listing,
+    state: State,
+) -> Reply<Page<FollowUpView>> {
+    page(who, query, listing, state, FollowUpKind::Action).await
+}
+
+/// List letters
+///
+/// Returns the letters required by decisions, earliest due date first, with their recipients and missing content.
+#[op(get "/v1/councils/{council}/letters", tag = "Panel")]
+async fn list_letters(
+    who: Authz<scope::PanelRead>,
+    query: Query<ListFollowUps>,
+    listing: Listing,
+    state: State,
+) -> Reply<Page<FollowUpView>> {
+    page(who, query, listing, state, FollowUpKind::Letter).await
+}
+
+/// List records
+///
+/// Returns the records to create in the case management system after a decision, such as minutes or a summary, earliest
+/// due date first.
+#[op(get "/v1/councils/{council}/records", tag = "Panel")]
+async fn list_records(
+    who: Authz<scope::PanelRead>,
+    query: Query<ListFollowUps>,
+    listing: Listing,
+    state: State,
+) -> Reply<Page<FollowUpView>> {
+    page(who, query, listing, state, FollowUpKind::Record).await
+}
+
+/// List distribution
+///
+/// Returns the documents to distribute after a decision, with recipients and due dates, earliest due date first.
+#[op(get "/v1/councils/{council}/distribution", tag = "Panel")]
+async fn list_distribution(
+    who: Authz<scope::PanelRead>,
+    query: Query<ListFollowUps>,
+    listing: Listing,
+    state: State,
+) -> Reply<Page<FollowUpView>> {
+    page(who, query, listing, state, FollowUpKind::Distribution).await
+}

@@ -1,0 +1,238 @@
+//! Stores follow-ups: actions, letters, records, distribution and notices, with responsible roles and due dates.
+//!
+//! Table `follow_ups`. Lists are sorted by due date; follow-ups without one come last.
+
+use chrono::NaiveDate;
+use diesel::{
+    BoolExpressionMethods as _, ExpressionMethods as _, NullableExpressionMethods as _,
+    OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
+};
+use permanence_core::{Code, CouncilCode};
+use permanence_store::ids::{BookingId, DecisionId, FollowUpId};
+use permanence_store::keyset::after;
+use permanence_store::schema::follow_ups;
+use permanence_store::{
+    CaseScope, Conn, Row as _, StoreError, Tx, on, page_by_id, row, within_scope,
+};
+
+use super::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState};
+
+/// Replaces a missing due date when sorting.
+pub const NO_DAY: NaiveDate = match NaiveDate::from_ymd_opt(9999, 12, 31) {
+    Some(day) => day,
+    None => NaiveDate::MAX,
+};
+
+row! {
+    FollowUpRow(FollowUp) in follow_ups {
+        key { id }
+        fields {
+            kind, code, case_id, booking_id, sitting_id, decision_id, responsible_role, due_on,
+            due_key, completed_on, completed_by, status, clauses, details, note, version,
+            created_at, updated_at, assignee_id, remind_on,
+        }
+    }
+    get follow_up_get(FollowUpId);
+    update follow_up_update_in_txn;
+}
+
+/// Inserts new follow-ups.
+pub async fn follow_up_create_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    follow_ups: &[FollowUp],
+) -> Result<(), StoreError> {
+    let rows: Vec<_> = follow_ups
+        .iter()
+        .map(|follow_up| FollowUpRow::insertion(council, follow_up))
+        .collect::<Result<_, _>>()?;
+    if !rows.is_empty() {
+        on!(tx, execute(diesel::insert_into(follow_ups::table).values(rows)))?;
+    }
+    Ok(())
+}
+
+/// Lists the follow-ups of a decision, in the order in which they were created.
+pub async fn follow_up_list_of_decision(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    decision_id: DecisionId,
+) -> Result<Vec<FollowUp>, StoreError> {
+    let rows: Vec<FollowUpRow> = on!(
+        conn,
+        load(
+            follow_ups::table
+                .filter(follow_ups::council.eq(council.as_str()))
+                .filter(follow_ups::decision_id.eq(decision_id))
+                .order(follow_ups::id.asc())
+                .select(FollowUpRow::as_select())
+        )
+    )?;
+    Ok(FollowUpRow::records(rows))
+}
+
+/// Lists the follow-ups of a booking, including notices, oldest first.
+pub async fn follow_up_list_of_booking(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    booking_id: BookingId,
+) -> Result<Vec<FollowUp>, StoreError> {
+    let rows: Vec<FollowUpRow> = on!(
+        conn,
+        load(
+            follow_ups::table
+                .filter(follow_ups::council.eq(council.as_str()))
+                .filter(follow_ups::booking_id.eq(booking_id))
+                .order(follow_ups::id.asc())
+                .select(FollowUpRow::as_select())
+        )
+    )?;
+    Ok(FollowUpRow::records(rows))
+}
+
+/// Lists follow-ups of one kind within the scope, earliest due date first. Those without a case are only for callers
+/// who may see all cases or attend the sitting.
+pub async fn follow_up_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+    kind: FollowUpKind,
+    filter: &FollowUpFilter,
+    page: (Option<&(NaiveDate, FollowUpId)>, i64),
+) -> Result<Vec<FollowUp>, StoreError> {
+    use follow_ups::dsl;
+    let wanted = |standing: FollowUpStanding, state: FollowUpState| {
+        filter.status.contains(&standing).then(|| state.as_str())
+    };
+    let whole: Vec<&str> = [
+        wanted(FollowUpStanding::Open, FollowUpState::Open),
+        wanted(FollowUpStanding::Completed, FollowUpState::Completed),
+        wanted(FollowUpStanding::Cancelled, FollowUpState::Cancelled),
+    ]
+    .into_iter()
+    .flatten()
+    .collect();
+    let list = |one: Option<&'static str>| one.into_iter().collect::<Vec<&str>>();
+    let overdue = list(wanted(FollowUpStanding::Overdue, FollowUpState::Open));
+    let late = list(wanted(FollowUpStanding::CompletedLate, FollowUpState::Completed));
+    let in_time = list(wanted(FollowUpStanding::CompletedOnTime, FollowUpState::Completed));
+    let is_divided = filter.status.len() > whole.len();
+    let role: Vec<&str> = filter.role.iter().map(Code::as_str).collect();
+    let code: Vec<&str> = filter.code.iter().map(Code::as_str).collect();
+    let rows: Vec<FollowUpRow> = on!(
+        conn,
+        load({
+            let mut query = dsl::follow_ups
+                .filter(dsl::council.eq(council.as_str()))
+                .filter(dsl::kind.eq(kind.as_str()))
+                .order((dsl::due_key.asc(), dsl::id.asc()))
+                .select(FollowUpRow::as_select())
+                .limit(page.1)
+                .into_boxed::<Db>();
+            within_scope!(query, council, scope, case: dsl::case_id, sitting: dsl::sitting_id);
+            if let Some(case_id) = filter.case_id {
+                query = query.filter(dsl::case_id.eq(case_id));
+            }
+            if let Some(booking_id) = filter.booking_id {
+                query = query.filter(dsl::booking_id.eq(booking_id));
+            }
+            if let Some(sitting_id) = filter.sitting_id {
+                query = query.filter(dsl::sitting_id.eq(sitting_id));
+            }
+            if let Some(decision_id) = filter.decision_id {
+                query = query.filter(dsl::decision_id.eq(decision_id));
+            }
+            if is_divided {
+                let due = dsl::due_key.nullable();
+                query = query.filter(
+                    dsl::status
+                        .eq_any(&whole)
+                        .or(dsl::status.eq_any(&overdue).and(dsl::due_key.lt(filter.today)))
+                        .or(dsl::status.eq_any(&late).and(dsl::completed_on.gt(due)))
+                        .or(dsl::status.eq_any(&in_time).and(dsl::completed_on.le(due))),
+                );
+            } else if !whole.is_empty() {
+                query = query.filter(dsl::status.eq_any(&whole));
+            }
+            if let Some(person) = filter.assignee {
+                query = query.filter(dsl::assignee_id.eq(person));
+            }
+            if let Some(whose) = &filter.whose {
+                let roles: Vec<&str> = whose.roles.iter().map(Code::as_str).collect();
+                let by_role = dsl::assignee_id.is_null().and(dsl::responsible_role.eq_any(roles));
+                query = query.filter(dsl::assignee_id.eq(whose.person).or(by_role));
+            }
+            if !role.is_empty() {
+                query = query.filter(dsl::responsible_role.eq_any(&role));
+            }
+            if !code.is_empty() {
+                query = query.filter(dsl::code.eq_any(&code));
+            }
+            if let Some(day) = filter.overdue_on {
+                query = query.filter(dsl::status.eq("open")).filter(dsl::due_key.lt(day));
+            }
+            if let Some((day, id)) = page.0 {
+                query = query.filter(after((dsl::due_key, dsl::id), (day, id)));
+            }
+            query
+        })
+    )?;
+    Ok(FollowUpRow::records(rows))
+}
+
+/// Lists open follow-ups whose reminder is due, to which the case, booking, sitting and decision of a filter apply.
+pub async fn follow_up_list_to_remind(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    about: &FollowUpFilter,
+    as_of: NaiveDate,
+    last: Option<FollowUpId>,
+    limit: i64,
+) -> Result<Vec<FollowUp>, StoreError> {
+    let rows: Vec<FollowUpRow> = on!(
+        conn,
+        load({
+            let mut query = page_by_id!(follow_ups, FollowUpRow, council, last, limit)
+                .filter(follow_ups::remind_on.le(as_of))
+                .filter(follow_ups::status.eq("open"));
+            if let Some(case_id) = about.case_id {
+                query = query.filter(follow_ups::case_id.eq(case_id));
+            }
+            if let Some(booking_id) = about.booking_id {
+                query = query.filter(follow_ups::booking_id.eq(booking_id));
+            }
+            if let Some(sitting_id) = about.sitting_id {
+                query = query.filter(follow_ups::sitting_id.eq(sitting_id));
+            }
+            if let Some(decision_id) = about.decision_id {
+                query = query.filter(follow_ups::decision_id.eq(decision_id));
+            }
+            query
+        })
+    )?;
+    Ok(FollowUpRow::records(rows))
+}
+
+/// Lists follow-ups with this note that are still in their first version.
+pub(crate) async fn follow_up_list_first_versions(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    kind: FollowUpKind,
+    note: &str,
+    limit: i64,
+) -> Result<Vec<FollowUp>, StoreError> {
+    let rows: Vec<FollowUpRow> = on!(
+        conn,
+        load(
+            follow_ups::table
+                .filter(follow_ups::council.eq(council.as_str()))
+                .filter(follow_ups::kind.eq(kind.as_str()))
+                .filter(follow_ups::note.eq(note))
+                .filter(follow_ups::version.eq(1))
+                .order(follow_ups::id.asc())
+                .select(FollowUpRow::as_select())
+                .limit(limit)
+        )
+    )?;
+    Ok(FollowUpRow::records(rows))
+}

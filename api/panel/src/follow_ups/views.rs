@@ -1,0 +1,171 @@
+//! Follow-ups as the API returns them.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_api_macros::dto;
+use permanence_cases::record::Case;
+use permanence_cases::views::ChildName;
+use permanence_core::contract::code::{MINUTES, RATIFY};
+use permanence_core::life_cycle::FollowUpMove;
+use permanence_http::values::texts;
+use permanence_http::{ETag, Operations};
+use permanence_service::rights::Right;
+use serde_json::Value;
+use uuid::Uuid;
+
+use super::judgement::is_approved;
+use super::management::is_cancellable;
+use super::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::people::names::Names;
+pub use permanence_core::panel::FollowUpStatus;
+
+/// A follow-up of a decision, or a notice.
+#[dto]
+pub struct FollowUpView {
+    /// Unique id.
+    pub id: Uuid,
+    /// Kind of follow-up.
+    pub kind: FollowUpKind,
+    /// What is required, a code.
+    #[rule(len(1, 80))]
+    #[schema(example = "send_decision_letter")]
+    pub code: String,
+    /// Id of the case.
+    pub case_id: Option<Uuid>,
+    /// Id of the booking.
+    pub booking_id: Option<Uuid>,
+    /// Id of the sitting.
+    pub sitting_id: Option<Uuid>,
+    /// Id of the decision that required the follow-up.
+    pub decision_id: Option<Uuid>,
+    /// Role responsible for it, or recipient of the notice.
+    #[rule(len(1, 80))]
+    #[schema(example = "panel_chair")]
+    pub responsible_role: Option<String>,
+    /// Due date; completion on this date is on time.
+    #[schema(example = "2026-04-01")]
+    pub due_on: Option<NaiveDate>,
+    /// Status today.
+    pub status: FollowUpStatus,
+    /// Date of completion.
+    pub completed_on: Option<NaiveDate>,
+    /// User who completed it or recorded that it was sent, by the `sub` claim of their token.
+    #[rule(len(1, 300))]
+    #[schema(example = "sw-104")]
+    pub completed_by: Option<String>,
+    /// Clauses that require it.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["ANY-ACTION-01"]))]
+    pub clauses: Vec<String>,
+    /// Id of the person who does it; null if it is assigned to nobody.
+    pub assignee_id: Option<Uuid>,
+    /// Name of that person; null if the follow-up is part of a booking or decision.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub assignee_name: Option<String>,
+    /// Date on which that person or the responsible role is reminded.
+    #[schema(example = "2026-03-27")]
+    pub remind_on: Option<NaiveDate>,
+    /// The child; null if the follow-up is about a sitting.
+    pub child: Option<ChildName>,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["completeAction"]))]
+    pub operations: Operations,
+    /// Further details from the policy, such as recipients or a form.
+    #[schema(value_type = Object, example = json!({"recipients": ["social_worker"]}))]
+    pub details: Value,
+    /// Note added at completion.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Told the child at home.")]
+    pub note: Option<String>,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Version, to send as `If-Match` when changing the follow-up.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    pub etag: String,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}
+
+impl FollowUpView {
+    /// Builds the view of a follow-up with its status on a day.
+    pub fn new(follow_up: &FollowUp, today: NaiveDate) -> Self {
+        Self {
+            id: follow_up.id.into(),
+            kind: follow_up.kind,
+            code: follow_up.code.to_string(),
+            case_id: follow_up.case_id.map(Uuid::from),
+            booking_id: follow_up.booking_id.map(Uuid::from),
+            sitting_id: follow_up.sitting_id.map(Uuid::from),
+            decision_id: follow_up.decision_id.map(Uuid::from),
+            responsible_role: follow_up.responsible_role.as_ref().map(ToString::to_string),
+            due_on: follow_up.due_on,
+            status: follow_up.status_on(today),
+            completed_on: follow_up.completed_on,
+            completed_by: follow_up.completed_by.clone(),
+            clauses: texts(&follow_up.clauses),
+            assignee_id: follow_up.assignee_id.map(Uuid::from),
+            assignee_name: None,
+            remind_on: follow_up.remind_on,
+            child: None,
+            operations: operations(follow_up),
+            details: follow_up.details.clone(),
+            note: follow_up.note.clone(),
+            created_at: follow_up.created_at,
+            etag: ETag::version(follow_up.version).as_str().to_owned(),
+            updated_at: follow_up.updated_at,
+        }
+    }
+
+    /// Adds the name of the child.
+    #[must_use]
+    pub(crate) fn about(mut self, case: &Case) -> Self {
+        self.child = Some(ChildName::from(case));
+        self
+    }
+
+    /// Adds the names of the child and of the person who does it.
+    #[must_use]
+    pub fn naming(mut self, follow_up: &FollowUp, names: &Names) -> Self {
+        let case = follow_up.case_id.and_then(|id| names.case(id));
+        self.child = case.map(ChildName::from);
+        self.assignee_name =
+            follow_up.assignee_id.and_then(|id| names.person(id)).map(str::to_owned);
+        self
+    }
+}
+
+/// The operation that completes a follow-up of this kind.
+pub(crate) const fn completed_by(kind: FollowUpKind) -> &'static str {
+    match kind {
+        FollowUpKind::Action => "completeAction",
+        FollowUpKind::Letter => "issueLetter",
+        FollowUpKind::Record => "completeRecord",
+        FollowUpKind::Distribution => "completeDistribution",
+        FollowUpKind::Notice => "completeNotice",
+    }
+}
+
+fn operations(one: &FollowUp) -> Operations {
+    let can = |wanted| one.status.after(wanted).is_some();
+    let is_ratification = one.code == *RATIFY;
+    let is_open = can(FollowUpMove::Edit);
+    let write = Right::ActionsWrite;
+    Operations::of([
+        (completed_by(one.kind), write, can(FollowUpMove::Complete)),
+        ("draftLetter", write, is_open && one.kind == FollowUpKind::Letter),
+        (
+            "approveMinutes",
+            write,
+            one.kind == FollowUpKind::Record
+                && one.code == *MINUTES
+                && one.status != FollowUpState::Cancelled
+                && !is_approved(one),
+        ),
+        ("updateFollowUp", write, is_open),
+        ("escalateFollowUp", write, is_open && one.kind != FollowUpKind::Notice),
+        ("cancelFollowUp", write, is_open && is_cancellable(one)),
+        ("reopenFollowUp", write, can(FollowUpMove::Reopen) && !is_ratification),
+    ])
+}

@@ -1,0 +1,149 @@
+//! Checks a submitted form against the council's policy: lists what is missing, with the clause that requires it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use chrono::NaiveDate;
+use permanence_cases::child::Child;
+use permanence_core::contract::fact;
+use permanence_core::rulebook::{Form, Policy};
+use permanence_core::{Answer, Capability, ClauseId, Code, Effect, FactName, Facts, Finding};
+use permanence_service::fact_sheet::FactSheet;
+use permanence_service::{CouncilContext, ServiceError};
+use serde_json::{Map, Value};
+
+use super::record::FormSubmission;
+use crate::bookings::record::Booking;
+
+/// Result of checking a form against the policy.
+#[derive(Debug, Clone, PartialEq)]
+pub struct FormCheck {
+    /// Date of the evaluation.
+    pub as_of: NaiveDate,
+    /// The edition that was evaluated.
+    pub edition: String,
+    /// Results of the rules.
+    pub results: Map<String, Value>,
+    /// The clauses behind each result.
+    pub because: BTreeMap<String, Vec<ClauseId>>,
+    /// What is missing or wrong, with the clauses that require it.
+    pub findings: Vec<Finding>,
+}
+
+/// Evaluates the policy on a form as of a date.
+///
+/// The facts of the case complete those of the form. A field left empty on the form counts as unknown, even if the case has a
+/// value for it.
+///
+/// # Errors
+///
+/// If the plugin returns no answer; no default is substituted.
+pub(crate) async fn check(
+    context: &CouncilContext,
+    submission: &FormSubmission,
+    child: Option<&Child>,
+    booking: Option<&Booking>,
+    as_of: NaiveDate,
+) -> Result<FormCheck, ServiceError> {
+    let policy = context.policy(as_of)?;
+    let forms = &policy.rulebook.forms;
+    let Some(form) = forms.iter().find(|form| form.code == submission.form) else {
+        return Ok(FormCheck {
+            as_of,
+            edition: policy.rulebook.edition.id.clone(),
+            results: Map::new(),
+            because: BTreeMap::new(),
+            findings: Vec::new(),
+        });
+    };
+    let fields = fields(form, policy);
+    let mut sheet = FactSheet::default();
+    if let Some(child) = child {
+        let known = child.facts(policy.dictionary(), as_of)?;
+        for (name, value) in known.iter().filter(|(name, _)| !fields.contains(*name)) {
+            sheet.set(name.as_str(), Some(value.clone()));
+        }
+    }
+    if let Some(booking) = booking.filter(|_| !fields.contains(fact::REQUEST_TYPE)) {
+        sheet.code(fact::REQUEST_TYPE, Some(&booking.request_type));
+    }
+    sheet.read(&submission.content, policy.dictionary());
+    let answer = ask(context, as_of, sheet.into_facts()).await?;
+    Ok(about(answer, &concerned(form, &fields, policy)))
+}
+
+/// The fields of a form that are facts.
+fn fields(form: &Form, policy: &Policy) -> BTreeSet<FactName> {
+    let dictionary = policy.dictionary();
+    form.fields()
+        .filter_map(|(name, _)| dictionary.by_wire_name(name))
+        .map(|(name, _)| name.clone())
+        .collect()
+}
+
+/// The clauses of a form, and the clauses whose rules read one of its fields.
+fn concerned(form: &Form, fields: &BTreeSet<FactName>, policy: &Policy) -> BTreeSet<ClauseId> {
+    let mut clauses: BTreeSet<ClauseId> = form.clauses.iter().cloned().collect();
+    for rule in policy.rules(Capability::PlanCheck) {
+        let mut reads = BTreeSet::new();
+        rule.facts(&mut reads);
+        if !reads.is_disjoint(fields) {
+            clauses.extend(rule.clauses.iter().cloned());
+        }
+    }
+    clauses
+}
+
+/// Returns a refusal by a rule as a finding, because a submitted form is a record and must be accepted.
+async fn ask(
+    context: &CouncilContext,
+    as_of: NaiveDate,
+    facts: Facts,
+) -> Result<Answer, ServiceError> {
+    match context.ask(Capability::PlanCheck, as_of, facts).await {
+        Err(ServiceError::Refused(faults)) => {
+            let mut findings = Vec::new();
+            for fault in faults {
+                let code = Code::new(fault.code).map_err(|_| {
+                    ServiceError::PluginFailed(
+                        "the plugin returned a refusal without a code".to_owned(),
+                    )
+                })?;
+                let mut finding = Finding::new(code, Effect::Block, fault.message);
+                finding.clauses = fault.clauses;
+                findings.push(finding);
+            }
+            Ok(Answer {
+                council: context.council.code().clone(),
+                edition: context.policy(as_of)?.rulebook.edition.id.clone(),
+                as_of,
+                results: Map::new(),
+                because: BTreeMap::new(),
+                statute: BTreeMap::new(),
+                unused_facts: Vec::new(),
+                follow_ups: Vec::new(),
+                findings,
+                silent: Vec::new(),
+            })
+        }
+        answered => answered,
+    }
+}
+
+/// Keeps only the results and findings of these clauses.
+fn about(answer: Answer, clauses: &BTreeSet<ClauseId>) -> FormCheck {
+    let ours = |cited: &[ClauseId]| cited.iter().any(|id| clauses.contains(id));
+    let mut because = answer.because;
+    because.retain(|_, cited| ours(cited));
+    let mut results = answer.results;
+    if let Some(Value::Object(by_clause)) = results.get_mut("byClause") {
+        by_clause.retain(|id, _| clauses.iter().any(|clause| clause == id.as_str()));
+    }
+    let nothing = |value: &Value| value.as_object().is_some_and(Map::is_empty);
+    results.retain(|name, value| match name.as_str() {
+        "byClause" => !nothing(value),
+        _ => because.contains_key(name),
+    });
+    let mut findings = answer.findings;
+    findings.retain(|finding| ours(&finding.clauses));
+    FormCheck { as_of: answer.as_of, edition: answer.edition, results, because, findings }
+}

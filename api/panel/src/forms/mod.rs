@@ -1,0 +1,9 @@
+//! The forms that a policy defines, and submitted forms.
+
+pub mod check;
+pub mod record;
+pub mod routes;
+pub mod routes_submissions;
+pub mod service;
+pub mod store;
+pub mod views;

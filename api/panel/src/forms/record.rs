@@ -1,0 +1,53 @@
+//! A submitted form.
+
+use chrono::{DateTime, Utc};
+use permanence_core::Code;
+use permanence_service::judged_by::JudgedBy;
+use permanence_store::ids::{BookingId, CaseId, FormSubmissionId};
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+
+/// A submitted form. The audit trail stores it in this JSON format.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct FormSubmission {
+    /// Id.
+    pub id: FormSubmissionId,
+    /// Code of the form.
+    pub form: Code,
+    /// The related case; `None` for a form about the council.
+    pub case_id: Option<CaseId>,
+    /// The related booking.
+    pub booking_id: Option<BookingId>,
+    /// Content, with the member names of the form's schema.
+    pub content: Map<String, Value>,
+    /// The caller who submitted it.
+    pub submitted_by: String,
+    /// The edition and plugin that assessed it.
+    #[serde(flatten)]
+    pub judged_by: JudgedBy,
+    /// Version, starting at 1.
+    pub version: i64,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}
+
+/// Selects submitted forms by subject.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum FormsAbout {
+    /// Forms about this case.
+    Case(CaseId),
+    /// Forms about the council; if a caller is given, only those that this caller submitted.
+    Council(Option<String>),
+}
+
+/// Filters for submitted forms.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct FormFilter {
+    /// Only forms with these codes; all if empty.
+    pub forms: Vec<Code>,
+    /// Only forms of this booking.
+    pub booking_id: Option<BookingId>,
+}

@@ -1,0 +1,67 @@
+//! Submitted forms, about a case or about the council as a whole.
+//!
+//! Table `form_submissions`. Earlier versions of a form are in the audit trail.
+
+use diesel::{
+    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
+};
+use permanence_core::{Code, CouncilCode};
+use permanence_service::judged_by::JudgedBy;
+use permanence_store::ids::FormSubmissionId;
+use permanence_store::schema::form_submissions;
+use permanence_store::{Conn, StoreError, on, page_by_id, row};
+
+use super::record::{FormFilter, FormSubmission, FormsAbout};
+
+row! {
+    FormSubmission in form_submissions {
+        key { id }
+        fields { form, case_id, booking_id, content, submitted_by, version, created_at, updated_at }
+        write |form| {
+            edition: form.judged_by.edition.clone(),
+            plugin_id: form.judged_by.plugin_id.clone(),
+            plugin_version: form.judged_by.plugin_version.clone(),
+            plugin_digest: form.judged_by.plugin_digest.clone(),
+        }
+        read { judged_by: JudgedBy { edition, plugin_id, plugin_version, plugin_digest } }
+    }
+    create form_submission_create_in_txn;
+    get form_submission_get(FormSubmissionId);
+    update form_submission_update_in_txn;
+}
+
+/// Lists submissions, oldest first.
+pub async fn form_submission_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    about: &FormsAbout,
+    filter: &FormFilter,
+    after: Option<FormSubmissionId>,
+    limit: i64,
+) -> Result<Vec<FormSubmission>, StoreError> {
+    use form_submissions::dsl;
+    let forms: Vec<&str> = filter.forms.iter().map(Code::as_str).collect();
+    Ok(on!(
+        conn,
+        load({
+            let mut query = page_by_id!(form_submissions, FormSubmission, council, after, limit);
+            query = match about {
+                FormsAbout::Case(case_id) => query.filter(dsl::case_id.eq(case_id)),
+                FormsAbout::Council(only) => {
+                    let council_wide = query.filter(dsl::case_id.is_null());
+                    match only {
+                        Some(caller) => council_wide.filter(dsl::submitted_by.eq(caller)),
+                        None => council_wide,
+                    }
+                }
+            };
+            if !forms.is_empty() {
+                query = query.filter(dsl::form.eq_any(&forms));
+            }
+            if let Some(booking_id) = filter.booking_id {
+                query = query.filter(dsl::booking_id.eq(booking_id));
+            }
+            query
+        })
+    )?)
+}

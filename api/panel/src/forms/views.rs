@@ -1,0 +1,121 @@
+//! API views of submitted forms and their policy checks.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_api_macros::dto;
+use permanence_core::Finding;
+use permanence_http::Operations;
+use permanence_service::rights::Right;
+use serde_json::Value;
+use uuid::Uuid;
+
+use super::check::FormCheck;
+use super::record::FormSubmission;
+use super::service::CheckedForm;
+
+/// A submitted form.
+#[dto]
+pub struct FormSubmissionView {
+    /// Id.
+    pub id: Uuid,
+    /// Code of the form.
+    #[rule(len(1, 80))]
+    #[schema(example = "agency_report")]
+    pub form: String,
+    /// The related case; null for a form about the council.
+    pub case_id: Option<Uuid>,
+    /// The related booking.
+    pub booking_id: Option<Uuid>,
+    /// Content, with the member names of the form's schema.
+    #[schema(value_type = Object, example = json!({"childName": "Wren Finch"}))]
+    pub content: Value,
+    /// The caller who submitted it.
+    #[rule(len(1, 200))]
+    #[schema(example = "sw-1")]
+    pub submitted_by: String,
+    /// The edition of the policy that assessed the form.
+    #[rule(len(1, 80))]
+    #[schema(example = "1")]
+    pub edition: String,
+    /// The plugin that provides the policy.
+    #[rule(len(1, 200))]
+    #[schema(example = "permanence-council-anytown")]
+    pub plugin: String,
+    /// SHA-256 of the plugin file.
+    #[rule(len(64, 64))]
+    #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
+    pub plugin_sha256: String,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["updateFormSubmission"]))]
+    pub operations: Operations,
+    /// Time of submission.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}
+
+/// A submitted form with the result of its policy check.
+#[dto]
+pub struct FormSubmissionDetail {
+    /// The form.
+    pub submission: FormSubmissionView,
+    /// Result of the policy check.
+    pub check: FormCheckView,
+}
+
+/// Result of checking a form against the policy.
+#[dto]
+pub struct FormCheckView {
+    /// Date of the evaluation: the day of the last change.
+    pub as_of: NaiveDate,
+    /// The edition that was evaluated.
+    #[rule(len(1, 80))]
+    #[schema(example = "1")]
+    pub edition: String,
+    /// Results of the form's clauses and of the rules that read its fields.
+    #[schema(value_type = Object, example = json!({"complete": false}))]
+    pub results: Value,
+    /// The clauses behind each result.
+    #[schema(value_type = Object, example = json!({"complete": ["ANY-FORM-01"]}))]
+    pub because: Value,
+    /// What is missing or wrong, with the clauses that require it; empty if the form meets the policy.
+    #[rule(items(0, 1000))]
+    pub findings: Vec<Finding>,
+}
+
+impl From<&FormSubmission> for FormSubmissionView {
+    fn from(form: &FormSubmission) -> Self {
+        Self {
+            id: form.id.into(),
+            form: form.form.to_string(),
+            case_id: form.case_id.map(Uuid::from),
+            booking_id: form.booking_id.map(Uuid::from),
+            content: Value::Object(form.content.clone()),
+            submitted_by: form.submitted_by.clone(),
+            edition: form.judged_by.edition.clone(),
+            plugin: form.judged_by.plugin_id.clone(),
+            plugin_sha256: form.judged_by.plugin_digest.clone(),
+            operations: Operations::of([("updateFormSubmission", Right::FormsWrite, true)]),
+            created_at: form.created_at,
+            updated_at: form.updated_at,
+        }
+    }
+}
+
+impl From<&FormCheck> for FormCheckView {
+    fn from(check: &FormCheck) -> Self {
+        Self {
+            as_of: check.as_of,
+            edition: check.edition.clone(),
+            results: Value::Object(check.results.clone()),
+            because: serde_json::to_value(&check.because).unwrap_or_default(),
+            findings: check.findings.clone(),
+        }
+    }
+}
+
+impl From<&CheckedForm> for FormSubmissionDetail {
+    fn from(checked: &CheckedForm) -> Self {
+        Self { submission: (&checked.submission).into(), check: (&checked.check).into() }
+    }
+}

@@ -1,0 +1,44 @@
+//! The record of legal advice.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_core::Code;
+use permanence_store::ids::{BookingId, CaseId, LegalAdviceId};
+use serde::{Deserialize, Serialize};
+
+/// How legal advice was given.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct LegalAdviceDetails {
+    /// Code: advice at the meeting, remote advice, or not required.
+    pub kind: Option<Code>,
+    /// Reason for remote advice.
+    pub exceptional_reason: Option<String>,
+    /// Date on which the lawyer confirmed the advice.
+    pub confirmed_on: Option<NaiveDate>,
+}
+
+/// Legal advice on a case. The audit log stores its JSON form without the text.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct LegalAdvice {
+    /// Unique id.
+    pub id: LegalAdviceId,
+    /// Id of the case.
+    pub case_id: CaseId,
+    /// Id of the booking.
+    pub booking_id: Option<BookingId>,
+    /// Role that gave the advice.
+    pub given_by: Code,
+    /// Date of the advice.
+    pub given_on: NaiveDate,
+    /// Text of the advice; legally privileged.
+    pub advice: Option<String>,
+    /// How it was given.
+    pub details: LegalAdviceDetails,
+    /// Version, starting at 1; each change increments it.
+    pub version: i64,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}

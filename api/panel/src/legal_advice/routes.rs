@@ -1,0 +1,158 @@
+//! Legal advice on bookings. Permissions: `legal.write` to record it and `minutes.privileged.read` to read it, within
+//! the caller's scope.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, scope};
+use permanence_http::outcome::{created, once};
+use permanence_http::values::{code, optional_code};
+use permanence_http::{
+    About, Created, Idempotency, Json, Listing, Page, Path, Query, Reply, Routes,
+};
+use uuid::Uuid;
+
+use super::record::{LegalAdvice, LegalAdviceDetails};
+use super::service;
+use super::service::NewAdvice;
+use crate::bookings::routes::BookingPath;
+use crate::bookings::service::Judged;
+use crate::bookings::views::BookingView;
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_legal_advice).add(record_legal_advice);
+}
+
+/// Page of a list of legal advice.
+#[dto(query, paged)]
+pub struct ListLegalAdvice {}
+
+/// New legal advice on a booking.
+#[dto(input)]
+pub struct LegalAdviceRecord {
+    /// Role that gives the advice.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "local_authority_lawyer")]
+    pub given_by: String,
+    /// Date of the advice, not in the future. Default: today.
+    #[schema(example = "2026-02-24")]
+    pub given_on: Option<NaiveDate>,
+    /// How the advice was given, a code of the list `legal_advice`.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "advice_at_meeting")]
+    pub kind: Option<String>,
+    /// Reason for remote advice.
+    #[rule(len(1, 2000))]
+    #[schema(example = "A hearing at the same hour.")]
+    pub exceptional_reason: Option<String>,
+    /// Date on which the lawyer confirmed the advice.
+    pub confirmed_on: Option<NaiveDate>,
+    /// Text of the advice. It is legally privileged: only `listLegalAdvice` returns it, and it is not in any history.
+    #[rule(len(1, 20000))]
+    #[schema(example = "The order can be discharged.")]
+    pub advice: Option<String>,
+}
+
+/// Legal advice, with its privileged text.
+#[dto]
+pub struct LegalAdviceView {
+    /// Unique id.
+    pub id: Uuid,
+    /// Id of the booking.
+    pub booking_id: Option<Uuid>,
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// Role that gave the advice.
+    #[rule(len(1, 80))]
+    #[schema(example = "local_authority_lawyer")]
+    pub given_by: String,
+    /// Date of the advice.
+    #[schema(example = "2026-02-24")]
+    pub given_on: NaiveDate,
+    /// How the advice was given.
+    #[rule(len(1, 80))]
+    #[schema(example = "advice_at_meeting")]
+    pub kind: Option<String>,
+    /// Reason for remote advice.
+    #[rule(len(1, 2000))]
+    #[schema(example = "A hearing at the same hour.")]
+    pub exceptional_reason: Option<String>,
+    /// Date on which the lawyer confirmed the advice.
+    pub confirmed_on: Option<NaiveDate>,
+    /// Text of the advice; null if it was not recorded.
+    #[rule(len(1, 20000))]
+    #[schema(example = "The order can be discharged.")]
+    pub advice: Option<String>,
+    /// Time of recording.
+    pub created_at: DateTime<Utc>,
+}
+
+impl From<&LegalAdvice> for LegalAdviceView {
+    fn from(advice: &LegalAdvice) -> Self {
+        let details = &advice.details;
+        Self {
+            id: advice.id.into(),
+            booking_id: advice.booking_id.map(Uuid::from),
+            case_id: advice.case_id.into(),
+            given_by: advice.given_by.to_string(),
+            given_on: advice.given_on,
+            kind: details.kind.as_ref().map(ToString::to_string),
+            exceptional_reason: details.exceptional_reason.clone(),
+            confirmed_on: details.confirmed_on,
+            advice: advice.advice.clone(),
+            created_at: advice.created_at,
+        }
+    }
+}
+
+/// List legal advice
+///
+/// Returns the legal advice on a booking, oldest first. The text is legally privileged: `getBooking` does not return it
+/// and `panel.read` does not grant access.
+#[op(get "/v1/councils/{council}/bookings/{bookingId}/legal-advice", tag = "Panel")]
+async fn list_legal_advice(
+    who: Authz<scope::PrivilegedRead>,
+    path: Path<BookingPath>,
+    query: Query<ListLegalAdvice>,
+    listing: Listing,
+) -> Reply<About<Page<LegalAdviceView>>> {
+    let after = listing.after(&query.0)?;
+    let (context, id) = (who.context()?, path.booking_id.into());
+    let (case_id, found, next) = service::list_with_case(&context, id, after, query.limit).await?;
+    // That there is no advice is about the child too.
+    Ok(About::cases([case_id], listing.page(found.iter().map(LegalAdviceView::from), next)?))
+}
+
+/// Record legal advice
+///
+/// Records legal advice on a booking, or the lawyer's view that none is required. Returns the booking with the policy's
+/// updated assessment, but not the text of the advice, which is legally privileged; use `listLegalAdvice` to read it.
+#[op(post "/v1/councils/{council}/bookings/{bookingId}/legal-advice", tag = "Panel", also(409, 503))]
+async fn record_legal_advice(
+    who: Authz<scope::LegalAdvice>,
+    path: Path<BookingPath>,
+    key: Idempotency,
+    body: Json<LegalAdviceRecord>,
+) -> Reply<Created<BookingView>> {
+    let context = who.context()?;
+    let council = context.caller.council.clone();
+    let answer = move |judged: &Judged| Ok(BookingView::created(&council, judged));
+    let new = NewAdvice {
+        given_by: code("/givenBy", &body.given_by)?,
+        given_on: body.given_on,
+        details: LegalAdviceDetails {
+            kind: optional_code("/kind", body.kind.as_ref())?,
+            exceptional_reason: body.exceptional_reason.clone(),
+            confirmed_on: body.confirmed_on,
+        },
+        advice: body.advice.clone(),
+    };
+    let made = service::record(
+        &context,
+        path.booking_id.into(),
+        new,
+        once(&key, &context.caller, answer.clone()),
+    )
+    .await?;
+    created(made, answer)
+}

@@ -1,0 +1,148 @@
+//! Legal advice on an item. Its text is legally privileged and is never written to the audit log.
+
+use chrono::NaiveDate;
+use permanence_cases::store::case_get;
+use permanence_core::Code;
+use permanence_service::codes::known_code;
+use permanence_service::pages::{one_more, page};
+use permanence_service::{Audited, CouncilContext, Creation, Idempotent, ServiceError, Subject};
+use permanence_store::ids::{BookingId, CaseId, LegalAdviceId};
+use permanence_store::{Conn, Tx};
+
+use super::record::{LegalAdvice, LegalAdviceDetails};
+use super::store::{legal_advice_create_in_txn, legal_advice_page_of_booking};
+use crate::bookings::additions::{added_in_txn, current_in_txn};
+use crate::bookings::record::BookingStatus;
+use crate::bookings::service::{Judged, load};
+use crate::bookings::store::booking_get;
+
+/// New legal advice on an item.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewAdvice {
+    /// Role that gave the advice.
+    pub given_by: Code,
+    /// Date of the advice. Default: today.
+    pub given_on: Option<NaiveDate>,
+    /// How it was given.
+    pub details: LegalAdviceDetails,
+    /// Text of the advice; legally privileged.
+    pub advice: Option<String>,
+}
+
+/// Records legal advice on an item.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Invalid`]; [`ServiceError::Conflict`] if the item is withdrawn.
+pub async fn record(
+    context: &CouncilContext,
+    id: BookingId,
+    new: NewAdvice,
+    once: Idempotent<Judged>,
+) -> Result<Creation<Judged>, ServiceError> {
+    let now = context.services.now();
+    let planned = plan(context, id, new).await;
+    let caller = context.caller.clone();
+    let work = async move |tx: &mut Tx| {
+        once.run_in_txn(tx, now, async |tx| {
+            let (advice, judged) = planned?;
+            let current = current_in_txn(tx, &caller, id).await?;
+            if current.status == BookingStatus::Withdrawn {
+                return Err(ServiceError::Conflict("The booking is withdrawn.".into()));
+            }
+            legal_advice_create_in_txn(tx, &caller.council, &advice).await?;
+            // The readers of the audit log may not have access to privileged text.
+            let shown = LegalAdvice { advice: None, ..advice };
+            Ok(judged.with(added_in_txn(tx, &caller, current, &shown, now).await?))
+        })
+        .await
+    };
+    context.services.store.write(work).await
+}
+
+/// Lists the legal advice on an item, with its privileged text. Also returns the cursor of the next page, if there is
+/// one.
+///
+/// # Errors
+/// [`ServiceError::NotFound`] if the item does not exist or its case is outside the caller's scope.
+pub async fn list(
+    context: &CouncilContext,
+    id: BookingId,
+    after: Option<LegalAdviceId>,
+    limit: u16,
+) -> Result<(Vec<LegalAdvice>, Option<LegalAdviceId>), ServiceError> {
+    let (_, advice, next) = list_with_case(context, id, after, limit).await?;
+    Ok((advice, next))
+}
+
+/// The same with the case of the item.
+pub(crate) async fn list_with_case(
+    context: &CouncilContext,
+    id: BookingId,
+    after: Option<LegalAdviceId>,
+    limit: u16,
+) -> Result<(CaseId, Vec<LegalAdvice>, Option<LegalAdviceId>), ServiceError> {
+    let (council, scope) = (context.caller.council.clone(), context.caller.scope.clone());
+    let (case_id, found) = context
+        .services
+        .store
+        .list(async move |conn: &mut Conn| {
+            let booking = booking_get(conn, &council, id).await?.ok_or(ServiceError::NotFound)?;
+            case_get(conn, &council, &scope, booking.case_id)
+                .await?
+                .ok_or(ServiceError::NotFound)?;
+            let rows = one_more(limit);
+            let found = legal_advice_page_of_booking(conn, &council, id, after, rows).await?;
+            Ok::<_, ServiceError>((booking.case_id, found))
+        })
+        .await?;
+    let (found, next) = page(found, limit, |advice| advice.id);
+    Ok((case_id, found, next))
+}
+
+async fn plan(
+    context: &CouncilContext,
+    id: BookingId,
+    new: NewAdvice,
+) -> Result<(LegalAdvice, Judged), ServiceError> {
+    let mut item = load(context, id).await?;
+    let (now, today) = (context.services.now(), context.services.today());
+    let policy = context.policy(today)?;
+    known_code(policy, "roles", "/givenBy", &new.given_by)?;
+    if let Some(kind) = &new.details.kind {
+        known_code(policy, "legal_advice", "/kind", kind)?;
+    }
+    let given_on = new.given_on.unwrap_or(today);
+    if given_on > today {
+        return Err(ServiceError::invalid(
+            "/givenOn",
+            "in_the_future",
+            "The date of the advice must not be in the future.",
+        ));
+    }
+    let advice = LegalAdvice {
+        id: LegalAdviceId::generate(),
+        case_id: item.booking.case_id,
+        booking_id: Some(id),
+        given_by: new.given_by,
+        given_on,
+        advice: new.advice,
+        details: new.details,
+        version: 1,
+        created_at: now,
+        updated_at: now,
+    };
+    item.advice.push(advice.clone());
+    let judgement = item.judge(context, today).await?;
+    Ok((advice, Judged { item, judgement }))
+}
+
+impl Audited for LegalAdvice {
+    fn subject(&self) -> Subject {
+        Subject {
+            kind: "legal_advice",
+            id: self.id.untyped(),
+            version: self.version,
+            case_id: Some(self.case_id),
+        }
+    }
+}

@@ -1,0 +1,75 @@
+//! Stores legal advice on a case, with or without a booking.
+//!
+//! Table `legal_advice`. The text is legally privileged; the services control access to it.
+
+use diesel::{ExpressionMethods as _, QueryDsl as _, SelectableHelper as _};
+use permanence_core::CouncilCode;
+use permanence_store::ids::{BookingId, CaseId, LegalAdviceId};
+use permanence_store::schema::legal_advice;
+use permanence_store::{Conn, StoreError, on, page_by_id, row};
+
+use super::record::LegalAdvice;
+
+row! {
+    LegalAdvice in legal_advice {
+        key { id }
+        fields {
+            case_id, booking_id, given_by, given_on, advice, details, version, created_at,
+            updated_at,
+        }
+    }
+    create legal_advice_create_in_txn;
+}
+
+/// Lists all legal advice on a case, oldest first.
+pub async fn legal_advice_list_of_case(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    case_id: CaseId,
+) -> Result<Vec<LegalAdvice>, StoreError> {
+    Ok(on!(
+        conn,
+        load(
+            legal_advice::table
+                .filter(legal_advice::council.eq(council.as_str()))
+                .filter(legal_advice::case_id.eq(case_id))
+                .order(legal_advice::id.asc())
+                .select(LegalAdvice::as_select())
+        )
+    )?)
+}
+
+/// Lists all legal advice on a booking, oldest first.
+pub async fn legal_advice_list_of_booking(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    booking_id: BookingId,
+) -> Result<Vec<LegalAdvice>, StoreError> {
+    Ok(on!(
+        conn,
+        load(
+            legal_advice::table
+                .filter(legal_advice::council.eq(council.as_str()))
+                .filter(legal_advice::booking_id.eq(booking_id))
+                .order(legal_advice::id.asc())
+                .select(LegalAdvice::as_select())
+        )
+    )?)
+}
+
+/// Returns a page of the legal advice on a booking, oldest first.
+pub async fn legal_advice_page_of_booking(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    booking_id: BookingId,
+    after: Option<LegalAdviceId>,
+    limit: i64,
+) -> Result<Vec<LegalAdvice>, StoreError> {
+    Ok(on!(
+        conn,
+        load(
+            page_by_id!(legal_advice, LegalAdvice, council, after, limit)
+                .filter(legal_advice::booking_id.eq(booking_id))
+        )
+    )?)
+}

@@ -1,0 +1,136 @@
+//! The council's templates for letters, and letters as pages.
+
+use permanence_core::Code;
+use permanence_core::rulebook::Policy;
+use permanence_pages::Document;
+use permanence_service::{Admits, Audited, CouncilContext, ServiceError, Subject};
+use permanence_store::ids::{CaseId, FollowUpId, TemplateId};
+use permanence_store::{Conn, StoreError, Tx};
+
+use super::record::LetterTemplate;
+use super::store::{
+    issued_letter_get_last, letter_template_get, letter_template_list, letter_template_put_in_txn,
+};
+use super::text;
+use crate::follow_ups::judgement::load;
+use crate::follow_ups::record::{FollowUpKind, FollowUpState};
+
+/// Lists the council's own templates, and the default for each other letter of its policy, sorted by code.
+pub async fn list(context: &CouncilContext) -> Result<Vec<LetterTemplate>, ServiceError> {
+    let council = &context.caller.council;
+    let read = async |conn: &mut Conn| letter_template_list(conn, council).await;
+    let mut all = context.services.store.read::<_, StoreError, _>(read).await?;
+    let policy = context.council.policy().on(context.services.today());
+    for code in policy.map(letters).unwrap_or_default() {
+        if all.iter().all(|known| known.code != code) {
+            all.push(default(context, code));
+        }
+    }
+    all.sort_by(|one, other| one.code.as_str().cmp(other.code.as_str()));
+    Ok(all)
+}
+
+/// The codes of the letters that a policy can require.
+fn letters(policy: &Policy) -> Vec<Code> {
+    let rulebook = &policy.rulebook;
+    // A rulebook that does not state its follow-ups has one letter for all clauses on letters.
+    if !rulebook.states_follow_ups() && rulebook.clauses.iter().any(|one| one.topic == *"letter") {
+        return Code::new("decision_letter").into_iter().collect();
+    }
+    let stated = rulebook.rules.iter().filter_map(|rule| rule.creates.as_ref());
+    let stated = stated.filter(|one| FollowUpKind::from(one.kind) == FollowUpKind::Letter);
+    stated.filter_map(|one| one.code.clone()).collect()
+}
+
+/// Returns the template of a letter; without one of the council's own, the one that applies to all.
+pub async fn get(context: &CouncilContext, code: Code) -> Result<LetterTemplate, ServiceError> {
+    let council = &context.caller.council;
+    let read = async |conn: &mut Conn| letter_template_get(conn, council, &code).await;
+    let own = context.services.store.read(read).await?;
+    Ok(own.unwrap_or_else(|| default(context, code)))
+}
+
+fn default(context: &CouncilContext, code: Code) -> LetterTemplate {
+    let now = context.services.now();
+    LetterTemplate {
+        id: TemplateId::generate(),
+        code,
+        text: text::DEFAULT.to_owned(),
+        version: 0,
+        created_at: now,
+        updated_at: now,
+    }
+}
+
+/// Sets the council's own template for a letter. It is checked with invented values first.
+///
+/// # Errors
+/// [`ServiceError::Invalid`] with the line if the template is not valid; [`ServiceError::Stale`];
+/// [`ServiceError::VersionNeeded`] if the council has a template and the request names no version.
+pub async fn put(
+    context: &CouncilContext,
+    code: Code,
+    admits: Option<Admits>,
+    text: String,
+) -> Result<LetterTemplate, ServiceError> {
+    text::sample(context, &text)?;
+    let before = get(context, code).await?;
+    match admits {
+        Some(admits) if !admits(before.version) => return Err(ServiceError::Stale),
+        None if before.version > 0 => return Err(ServiceError::VersionNeeded),
+        _ => {}
+    }
+    let now = context.services.now();
+    let template = LetterTemplate { text, version: before.version + 1, updated_at: now, ..before };
+    let caller = context.caller.clone();
+    let work = async move |tx: &mut Tx| {
+        match letter_template_put_in_txn(tx, &caller.council, &template).await {
+            Ok(true) => {}
+            Ok(false) | Err(StoreError::Duplicate(_)) => return Err(ServiceError::Stale),
+            Err(other) => return Err(other.into()),
+        }
+        caller.record(tx, now, &template, None)?;
+        Ok(template)
+    };
+    context.services.store.write(work).await
+}
+
+/// The template of a letter filled with invented values.
+pub async fn example(context: &CouncilContext, code: Code) -> Result<Document, ServiceError> {
+    text::sample(context, &get(context, code).await?.text)
+}
+
+/// A letter as it was issued, or as it would be issued today.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Conflict`] if the council's template does not fit it.
+pub async fn page(context: &CouncilContext, id: FollowUpId) -> Result<Document, ServiceError> {
+    Ok(page_with_case(context, id).await?.1)
+}
+
+/// The same with the case of the letter.
+pub(crate) async fn page_with_case(
+    context: &CouncilContext,
+    id: FollowUpId,
+) -> Result<(Option<CaseId>, Document), ServiceError> {
+    let letter = load(context, (FollowUpKind::Letter, id)).await?;
+    if letter.status == FollowUpState::Completed {
+        let council = &context.caller.council;
+        let read = async |conn: &mut Conn| issued_letter_get_last(conn, council, id).await;
+        if let Some(issued) = context.services.store.read(read).await? {
+            return Ok((letter.case_id, issued.content));
+        }
+    }
+    Ok((letter.case_id, text::letter(context, &letter).await?))
+}
+
+impl Audited for LetterTemplate {
+    fn subject(&self) -> Subject {
+        Subject {
+            kind: "letter_template",
+            id: self.id.untyped(),
+            version: self.version,
+            case_id: None,
+        }
+    }
+}

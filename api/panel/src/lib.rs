@@ -1,0 +1,20 @@
+//! Permanence panels: sittings, bookings, papers, attendance, legal advice, decisions, follow-ups and members.
+
+pub mod attendance;
+pub mod bookings;
+pub mod bulk;
+pub mod calendars;
+pub mod days;
+pub mod decisions;
+pub mod follow_ups;
+pub mod forms;
+pub mod legal_advice;
+pub mod letters;
+pub mod members;
+pub mod minutes;
+pub mod papers;
+pub mod people;
+pub(crate) mod refusal;
+pub mod sittings;
+pub mod tasks;
+pub(crate) mod views;

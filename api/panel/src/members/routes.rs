@@ -1,0 +1,254 @@
+//! Panel members. Permissions: `panel.read` and `panel.manage`.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, Right, scope};
+use permanence_http::filters::Filters;
+use permanence_http::outcome::{admits, created, once};
+use permanence_http::values::{code, kept, optional_code};
+use permanence_http::{
+    Created, Idempotency, IfMatch, Json, Listing, MergePatch, Operations, Page, Patch, Path, Query,
+    Reply, Routes, Tagged,
+};
+use uuid::Uuid;
+
+use super::record::{MemberFilter, PanelMember};
+use super::service;
+use super::service::{Appointment, MemberChange};
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_members).add(appoint_member).add(get_member).add(update_member);
+}
+
+/// Path of a panel member.
+#[dto(path)]
+pub struct MemberPath {
+    /// Id of the member.
+    pub member_id: Uuid,
+}
+
+/// Filters of a list of members.
+#[dto(query, paged)]
+pub struct ListMembers {
+    /// Only members of this panel.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "permanence_panel")]
+    pub panel: Option<String>,
+    /// Only members in this post. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["panel_chair"]))]
+    pub role: Vec<String>,
+    /// Only members in office on this date.
+    pub on: Option<NaiveDate>,
+}
+
+/// An appointment to a panel.
+#[dto(input)]
+pub struct MemberAppoint {
+    /// Panel. Default: the council's first panel.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = json!(null))]
+    pub panel: Option<String>,
+    /// Post, a code; the panel must have this post.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "panel_chair")]
+    pub role: String,
+    /// Name of the member of staff.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub name: String,
+    /// The council's id for the person.
+    #[rule(len(1, 200))]
+    #[schema(example = "p-311")]
+    pub person_ref: Option<String>,
+    /// Post whose holder the person substitutes for.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = json!(null))]
+    pub substitute_for: Option<String>,
+    /// First day of the term. Default: today.
+    #[schema(example = "2026-03-02")]
+    pub from_on: Option<NaiveDate>,
+    /// Last day of the term. Absent: open-ended.
+    #[schema(example = "2027-03-01")]
+    pub to_on: Option<NaiveDate>,
+    /// Free-text note.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Until the post is filled.")]
+    pub note: Option<String>,
+}
+
+/// Changes to a term of office.
+#[dto(input)]
+pub struct MemberUpdate {
+    /// Name of the member of staff.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub name: Patch<String>,
+    /// The council's id for the person.
+    #[rule(len(1, 200))]
+    #[schema(example = "p-311")]
+    pub person_ref: Patch<String>,
+    /// First day of the term.
+    #[schema(example = "2026-03-02")]
+    pub from_on: Patch<NaiveDate>,
+    /// Last day of the term; null makes it open-ended.
+    #[schema(example = "2026-09-30")]
+    pub to_on: Patch<NaiveDate>,
+    /// Free-text note.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Left the council.")]
+    pub note: Patch<String>,
+}
+
+/// A member of a panel.
+#[dto]
+pub struct MemberView {
+    /// Id of the member.
+    pub id: Uuid,
+    /// Panel.
+    #[rule(len(1, 80))]
+    #[schema(example = "permanence_panel")]
+    pub panel: String,
+    /// Post, a code.
+    #[rule(len(1, 80))]
+    #[schema(example = "panel_chair")]
+    pub role: String,
+    /// Name of the member of staff.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub name: String,
+    /// The council's id for the person.
+    #[rule(len(1, 200))]
+    #[schema(example = "p-311")]
+    pub person_ref: Option<String>,
+    /// Post whose holder the person substitutes for.
+    #[rule(len(1, 80))]
+    #[schema(example = "panel_chair")]
+    pub substitute_for: Option<String>,
+    /// First day of the term.
+    pub from_on: NaiveDate,
+    /// Last day of the term; null if it is open-ended.
+    pub to_on: Option<NaiveDate>,
+    /// Free-text note.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Until the post is filled.")]
+    pub note: Option<String>,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["updateMember"]))]
+    pub operations: Operations,
+    /// Time of recording.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}
+
+impl From<&PanelMember> for MemberView {
+    fn from(member: &PanelMember) -> Self {
+        Self {
+            id: member.id.into(),
+            panel: member.panel.to_string(),
+            role: member.role.to_string(),
+            name: member.name.clone(),
+            person_ref: member.person_ref.clone(),
+            substitute_for: member.substitute_for.as_ref().map(ToString::to_string),
+            from_on: member.from_on,
+            to_on: member.to_on,
+            note: member.note.clone(),
+            operations: Operations::of([("updateMember", Right::PanelManage, true)]),
+            created_at: member.created_at,
+            updated_at: member.updated_at,
+        }
+    }
+}
+
+/// List panel members
+///
+/// Returns all appointments, past ones included, in the order in which they were recorded. With `on`, returns only the
+/// members in office on that date.
+#[op(get "/v1/councils/{council}/members", tag = "Panel")]
+async fn list_members(
+    who: Authz<scope::PanelRead>,
+    query: Query<ListMembers>,
+    listing: Listing,
+) -> Reply<Page<MemberView>> {
+    let after = listing.after(&query.0)?;
+    let context = who.context()?;
+    let mut named = Filters::of_records(&context.council);
+    let filter = MemberFilter {
+        panel: named.panel("panel", query.panel.as_ref()),
+        roles: named.codes("role", &query.role, "roles"),
+        on: query.on,
+    };
+    named.check()?;
+    let (found, next) = service::list(&context, filter, after, query.limit).await?;
+    listing.page(found.iter().map(MemberView::from), next)
+}
+
+/// Appoint a panel member
+///
+/// Appoints a member of staff to a post on a panel, or as substitute for the holder of a post. The council's policy
+/// defines the posts; a post that the panel does not have returns 422.
+#[op(post "/v1/councils/{council}/members", tag = "Panel", also(409))]
+async fn appoint_member(
+    who: Authz<scope::PanelManage>,
+    key: Idempotency,
+    body: Json<MemberAppoint>,
+) -> Reply<Created<MemberView>> {
+    let context = who.context()?;
+    let council = context.caller.council.clone();
+    let answer = move |member: &PanelMember| {
+        let location = format!("/v1/councils/{council}/members/{}", member.id);
+        Ok(Created::new(MemberView::from(member), location, member.version))
+    };
+    let body = body.0;
+    let new = Appointment {
+        panel: optional_code("/panel", body.panel.as_ref())?,
+        role: code("/role", &body.role)?,
+        name: body.name,
+        person_ref: body.person_ref,
+        substitute_for: optional_code("/substituteFor", body.substitute_for.as_ref())?,
+        from_on: body.from_on,
+        to_on: body.to_on,
+        note: body.note,
+    };
+    let once = once(&key, &context.caller, answer.clone());
+    created(service::appoint(&context, new, once).await?, answer)
+}
+
+/// Get a panel member
+///
+/// Returns the current state of the term of office, with its version as `ETag`.
+#[op(get "/v1/councils/{council}/members/{memberId}", tag = "Panel")]
+async fn get_member(
+    who: Authz<scope::PanelRead>,
+    path: Path<MemberPath>,
+) -> Reply<Tagged<MemberView>> {
+    let member = service::get(&who.context()?, path.member_id.into()).await?;
+    Ok(Tagged::new(MemberView::from(&member), member.version))
+}
+
+/// Update a panel member's term
+///
+/// Applies a JSON merge patch, for example to end the term or to correct a mistake. The panel and the post cannot be
+/// changed; create a new appointment instead.
+#[op(patch "/v1/councils/{council}/members/{memberId}", tag = "Panel")]
+async fn update_member(
+    who: Authz<scope::PanelManage>,
+    path: Path<MemberPath>,
+    version: IfMatch,
+    body: MergePatch<MemberUpdate>,
+) -> Reply<Tagged<MemberView>> {
+    let body = body.0;
+    let change = MemberChange {
+        name: kept("/name", body.name)?,
+        person_ref: body.person_ref.into_change(),
+        from_on: kept("/fromOn", body.from_on)?,
+        to_on: body.to_on.into_change(),
+        note: body.note.into_change(),
+    };
+    let (context, id) = (who.context()?, path.member_id.into());
+    let member = service::update(&context, id, admits(version), change).await?;
+    Ok(Tagged::new(MemberView::from(&member), member.version))
+}

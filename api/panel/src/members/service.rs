@@ -1,0 +1,207 @@
+//! Panel members: who holds which post, and for which term.
+
+use chrono::NaiveDate;
+use permanence_core::Code;
+use permanence_core::rulebook::Panel;
+use permanence_service::pages::{one_more, page};
+use permanence_service::{
+    Admits, Audited, CouncilContext, Creation, Fault, Idempotent, ServiceError, Subject,
+};
+use permanence_store::ids::PanelMemberId;
+use permanence_store::{Conn, Tx};
+
+use super::record::{MemberFilter, PanelMember};
+use super::store::{
+    panel_member_create_in_txn, panel_member_get, panel_member_list, panel_member_update_in_txn,
+};
+
+/// A new appointment.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Appointment {
+    /// Panel. Default: the council's first panel.
+    pub panel: Option<Code>,
+    /// Post, a role code.
+    pub role: Code,
+    /// Name of the person.
+    pub name: String,
+    /// The council's id for the person.
+    pub person_ref: Option<String>,
+    /// Post whose holder the person substitutes for.
+    pub substitute_for: Option<Code>,
+    /// First day of the term. Default: today.
+    pub from_on: Option<NaiveDate>,
+    /// Last day of the term.
+    pub to_on: Option<NaiveDate>,
+    /// Free-text note.
+    pub note: Option<String>,
+}
+
+/// Changes to a term of office.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct MemberChange {
+    /// Name of the person.
+    pub name: Option<String>,
+    /// The council's id for the person.
+    pub person_ref: Option<Option<String>>,
+    /// First day of the term.
+    pub from_on: Option<NaiveDate>,
+    /// Last day of the term.
+    pub to_on: Option<Option<NaiveDate>>,
+    /// Free-text note.
+    pub note: Option<Option<String>>,
+}
+
+/// Appoints a person to a post on a panel.
+///
+/// # Errors
+/// [`ServiceError::Invalid`] if the council's policy does not have the panel or the post, or if the term ends before it
+/// starts.
+pub async fn appoint(
+    context: &CouncilContext,
+    new: Appointment,
+    once: Idempotent<PanelMember>,
+) -> Result<Creation<PanelMember>, ServiceError> {
+    let now = context.services.now();
+    let planned = plan(context, new);
+    let caller = context.caller.clone();
+    let work = async move |tx: &mut Tx| {
+        once.run_in_txn(tx, now, async |tx| {
+            let member = planned?;
+            panel_member_create_in_txn(tx, &caller.council, &member).await?;
+            caller.record(tx, now, &member, None)?;
+            Ok(member)
+        })
+        .await
+    };
+    context.services.store.write(work).await
+}
+
+fn plan(context: &CouncilContext, new: Appointment) -> Result<PanelMember, ServiceError> {
+    let (now, today) = (context.services.now(), context.services.today());
+    let from_on = new.from_on.unwrap_or(today);
+    // The posts are those of the policy on the first day of the term.
+    let panel = context.panel(from_on, new.panel.as_ref().map(Code::as_str))?;
+    let mut faults = Vec::new();
+    faults.extend(no_post(panel, "/role", &new.role));
+    if let Some(role) = &new.substitute_for {
+        faults.extend(no_post(panel, "/substituteFor", role));
+    }
+    faults.extend(ends_early(from_on, new.to_on));
+    if !faults.is_empty() {
+        return Err(ServiceError::Invalid(faults));
+    }
+    Ok(PanelMember {
+        id: PanelMemberId::generate(),
+        panel: panel.code.clone(),
+        role: new.role,
+        name: new.name,
+        person_ref: new.person_ref,
+        substitute_for: new.substitute_for,
+        from_on,
+        to_on: new.to_on,
+        note: new.note,
+        version: 1,
+        created_at: now,
+        updated_at: now,
+    })
+}
+
+fn no_post(panel: &Panel, pointer: &str, role: &Code) -> Option<Fault> {
+    let there = panel.members.iter().any(|post| post.role == *role);
+    (!there).then(|| Fault::new(pointer, "unknown_code", "The panel does not have this post."))
+}
+
+fn ends_early(from_on: NaiveDate, to_on: Option<NaiveDate>) -> Option<Fault> {
+    let early = to_on.is_some_and(|to_on| to_on < from_on);
+    early.then(|| {
+        Fault::new("/toOn", "before_its_start", "The last day of the term is before its first day.")
+    })
+}
+
+/// Reads a member.
+///
+/// # Errors
+/// [`ServiceError::NotFound`].
+pub async fn get(context: &CouncilContext, id: PanelMemberId) -> Result<PanelMember, ServiceError> {
+    let council = &context.caller.council;
+    let found = context
+        .services
+        .store
+        .read(async |conn: &mut Conn| panel_member_get(conn, council, id).await)
+        .await?;
+    found.ok_or(ServiceError::NotFound)
+}
+
+/// Lists members. Also returns the cursor of the next page, if there is one.
+pub async fn list(
+    context: &CouncilContext,
+    filter: MemberFilter,
+    after: Option<PanelMemberId>,
+    limit: u16,
+) -> Result<(Vec<PanelMember>, Option<PanelMemberId>), ServiceError> {
+    let council = context.caller.council.clone();
+    let members = context
+        .services
+        .store
+        .list(async move |conn: &mut Conn| {
+            panel_member_list(conn, &council, &filter, after, one_more(limit)).await
+        })
+        .await?;
+    Ok(page(members, limit, |member| member.id))
+}
+
+/// Updates a term of office, for example to end it or to correct a mistake.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Invalid`] if the term ends before it starts.
+pub async fn update(
+    context: &CouncilContext,
+    id: PanelMemberId,
+    admits: Admits,
+    change: MemberChange,
+) -> Result<PanelMember, ServiceError> {
+    let (now, caller) = (context.services.now(), context.caller.clone());
+    let work = async move |tx: &mut Tx| {
+        let before =
+            panel_member_get(tx, &caller.council, id).await?.ok_or(ServiceError::NotFound)?;
+        if !admits(before.version) {
+            return Err(ServiceError::Stale);
+        }
+        let after = changed(before.clone(), change);
+        if let Some(fault) = ends_early(after.from_on, after.to_on) {
+            return Err(ServiceError::Invalid(vec![fault]));
+        }
+        if after == before {
+            return Ok(before);
+        }
+        let after = PanelMember { updated_at: now, ..after };
+        let after = panel_member_update_in_txn(tx, &caller.council, after)
+            .await?
+            .ok_or(ServiceError::Stale)?;
+        caller.record(tx, now, &after, None)?;
+        Ok(after)
+    };
+    context.services.store.write(work).await
+}
+
+fn changed(member: PanelMember, change: MemberChange) -> PanelMember {
+    PanelMember {
+        name: change.name.unwrap_or(member.name),
+        person_ref: change.person_ref.unwrap_or(member.person_ref),
+        from_on: change.from_on.unwrap_or(member.from_on),
+        to_on: change.to_on.unwrap_or(member.to_on),
+        note: change.note.unwrap_or(member.note),
+        ..member
+    }
+}
+
+impl Audited for PanelMember {
+    fn subject(&self) -> Subject {
+        Subject {
+            kind: "panel_member",
+            id: self.id.untyped(),
+            version: self.version,
+            case_id: None,
+        }
+    }
+}

@@ -1,0 +1,57 @@
+//! Stores panel members: posts and terms of office.
+//!
+//! Table `panel_members`. Past terms are kept; earlier versions of a term are in the audit log.
+
+use diesel::{
+    BoolExpressionMethods as _, ExpressionMethods as _, OptionalExtension as _, QueryDsl as _,
+    SelectableHelper as _,
+};
+use permanence_core::{Code, CouncilCode};
+use permanence_store::ids::PanelMemberId;
+use permanence_store::schema::panel_members;
+use permanence_store::{Conn, StoreError, on, page_by_id, row};
+
+use super::record::{MemberFilter, PanelMember};
+
+row! {
+    PanelMember in panel_members {
+        key { id }
+        fields {
+            panel, role, name, person_ref, substitute_for, from_on, to_on, note, version,
+            created_at, updated_at,
+        }
+    }
+    create panel_member_create_in_txn;
+    get panel_member_get(PanelMemberId);
+    update panel_member_update_in_txn;
+}
+
+/// Lists members in the order of their appointment.
+pub async fn panel_member_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    filter: &MemberFilter,
+    after: Option<PanelMemberId>,
+    limit: i64,
+) -> Result<Vec<PanelMember>, StoreError> {
+    use panel_members::dsl;
+    let roles: Vec<&str> = filter.roles.iter().map(Code::as_str).collect();
+    Ok(on!(
+        conn,
+        load({
+            let mut query = page_by_id!(panel_members, PanelMember, council, after, limit);
+            if let Some(panel) = &filter.panel {
+                query = query.filter(dsl::panel.eq(panel.as_str()));
+            }
+            if !roles.is_empty() {
+                query = query.filter(dsl::role.eq_any(&roles));
+            }
+            if let Some(day) = filter.on {
+                query = query
+                    .filter(dsl::from_on.le(day))
+                    .filter(dsl::to_on.is_null().or(dsl::to_on.ge(day)));
+            }
+            query
+        })
+    )?)
+}

@@ -1,0 +1,11 @@
+//! The minutes of sittings: drafted from the records, approved by the chair, distributed, and corrected by a new revision.
+
+mod draft;
+pub(crate) mod page;
+pub mod record;
+pub mod routes;
+pub mod routes_approval;
+pub mod service;
+pub mod sign_off;
+pub mod store;
+pub(crate) mod views;

@@ -1,0 +1,184 @@
+//! The record of a sitting's minutes.
+
+use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
+use permanence_api_macros::dto;
+use permanence_core::Code;
+use permanence_core::life_cycle::{LifeCycle as _, MinutesMove, MinutesState};
+use permanence_store::ids::{BookingId, CaseId, MinutesId, SittingId};
+use serde::{Deserialize, Serialize};
+
+use crate::decisions::record::{DecisionKind, MemberView};
+
+/// Status of minutes.
+#[dto(code)]
+pub enum MinutesStatus {
+    /// Their text can be changed.
+    Draft,
+    /// The chair approved them.
+    Approved,
+    /// They were sent to those who receive them.
+    Distributed,
+    /// A corrected revision applies instead.
+    Superseded,
+}
+
+impl MinutesStatus {
+    /// The status after a move; `None` if the move is not possible.
+    #[must_use]
+    pub fn after(self, wanted: MinutesMove) -> Option<Self> {
+        let state = match self {
+            Self::Draft => MinutesState::Draft,
+            Self::Approved => MinutesState::Approved,
+            Self::Distributed => MinutesState::Distributed,
+            Self::Superseded => MinutesState::Superseded,
+        };
+        state.after(wanted).map(|state| match state {
+            MinutesState::Draft => Self::Draft,
+            MinutesState::Approved => Self::Approved,
+            MinutesState::Distributed => Self::Distributed,
+            MinutesState::Superseded => Self::Superseded,
+        })
+    }
+}
+
+/// The minutes of a sitting. The audit log stores their JSON form without privileged text.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Minutes {
+    /// Unique id.
+    pub id: MinutesId,
+    /// Id of the sitting.
+    pub sitting_id: SittingId,
+    /// Number of the revision, starting at 1.
+    pub revision: i64,
+    /// Status.
+    pub status: MinutesStatus,
+    /// Content.
+    pub content: MinutesContent,
+    /// Date on which the chair approved them.
+    pub approved_on: Option<NaiveDate>,
+    /// Name of the person who approved them.
+    pub approved_by: Option<String>,
+    /// Date on which they were sent.
+    pub distributed_on: Option<NaiveDate>,
+    /// Further details.
+    pub details: MinutesDetails,
+    /// Version, starting at 1; each change increments it.
+    pub version: i64,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}
+
+/// Further details of minutes.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct MinutesDetails {
+    /// Reason for a corrected revision.
+    pub reason: Option<String>,
+    /// Roles to which they were sent.
+    pub sent_to: Vec<Code>,
+}
+
+/// The content of minutes, copied from the records when they were drafted.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct MinutesContent {
+    /// Role that chaired the sitting.
+    pub chair: Option<Code>,
+    /// People who attended.
+    pub present: Vec<MinutesPerson>,
+    /// People who sent their apologies.
+    pub apologies: Vec<MinutesPerson>,
+    /// What was said before the first case.
+    pub opening: Option<String>,
+    /// The cases, in the order of the agenda.
+    pub items: Vec<MinutesItem>,
+    /// What was said after the last case.
+    pub closing: Option<String>,
+}
+
+/// A person in minutes.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct MinutesPerson {
+    /// Role.
+    pub role: Code,
+    /// Name, if it is on record.
+    pub name: Option<String>,
+    /// The booking for which the person attended, if it was only one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub booking_id: Option<BookingId>,
+}
+
+/// A case in minutes.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct MinutesItem {
+    /// Id of the booking.
+    pub booking_id: BookingId,
+    /// Id of the case.
+    pub case_id: CaseId,
+    /// The council's reference for the case.
+    pub reference: String,
+    /// Name of the child.
+    pub child_name: String,
+    /// Type of request.
+    pub request_type: Code,
+    /// Start of the slot.
+    pub starts_at: Option<NaiveTime>,
+    /// Interests that people declared.
+    pub interests: Vec<String>,
+    /// What was said, as typed.
+    pub discussion: Option<String>,
+    /// The decision or recommendation; `None` if the panel postponed the case before either.
+    pub decision: Option<MinutesDecision>,
+    /// Reason why it was postponed without a decision.
+    pub postponed: Option<String>,
+    /// Legally privileged text.
+    pub privileged: Option<String>,
+}
+
+/// A decision or recommendation in minutes.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct MinutesDecision {
+    /// Type.
+    pub kind: DecisionKind,
+    /// Outcome.
+    pub outcome: Code,
+    /// Reasons.
+    pub rationale: String,
+    /// Conditions.
+    pub conditions: Vec<String>,
+    /// Timescale.
+    pub timescale: Option<String>,
+    /// Views of the members.
+    pub member_views: Vec<MemberView>,
+    /// Actions that follow.
+    pub actions: Vec<MinutesAction>,
+}
+
+/// An action in minutes.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct MinutesAction {
+    /// What is to be done, a code.
+    pub action: Code,
+    /// Description.
+    pub description: Option<String>,
+    /// Role responsible for it.
+    pub responsible_role: Option<Code>,
+    /// Due date.
+    pub due_on: Option<NaiveDate>,
+}
+
+impl Minutes {
+    /// The minutes without legally privileged text.
+    #[must_use]
+    pub fn without_privileged(mut self) -> Self {
+        self.content.items.iter_mut().for_each(|item| item.privileged = None);
+        self
+    }
+}

@@ -1,0 +1,219 @@
+//! The minutes of sittings. Permissions: `panel.read` and `panel.record`, within the caller's scope; privileged text also
+//! requires `minutes.privileged.read`.
+
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, Right, Scope, scope};
+use permanence_http::outcome::{admits, created, once};
+use permanence_http::{
+    About, Created, Idempotency, IfMatch, Json, Listing, MergePatch, Page, Patch, Path, Printed,
+    Query, Reply, Routes, Tagged,
+};
+use permanence_store::CaseScope;
+use uuid::Uuid;
+
+use super::record::Minutes;
+use super::service::{ItemChanges, MinutesChanges, Shown};
+use super::views::{MinutesSummary, MinutesView};
+use super::{page, service};
+use crate::sittings::routes::SittingPath;
+use crate::sittings::service::get as sitting;
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(list_minutes)
+        .add(draft_minutes)
+        .add(get_minutes)
+        .add(update_minutes)
+        .add(get_minutes_page);
+}
+
+/// Path of minutes.
+#[dto(path)]
+pub struct MinutesPath {
+    /// Id of the minutes.
+    pub minutes_id: Uuid,
+}
+
+/// Page of a list of minutes.
+#[dto(query, paged)]
+pub struct ListMinutes {}
+
+/// Part of minutes to print.
+#[dto(code)]
+pub enum MinutesPart {
+    /// Everything but restricted cases and privileged text.
+    Main,
+    /// Restricted cases and privileged text, as far as the caller may see them.
+    Restricted,
+}
+
+/// Which part of the minutes to print.
+#[dto(query)]
+pub struct GetMinutesPage {
+    /// Part to print. Default: `main`.
+    pub part: Option<MinutesPart>,
+}
+
+/// New minutes.
+#[dto(input)]
+pub struct MinutesDraft {
+    /// Reason for a corrected revision. Required if the chair has approved minutes of this sitting.
+    #[rule(len(1, 2000))]
+    #[schema(example = json!(null))]
+    pub reason: Option<String>,
+}
+
+/// Changes to a draft of minutes.
+#[dto(input)]
+pub struct MinutesUpdate {
+    /// What was said before the first case.
+    #[rule(len(1, 20000))]
+    #[schema(example = "The minutes of the last meeting were agreed.")]
+    pub opening: Patch<String>,
+    /// What was said after the last case.
+    #[rule(len(1, 20000))]
+    #[schema(example = "The next meeting is on 29 April.")]
+    pub closing: Patch<String>,
+    /// Changes to cases. Cases that are not named keep their text.
+    #[serde(default)]
+    #[rule(items(0, 500), nested)]
+    #[schema(example = json!([]))]
+    pub entries: Vec<MinutesItemUpdate>,
+    /// Whether to copy attendance, decisions and actions from the records again. Typed text is kept.
+    #[schema(example = false)]
+    pub refresh: Option<bool>,
+}
+
+/// Changes to the text on one case.
+#[dto(both)]
+pub struct MinutesItemUpdate {
+    /// Id of the booking.
+    pub booking_id: Uuid,
+    /// What was said.
+    #[rule(len(1, 20000))]
+    #[schema(example = "The social worker presented the plan.")]
+    pub discussion: Patch<String>,
+    /// Legally privileged text. Only callers who may read it can change it.
+    #[rule(len(1, 20000))]
+    #[schema(example = json!(null))]
+    pub privileged: Patch<String>,
+}
+
+/// The cases whose privileged text the caller may read.
+pub(super) fn privileged<S: Scope>(who: &Authz<S>) -> Option<CaseScope> {
+    let is_held = !who.principal().reach(Right::PrivilegedRead).is_none();
+    is_held.then(|| who.scope_of(Right::PrivilegedRead))
+}
+
+/// The response for minutes, with their version.
+pub(super) fn tagged(shown: &Shown) -> Tagged<MinutesView> {
+    Tagged::computed(shown.into(), shown.minutes.version)
+}
+
+/// List the minutes of a sitting
+///
+/// Returns every revision, the first one first. The last one applies; `getMinutes` returns its content.
+#[op(get "/v1/councils/{council}/sittings/{sittingId}/minutes", tag = "Panel")]
+async fn list_minutes(
+    who: Authz<scope::PanelRead>,
+    path: Path<SittingPath>,
+    query: Query<ListMinutes>,
+    listing: Listing,
+) -> Reply<Page<MinutesSummary>> {
+    let after: Option<i64> = listing.after(&query.0)?;
+    let found = service::list(&who.context()?, path.sitting_id.into()).await?;
+    let rest = found.iter().filter(|one| after.is_none_or(|after| one.revision > after));
+    let page = listing.keyed(rest, query.limit, |one: &&Minutes| one.revision)?;
+    Ok(Page {
+        items: page.items.into_iter().map(MinutesSummary::from).collect(),
+        next_cursor: page.next_cursor,
+        more: page.more,
+    })
+}
+
+/// Draft the minutes of a sitting
+///
+/// Copies attendance, apologies, interests, decisions and actions from the records; `updateMinutes` adds what was said. If
+/// the chair has approved minutes of the sitting, this drafts a corrected revision, which replaces them once it is approved.
+#[op(post "/v1/councils/{council}/sittings/{sittingId}/minutes", tag = "Panel", also(409, 503))]
+async fn draft_minutes(
+    who: Authz<scope::PanelRecord>,
+    path: Path<SittingPath>,
+    key: Idempotency,
+    body: Json<MinutesDraft>,
+) -> Reply<Created<MinutesView>> {
+    let context = who.context()?;
+    let council = context.caller.council.clone();
+    let answer = move |shown: &Shown| {
+        let location = format!("/v1/councils/{council}/minutes/{}", shown.minutes.id);
+        Ok(Created::new(MinutesView::from(shown), location, shown.minutes.version))
+    };
+    let once = once(&key, &context.caller, answer.clone());
+    let privileged = privileged(&who);
+    let (id, reason) = (path.sitting_id.into(), body.0.reason);
+    created(service::draft(&context, id, reason, privileged, once).await?, answer)
+}
+
+/// Get minutes
+///
+/// Returns the minutes with the cases that the caller may see. Privileged text is null without the permission
+/// `minutes.privileged.read`.
+#[op(get "/v1/councils/{council}/minutes/{minutesId}", tag = "Panel")]
+async fn get_minutes(
+    who: Authz<scope::PanelRead>,
+    path: Path<MinutesPath>,
+) -> Reply<Tagged<MinutesView>> {
+    let privileged = privileged(&who);
+    let id = path.minutes_id.into();
+    Ok(tagged(&service::get(&who.context()?, id, privileged).await?))
+}
+
+/// Update minutes
+///
+/// Changes the typed text of a draft. Absent members keep their value, null removes it.
+#[op(patch "/v1/councils/{council}/minutes/{minutesId}", tag = "Panel", also(409, 503))]
+async fn update_minutes(
+    who: Authz<scope::PanelRecord>,
+    path: Path<MinutesPath>,
+    version: IfMatch,
+    body: MergePatch<MinutesUpdate>,
+) -> Reply<Tagged<MinutesView>> {
+    let items = body.0.entries.into_iter().map(|item| ItemChanges {
+        booking_id: item.booking_id.into(),
+        discussion: item.discussion.into_change(),
+        privileged: item.privileged.into_change(),
+    });
+    let changes = MinutesChanges {
+        items: items.collect(),
+        opening: body.0.opening.into_change(),
+        closing: body.0.closing.into_change(),
+        refresh: body.0.refresh.unwrap_or_default(),
+    };
+    let privileged = privileged(&who);
+    let (context, id) = (who.context()?, path.minutes_id.into());
+    Ok(tagged(&service::update(&context, id, admits(version), changes, privileged).await?))
+}
+
+/// Get minutes as a page
+///
+/// Returns the minutes as a page to print and to send. Restricted cases and privileged text are separate: `part=restricted`
+/// returns them, as far as the caller may see them.
+#[op(get "/v1/councils/{council}/minutes/{minutesId}/page", tag = "Panel")]
+async fn get_minutes_page(
+    who: Authz<scope::PanelRead>,
+    path: Path<MinutesPath>,
+    query: Query<GetMinutesPage>,
+) -> Reply<About<Printed>> {
+    let context = who.context()?;
+    let restricted = matches!(query.part, Some(MinutesPart::Restricted));
+    let privileged = privileged(&who).filter(|_| restricted);
+    let shown = service::get(&context, path.minutes_id.into(), privileged).await?;
+    let sitting = sitting(&context, shown.minutes.sitting_id).await?;
+    let part = if restricted { "-restricted" } else { "" };
+    let name = format!("minutes-{}{part}", sitting.held_on);
+    Ok(About::cases(
+        page::items(&shown, restricted).map(|item| item.case_id),
+        Printed::new(name, page::minutes(&context, &sitting, &shown, restricted)?),
+    ))
+}

@@ -1,0 +1,76 @@
+//! Approving and distributing the minutes of sittings. Permission: `panel.record`, within the caller's scope.
+
+use chrono::NaiveDate;
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, scope};
+use permanence_http::outcome::admits;
+use permanence_http::values::codes;
+use permanence_http::{IfMatch, Json, Path, Reply, Routes, Tagged};
+
+use super::routes::{MinutesPath, privileged, tagged};
+use super::sign_off;
+use super::views::MinutesView;
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(approve_sitting_minutes).add(distribute_minutes);
+}
+
+/// The chair's approval of a sitting's minutes.
+#[dto(input)]
+pub struct SittingMinutesApproval {
+    /// Date of the approval, not in the future and not before the sitting. Default: today.
+    #[schema(example = "2026-04-01")]
+    pub approved_on: Option<NaiveDate>,
+    /// Name of the chair, if you record the approval for them. Required without the permission `panel.decide`.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub on_behalf_of: Option<String>,
+}
+
+/// The distribution of a sitting's minutes.
+#[dto(input)]
+pub struct MinutesDistribution {
+    /// Date of sending, not in the future and not before the sitting. Default: today.
+    #[schema(example = "2026-04-02")]
+    pub distributed_on: Option<NaiveDate>,
+    /// Recipients, by role.
+    #[rule(items(1, 50))]
+    #[schema(example = json!(["social_worker"]))]
+    pub sent_to: Vec<String>,
+}
+
+/// Approve the minutes of a sitting
+///
+/// Their text cannot be changed afterwards; `draftMinutes` begins a corrected revision. This also approves the records with
+/// the code `minutes` that the decisions of the sitting require, and creates what the policy requires after that.
+#[op(post "/v1/councils/{council}/minutes/{minutesId}/approval", tag = "Panel", also(409, 503))]
+async fn approve_sitting_minutes(
+    who: Authz<scope::PanelRecord>,
+    path: Path<MinutesPath>,
+    version: IfMatch,
+    body: Json<SittingMinutesApproval>,
+) -> Reply<Tagged<MinutesView>> {
+    let privileged = privileged(&who);
+    let (context, id) = (who.context()?, path.minutes_id.into());
+    let (on, by) = (body.0.approved_on, body.0.on_behalf_of);
+    Ok(tagged(&sign_off::approve(&context, id, admits(version), on, by, privileged).await?))
+}
+
+/// Distribute the minutes of a sitting
+///
+/// Records to whom the approved minutes were sent. This also completes the open distributions with the code `minutes` that
+/// the decisions of the sitting require. If the policy does not allow it yet, the response is 422 with the clause.
+#[op(post "/v1/councils/{council}/minutes/{minutesId}/distribution", tag = "Panel", also(409, 503))]
+async fn distribute_minutes(
+    who: Authz<scope::PanelRecord>,
+    path: Path<MinutesPath>,
+    version: IfMatch,
+    body: Json<MinutesDistribution>,
+) -> Reply<Tagged<MinutesView>> {
+    let privileged = privileged(&who);
+    let (context, id) = (who.context()?, path.minutes_id.into());
+    let (on, sent_to) = (body.distributed_on, codes("/sentTo", &body.sent_to)?);
+    let shown = sign_off::distribute(&context, id, admits(version), on, sent_to, privileged);
+    Ok(tagged(&shown.await?))
+}

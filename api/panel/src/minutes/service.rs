@@ -1,0 +1,308 @@
+//! Drafting, reading and changing the minutes of sittings.
+
+use std::collections::BTreeSet;
+
+use permanence_cases::store::{case_get, case_is_visible};
+use permanence_core::life_cycle::MinutesMove;
+use permanence_service::replay::{case_of, require_all};
+use permanence_service::{
+    Admits, Audited, Caller, CouncilContext, Creation, Idempotent, ServiceError, Subject,
+};
+use permanence_store::idempotency::FirstAnswer;
+use permanence_store::ids::{BookingId, CaseId, MinutesId, SittingId};
+use permanence_store::{CaseScope, Conn, StoreError, Tx};
+use serde_json::Value;
+
+use super::draft::drafted;
+use super::record::{Minutes, MinutesDetails, MinutesItem, MinutesPerson, MinutesStatus};
+use super::store::{
+    minutes_create_in_txn, minutes_get, minutes_list_of_sitting, minutes_update_in_txn,
+};
+use crate::attendance::record::Attendance;
+use crate::attendance::store::attendance_list_of_sitting;
+use crate::sittings::service::get as sitting;
+use crate::sittings::store::sitting_lock_in_txn;
+use crate::sittings::texts::SittingTexts;
+
+/// Minutes with the cases that the caller may see.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Shown {
+    /// The minutes, without the cases that the caller may not see.
+    pub minutes: Minutes,
+    /// The restricted cases among them.
+    pub restricted: BTreeSet<CaseId>,
+}
+
+/// Changes to a draft: `None` keeps a text, `Some(None)` removes it.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct MinutesChanges {
+    /// What was said before the first case.
+    pub opening: Option<Option<String>>,
+    /// What was said after the last case.
+    pub closing: Option<Option<String>>,
+    /// Changes to cases.
+    pub items: Vec<ItemChanges>,
+    /// Whether to copy the records again.
+    pub refresh: bool,
+}
+
+/// Changes to the text on one case.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ItemChanges {
+    /// Id of the booking.
+    pub booking_id: BookingId,
+    /// What was said.
+    pub discussion: Option<Option<String>>,
+    /// Legally privileged text.
+    pub privileged: Option<Option<String>>,
+}
+
+/// Drafts the minutes of a sitting. Approved minutes are corrected by a new revision, which keeps their typed text.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Conflict`] if the sitting has not taken place, or has a draft;
+/// [`ServiceError::Invalid`] if a correction has no reason.
+pub async fn draft(
+    context: &CouncilContext,
+    id: SittingId,
+    reason: Option<String>,
+    privileged: Option<CaseScope>,
+    once: Idempotent<Shown>,
+) -> Result<Creation<Shown>, ServiceError> {
+    let now = context.services.now();
+    // Errors are returned only after the idempotency check: a repeated request must get its first response.
+    let planned = plan(context, id, reason).await;
+    let caller = context.caller.clone();
+    let work = async move |tx: &mut Tx| {
+        let made = once.run_in_txn(tx, now, async |tx| {
+            let minutes = planned?;
+            sitting_lock_in_txn(tx, &caller.council, id).await?;
+            let stored = minutes_create_in_txn(tx, &caller.council, &minutes).await;
+            stored.map_err(|error| match error {
+                StoreError::Duplicate(_) => already_drafted(),
+                other => other.into(),
+            })?;
+            let reason = minutes.details.reason.clone();
+            caller.record(tx, now, &minutes.clone().without_privileged(), reason)?;
+            Ok(shown(tx, &caller, privileged.as_ref(), minutes).await?)
+        });
+        let made = made.await?;
+        if let Creation::Again(first) = &made {
+            let scope = privileged.clone().unwrap_or_default();
+            require_all(tx, &caller.council, &scope, with_privileged_text(first)?).await?;
+        }
+        Ok(made)
+    };
+    context.services.store.write(work).await
+}
+
+async fn plan(
+    context: &CouncilContext,
+    id: SittingId,
+    reason: Option<String>,
+) -> Result<Minutes, ServiceError> {
+    let (now, today) = (context.services.now(), context.services.today());
+    if sitting(context, id).await?.held_on > today {
+        return Err(ServiceError::Conflict("The sitting has not taken place yet.".into()));
+    }
+    let council = &context.caller.council;
+    let read = async |conn: &mut Conn| minutes_list_of_sitting(conn, council, id).await;
+    let last = context.services.store.read(read).await?.pop();
+    if let Some(last) = &last {
+        if last.status == MinutesStatus::Draft {
+            return Err(already_drafted());
+        }
+        if reason.is_none() {
+            let message = "These minutes are approved, so a correction needs a reason.";
+            return Err(ServiceError::invalid("/reason", "required", message));
+        }
+    }
+    let (_, content) = drafted(context, id, last.as_ref().map(|last| &last.content)).await?;
+    Ok(Minutes {
+        id: MinutesId::generate(),
+        sitting_id: id,
+        revision: last.map_or(1, |last| last.revision + 1),
+        status: MinutesStatus::Draft,
+        content,
+        approved_on: None,
+        approved_by: None,
+        distributed_on: None,
+        details: MinutesDetails { reason, sent_to: Vec::new() },
+        version: 1,
+        created_at: now,
+        updated_at: now,
+    })
+}
+
+/// The cases whose privileged text is in a stored response.
+fn with_privileged_text(first: &FirstAnswer) -> Result<BTreeSet<CaseId>, StoreError> {
+    let body: Value = serde_json::from_str(&first.body)?;
+    let entries = body.get("entries").and_then(Value::as_array).into_iter().flatten();
+    let has_text = |entry: &&Value| entry.get("privileged").is_some_and(Value::is_string);
+    Ok(entries.filter(has_text).filter_map(case_of).collect())
+}
+
+fn already_drafted() -> ServiceError {
+    ServiceError::Conflict("The sitting already has a draft of its minutes.".into())
+}
+
+/// Leaves out the cases that the caller may not see, and privileged text outside `privileged`.
+pub(super) async fn shown(
+    conn: &mut Conn,
+    caller: &Caller,
+    privileged: Option<&CaseScope>,
+    mut minutes: Minutes,
+) -> Result<Shown, StoreError> {
+    let council = &caller.council;
+    let (mut items, mut restricted) = (Vec::new(), BTreeSet::new());
+    for mut item in std::mem::take(&mut minutes.content.items) {
+        let Some(case) = case_get(conn, council, &caller.scope, item.case_id).await? else {
+            continue;
+        };
+        let may_read = match privileged {
+            Some(scope) => case_is_visible(conn, council, scope, &case).await?,
+            None => false,
+        };
+        if !may_read {
+            item.privileged = None;
+        }
+        if case.restricted {
+            restricted.insert(case.id);
+        }
+        items.push(item);
+    }
+    let present = &mut minutes.content.present;
+    if present.iter().all(|person| person.booking_id.is_none()) {
+        link_to_bookings(
+            present,
+            &attendance_list_of_sitting(conn, council, minutes.sitting_id).await?,
+        );
+    }
+    let is_shown = |id: BookingId| items.iter().any(|item: &MinutesItem| item.booking_id == id);
+    present.retain(|person| person.booking_id.is_none_or(is_shown));
+    minutes.content.items = items;
+    Ok(Shown { minutes, restricted })
+}
+
+/// Returns minutes as the caller may see them.
+///
+/// # Errors
+/// [`ServiceError::NotFound`].
+pub async fn get(
+    context: &CouncilContext,
+    id: MinutesId,
+    privileged: Option<CaseScope>,
+) -> Result<Shown, ServiceError> {
+    let (caller, texts) = (&context.caller, SittingTexts::of(context).await?);
+    let read = async |conn: &mut Conn| {
+        let found = minutes_get(conn, &caller.council, id).await?;
+        let mut minutes = found.ok_or(ServiceError::NotFound)?;
+        texts.limit_minutes(&mut minutes);
+        Ok(shown(conn, caller, privileged.as_ref(), minutes).await?)
+    };
+    context.services.store.read(read).await
+}
+
+/// Lists the revisions of a sitting's minutes, the first one first.
+///
+/// # Errors
+/// [`ServiceError::NotFound`] if the sitting does not exist.
+pub async fn list(context: &CouncilContext, id: SittingId) -> Result<Vec<Minutes>, ServiceError> {
+    sitting(context, id).await?;
+    let council = &context.caller.council;
+    let read = async |conn: &mut Conn| minutes_list_of_sitting(conn, council, id).await;
+    let mut all = context.services.store.read(read).await?;
+    let texts = SittingTexts::of(context).await?;
+    all.iter_mut().for_each(|minutes| texts.limit_minutes(minutes));
+    Ok(all)
+}
+
+/// Changes a draft.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the minutes are approved;
+/// [`ServiceError::Invalid`] for a booking that they do not contain, and for privileged text that the caller may not read.
+pub async fn update(
+    context: &CouncilContext,
+    id: MinutesId,
+    admits: Admits,
+    changes: MinutesChanges,
+    privileged: Option<CaseScope>,
+) -> Result<Shown, ServiceError> {
+    let council = &context.caller.council;
+    let read = async |conn: &mut Conn| minutes_get(conn, council, id).await;
+    let found = context.services.store.read(read).await?;
+    let mut minutes = found.ok_or(ServiceError::NotFound)?;
+    if !admits(minutes.version) {
+        return Err(ServiceError::Stale);
+    }
+    if minutes.status.after(MinutesMove::Edit).is_none() {
+        let reason = "These minutes are approved. Draft a corrected revision instead.";
+        return Err(ServiceError::Conflict(reason.into()));
+    }
+    let stored = minutes.clone();
+    if changes.refresh {
+        (_, minutes.content) = drafted(context, minutes.sitting_id, Some(&minutes.content)).await?;
+    }
+    let now = context.services.now();
+    let caller = context.caller.clone();
+    let work = async move |tx: &mut Tx| {
+        // A refresh drops the items that have left the sitting, but not text that the caller cannot read.
+        let seen =
+            shown(tx, &caller, privileged.as_ref(), stored.clone()).await?.minutes.content.items;
+        for item in stored.content.items.into_iter().filter(|item| !seen.contains(item)) {
+            let has_text = item.discussion.is_some() || item.privileged.is_some();
+            let items = &mut minutes.content.items;
+            if has_text && items.iter().all(|kept| kept.booking_id != item.booking_id) {
+                items.push(item);
+            }
+        }
+        let may = shown(tx, &caller, privileged.as_ref(), minutes.clone()).await?;
+        let content = &mut minutes.content;
+        content.opening = changes.opening.unwrap_or_else(|| content.opening.take());
+        content.closing = changes.closing.unwrap_or_else(|| content.closing.take());
+        for (index, change) in changes.items.into_iter().enumerate() {
+            let is_own = |item: &&mut MinutesItem| item.booking_id == change.booking_id;
+            let is_seen =
+                may.minutes.content.items.iter().any(|item| item.booking_id == change.booking_id);
+            let item = content.items.iter_mut().find(is_own).filter(|_| is_seen);
+            let Some(item) = item else {
+                let pointer = format!("/entries/{index}/bookingId");
+                let message = "The minutes have no case with this booking.";
+                return Err(ServiceError::invalid(pointer, "not_found", message));
+            };
+            if let Some(text) = change.privileged {
+                let scope = privileged.clone().unwrap_or_default();
+                if case_get(tx, &caller.council, &scope, item.case_id).await?.is_none() {
+                    let pointer = format!("/entries/{index}/privileged");
+                    let message =
+                        "You may not read privileged text on this case, so you cannot change it.";
+                    return Err(ServiceError::invalid(pointer, "not_allowed", message));
+                }
+                item.privileged = text;
+            }
+            item.discussion = change.discussion.unwrap_or_else(|| item.discussion.take());
+        }
+        minutes.updated_at = now;
+        let kept = minutes_update_in_txn(tx, &caller.council, minutes).await?;
+        let minutes = kept.ok_or(ServiceError::Stale)?;
+        caller.record(tx, now, &minutes.clone().without_privileged(), None)?;
+        Ok(shown(tx, &caller, privileged.as_ref(), minutes).await?)
+    };
+    context.services.store.write(work).await
+}
+
+/// Minutes of earlier versions do not say who attended for one booking only. They have the order of the attendance list.
+fn link_to_bookings(present: &mut [MinutesPerson], attendance: &[Attendance]) {
+    let mut rest: Vec<&Attendance> = attendance.iter().filter(|entry| !entry.is_absent()).collect();
+    for person in present {
+        let place = rest.iter().position(|entry| entry.role == person.role);
+        person.booking_id = place.and_then(|place| rest.remove(place).booking_id);
+    }
+}
+
+impl Audited for Minutes {
+    fn subject(&self) -> Subject {
+        Subject { kind: "minutes", id: self.id.untyped(), version: self.version, case_id: None }
+    }
+}

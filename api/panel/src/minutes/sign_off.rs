@@ -1,0 +1,184 @@
+//! The chair's approval of minutes, and their distribution. Both also apply to the follow-ups on minutes that the decisions of
+//! the sitting have.
+
+use chrono::NaiveDate;
+use permanence_core::Code;
+use permanence_core::contract::code::MINUTES;
+use permanence_core::life_cycle::{FollowUpMove, MinutesMove};
+use permanence_service::rights::Right;
+use permanence_service::{Admits, CouncilContext, ServiceError};
+use permanence_store::ids::{MinutesId, SittingId};
+use permanence_store::{CaseScope, Conn, Tx};
+
+use super::record::{Minutes, MinutesStatus};
+use super::service::{Shown, shown};
+use super::store::{minutes_get, minutes_list_of_sitting, minutes_update_in_txn};
+use crate::follow_ups::approval::Approval;
+use crate::follow_ups::completion::{Completion, change_in_txn};
+use crate::follow_ups::judgement::{is_approved, refuse_forbidden};
+use crate::follow_ups::record::{
+    FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState,
+};
+use crate::follow_ups::store::follow_up_list;
+use crate::people::names::Names;
+use crate::sittings::service::get as sitting;
+
+/// Maximum number of follow-ups on the minutes of one sitting.
+const MAX_FOLLOW_UPS: i64 = 1_000;
+
+/// Records the chair's approval.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the minutes are not a draft;
+/// [`ServiceError::Invalid`] for a date in the future or before the sitting, or if the caller does not name the chair.
+pub async fn approve(
+    context: &CouncilContext,
+    id: MinutesId,
+    admits: Admits,
+    on: Option<NaiveDate>,
+    on_behalf_of: Option<String>,
+    privileged: Option<CaseScope>,
+) -> Result<Shown, ServiceError> {
+    let mut minutes = load(context, id, &admits).await?;
+    let already = "These minutes are already approved.";
+    let status = minutes.status.after(MinutesMove::Approve);
+    minutes.status = status.ok_or_else(|| ServiceError::Conflict(already.into()))?;
+    let on = dated(context, &minutes, on, "/approvedOn").await?;
+    let me = context.caller.actor.id.clone();
+    let by = match on_behalf_of.filter(|name| !name.trim().is_empty()) {
+        Some(name) => name,
+        None if context.caller.rights.has(Right::PanelDecide) => {
+            let names = Names::load(context, [], [], [me.clone()]).await?;
+            names.by_reference(&me).map_or(me, str::to_owned)
+        }
+        None => {
+            let message = "You record this approval for the chair, so their name is required.";
+            return Err(ServiceError::invalid("/onBehalfOf", "required", message));
+        }
+    };
+    (minutes.approved_on, minutes.approved_by) = (Some(on), Some(by));
+    let records = of_sitting(context, minutes.sitting_id, FollowUpKind::Record).await?;
+    let open = |one: &FollowUp| one.status != FollowUpState::Cancelled && !is_approved(one);
+    let mut approvals = Vec::new();
+    for record in records.into_iter().filter(open) {
+        approvals.push(Approval::of(context, record, on).await?);
+    }
+    let (now, caller) = (context.services.now(), context.caller.clone());
+    let work = async move |tx: &mut Tx| {
+        let earlier = minutes_list_of_sitting(tx, &caller.council, minutes.sitting_id).await?;
+        for mut other in earlier.into_iter().filter(|other| other.id != id) {
+            let Some(status) = other.status.after(MinutesMove::Supersede) else { continue };
+            (other.status, other.updated_at) = (status, now);
+            let kept = minutes_update_in_txn(tx, &caller.council, other).await?;
+            let other = kept.ok_or(ServiceError::Stale)?;
+            caller.record(tx, now, &other.without_privileged(), None)?;
+        }
+        minutes.updated_at = now;
+        let kept = minutes_update_in_txn(tx, &caller.council, minutes).await?;
+        let minutes = kept.ok_or(ServiceError::Stale)?;
+        caller.record(tx, now, &minutes.clone().without_privileged(), None)?;
+        for approval in approvals {
+            approval.store_in_txn(tx, &caller, now).await?;
+        }
+        Ok::<_, ServiceError>(shown(tx, &caller, privileged.as_ref(), minutes).await?)
+    };
+    context.services.store.write(work).await
+}
+
+/// Records to whom approved minutes were sent.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the minutes are not approved or were
+/// sent; [`ServiceError::Refused`] with the clause if the policy does not allow it yet; [`ServiceError::Invalid`].
+pub async fn distribute(
+    context: &CouncilContext,
+    id: MinutesId,
+    admits: Admits,
+    on: Option<NaiveDate>,
+    sent_to: Vec<Code>,
+    privileged: Option<CaseScope>,
+) -> Result<Shown, ServiceError> {
+    let mut minutes = load(context, id, &admits).await?;
+    let Some(status) = minutes.status.after(MinutesMove::Distribute) else {
+        let reason = match minutes.status {
+            MinutesStatus::Draft => "The chair has not approved these minutes yet.",
+            _ => "These minutes were already sent, or a corrected revision replaces them.",
+        };
+        return Err(ServiceError::Conflict(reason.into()));
+    };
+    minutes.status = status;
+    let on = dated(context, &minutes, on, "/distributedOn").await?;
+    let mut done = Completion { on: Some(on), ..Completion::default() };
+    done.sent_to(context, &sent_to)?;
+    let mut open = of_sitting(context, minutes.sitting_id, FollowUpKind::Distribution).await?;
+    open.retain(|one| one.status == FollowUpState::Open);
+    for one in &open {
+        refuse_forbidden(context, one, on).await?;
+    }
+    minutes.distributed_on = Some(on);
+    minutes.details.sent_to = sent_to;
+    let (now, today, caller) =
+        (context.services.now(), context.services.today(), context.caller.clone());
+    let work = async move |tx: &mut Tx| {
+        minutes.updated_at = now;
+        let kept = minutes_update_in_txn(tx, &caller.council, minutes).await?;
+        let minutes = kept.ok_or(ServiceError::Stale)?;
+        caller.record(tx, now, &minutes.clone().without_privileged(), None)?;
+        for one in open {
+            let edit = |one: &mut FollowUp| done.clone().note_on(one, &caller.actor.id, today);
+            change_in_txn(tx, &caller, one, FollowUpMove::Complete, None, now, edit).await?;
+        }
+        Ok::<_, ServiceError>(shown(tx, &caller, privileged.as_ref(), minutes).await?)
+    };
+    context.services.store.write(work).await
+}
+
+async fn load(
+    context: &CouncilContext,
+    id: MinutesId,
+    admits: &Admits,
+) -> Result<Minutes, ServiceError> {
+    let council = &context.caller.council;
+    let read = async |conn: &mut Conn| minutes_get(conn, council, id).await;
+    let minutes = context.services.store.read(read).await?.ok_or(ServiceError::NotFound)?;
+    if admits(minutes.version) { Ok(minutes) } else { Err(ServiceError::Stale) }
+}
+
+/// The given day, or today; not in the future and not before the sitting.
+async fn dated(
+    context: &CouncilContext,
+    minutes: &Minutes,
+    on: Option<NaiveDate>,
+    pointer: &str,
+) -> Result<NaiveDate, ServiceError> {
+    let today = context.services.today();
+    let on = on.unwrap_or(today);
+    let (code, message) = if on > today {
+        ("in_the_future", "The date must not be in the future.")
+    } else if on < sitting(context, minutes.sitting_id).await?.held_on {
+        ("out_of_order", "The date must not be before the date of the sitting.")
+    } else {
+        return Ok(on);
+    };
+    Err(ServiceError::invalid(pointer, code, message))
+}
+
+/// The follow-ups on minutes that the decisions of a sitting have.
+async fn of_sitting(
+    context: &CouncilContext,
+    id: SittingId,
+    kind: FollowUpKind,
+) -> Result<Vec<FollowUp>, ServiceError> {
+    let council = context.caller.council.clone();
+    let filter = FollowUpFilter {
+        sitting_id: Some(id),
+        code: Code::new(MINUTES).into_iter().collect(),
+        status: vec![FollowUpStanding::Open, FollowUpStanding::Completed],
+        ..FollowUpFilter::default()
+    };
+    let work = async move |conn: &mut Conn| {
+        follow_up_list(conn, &council, &CaseScope::all(), kind, &filter, (None, MAX_FOLLOW_UPS))
+            .await
+    };
+    Ok(context.services.store.list(work).await?)
+}

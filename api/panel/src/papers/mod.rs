@@ -1,0 +1,10 @@
+//! Papers submitted for bookings.
+
+pub mod external;
+pub mod record;
+pub mod routes;
+pub mod routes_external;
+pub mod service;
+pub mod store;
+pub(crate) mod views;
+pub mod withdrawal;

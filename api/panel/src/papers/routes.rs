@@ -1,0 +1,170 @@
+//! Papers of bookings. Permissions: `panel.book` to submit a paper; `panel.decide` to keep a booking on the agenda.
+//! Both within the caller's scope.
+
+use chrono::{DateTime, Utc};
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, scope};
+use permanence_http::outcome::{admits, created, once};
+use permanence_http::values::{code, codes, optional_code};
+use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes, Tagged};
+use permanence_service::external::record::ExternalRef;
+use uuid::Uuid;
+
+use super::service::{Keeping, NewPaper};
+use super::{service, withdrawal};
+use crate::bookings::routes::BookingPath;
+use crate::bookings::service::Judged;
+use crate::bookings::views::BookingView;
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(submit_paperwork).add(withdraw_paper).add(override_paperwork_removal);
+}
+
+/// A submitted paper. The document itself stays in the council's own system.
+#[dto(input)]
+pub struct PaperSubmission {
+    /// Type of document, a code of the list `documents`.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "child_chronology")]
+    pub document: String,
+    /// Time of receipt, not in the future. Default: now.
+    #[schema(example = "2026-02-27T15:10:00Z")]
+    pub received_at: Option<DateTime<Utc>>,
+    /// Role that submits the paper.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "social_worker")]
+    pub submitted_by: Option<String>,
+    /// Roles that approved the paper.
+    #[serde(default)]
+    #[rule(items(0, 20))]
+    #[schema(example = json!(["team_manager"]))]
+    pub approvals: Vec<String>,
+    /// Contents of the paper that the council's policy asks for, as codes.
+    #[serde(default)]
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["child_involvement"]))]
+    pub contents: Vec<String>,
+    /// Reference of the document in the council's own system.
+    #[rule(len(1, 200))]
+    #[schema(example = "doc-88121")]
+    pub reference: Option<String>,
+    /// Ids of the document in other systems.
+    #[serde(default)]
+    #[rule(items(0, 20), nested)]
+    pub external_refs: Vec<ExternalRef>,
+}
+
+/// Path of a paper.
+#[dto(path)]
+pub struct PaperPath {
+    /// Id of the paper, as in `papers` of a booking.
+    pub paper_id: Uuid,
+}
+
+/// Withdrawal of a paper.
+#[dto(input)]
+pub struct PaperWithdrawal {
+    /// Reason, recorded in the history.
+    #[rule(len(1, 2000))]
+    #[schema(example = "It is about another child.")]
+    pub reason: String,
+    /// Id of the booking to which the paper belongs. It is recorded there with the same time of receipt.
+    #[schema(example = json!(null))]
+    pub right_booking_id: Option<Uuid>,
+}
+
+/// Request to keep a booking on the agenda, and its approval.
+#[dto(input)]
+pub struct RemovalOverride {
+    /// Role that requests it.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "team_manager")]
+    pub requested_by: String,
+    /// Role that approves it.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "head_of_service")]
+    pub decided_by: String,
+    /// Reason, recorded in the history.
+    #[rule(len(1, 2000))]
+    #[schema(example = "The chronology is promised for Friday, and the match cannot wait.")]
+    pub reason: String,
+}
+
+/// Submit a paper
+///
+/// A late paper is accepted and marked as late. If the booking was removed from the agenda because of missing papers,
+/// it stays off; use `overridePaperworkRemoval` to restore it. Returns the booking with its updated checklist.
+#[op(post "/v1/councils/{council}/bookings/{bookingId}/papers", tag = "Panel", also(409, 503))]
+async fn submit_paperwork(
+    who: Authz<scope::PanelBook>,
+    path: Path<BookingPath>,
+    key: Idempotency,
+    body: Json<PaperSubmission>,
+) -> Reply<Created<BookingView>> {
+    let context = who.context()?;
+    let council = context.caller.council.clone();
+    let answer = move |judged: &Judged| Ok(BookingView::created(&council, judged));
+    let new = new_paper(body.0)?;
+    let made = service::submit(
+        &context,
+        path.booking_id.into(),
+        new,
+        once(&key, &context.caller, answer.clone()),
+    )
+    .await?;
+    created(made, answer)
+}
+
+/// Converts a request.
+fn new_paper(body: PaperSubmission) -> Reply<NewPaper> {
+    Ok(NewPaper {
+        document: code("/document", &body.document)?,
+        received_at: body.received_at,
+        submitted_by: optional_code("/submittedBy", body.submitted_by.as_ref())?,
+        approvals: codes("/approvals", &body.approvals)?,
+        contents: codes("/contents", &body.contents)?,
+        reference: body.reference,
+        external_refs: body.external_refs,
+    })
+}
+
+/// Withdraw a paper
+///
+/// For a paper that was recorded by mistake, for example on the wrong child. It no longer counts for the booking, which may
+/// come off the agenda if the paper is now missing. Returns the booking with its updated checklist; the history keeps the
+/// paper with the reason.
+#[op(post "/v1/councils/{council}/papers/{paperId}/withdrawal", tag = "Panel", also(409, 503))]
+async fn withdraw_paper(
+    who: Authz<scope::PanelBook>,
+    path: Path<PaperPath>,
+    version: IfMatch,
+    body: Json<PaperWithdrawal>,
+) -> Reply<Tagged<BookingView>> {
+    let PaperWithdrawal { reason, right_booking_id } = body.0;
+    let (context, id, to) =
+        (who.context()?, path.paper_id.into(), right_booking_id.map(Into::into));
+    let judged = withdrawal::withdraw(&context, id, admits(version), reason, to).await?;
+    Ok(BookingView::tagged(&judged))
+}
+
+/// Keep a booking on the agenda
+///
+/// Restores a booking that was removed from the agenda because of missing papers. The council's policy determines which
+/// roles may request and approve this; any other role returns 422 with the clause.
+#[op(post "/v1/councils/{council}/bookings/{bookingId}/removal-override", tag = "Panel", also(409, 503))]
+async fn override_paperwork_removal(
+    who: Authz<scope::PanelDecide>,
+    path: Path<BookingPath>,
+    version: IfMatch,
+    body: Json<RemovalOverride>,
+) -> Reply<Tagged<BookingView>> {
+    let keeping = Keeping {
+        requested_by: code("/requestedBy", &body.requested_by)?,
+        decided_by: code("/decidedBy", &body.decided_by)?,
+        reason: body.0.reason.clone(),
+    };
+    let (context, id) = (who.context()?, path.booking_id.into());
+    let judged = service::keep_on_list(&context, id, admits(version), keeping).await?;
+    Ok(BookingView::tagged(&judged))
+}

@@ -1,0 +1,69 @@
+//! Stores the papers submitted for bookings.
+//!
+//! Table `paperwork`: type, time of receipt and approvals. The documents themselves stay in the council's own system.
+
+use diesel::{
+    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
+};
+use permanence_core::CouncilCode;
+use permanence_store::ids::{BookingId, PaperworkId};
+use permanence_store::schema::paperwork;
+use permanence_store::{Conn, StoreError, on, row};
+
+use super::record::Paper;
+
+row! {
+    Paper in paperwork {
+        key { id }
+        fields {
+            booking_id, case_id, document, received_at, submitted_by, approvals, contents, details,
+            version, created_at, updated_at, withdrawn_on,
+        }
+    }
+    create paper_create_in_txn;
+    get paper_get(PaperworkId);
+    update paper_update_in_txn;
+}
+
+/// Lists the papers of a booking that were not withdrawn, in the order in which they were recorded.
+pub async fn paper_list_of_booking(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    booking_id: BookingId,
+) -> Result<Vec<Paper>, StoreError> {
+    Ok(on!(
+        conn,
+        load(
+            paperwork::table
+                .filter(paperwork::council.eq(council.as_str()))
+                .filter(paperwork::booking_id.eq(booking_id))
+                .filter(paperwork::withdrawn_on.is_null())
+                .order(paperwork::id.asc())
+                .select(Paper::as_select())
+        )
+    )?)
+}
+
+/// Lists all papers of several bookings, grouped by booking.
+pub async fn paper_list_for_bookings(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    bookings: &[BookingId],
+) -> Result<Vec<Paper>, StoreError> {
+    let mut papers = Vec::new();
+    for chunk in bookings.chunks(1_000) {
+        let rows: Vec<Paper> = on!(
+            conn,
+            load(
+                paperwork::table
+                    .filter(paperwork::council.eq(council.as_str()))
+                    .filter(paperwork::booking_id.eq_any(chunk))
+                    .filter(paperwork::withdrawn_on.is_null())
+                    .order((paperwork::booking_id.asc(), paperwork::id.asc()))
+                    .select(Paper::as_select())
+            )
+        )?;
+        papers.extend(rows);
+    }
+    Ok(papers)
+}

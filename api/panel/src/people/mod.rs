@@ -1,0 +1,9 @@
+//! People whom records refer to: members of staff, carers and others.
+
+pub mod external;
+pub mod names;
+pub mod record;
+pub mod routes;
+pub mod routes_external;
+pub mod service;
+pub mod store;

@@ -1,0 +1,77 @@
+//! The record of a person.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_api_macros::dto;
+use permanence_core::Code;
+use permanence_service::external::record::ExternalRef;
+use permanence_store::ids::PersonId;
+use serde::{Deserialize, Serialize};
+
+/// Kind of person.
+#[dto(code)]
+pub enum PersonKind {
+    /// Works for the council.
+    Staff,
+    /// Cares for a child.
+    Carer,
+    /// Anyone else, such as a professional of another service.
+    Other,
+}
+
+/// A person whom records refer to. The audit log stores its JSON form.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Person {
+    /// Unique id.
+    pub id: PersonId,
+    /// Id of the person in the council's own systems; for a user, the `sub` claim of their tokens.
+    pub reference: Option<String>,
+    /// Name.
+    pub name: String,
+    /// Kind.
+    pub kind: PersonKind,
+    /// Roles, as codes of the council.
+    pub roles: Vec<Code>,
+    /// Team.
+    pub team: Option<String>,
+    /// Email address.
+    pub email: Option<String>,
+    /// Telephone number.
+    pub phone: Option<String>,
+    /// Free-text note.
+    pub note: Option<String>,
+    /// Last day in the role; `None` while the person is active.
+    pub left_on: Option<NaiveDate>,
+    /// Version, starting at 1; each change increments it.
+    pub version: i64,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+    /// Ids in other systems.
+    #[serde(default)]
+    pub external_refs: Vec<ExternalRef>,
+}
+
+impl Person {
+    /// Whether the person's last day is over.
+    pub(crate) fn has_left(&self, today: NaiveDate) -> bool {
+        self.left_on.is_some_and(|last| last < today)
+    }
+}
+
+/// Filter for a list of people; an empty member does not restrict the list.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct PersonFilter {
+    /// Exactly this reference.
+    pub reference: Option<String>,
+    /// Any of these kinds.
+    pub kind: Vec<PersonKind>,
+    /// Any of these teams.
+    pub team: Vec<String>,
+    /// People who have not left before this day.
+    pub active_on: Option<NaiveDate>,
+}
+
+/// Position of the last person of a page, in the order of names.
+pub type PersonCursor = (String, PersonId);

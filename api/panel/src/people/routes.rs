@@ -1,0 +1,298 @@
+//! People whom records refer to. Permissions: `panel.read` and `panel.manage`.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_api_macros::{dto, op};
+use permanence_http::auth::{Authz, Right, scope};
+use permanence_http::outcome::{admits, created, once};
+use permanence_http::values::{codes, kept, texts};
+use permanence_http::{
+    Created, Idempotency, IfMatch, Json, Listing, MergePatch, Operations, Page, Patch, Path, Query,
+    Reply, Routes, Tagged,
+};
+use permanence_service::external::record::ExternalRef;
+use uuid::Uuid;
+
+use super::record::{Person, PersonFilter, PersonKind};
+use super::service;
+use super::service::{NewPerson, PersonChanges};
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_people).add(create_person).add(get_person).add(update_person);
+}
+
+/// Path of a person.
+#[dto(path)]
+pub struct PersonPath {
+    /// Id of the person.
+    pub person_id: Uuid,
+}
+
+/// Filters of a list of people.
+#[dto(query, paged)]
+pub struct ListPeople {
+    /// Only the person with this id in the council's own systems.
+    #[rule(len(1, 200))]
+    #[schema(example = "sw-104")]
+    pub reference: Option<String>,
+    /// Only people of this kind. Repeat the parameter for several.
+    #[rule(items(0, 3))]
+    pub kind: Vec<PersonKind>,
+    /// Only people of this team. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["north"]))]
+    pub team: Vec<String>,
+    /// Whether to include people who have left.
+    #[serde(default)]
+    #[schema(default = false, example = false)]
+    pub include_left: bool,
+}
+
+/// A new person.
+#[dto(input)]
+pub struct PersonCreate {
+    /// Id of the person in the council's own systems; for a user, the `sub` claim of their tokens. It must be unique.
+    #[rule(len(1, 200))]
+    #[schema(example = "sw-104")]
+    pub reference: Option<String>,
+    /// Name.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub name: String,
+    /// Kind of person.
+    pub kind: PersonKind,
+    /// Roles, codes of the list `roles`.
+    #[serde(default)]
+    #[rule(items(0, 20))]
+    #[schema(example = json!(["social_worker"]))]
+    pub roles: Vec<String>,
+    /// Team, by its name in tokens.
+    #[rule(len(1, 200))]
+    #[schema(example = "north")]
+    pub team: Option<String>,
+    /// Email address.
+    #[rule(len(3, 200))]
+    #[schema(example = "rowan.ashdown@example.org")]
+    pub email: Option<String>,
+    /// Telephone number.
+    #[rule(len(3, 50))]
+    #[schema(example = "01632 960104")]
+    pub phone: Option<String>,
+    /// Free-text note.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Works from Monday to Wednesday.")]
+    pub note: Option<String>,
+    /// Ids of the person in other systems.
+    #[serde(default)]
+    #[rule(items(0, 20), nested)]
+    pub external_refs: Vec<ExternalRef>,
+}
+
+/// Changes to a person.
+#[dto(input)]
+pub struct PersonUpdate {
+    /// Id of the person in the council's own systems.
+    #[rule(len(1, 200))]
+    #[schema(example = "sw-104")]
+    pub reference: Patch<String>,
+    /// Name.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub name: Patch<String>,
+    /// Roles, codes of the list `roles`.
+    #[rule(items(0, 20))]
+    #[schema(example = json!(["social_worker"]))]
+    pub roles: Option<Vec<String>>,
+    /// Team, by its name in tokens.
+    #[rule(len(1, 200))]
+    #[schema(example = "north")]
+    pub team: Patch<String>,
+    /// Email address.
+    #[rule(len(3, 200))]
+    #[schema(example = "rowan.ashdown@example.org")]
+    pub email: Patch<String>,
+    /// Telephone number.
+    #[rule(len(3, 50))]
+    #[schema(example = "01632 960104")]
+    pub phone: Patch<String>,
+    /// Free-text note.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Works from Monday to Wednesday.")]
+    pub note: Patch<String>,
+    /// Last day in the role.
+    #[schema(example = "2026-09-30")]
+    pub left_on: Patch<NaiveDate>,
+    /// Ids of the person in other systems; the list replaces the present one.
+    #[rule(items(0, 20), nested)]
+    pub external_refs: Option<Vec<ExternalRef>>,
+}
+
+/// A person whom records refer to.
+#[dto]
+pub struct PersonView {
+    /// Unique id.
+    pub id: Uuid,
+    /// Id of the person in the council's own systems; for a user, the `sub` claim of their tokens.
+    #[rule(len(1, 200))]
+    #[schema(example = "sw-104")]
+    pub reference: Option<String>,
+    /// Name.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub name: String,
+    /// Kind of person.
+    pub kind: PersonKind,
+    /// Roles.
+    #[rule(items(0, 20))]
+    #[schema(example = json!(["social_worker"]))]
+    pub roles: Vec<String>,
+    /// Team.
+    #[rule(len(1, 200))]
+    #[schema(example = "north")]
+    pub team: Option<String>,
+    /// Email address.
+    #[rule(len(3, 200))]
+    #[schema(example = "rowan.ashdown@example.org")]
+    pub email: Option<String>,
+    /// Telephone number.
+    #[rule(len(3, 50))]
+    #[schema(example = "01632 960104")]
+    pub phone: Option<String>,
+    /// Free-text note.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Works from Monday to Wednesday.")]
+    pub note: Option<String>,
+    /// Last day in the role; null while the person is active.
+    pub left_on: Option<NaiveDate>,
+    /// Ids of the person in other systems.
+    #[rule(items(0, 20))]
+    pub external_refs: Vec<ExternalRef>,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["updatePerson"]))]
+    pub operations: Operations,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}
+
+impl From<&Person> for PersonView {
+    fn from(person: &Person) -> Self {
+        Self {
+            id: person.id.into(),
+            reference: person.reference.clone(),
+            name: person.name.clone(),
+            kind: person.kind,
+            roles: texts(&person.roles),
+            team: person.team.clone(),
+            email: person.email.clone(),
+            phone: person.phone.clone(),
+            note: person.note.clone(),
+            left_on: person.left_on,
+            external_refs: person.external_refs.clone(),
+            operations: Operations::of([("updatePerson", Right::PanelManage, true)]),
+            created_at: person.created_at,
+            updated_at: person.updated_at,
+        }
+    }
+}
+
+/// List people
+///
+/// Returns members of staff, carers and others in the order of their names. Records refer to people by `id`, or by
+/// `reference`, the id in the council's own systems. Only people who have not left, unless `includeLeft` is set.
+#[op(get "/v1/councils/{council}/people", tag = "People")]
+async fn list_people(
+    who: Authz<scope::PanelRead>,
+    query: Query<ListPeople>,
+    listing: Listing,
+) -> Reply<Page<PersonView>> {
+    let after = listing.after(&query.0)?;
+    let context = who.context()?;
+    let filter = PersonFilter {
+        reference: query.reference.clone(),
+        kind: query.kind.clone(),
+        team: query.team.clone(),
+        active_on: (!query.include_left).then(|| context.services.today()),
+    };
+    let (found, next) = service::list(&context, filter, after, query.limit).await?;
+    listing.page(found.iter().map(PersonView::from), next)
+}
+
+/// Create a person
+///
+/// The reference must be unique; a second person with the same one returns 409. For a user of this API it is the `sub` claim
+/// of their tokens, so that `listTasks` finds what is assigned to them.
+#[op(post "/v1/councils/{council}/people", tag = "People", also(409))]
+async fn create_person(
+    who: Authz<scope::PanelManage>,
+    key: Idempotency,
+    body: Json<PersonCreate>,
+) -> Reply<Created<PersonView>> {
+    let context = who.context()?;
+    let council = context.caller.council.clone();
+    let answer = move |person: &Person| {
+        let location = format!("/v1/councils/{council}/people/{}", person.id);
+        Ok(Created::new(PersonView::from(person), location, person.version))
+    };
+    let new = new_person(body.0)?;
+    let once = once(&key, &context.caller, answer.clone());
+    created(service::create(&context, new, once).await?, answer)
+}
+
+/// Converts a request.
+pub(super) fn new_person(body: PersonCreate) -> Reply<NewPerson> {
+    Ok(NewPerson {
+        roles: codes("/roles", &body.roles)?,
+        reference: body.reference,
+        name: body.name,
+        kind: body.kind,
+        team: body.team,
+        email: body.email,
+        phone: body.phone,
+        note: body.note,
+        external_refs: body.external_refs,
+    })
+}
+
+/// Get a person
+///
+/// Returns the current state of the person, with its version as `ETag`.
+#[op(get "/v1/councils/{council}/people/{personId}", tag = "People")]
+async fn get_person(
+    who: Authz<scope::PanelRead>,
+    path: Path<PersonPath>,
+) -> Reply<Tagged<PersonView>> {
+    let person = service::get(&who.context()?, path.person_id.into()).await?;
+    Ok(Tagged::new(PersonView::from(&person), person.version))
+}
+
+/// Update a person
+///
+/// Applies a JSON merge patch: absent members keep their value, null clears a member. A person who has left keeps their
+/// records.
+#[op(patch "/v1/councils/{council}/people/{personId}", tag = "People", also(409))]
+async fn update_person(
+    who: Authz<scope::PanelManage>,
+    path: Path<PersonPath>,
+    version: IfMatch,
+    body: MergePatch<PersonUpdate>,
+) -> Reply<Tagged<PersonView>> {
+    let body = body.0;
+    let changes = PersonChanges {
+        reference: body.reference.into_change(),
+        name: kept("/name", body.name)?,
+        roles: body.roles.map(|roles| codes("/roles", &roles)).transpose()?,
+        team: body.team.into_change(),
+        email: body.email.into_change(),
+        phone: body.phone.into_change(),
+        note: body.note.into_change(),
+        left_on: body.left_on.into_change(),
+        external_refs: body.external_refs,
+        external_key: None,
+    };
+    let (context, id) = (who.context()?, path.person_id.into());
+    let person = service::update(&context, id, admits(version), changes).await?;
+    Ok(Tagged::new(PersonView::from(&person), person.version))
+}

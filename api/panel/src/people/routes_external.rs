@@ -1,0 +1,42 @@
+//! People by their ids in other systems. Permissions: `panel.read` and `imports.write`.
+
+use permanence_api_macros::op;
+use permanence_http::auth::{Authz, scope};
+use permanence_http::external::ExternalPath;
+use permanence_http::{Json, Path, PutCondition, Reply, Routes, Tagged};
+
+use super::external;
+use super::routes::{PersonCreate, PersonView, new_person};
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(get_external_person).add(put_external_person);
+}
+
+/// Get a person by their id in another system
+///
+/// Returns the person who has this id in `externalRefs`.
+#[op(get "/v1/councils/{council}/external/{system}/people/{externalId}", tag = "People")]
+async fn get_external_person(
+    who: Authz<scope::PanelRead>,
+    path: Path<ExternalPath>,
+) -> Reply<Tagged<PersonView>> {
+    let person = external::get(&who.context()?, &path.key()?).await?;
+    Ok(Tagged::new(PersonView::from(&person), person.version))
+}
+
+/// Create or update a person by their id in another system
+///
+/// Updates the person who has this id in `externalRefs`. Otherwise the person with this `reference` gets the id, and if there
+/// is none, they are created. Members that are absent or null keep their value, and so does `kind` of a known person.
+#[op(put "/v1/councils/{council}/external/{system}/people/{externalId}", tag = "People", also(409))]
+async fn put_external_person(
+    who: Authz<scope::ImportsWrite>,
+    path: Path<ExternalPath>,
+    version: PutCondition,
+    body: Json<PersonCreate>,
+) -> Reply<Tagged<PersonView>> {
+    let (context, key, new) = (who.context()?, path.key()?, new_person(body.0)?);
+    let person = external::put(&context, &key, version.admits(), new).await?;
+    Ok(Tagged::new(PersonView::from(&person), person.version))
+}

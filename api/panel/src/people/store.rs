@@ -1,0 +1,92 @@
+//! Stores people: members of staff, carers and others.
+//!
+//! Table `people`. The reference is unique within the council. Names are stored twice: as written, and folded for sorting.
+
+use diesel::{
+    BoolExpressionMethods as _, ExpressionMethods as _, OptionalExtension as _, QueryDsl as _,
+    SelectableHelper as _,
+};
+use permanence_cases::store::folded;
+use permanence_core::CouncilCode;
+use permanence_store::ids::PersonId;
+use permanence_store::keyset::after;
+use permanence_store::schema::people;
+use permanence_store::{Conn, StoreError, code_fields, on, row};
+
+use super::record::{Person, PersonCursor, PersonFilter, PersonKind};
+
+row! {
+    Person in people {
+        key { id }
+        fields {
+            reference, name, kind, roles, team, email, phone, note, left_on, version, created_at,
+            updated_at, external_refs,
+        }
+        write |person| { name_key: folded(Some(&person.name)) }
+    }
+    create person_create_in_txn;
+    get person_get(PersonId);
+    update person_update_in_txn;
+}
+
+code_fields!(PersonKind);
+
+/// Returns the people with these ids or references, in no particular order.
+pub async fn person_list_known(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[PersonId],
+    references: &[String],
+) -> Result<Vec<Person>, StoreError> {
+    if ids.is_empty() && references.is_empty() {
+        return Ok(Vec::new());
+    }
+    Ok(on!(
+        conn,
+        load(
+            people::table
+                .filter(people::council.eq(council.as_str()))
+                .filter(people::id.eq_any(ids).or(people::reference.eq_any(references)))
+                .select(Person::as_select())
+        )
+    )?)
+}
+
+/// Lists people in the order of their names.
+pub async fn person_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    filter: &PersonFilter,
+    last: Option<&PersonCursor>,
+    limit: i64,
+) -> Result<Vec<Person>, StoreError> {
+    use people::dsl;
+    let kind: Vec<&str> = filter.kind.iter().map(|kind| kind.as_str()).collect();
+    Ok(on!(
+        conn,
+        load({
+            let mut query = dsl::people
+                .filter(dsl::council.eq(council.as_str()))
+                .order((dsl::name_key.asc(), dsl::id.asc()))
+                .select(Person::as_select())
+                .limit(limit)
+                .into_boxed::<Db>();
+            if let Some(reference) = &filter.reference {
+                query = query.filter(dsl::reference.eq(reference));
+            }
+            if !kind.is_empty() {
+                query = query.filter(dsl::kind.eq_any(&kind));
+            }
+            if !filter.team.is_empty() {
+                query = query.filter(dsl::team.eq_any(&filter.team));
+            }
+            if let Some(day) = filter.active_on {
+                query = query.filter(dsl::left_on.is_null().or(dsl::left_on.ge(day)));
+            }
+            if let Some((name, id)) = last {
+                query = query.filter(after((dsl::name_key, dsl::id), (name, id)));
+            }
+            query
+        })
+    )?)
+}

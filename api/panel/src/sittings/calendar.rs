@@ -1,0 +1,89 @@
+//! The days of a panel: which of them have or had a sitting, and whether two sittings fit into one day.
+
+use std::collections::BTreeMap;
+
+use chrono::NaiveDate;
+use permanence_core::{Code, CouncilCode};
+use permanence_service::ServiceError;
+use permanence_store::ids::SittingId;
+use permanence_store::{Conn, Tx};
+
+use super::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
+use super::store::{sitting_get, sitting_list};
+use super::store_days::{sitting_day_list, sitting_days_lock_in_txn};
+
+/// Maximum number of sittings of a panel on one day.
+const MAX_PER_DAY: i64 = 20;
+
+/// Returns what became of the sittings that were planned for these days. A day without an entry never had one.
+pub(crate) async fn known_days(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    panel: &Code,
+    days: &[NaiveDate],
+) -> Result<BTreeMap<NaiveDate, Sitting>, ServiceError> {
+    let mut known: BTreeMap<NaiveDate, Sitting> = BTreeMap::new();
+    let (Some(first), Some(last)) = (days.iter().min(), days.iter().max()) else {
+        return Ok(known);
+    };
+    for (day, id) in sitting_day_list(conn, council, panel, (*first, *last)).await? {
+        if !days.contains(&day) {
+            continue;
+        }
+        let Some(sitting) = sitting_get(conn, council, id).await? else { continue };
+        // A sitting that takes place on the day says more than one that was moved away or cancelled.
+        let rank = |sitting: &Sitting| (!takes_place(sitting), sitting.held_on != day);
+        if known.get(&day).is_none_or(|other| rank(&sitting) < rank(other)) {
+            known.insert(day, sitting);
+        }
+    }
+    Ok(known)
+}
+
+/// How a sitting without a start time compares with another one on the same day.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Unknown {
+    /// It takes the whole day.
+    Overlaps,
+    /// It does not count, so that the missing time can be added.
+    Fits,
+}
+
+/// Locks the panel's calendar, and returns a sitting of the same day that would overlap this one.
+///
+/// Two sittings fit into one day if both have a start time, and the first ends before the second starts.
+pub(crate) async fn clash_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    sitting: &Sitting,
+    unknown: Unknown,
+) -> Result<Option<SittingId>, ServiceError> {
+    sitting_days_lock_in_txn(tx, council, &sitting.panel).await?;
+    let filter = SittingFilter {
+        from: Some(sitting.held_on),
+        to: Some(sitting.held_on),
+        panel: Some(sitting.panel.clone()),
+        status: vec![SittingStatus::Scheduled, SittingStatus::Held],
+    };
+    let page = SittingPage { descending: false, after: None, limit: MAX_PER_DAY };
+    let same_day = sitting_list(tx, council, &filter, page).await?;
+    let full = i64::try_from(same_day.len()).is_ok_and(|count| count >= MAX_PER_DAY);
+    let mut others = same_day.iter().filter(|other| other.id != sitting.id);
+    Ok(others.find(|other| full || overlap(sitting, other, unknown)).map(|other| other.id))
+}
+
+fn takes_place(sitting: &Sitting) -> bool {
+    matches!(sitting.status, SittingStatus::Scheduled | SittingStatus::Held)
+}
+
+fn overlap(one: &Sitting, other: &Sitting, unknown: Unknown) -> bool {
+    let (Some(start), Some(other_start)) = (one.starts_at, other.starts_at) else {
+        return unknown == Unknown::Overlaps;
+    };
+    let ends_by = |end: Option<chrono::NaiveTime>, start| end.is_none_or(|end| end <= start);
+    match start.cmp(&other_start) {
+        std::cmp::Ordering::Equal => true,
+        std::cmp::Ordering::Less => !ends_by(one.ends_at, other_start),
+        std::cmp::Ordering::Greater => !ends_by(other.ends_at, start),
+    }
+}

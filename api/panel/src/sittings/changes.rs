@@ -1,0 +1,163 @@
+//! Changing, moving and cancelling a sitting, with the effect on its bookings.
+
+use chrono::{NaiveDate, NaiveTime};
+use permanence_core::Code;
+use permanence_core::panel::SessionSettings;
+use permanence_service::codes::known_code;
+use permanence_service::{Admits, CouncilContext, ServiceError};
+use permanence_store::ids::SittingId;
+use permanence_store::{StoreError, Tx};
+
+use super::calendar::{Unknown, clash_in_txn};
+use super::deadlines::{Draft, is_off_pattern, judge};
+use super::dependents::{
+    cancel_old_notices_in_txn, due_days, keep_due_days_in_txn, shift_slots_in_txn,
+};
+use super::ratifications::follow_calendar_in_txn;
+use super::record::{Sitting, SittingStatus};
+use super::reinstatement::defer_in_txn;
+use super::service::get;
+use super::store::{sitting_lock_in_txn, sitting_update_in_txn};
+use super::store_days::sitting_day_add_in_txn;
+use super::waiting::fill_places_in_txn;
+
+/// Changes to a sitting: `None` keeps a member, `Some(None)` clears it.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct SittingChanges {
+    /// Date.
+    pub held_on: Option<NaiveDate>,
+    /// Start time.
+    pub starts_at: Option<Option<NaiveTime>>,
+    /// End time.
+    pub ends_at: Option<Option<NaiveTime>>,
+    /// Maximum number of cases.
+    pub capacity: Option<Option<u16>>,
+    /// Length of a slot in minutes where the session has none of its own.
+    pub slot_minutes: Option<Option<u16>>,
+    /// Sessions with new settings; the others keep theirs.
+    pub sessions: Vec<SessionSettings>,
+    /// Role that chairs.
+    pub chair_role: Option<Option<Code>>,
+    /// Venue.
+    pub location: Option<Option<String>>,
+    /// Cancels the sitting.
+    pub cancelled: bool,
+    /// Reason.
+    pub reason: Option<String>,
+}
+
+/// Updates, moves or cancels a sitting.
+///
+/// What depends on the date or the times moves with the sitting: its deadlines, the due dates of open follow-ups, and the
+/// slots of its bookings. The bookings of a cancelled sitting are deferred. Each change has its own audit event.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Invalid`] for an unknown role or session, or
+/// times that contradict each other or the bookings; [`ServiceError::Conflict`] if the sitting is over or already
+/// cancelled; [`ServiceError::ConflictAt`] if the panel already sits at that time.
+pub async fn update(
+    context: &CouncilContext,
+    id: SittingId,
+    admits: Admits,
+    changes: SittingChanges,
+) -> Result<Sitting, ServiceError> {
+    let before = get(context, id).await?;
+    if !admits(before.version) {
+        return Err(ServiceError::Stale);
+    }
+    if before.status != SittingStatus::Scheduled {
+        return Err(ServiceError::Conflict(
+            "The sitting is over or cancelled and cannot be changed.".into(),
+        ));
+    }
+    let now = context.services.now();
+    let mut after = before.clone();
+    changes.clone().apply(&mut after);
+    let policy = context.policy(after.held_on)?;
+    let panel = policy.panel(Some(after.panel.as_str()));
+    let timed = changes.starts_at.is_some() || changes.ends_at.is_some();
+    let timed = timed || !changes.sessions.is_empty();
+    if timed {
+        after.set_sessions(&changes.sessions, panel)?;
+    }
+    if let Some(Some(role)) = &changes.chair_role {
+        known_code(policy, "roles", "/chairRole", role)?;
+    }
+    if let Some(panel) = panel {
+        let draft = Draft { held_on: after.held_on, starts_at: after.starts_at, anchor: None };
+        after.off_pattern = is_off_pattern(panel, &draft);
+        let said =
+            judge(context, panel, std::slice::from_ref(&draft)).await?.pop().unwrap_or_default();
+        after.deadlines = serde_json::to_value(said).map_err(StoreError::from)?;
+    }
+    after.updated_at = now;
+    let cancelled = after.status == SittingStatus::Cancelled;
+    let moved = after.held_on != before.held_on;
+    let due = match moved && !cancelled {
+        true => due_days(context, &after).await?,
+        false => Vec::new(),
+    };
+    let caller = context.caller.clone();
+    let why = changes.reason.clone();
+    let work = async move |tx: &mut Tx| {
+        if !cancelled && (moved || timed) {
+            let unknown = if moved { Unknown::Overlaps } else { Unknown::Fits };
+            if clash_in_txn(tx, &caller.council, &after, unknown).await?.is_some() {
+                return Err(day_taken(moved));
+            }
+        }
+        sitting_lock_in_txn(tx, &caller.council, id).await?;
+        let changed =
+            sitting_update_in_txn(tx, &caller.council, after).await?.ok_or(ServiceError::Stale)?;
+        sitting_day_add_in_txn(tx, &caller.council, &changed).await?;
+        caller.record(tx, now, &changed, why.clone())?;
+        if cancelled || moved {
+            follow_calendar_in_txn(tx, &caller, (&before, &changed), why.clone()).await?;
+        }
+        if cancelled {
+            defer_in_txn(tx, &caller, &changed, why).await?;
+        } else if moved || timed {
+            shift_slots_in_txn(tx, &caller, (&before, &changed), why.clone()).await?;
+            keep_due_days_in_txn(tx, &caller, due, now, why).await?;
+        }
+        if moved && !cancelled {
+            cancel_old_notices_in_txn(tx, &caller, &changed).await?;
+        }
+        // More time or a larger capacity has room for those who wait.
+        fill_places_in_txn(tx, &caller, id, now).await?;
+        Ok(changed)
+    };
+    context.services.store.write(work).await
+}
+
+fn day_taken(moved: bool) -> ServiceError {
+    let member = if moved { "/heldOn" } else { "/startTime" };
+    let message = "The panel already has a sitting at this time. Two sittings on one day need start times, and must not overlap.";
+    ServiceError::conflict_at(member, "day_taken", message)
+}
+
+impl SittingChanges {
+    fn apply(self, sitting: &mut Sitting) {
+        fn set<T>(member: &mut T, change: Option<T>) {
+            if let Some(value) = change {
+                *member = value;
+            }
+        }
+        if let Some(day) = self.held_on.filter(|day| *day != sitting.held_on) {
+            sitting.moved_from = Some(sitting.held_on);
+            sitting.held_on = day;
+        }
+        set(&mut sitting.starts_at, self.starts_at);
+        set(&mut sitting.ends_at, self.ends_at);
+        set(&mut sitting.capacity, self.capacity);
+        set(&mut sitting.slot_minutes, self.slot_minutes);
+        set(&mut sitting.chair_role, self.chair_role);
+        set(&mut sitting.location, self.location);
+        if self.cancelled {
+            sitting.status = SittingStatus::Cancelled;
+        }
+        if self.reason.is_some() {
+            sitting.off_pattern_reason = self.reason;
+        }
+    }
+}

@@ -1,0 +1,223 @@
+//! Creating sittings: a single one, or all dates of a panel's pattern in a period.
+
+use chrono::{NaiveDate, NaiveTime};
+use permanence_core::calendar::{Pattern, Period};
+use permanence_core::contract::fact;
+use permanence_core::panel::{SessionSettings, sessions_of};
+use permanence_core::rulebook::Panel;
+use permanence_core::{Capability, Code};
+use permanence_service::ask::refuse_blocked;
+use permanence_service::codes::known_code;
+use permanence_service::fact_sheet::FactSheet;
+use permanence_service::{CouncilContext, Creation, Fault, Idempotent, ServiceError};
+use permanence_store::ids::SittingId;
+use permanence_store::{StoreError, Tx};
+use serde_json::json;
+
+use super::calendar::{Unknown, clash_in_txn, known_days};
+use super::deadlines::{Draft, is_off_pattern, judge};
+use super::record::{Sitting, SittingStatus};
+use super::store::sitting_create_in_txn;
+use super::store_days::{sitting_day_add_in_txn, sitting_days_lock_in_txn};
+
+/// Maximum number of sittings that one request creates.
+const MAX_SITTINGS: usize = 120;
+
+/// The sittings to create. All of them get the same settings.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewSittings {
+    /// Panel. Default: the council's first panel.
+    pub panel: Option<Code>,
+    /// Dates.
+    pub days: Days,
+    /// Date of one sitting, from which a pattern with a fixed interval in days is counted.
+    pub anchor: Option<NaiveDate>,
+    /// Start time.
+    pub starts_at: Option<NaiveTime>,
+    /// End time.
+    pub ends_at: Option<NaiveTime>,
+    /// Maximum number of cases.
+    pub capacity: Option<u16>,
+    /// Length of a slot in minutes where the session has none of its own.
+    pub slot_minutes: Option<u16>,
+    /// Settings of single sessions.
+    pub sessions: Vec<SessionSettings>,
+    /// Role that chairs. Default: as in the policy.
+    pub chair_role: Option<Code>,
+    /// Venue.
+    pub location: Option<String>,
+    /// Reason for the date.
+    pub reason: Option<String>,
+}
+
+/// The dates of new sittings.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Days {
+    /// All dates of the panel's pattern in a period.
+    ByPattern(Period),
+    /// A single date.
+    ByHand(NaiveDate),
+}
+
+/// Result of a request to create sittings.
+#[derive(Debug, Clone, PartialEq)]
+pub struct SittingsMade {
+    /// Created sittings, in date order.
+    pub made: Vec<Sitting>,
+    /// Dates that already had a sitting, each with what became of it.
+    pub known: Vec<(NaiveDate, Sitting)>,
+    /// Dates of the pattern that were left out because of a bank holiday.
+    pub skipped: Vec<NaiveDate>,
+}
+
+/// Creates sittings. A single sitting that does not fit the pattern is created and flagged.
+///
+/// Dates of the pattern whose sitting was moved or cancelled are left out, so that a season can be sent again.
+///
+/// # Errors
+/// [`ServiceError::Invalid`] for an unknown panel, role or session; [`ServiceError::Refused`] if the policy forbids the
+/// sittings or the pattern has no date in the period; [`ServiceError::AlreadyExists`] if the panel already sits on the
+/// given date at the same time.
+pub async fn create(
+    context: &CouncilContext,
+    new: NewSittings,
+    once: Idempotent<SittingsMade>,
+) -> Result<Creation<SittingsMade>, ServiceError> {
+    let now = context.services.now();
+    let planned = plan(context, &new).await;
+    let by_hand = matches!(new.days, Days::ByHand(_));
+    let caller = context.caller.clone();
+    let work = async move |tx: &mut Tx| {
+        once.run_in_txn(tx, now, async |tx| {
+            let (panel, planned, skipped) = planned?;
+            sitting_days_lock_in_txn(tx, &caller.council, &panel).await?;
+            let mut known = Default::default();
+            if !by_hand {
+                let days: Vec<NaiveDate> = planned.iter().map(|sitting| sitting.held_on).collect();
+                known = known_days(tx, &caller.council, &panel, &days).await?;
+            }
+            let mut outcome = SittingsMade { made: Vec::new(), known: Vec::new(), skipped };
+            for sitting in planned {
+                if let Some(there) = known.remove(&sitting.held_on) {
+                    outcome.known.push((sitting.held_on, there));
+                    continue;
+                }
+                if let Some(there) =
+                    clash_in_txn(tx, &caller.council, &sitting, Unknown::Overlaps).await?
+                {
+                    return Err(ServiceError::AlreadyExists(Some(there.untyped())));
+                }
+                sitting_create_in_txn(tx, &caller.council, &sitting).await?;
+                sitting_day_add_in_txn(tx, &caller.council, &sitting).await?;
+                caller.record(tx, now, &sitting, None)?;
+                outcome.made.push(sitting);
+            }
+            Ok(outcome)
+        })
+        .await
+    };
+    context.services.store.write(work).await
+}
+
+/// Returns the panel, the sittings to create, and the dates left out because of a bank holiday.
+async fn plan(
+    context: &CouncilContext,
+    new: &NewSittings,
+) -> Result<(Code, Vec<Sitting>, Vec<NaiveDate>), ServiceError> {
+    let today = context.services.today();
+    let (panel, drafts, skipped) = drafts(context, new, today)?;
+    let panel = panel.clone();
+    if let (Days::ByPattern(period), Some(anchor)) = (new.days, new.anchor) {
+        let mut sheet = FactSheet::default();
+        sheet
+            .code(fact::PANEL, Some(&panel.code))
+            .day(fact::FROM, Some(period.from))
+            .day(fact::TO, Some(period.to))
+            .day(fact::ANCHOR_DATE, Some(anchor));
+        let answer = context.ask(Capability::Sittings, today, sheet.into_facts()).await?;
+        refuse_blocked([&answer], "/anchorOn")?;
+    }
+    if drafts.is_empty() && skipped.is_empty() {
+        return Err(ServiceError::Refused(vec![no_sitting(&panel)]));
+    }
+    let deadlines = judge(context, &panel, &drafts).await?;
+    let now = context.services.now();
+    let mut planned = Vec::new();
+    for (draft, said) in drafts.iter().zip(deadlines) {
+        let mut sitting = Sitting {
+            id: SittingId::generate(),
+            panel: panel.code.clone(),
+            held_on: draft.held_on,
+            starts_at: draft.starts_at,
+            ends_at: new.ends_at,
+            sessions: sessions_of(&panel),
+            capacity: new.capacity,
+            slot_minutes: new.slot_minutes,
+            chair_role: new.chair_role.clone().or_else(|| panel.chair.first().cloned()),
+            location: new.location.clone(),
+            status: SittingStatus::Scheduled,
+            off_pattern: is_off_pattern(&panel, draft),
+            off_pattern_reason: new.reason.clone(),
+            moved_from: None,
+            deadlines: serde_json::to_value(said).map_err(StoreError::from)?,
+            details: json!({}),
+            version: 1,
+            created_at: now,
+            updated_at: now,
+        };
+        sitting.set_sessions(&new.sessions, Some(&panel))?;
+        planned.push(sitting);
+    }
+    Ok((panel.code, planned, skipped))
+}
+
+/// The error for a period in which the panel's pattern has no date. Without it the request would succeed and create
+/// nothing.
+fn no_sitting(panel: &Panel) -> Fault {
+    let message = match panel.sits {
+        Pattern::AsCalled => {
+            "This panel has no fixed pattern. Create a single sitting with heldOn."
+        }
+        Pattern::LastOfMonth(_) | Pattern::EveryWeek(_) | Pattern::EveryDays { .. } => {
+            "The panel's pattern has no sitting in this period."
+        }
+    };
+    Fault::new("/to", "no_sitting_in_period", message).citing(panel.clauses.iter().cloned())
+}
+
+fn drafts<'a>(
+    context: &'a CouncilContext,
+    new: &NewSittings,
+    today: NaiveDate,
+) -> Result<(&'a Panel, Vec<Draft>, Vec<NaiveDate>), ServiceError> {
+    let on = match new.days {
+        Days::ByPattern(period) => period.from.max(today),
+        Days::ByHand(held_on) => held_on,
+    };
+    let panel = context.panel(on, new.panel.as_ref().map(Code::as_str))?;
+    if let Some(role) = &new.chair_role {
+        known_code(context.policy(on)?, "roles", "/chairRole", role)?;
+    }
+    let starts_at = new.starts_at.or(panel.starts_from);
+    let draft = |held_on| Draft { held_on, starts_at, anchor: new.anchor };
+    let period = match new.days {
+        Days::ByHand(held_on) => return Ok((panel, vec![draft(held_on)], Vec::new())),
+        Days::ByPattern(period) => period,
+    };
+    if panel.sits.needs_anchor() && new.anchor.is_none() {
+        return Err(ServiceError::invalid(
+            "/anchorOn",
+            "required",
+            "Required for this panel, because its pattern has a fixed interval: the date of any of its sittings.",
+        ));
+    }
+    let dates = panel.sits.dates(period, new.anchor, panel.on_bank_holiday);
+    if dates.sittings.len() > MAX_SITTINGS {
+        return Err(ServiceError::invalid(
+            "/to",
+            "too_long",
+            format!("A request can create at most {MAX_SITTINGS} sittings. Send a shorter period."),
+        ));
+    }
+    Ok((panel, dates.sittings.into_iter().map(draft).collect(), dates.skipped))
+}

@@ -1,0 +1,89 @@
+//! The policy's deadlines and findings for a planned sitting, and whether it fits the panel's pattern.
+
+use chrono::{NaiveDate, NaiveTime};
+use permanence_core::contract::{NamedDay, fact};
+use permanence_core::facts::FactValue;
+use permanence_core::rulebook::Panel;
+use permanence_core::{Capability, Facts};
+use permanence_service::fact_sheet::FactSheet;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::StoreError;
+use serde::Serialize;
+use serde_json::Value;
+
+/// Deadlines and findings for a sitting.
+#[derive(Debug, Clone, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Deadlines {
+    dates: Vec<NamedDay>,
+    findings: Value,
+    edition: String,
+}
+
+/// A planned sitting that is not stored yet.
+pub(crate) struct Draft {
+    pub(crate) held_on: NaiveDate,
+    pub(crate) starts_at: Option<NaiveTime>,
+    pub(crate) anchor: Option<NaiveDate>,
+}
+
+/// Whether the date or start time does not fit the panel's pattern.
+pub(crate) fn is_off_pattern(panel: &Panel, draft: &Draft) -> bool {
+    let outside = |start: NaiveTime| {
+        panel.starts_from.is_some_and(|from| start < from)
+            || panel.starts_before.is_some_and(|before| start >= before)
+    };
+    // A pattern with a fixed interval can only be checked if its anchor date is known.
+    let dated = draft.anchor.is_some()
+        || !matches!(panel.sits, permanence_core::calendar::Pattern::EveryDays { .. });
+    (dated && !panel.sits.matches(draft.held_on, draft.anchor))
+        || draft.starts_at.is_some_and(outside)
+}
+
+/// Asks the policy for the deadlines of each date, and for findings on its date and time.
+pub(crate) async fn judge(
+    context: &CouncilContext,
+    panel: &Panel,
+    drafts: &[Draft],
+) -> Result<Vec<Deadlines>, ServiceError> {
+    let today = context.services.today();
+    let facts: Vec<Facts> = drafts.iter().map(|draft| sitting_facts(panel, draft)).collect();
+    let mut all: Vec<Deadlines> = drafts.iter().map(|_| Deadlines::default()).collect();
+    for capability in [Capability::Sittings, Capability::Paperwork, Capability::FollowUp] {
+        let answers = context.ask_each(capability, today, facts.clone()).await?;
+        for (deadlines, answer) in all.iter_mut().zip(answers) {
+            for day in NamedDay::all(context.policy(today)?, &answer) {
+                if !deadlines.dates.iter().any(|known| known.name == day.name && known.on == day.on)
+                {
+                    deadlines.dates.push(day);
+                }
+            }
+            if capability == Capability::Sittings {
+                deadlines.findings =
+                    serde_json::to_value(&answer.findings).map_err(StoreError::from)?;
+            }
+            deadlines.edition = answer.edition;
+        }
+    }
+    for (deadlines, draft) in all.iter_mut().zip(drafts) {
+        let own = panel.papers_due(draft.held_on);
+        deadlines
+            .dates
+            .extend(own.filter(|own| !deadlines.dates.iter().any(|known| known.name == own.name)));
+        deadlines.dates.sort_by(|one, other| (one.on, &one.name).cmp(&(other.on, &other.name)));
+    }
+    Ok(all)
+}
+
+fn sitting_facts(panel: &Panel, draft: &Draft) -> Facts {
+    let mut sheet = FactSheet::default();
+    let day = Some(draft.held_on);
+    sheet
+        .code(fact::PANEL, Some(&panel.code))
+        .day(fact::PANEL_DATE, day)
+        .day(fact::FROM, day)
+        .day(fact::TO, day)
+        .day(fact::ANCHOR_DATE, draft.anchor)
+        .set(fact::STARTS_AT, draft.starts_at.map(FactValue::Time));
+    sheet.into_facts()
+}

@@ -1,0 +1,154 @@
+//! What moves with a sitting: the due dates of open follow-ups, and the slots of its bookings.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_core::panel::Hours;
+use permanence_service::{Caller, CouncilContext, ServiceError};
+use permanence_store::ids::FollowUpId;
+use permanence_store::{CaseScope, Conn, Tx};
+
+use super::record::Sitting;
+use crate::bookings::item::item_load;
+use crate::bookings::store::{booking_list_of_sitting, booking_update_in_txn};
+use crate::follow_ups::cancellation::cancel_notices_in_txn;
+use crate::follow_ups::creation::asked_for;
+use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::follow_ups::store::{
+    NO_DAY, follow_up_get, follow_up_list_of_booking, follow_up_update_in_txn,
+};
+
+/// A follow-up with its new due date.
+pub(crate) type DueDay = (FollowUpId, Option<NaiveDate>);
+
+/// Asks the policy for the due dates of the open follow-ups that the bookings of a sitting created, on its new date.
+pub(crate) async fn due_days(
+    context: &CouncilContext,
+    moved: &Sitting,
+) -> Result<Vec<DueDay>, ServiceError> {
+    let (council, id) = (context.caller.council.clone(), moved.id);
+    // The date of a sitting concerns all its cases, also those that the caller may not see.
+    let scope = CaseScope::all();
+    let waiting = context
+        .services
+        .store
+        .list(async move |conn: &mut Conn| {
+            let mut waiting = Vec::new();
+            for booking in booking_list_of_sitting(conn, &council, id).await? {
+                let mut open = follow_up_list_of_booking(conn, &council, booking.id).await?;
+                open.retain(is_open_since_booking);
+                if !booking.is_active() || open.is_empty() {
+                    continue;
+                }
+                if let Some(item) = item_load(conn, &council, &scope, booking.id).await? {
+                    waiting.push((item, open));
+                }
+            }
+            Ok::<_, ServiceError>(waiting)
+        })
+        .await?;
+    let mut due = Vec::new();
+    for (mut item, open) in waiting {
+        item.sitting = moved.clone();
+        let judgement = item.judge(context, context.services.today()).await?;
+        let asked = asked_for(&judgement.booking);
+        for follow_up in open {
+            let again =
+                asked.iter().find(|one| one.kind == follow_up.kind && one.code == follow_up.code);
+            let changed = again.filter(|again| again.due_on != follow_up.due_on);
+            due.extend(changed.map(|again| (follow_up.id, again.due_on)));
+        }
+    }
+    Ok(due)
+}
+
+/// Stores new due dates of follow-ups that are still open.
+pub(crate) async fn keep_due_days_in_txn(
+    tx: &mut Tx,
+    caller: &Caller,
+    due: Vec<DueDay>,
+    now: DateTime<Utc>,
+    why: Option<String>,
+) -> Result<(), ServiceError> {
+    for (id, due_on) in due {
+        let found = follow_up_get(tx, &caller.council, id).await?.filter(is_open_since_booking);
+        let Some(mut follow_up) = found else { continue };
+        follow_up.due_on = due_on;
+        follow_up.due_key = due_on.unwrap_or(NO_DAY);
+        follow_up.updated_at = now;
+        let kept = follow_up_update_in_txn(tx, &caller.council, follow_up).await?;
+        caller.record(tx, now, &kept.ok_or(ServiceError::Stale)?, why.clone())?;
+    }
+    Ok(())
+}
+
+/// Cancels the open notices about the bookings of a sitting that moved. The due work creates those of its new date.
+pub(crate) async fn cancel_old_notices_in_txn(
+    tx: &mut Tx,
+    caller: &Caller,
+    moved: &Sitting,
+) -> Result<(), ServiceError> {
+    for booking in booking_list_of_sitting(tx, &caller.council, moved.id).await? {
+        if booking.is_active() {
+            let (because, now) = ("sitting_moved", moved.updated_at);
+            cancel_notices_in_txn(tx, caller, &booking, because, now).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Moves the slots of a sitting's bookings with the start of the sitting or session.
+///
+/// # Errors
+/// [`ServiceError::Invalid`] if a slot would then be outside the sitting.
+pub(crate) async fn shift_slots_in_txn(
+    tx: &mut Tx,
+    caller: &Caller,
+    (before, after): (&Sitting, &Sitting),
+    why: Option<String>,
+) -> Result<(), ServiceError> {
+    let now = after.updated_at;
+    let mut shifted = Vec::new();
+    let mut outside = 0;
+    for mut booking in booking_list_of_sitting(tx, &caller.council, after.id).await? {
+        let Some(start) = booking.slot_starts_at.filter(|_| booking.is_active()) else {
+            continue;
+        };
+        let hours =
+            |sitting: &Sitting| Hours::of(sitting, sitting.session(booking.session.as_ref()));
+        let (old, new) = (hours(before), hours(after));
+        let later = old.first.zip(new.first).map(|(old, new)| new - old).unwrap_or_default();
+        let (start, days) = start.overflowing_add_signed(later);
+        let end = booking.slot_ends_at.map(|end| end.overflowing_add_signed(later).0);
+        let fits = days == 0 && end.is_none_or(|end| end > start);
+        if old != new && !(fits && new.check(start, end, false).is_ok()) {
+            outside += 1;
+        } else if !later.is_zero() {
+            (booking.slot_starts_at, booking.slot_ends_at) = (Some(start), end);
+            shifted.push((booking, later));
+        }
+    }
+    if outside > 0 {
+        let member = if before.starts_at == after.starts_at { "/endTime" } else { "/startTime" };
+        let message = format!(
+            "{outside} booked slots would be outside the sitting or session. Move these bookings first."
+        );
+        return Err(ServiceError::invalid(member, "slots_outside", message));
+    }
+    // A slot moves only after the one in its new place.
+    shifted.sort_by_key(|(booking, later)| {
+        let from_noon = booking.slot_starts_at.map(|start| start - chrono::NaiveTime::MIN);
+        from_noon.map(|since| if *later > chrono::TimeDelta::zero() { -since } else { since })
+    });
+    for (mut booking, _) in shifted {
+        booking.updated_at = now;
+        let kept = booking_update_in_txn(tx, &caller.council, booking).await?;
+        caller.record(tx, now, &kept.ok_or(ServiceError::Stale)?, why.clone())?;
+    }
+    Ok(())
+}
+
+/// The due dates of follow-ups of a decision depend on the decision, not on the sitting.
+fn is_open_since_booking(follow_up: &FollowUp) -> bool {
+    follow_up.status == FollowUpState::Open
+        && follow_up.decision_id.is_none()
+        && follow_up.kind != FollowUpKind::Notice
+}

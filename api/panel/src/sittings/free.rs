@@ -1,0 +1,138 @@
+//! The next sitting on which a type of request can still be booked.
+
+use chrono::{NaiveDate, NaiveTime};
+use permanence_core::Code;
+use permanence_core::panel::Hours;
+use permanence_core::panel::places::{free_slots, places_left};
+use permanence_core::rulebook::{Panel, Policy};
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::{Conn, StoreError};
+
+use super::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
+use super::store::sitting_list;
+use crate::bookings::record::Booking;
+use crate::bookings::store::booking_list_of_sitting;
+
+/// Maximum number of sittings that are searched: more than two years of weekly ones.
+const MAX_SITTINGS: i64 = 120;
+
+/// How many sittings ahead a deferred item can be put.
+const MAX_AHEAD: i64 = 50;
+
+/// Maximum number of slots that are listed.
+const MAX_SLOTS: usize = 100;
+
+/// What is to be booked.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Wanted {
+    /// Type of request to the panel.
+    pub request_type: Code,
+    /// Service of the case, if sessions are divided by service.
+    pub service: Option<String>,
+    /// Panel. Default: all panels that hear this type of request.
+    pub panel: Option<Code>,
+    /// First date.
+    pub from: NaiveDate,
+}
+
+/// A sitting with room for a booking.
+#[derive(Debug, Clone, PartialEq)]
+pub struct FreeSitting {
+    /// The sitting.
+    pub sitting: Sitting,
+    /// The session that hears this type of request.
+    pub session: Option<Code>,
+    /// Free slots in order; empty if the start or the length of slots is not known.
+    pub slots: Vec<(NaiveTime, NaiveTime)>,
+    /// How many more items fit; `None` without a limit.
+    pub places_left: Option<u16>,
+}
+
+impl Wanted {
+    /// The panels that hear this type of request.
+    pub(crate) fn panels<'a>(&'a self, policy: &'a Policy) -> impl Iterator<Item = &'a Panel> {
+        policy.rulebook.panels.iter().filter(|panel| {
+            self.panel.as_ref().is_none_or(|code| panel.code == *code)
+                && (panel.request_types.is_empty()
+                    || panel.request_types.contains(&self.request_type))
+        })
+    }
+
+    fn room(
+        &self,
+        mut sitting: Sitting,
+        bookings: &[Booking],
+        policy: &Policy,
+    ) -> Option<FreeSitting> {
+        sitting.know_parts_of_day(policy);
+        let session = sitting.session_for(&self.request_type, self.service.as_deref());
+        if session.is_none() && !sitting.sessions.is_empty() {
+            return None;
+        }
+        let places_left = places_left(&sitting, session, bookings);
+        let hours = Hours::of(&sitting, session);
+        // Without an end, each slot would be followed by another one, so only the next is listed.
+        let most = if hours.ends() { MAX_SLOTS } else { 1 };
+        let slots: Vec<_> = free_slots(&hours, session, bookings).take(most).collect();
+        let full = places_left == Some(0) || (hours.has_slots() && slots.is_empty());
+        let session = session.map(|session| session.session.clone());
+        (!full).then_some(FreeSitting { sitting, session, slots, places_left })
+    }
+}
+
+/// Returns the next scheduled sittings of a panel after a day, each with whether it has room for a booking.
+pub(crate) async fn rooms_after(
+    context: &CouncilContext,
+    wanted: Wanted,
+    day: NaiveDate,
+) -> Result<Vec<(Sitting, bool)>, ServiceError> {
+    let council = context.caller.council.clone();
+    let owner = context.council.clone();
+    let work = async move |conn: &mut Conn| {
+        let filter = SittingFilter {
+            from: day.succ_opt(),
+            to: None,
+            panel: wanted.panel.clone(),
+            status: vec![SittingStatus::Scheduled],
+        };
+        let page = SittingPage { descending: false, after: None, limit: MAX_AHEAD };
+        let mut rooms = Vec::new();
+        for sitting in sitting_list(conn, &council, &filter, page).await? {
+            let bookings = booking_list_of_sitting(conn, &council, sitting.id).await?;
+            let policy = owner.policy().on(wanted.from);
+            let room = policy.and_then(|policy| wanted.room(sitting.clone(), &bookings, policy));
+            rooms.push((sitting, room.is_some()));
+        }
+        Ok::<_, StoreError>(rooms)
+    };
+    Ok(context.services.store.list(work).await?)
+}
+
+/// Returns the next scheduled sitting with room for a booking; `None` if there is none.
+pub async fn next_free(
+    context: &CouncilContext,
+    wanted: Wanted,
+) -> Result<Option<FreeSitting>, ServiceError> {
+    let council = context.caller.council.clone();
+    let owner = context.council.clone();
+    let work = async move |conn: &mut Conn| {
+        let Some(policy) = owner.policy().on(wanted.from) else { return Ok(None) };
+        let filter = SittingFilter {
+            from: Some(wanted.from),
+            status: vec![SittingStatus::Scheduled],
+            ..SittingFilter::default()
+        };
+        let page = SittingPage { descending: false, after: None, limit: MAX_SITTINGS };
+        for sitting in sitting_list(conn, &council, &filter, page).await? {
+            if wanted.panels(policy).all(|panel| panel.code != sitting.panel) {
+                continue;
+            }
+            let bookings = booking_list_of_sitting(conn, &council, sitting.id).await?;
+            if let Some(free) = wanted.room(sitting, &bookings, policy) {
+                return Ok(Some(free));
+            }
+        }
+        Ok::<_, StoreError>(None)
+    };
+    Ok(context.services.store.list(work).await?)
+}

@@ -1,0 +1,128 @@
+//! The agenda of a sitting as a page to print.
+
+use chrono::{NaiveDate, NaiveTime};
+use permanence_core::Code;
+use permanence_core::rulebook::Policy;
+use permanence_pages::{Document, Text};
+use permanence_service::codes::label;
+use permanence_service::{CouncilContext, ServiceError};
+
+use super::record::Sitting;
+use crate::bookings::lists::AgendaItem;
+
+/// A date as people write it, such as `Wednesday 25 March 2026`.
+#[must_use]
+pub fn day_text(day: NaiveDate) -> String {
+    day.format("%A %-d %B %Y").to_string()
+}
+
+/// Times as people write them, such as `13:30 to 14:00`.
+#[must_use]
+pub fn hours_text(from: Option<NaiveTime>, to: Option<NaiveTime>) -> Option<String> {
+    let time = |time: NaiveTime| time.format("%H:%M").to_string();
+    match (from, to) {
+        (Some(from), Some(to)) => Some(format!("{} to {}", time(from), time(to))),
+        (Some(from), None) => Some(format!("from {}", time(from))),
+        (None, Some(to)) => Some(format!("until {}", time(to))),
+        (None, None) => None,
+    }
+}
+
+/// Begins a document about a sitting: its heading, and where and when it takes place.
+pub(crate) fn opened(
+    context: &CouncilContext,
+    policy: &Policy,
+    sitting: &Sitting,
+    kind: &str,
+) -> Document {
+    let panel = label(policy, sitting.panel.as_str());
+    let day = day_text(sitting.held_on);
+    let mut document = Document {
+        title: format!("{kind}: {panel}, {day}"),
+        footer: format!("Confidential. {}, {panel}, {day}", context.council.policy().council.name),
+        blocks: Vec::new(),
+    };
+    let hours = hours_text(sitting.starts_at, sitting.ends_at);
+    let when = [Some(day), hours, sitting.location.clone()];
+    document
+        .heading(1, format!("{panel}: {}", kind.to_lowercase()))
+        .paragraph(when.into_iter().flatten().collect::<Vec<_>>().join(", "));
+    document
+}
+
+/// The agenda of a sitting.
+///
+/// # Errors
+/// If the council has no policy for the day of the sitting.
+pub(crate) fn agenda(
+    context: &CouncilContext,
+    sitting: &Sitting,
+    entries: &[AgendaItem],
+) -> Result<Document, ServiceError> {
+    let policy = context.policy(sitting.held_on)?;
+    let mut document = opened(context, policy, sitting, "Agenda");
+    if let Some(chair) = &sitting.chair_role {
+        document.paragraph(format!("Chair: {}", label(policy, chair.as_str())));
+    }
+    if entries.is_empty() {
+        document.paragraph("No cases are listed.");
+    }
+    let mut sessions: Vec<Option<&Code>> = Vec::new();
+    for item in entries {
+        let session = item.listed.booking.session.as_ref();
+        if !sessions.contains(&session) {
+            sessions.push(session);
+        }
+    }
+    for session in sessions {
+        if let Some(code) = session {
+            document.heading(2, label(policy, code.as_str()));
+        }
+        let own: Vec<&AgendaItem> =
+            entries.iter().filter(|item| item.listed.booking.session.as_ref() == session).collect();
+        let mut rows = Vec::new();
+        let (mut number, mut before): (usize, Option<&AgendaItem>) = (0, None);
+        for item in own {
+            let is_with = before
+                .is_some_and(|before| item.listed.booking.is_heard_with(&before.listed.booking));
+            if !is_with {
+                number += 1;
+            }
+            rows.push(row(policy, item, number, is_with));
+            before = Some(item);
+        }
+        document.table(&["Item", "Child", "Request", "Presented by", "Papers"], rows);
+    }
+    Ok(document)
+}
+
+/// The row of a case. Brothers and sisters who are heard together share the number and the time of the first one.
+fn row(policy: &Policy, item: &AgendaItem, number: usize, is_with: bool) -> Vec<Text> {
+    let booking = &item.listed.booking;
+    let time = match is_with {
+        true => "together".to_owned(),
+        false => hours_text(booking.slot_starts_at, booking.slot_ends_at).unwrap_or_default(),
+    };
+    let presenters: Vec<String> = match item.presenters.as_slice() {
+        [] => {
+            let name = item.social_worker_name.clone();
+            vec![name.unwrap_or_else(|| label(policy, "social_worker"))]
+        }
+        presenters => presenters
+            .iter()
+            .map(|(role, name)| match name {
+                Some(name) => format!("{name} ({})", label(policy, role.as_str())),
+                None => label(policy, role.as_str()),
+            })
+            .collect(),
+    };
+    let papers: Vec<String> =
+        item.papers.iter().map(|paper| label(policy, paper.as_str())).collect();
+    vec![
+        Text::bold(&format!("{number}\n{time}")),
+        format!("{}\n{}", item.case.full_name(), item.case.reference).into(),
+        label(policy, booking.request_type.as_str()).into(),
+        presenters.join("\n").into(),
+        if papers.is_empty() { "none yet".into() } else { papers.join("\n").into() },
+    ]
+}

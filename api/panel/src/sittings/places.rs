@@ -1,0 +1,142 @@
+//! Loads and locks a sitting, so that `core` can give a booking its place there.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_cases::child::{Child, child_load};
+use permanence_cases::closure::{refuse_closed, refuse_closed_in_txn};
+use permanence_core::CouncilCode;
+use permanence_core::panel::places;
+use permanence_core::panel::places::{
+    SITTING_FULL, SLOT_TAKEN, check_free, check_place, slot_taken,
+};
+use permanence_service::records::RecordIds;
+use permanence_service::{Caller, CouncilContext, Fault, ServiceError};
+use permanence_store::ids::{BookingId, CaseId, SittingId};
+use permanence_store::{Conn, StoreError, Tx};
+
+use super::record::Sitting;
+use super::store::{sitting_get, sitting_lock_in_txn};
+use crate::bookings::record::Booking;
+use crate::bookings::store::{booking_get, booking_list_of_sitting, booking_update_in_txn};
+
+/// How often the choice of a place is repeated because other callers were faster.
+pub(crate) const MAX_TRIES: usize = 50;
+
+/// A place on a sitting.
+pub type Place = places::Place<RecordIds>;
+
+/// Loads the child, if the case is within the caller's scope, and the sitting with its bookings.
+pub(crate) async fn places(
+    context: &CouncilContext,
+    case_id: CaseId,
+    sitting_id: SittingId,
+) -> Result<(Child, Sitting, Vec<Booking>), ServiceError> {
+    let (council, scope) = (&context.caller.council, &context.caller.scope);
+    let (child, sitting, others) = context
+        .services
+        .store
+        .read(async |conn: &mut Conn| {
+            let child = child_load(conn, council, scope, case_id).await?;
+            let sitting = sitting_get(conn, council, sitting_id).await?;
+            let others = booking_list_of_sitting(conn, council, sitting_id).await?;
+            Ok::<_, ServiceError>((child, sitting, others))
+        })
+        .await?;
+    let mut faults = Vec::new();
+    if child.is_none() {
+        faults.push(Fault::new(
+            "/caseId",
+            "not_found",
+            "The case does not exist or is outside your scope.",
+        ));
+    }
+    if sitting.is_none() {
+        faults.push(Fault::new("/sittingId", "not_found", "The sitting does not exist."));
+    }
+    match (child, sitting) {
+        (Some(child), Some(mut sitting)) => {
+            sitting.takes_bookings(context.services.today())?;
+            refuse_closed(&child.case)?;
+            sitting.know_parts_of_day(context.policy(sitting.held_on)?);
+            Ok((child, sitting, others))
+        }
+        _ => Err(ServiceError::Invalid(faults)),
+    }
+}
+
+/// Marks the booking of a sibling as part of the same item, if it still has the place that the new booking shares.
+pub(crate) async fn join_in_txn(
+    tx: &mut Tx,
+    caller: &Caller,
+    booking: &Booking,
+    with: Option<BookingId>,
+    now: DateTime<Utc>,
+) -> Result<(), ServiceError> {
+    let Some(with) = with else { return Ok(()) };
+    sitting_lock_in_txn(tx, &caller.council, booking.sitting_id).await?;
+    let found = booking_get(tx, &caller.council, with).await?;
+    let shares = |other: &Booking| {
+        other.is_listed()
+            && (other.sitting_id, &other.session) == (booking.sitting_id, &booking.session)
+            && other.slot_starts_at == booking.slot_starts_at
+            && (other.item_id.is_none() || other.is_heard_with(booking))
+    };
+    let Some(mut sibling) = found.filter(shares) else {
+        return Err(ServiceError::Stale);
+    };
+    if sibling.item_id.is_none() {
+        sibling.item_id = booking.item_id;
+        sibling.updated_at = now;
+        let kept = booking_update_in_txn(tx, &caller.council, sibling).await?;
+        caller.record(tx, now, &kept.ok_or(ServiceError::Stale)?, None)?;
+    }
+    Ok(())
+}
+
+/// Whether another caller changed the free places in the meantime, so that the choice is to be made again.
+pub(crate) fn lost_slot<T>(place: &Place, outcome: &Result<T, ServiceError>) -> bool {
+    let Err(ServiceError::ConflictAt(fault)) = outcome else { return false };
+    (place.slot_starts_at.is_none() && fault.code == SLOT_TAKEN)
+        || (place.or_wait && fault.code == SITTING_FULL)
+}
+
+pub(crate) fn taken(fault: StoreError) -> ServiceError {
+    match fault {
+        StoreError::Duplicate(_) => slot_taken().into(),
+        other => other.into(),
+    }
+}
+
+/// Checks that the place of a booking is still free when it returns to the list of its sitting.
+pub(crate) async fn check_return_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    booking: &Booking,
+) -> Result<(), ServiceError> {
+    let sitting =
+        sitting_get(tx, council, booking.sitting_id).await?.ok_or(ServiceError::NotFound)?;
+    let others = booking_list_of_sitting(tx, council, booking.sitting_id).await?;
+    Ok(check_free(booking, &sitting, &others)?)
+}
+
+/// Checks again, with the sitting locked, that the place is still free.
+pub(crate) async fn check_place_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    booking: &Booking,
+    seen: &Sitting,
+    today: NaiveDate,
+) -> Result<(), ServiceError> {
+    sitting_lock_in_txn(tx, council, booking.sitting_id).await?;
+    let mut sitting =
+        sitting_get(tx, council, booking.sitting_id).await?.ok_or(ServiceError::NotFound)?;
+    sitting.takes_bookings(today)?;
+    sitting.share_parts_of_day(&seen.sessions);
+    if sitting.held_on != seen.held_on {
+        return Err(ServiceError::Conflict(
+            "The sitting was moved to another date in the meantime. Read it again.".into(),
+        ));
+    }
+    refuse_closed_in_txn(tx, council, booking.case_id).await?;
+    let others = booking_list_of_sitting(tx, council, booking.sitting_id).await?;
+    Ok(check_place(booking, &sitting, &others)?)
+}

@@ -1,0 +1,121 @@
+//! Cancelling a sitting defers its bookings; reinstating it puts them back.
+
+use permanence_cases::record::CaseStatus;
+use permanence_cases::store::case_get;
+use permanence_core::life_cycle::BookingMove;
+use permanence_service::{Admits, Caller, CouncilContext, ServiceError};
+use permanence_store::ids::SittingId;
+use permanence_store::{CaseScope, Tx};
+
+use super::calendar::{Unknown, clash_in_txn};
+use super::ratifications::follow_calendar_in_txn;
+use super::record::{Sitting, SittingStatus};
+use super::service::get;
+use super::store::{sitting_lock_in_txn, sitting_update_in_txn};
+use super::waiting::fill_places_in_txn;
+use crate::bookings::record::{Booking, BookingFilter, BookingStatus};
+use crate::bookings::store::{booking_list, booking_list_of_sitting, booking_update_in_txn};
+use crate::follow_ups::cancellation::cancel_notices_in_txn;
+
+/// Reason for the status of bookings that were deferred with their sitting.
+const CANCELLED: &str = "sitting_cancelled";
+
+/// Reinstates a cancelled sitting. Its bookings return to their slots, except those that were moved, withdrawn or booked
+/// again in the meantime, and those of closed cases.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the sitting is not cancelled, or
+/// the panel now has another sitting at that time.
+pub async fn reinstate(
+    context: &CouncilContext,
+    id: SittingId,
+    admits: Admits,
+    reason: String,
+) -> Result<Sitting, ServiceError> {
+    let before = get(context, id).await?;
+    if !admits(before.version) {
+        return Err(ServiceError::Stale);
+    }
+    if before.status != SittingStatus::Cancelled {
+        return Err(ServiceError::Conflict("The sitting is not cancelled.".into()));
+    }
+    let now = context.services.now();
+    let caller = context.caller.clone();
+    let work = async move |tx: &mut Tx| {
+        if clash_in_txn(tx, &caller.council, &before, Unknown::Overlaps).await?.is_some() {
+            return Err(ServiceError::Conflict(
+                "The panel has another sitting at this time. Move or cancel that one first.".into(),
+            ));
+        }
+        sitting_lock_in_txn(tx, &caller.council, id).await?;
+        let after = Sitting {
+            status: SittingStatus::Scheduled,
+            off_pattern_reason: Some(reason.clone()),
+            updated_at: now,
+            ..before.clone()
+        };
+        let after =
+            sitting_update_in_txn(tx, &caller.council, after).await?.ok_or(ServiceError::Stale)?;
+        caller.record(tx, now, &after, Some(reason.clone()))?;
+        follow_calendar_in_txn(tx, &caller, (&before, &after), Some(reason.clone())).await?;
+        for booking in booking_list_of_sitting(tx, &caller.council, id).await? {
+            if let Some(booking) = put_back(tx, &caller, booking).await? {
+                let booking = Booking { updated_at: now, ..booking };
+                let kept = booking_update_in_txn(tx, &caller.council, booking).await?;
+                caller.record(tx, now, &kept.ok_or(ServiceError::Stale)?, Some(reason.clone()))?;
+            }
+        }
+        fill_places_in_txn(tx, &caller, id, now).await?;
+        Ok(after)
+    };
+    context.services.store.write(work).await
+}
+
+/// Defers the bookings of a cancelled sitting, each with its own audit event.
+pub(crate) async fn defer_in_txn(
+    tx: &mut Tx,
+    caller: &Caller,
+    cancelled: &Sitting,
+    why: Option<String>,
+) -> Result<(), ServiceError> {
+    let now = cancelled.updated_at;
+    let bookings = booking_list_of_sitting(tx, &caller.council, cancelled.id).await?;
+    for mut booking in bookings.into_iter().filter(Booking::is_active) {
+        booking.status = booking.after(BookingMove::Defer)?;
+        booking.status_reason = Some(CANCELLED.into());
+        booking.updated_at = now;
+        let kept = booking_update_in_txn(tx, &caller.council, booking).await?;
+        let kept = kept.ok_or(ServiceError::Stale)?;
+        caller.record(tx, now, &kept, why.clone())?;
+        cancel_notices_in_txn(tx, caller, &kept, CANCELLED, now).await?;
+    }
+    Ok(())
+}
+
+/// The booking as it was before its sitting was cancelled; `None` if it no longer belongs there.
+async fn put_back(
+    tx: &mut Tx,
+    caller: &Caller,
+    mut booking: Booking,
+) -> Result<Option<Booking>, ServiceError> {
+    let deferred = booking.status == BookingStatus::Deferred;
+    if !deferred || booking.status_reason.as_deref() != Some(CANCELLED) {
+        return Ok(None);
+    }
+    let (council, all) = (&caller.council, CaseScope::all());
+    let case = case_get(tx, council, &all, booking.case_id).await?;
+    let again = BookingFilter {
+        case_id: Some(booking.case_id),
+        status: vec![BookingStatus::Listed, BookingStatus::RemovedFromList],
+        request_type: vec![booking.request_type.clone()],
+        ..BookingFilter::default()
+    };
+    let again = booking_list(tx, council, &all, &again, None, 1).await?;
+    if case.is_none_or(|case| case.status == CaseStatus::Closed) || !again.is_empty() {
+        return Ok(None);
+    }
+    // If papers are missing, the due work takes it off the list again.
+    booking.status = booking.after(BookingMove::Relocate)?;
+    booking.status_reason = None;
+    Ok(Some(booking))
+}

@@ -1,0 +1,285 @@
+//! Sittings of panels, and their agendas. Permissions: `panel.read` and `panel.manage`.
+
+use actix_web::http::header::{HeaderValue, LOCATION};
+use chrono::NaiveDate;
+use permanence_api_macros::{dto, op};
+use permanence_core::calendar::Period;
+use permanence_http::auth::{Authz, scope};
+use permanence_http::filters::Filters;
+use permanence_http::outcome::{created, once};
+use permanence_http::problem::{FieldError, Problem, ProblemCode};
+use permanence_http::values::{optional_code, time};
+use permanence_http::{
+    About, Created, Idempotency, Json, Listing, Page, Path, Printed, Query, Reply, Routes, Tagged,
+};
+use permanence_service::{Caller, ServiceError};
+use permanence_store::ids::SittingId;
+use uuid::Uuid;
+
+use super::creation::{Days, NewSittings, SittingsMade};
+use super::record::{SittingFilter, SittingStatus};
+use super::texts::SittingTexts;
+use super::views::{Agenda, AgendaEntry, SittingDetail, SittingView, SittingsMadeView};
+use super::views_sessions::{SessionInput, settings};
+use super::{creation, page, service};
+use crate::attendance::service as attendance;
+use crate::bookings::lists;
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes
+        .add(list_sittings)
+        .add(create_sitting)
+        .add(get_sitting)
+        .add(get_agenda)
+        .add(get_agenda_page);
+}
+
+/// Path of a sitting.
+#[dto(path)]
+pub struct SittingPath {
+    /// Id of the sitting.
+    pub sitting_id: Uuid,
+}
+
+/// Filters and sort order of a list of sittings.
+#[dto(query, paged)]
+pub struct ListSittings {
+    /// Only sittings on or after this date.
+    #[schema(example = "2026-03-01")]
+    pub held_from: Option<NaiveDate>,
+    /// Only sittings on or before this date.
+    #[schema(example = "2026-12-31")]
+    pub held_to: Option<NaiveDate>,
+    /// Only sittings of this panel.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "permanence_panel")]
+    pub panel: Option<String>,
+    /// Only sittings with this status. Repeat the parameter for several.
+    #[rule(items(0, 4))]
+    pub status: Vec<SittingStatus>,
+    /// Sort order; a leading minus reverses it. Default: by date.
+    #[rule(len(1, 20), pattern = "^-?heldOn$")]
+    #[schema(example = "heldOn")]
+    pub sort: Option<String>,
+}
+
+/// The sittings to create: a single one (`heldOn`), or all dates of the panel's pattern in a period (`from` and `to`).
+#[dto(input)]
+#[schema(example = json!({"panel": "permanence_panel", "from": "2026-03-01", "to": "2026-05-31", "location": "Committee room 2"}))]
+pub struct SittingCreate {
+    /// Panel. Default: the council's first panel.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "permanence_panel")]
+    pub panel: Option<String>,
+    /// Date of a single sitting. A date that does not fit the pattern is accepted and flagged.
+    #[schema(example = "2026-03-25")]
+    pub held_on: Option<NaiveDate>,
+    /// First day of the period.
+    pub from: Option<NaiveDate>,
+    /// Last day of the period: at most 40 years (14,610 days) after `from`. The period may contain at most 120
+    /// sittings.
+    pub to: Option<NaiveDate>,
+    /// Date of any sitting of the panel. Required for a period if the pattern has a fixed interval in days, which is
+    /// counted from this date.
+    pub anchor_on: Option<NaiveDate>,
+    /// Start time, in local time.
+    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[schema(example = "13:30")]
+    pub start_time: Option<String>,
+    /// End time, in local time. No slot ends later.
+    #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
+    #[schema(example = "16:30")]
+    pub end_time: Option<String>,
+    /// Maximum number of cases. Default: no limit.
+    #[rule(range(1, 500))]
+    #[schema(example = 12)]
+    pub capacity: Option<u16>,
+    /// Length of a slot in minutes, for sittings without sessions and sessions without a length of their own.
+    #[rule(range(5, 480))]
+    #[schema(example = 30)]
+    pub slot_minutes: Option<u16>,
+    /// Settings of single sessions. Default: as in the policy.
+    #[serde(default)]
+    #[rule(items(0, 50), nested)]
+    #[schema(example = json!([]))]
+    pub sessions: Vec<SessionInput>,
+    /// Role that chairs the sitting. Default: as in the policy.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "head_of_service")]
+    pub chair_role: Option<String>,
+    /// Venue.
+    #[rule(len(1, 200))]
+    #[schema(example = "Committee room 2")]
+    pub location: Option<String>,
+    /// Reason for the date.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Moved ahead of the holidays.")]
+    pub reason: Option<String>,
+}
+
+impl SittingCreate {
+    fn read(self) -> Reply<NewSittings> {
+        let days = match (self.held_on, self.from, self.to) {
+            (Some(held_on), None, None) => Days::ByHand(held_on),
+            (None, Some(from), Some(to)) => Days::ByPattern(period(from, to)?),
+            _ => {
+                let message = "Send either heldOn for a single sitting, or from and to for all dates of the pattern.";
+                return Err(Problem::invalid(vec![FieldError::body(
+                    "/heldOn", "missing", message,
+                )]));
+            }
+        };
+        Ok(NewSittings {
+            panel: optional_code("/panel", self.panel.as_ref())?,
+            days,
+            anchor: self.anchor_on,
+            starts_at: time("/startTime", self.start_time.as_ref())?,
+            ends_at: time("/endTime", self.end_time.as_ref())?,
+            capacity: self.capacity,
+            slot_minutes: self.slot_minutes,
+            sessions: settings(&self.sessions)?,
+            chair_role: optional_code("/chairRole", self.chair_role.as_ref())?,
+            location: self.location,
+            reason: self.reason,
+        })
+    }
+}
+
+fn period(from: NaiveDate, to: NaiveDate) -> Reply<Period> {
+    Period::new(from, to).ok_or_else(|| {
+        let fault = if from > to {
+            let message = "The last day of the period is before its first day.";
+            FieldError::body("/to", "out_of_order", message)
+        } else {
+            let most = Period::LONGEST_DAYS;
+            let message = format!(
+                "The last day of the period must be at most {most} days after its first day."
+            );
+            FieldError::body("/to", "too_long", message)
+        };
+        Problem::invalid(vec![fault])
+    })
+}
+
+/// List sittings
+///
+/// Returns sittings in date order. Sessions and chairs are those of the council's policy when the sitting was created;
+/// deadlines are recalculated when it changes.
+#[op(get "/v1/councils/{council}/sittings", tag = "Panel")]
+async fn list_sittings(
+    who: Authz<scope::PanelRead>,
+    query: Query<ListSittings>,
+    listing: Listing,
+) -> Reply<Page<SittingView>> {
+    let after = listing.after::<(NaiveDate, SittingId)>(&query.0)?;
+    let context = who.context()?;
+    let mut named = Filters::of_records(&context.council);
+    let filter = SittingFilter {
+        from: query.held_from,
+        to: query.held_to,
+        panel: named.panel("panel", query.panel.as_ref()),
+        status: query.status.clone(),
+    };
+    named.check()?;
+    let descending = query.sort.as_deref().is_some_and(|sort| sort.starts_with('-'));
+    let (mut found, next) = service::list(&context, filter, descending, after, query.limit).await?;
+    let texts = SittingTexts::of(&context).await?;
+    found.iter_mut().for_each(|sitting| texts.limit_sitting(sitting));
+    listing.page(found.iter().map(SittingView::from), next)
+}
+
+/// Create sittings
+///
+/// Creates a single sitting, or all dates of the panel's pattern in a period. Sessions, chairs and deadlines come from
+/// the council's rulebook. A single sitting that does not fit the pattern is accepted and flagged.
+///
+/// For a period, dates for which a sitting was already created are left out, even if it was moved or cancelled since, and
+/// so are bank holidays if the policy says so. The response lists both, so a request that creates no sittings explains
+/// why. If the pattern has no date in the period, the response is 422 with the clauses of the pattern.
+///
+/// A panel can sit twice on one day if both sittings have a start time and do not overlap; otherwise the response is 409,
+/// with the other sitting as `Location`.
+#[op(post "/v1/councils/{council}/sittings", tag = "Panel", also(409, 503))]
+async fn create_sitting(
+    who: Authz<scope::PanelManage>,
+    key: Idempotency,
+    body: Json<SittingCreate>,
+) -> Reply<Created<SittingsMadeView>> {
+    let context = who.context()?;
+    let council = context.caller.council.clone();
+    let answer = move |made: &SittingsMade| {
+        let location = match made.made.as_slice() {
+            [one] => format!("/v1/councils/{council}/sittings/{}", one.id),
+            _ => format!("/v1/councils/{council}/sittings"),
+        };
+        Ok(Created::new(SittingsMadeView::from(made), location, 1))
+    };
+    let new = body.0.read()?;
+    let made = creation::create(&context, new, once(&key, &context.caller, answer.clone())).await;
+    created(made.map_err(|error| with_the_other(error, &context.caller))?, answer)
+}
+
+/// Converts an error; a sitting at the same time is named as `Location`.
+fn with_the_other(error: ServiceError, caller: &Caller) -> Problem {
+    let ServiceError::AlreadyExists(Some(id)) = error else { return Problem::from(error) };
+    let problem = Problem::new(
+        ProblemCode::AlreadyExists,
+        "The panel already has a sitting on this date. To hold a second one, give both a startTime, and an endTime to the first, so that they do not overlap.",
+    );
+    match HeaderValue::from_str(&format!("/v1/councils/{}/sittings/{id}", caller.council)) {
+        Ok(place) => problem.header(LOCATION, place),
+        Err(_) => problem,
+    }
+}
+
+/// Get a sitting
+///
+/// Returns the sitting with its attendance, and whether the panel is quorate, with the reasons.
+#[op(get "/v1/councils/{council}/sittings/{sittingId}", tag = "Panel", also(503))]
+async fn get_sitting(
+    who: Authz<scope::PanelRead>,
+    path: Path<SittingPath>,
+) -> Reply<About<Tagged<SittingDetail>>> {
+    let context = who.context()?;
+    let mut attended = attendance::of_sitting(&context, path.sitting_id.into()).await?;
+    SittingTexts::of(&context).await?.limit_sitting(&mut attended.sitting);
+    Ok(SittingDetail::tagged(&attended))
+}
+
+/// Get a sitting's agenda
+///
+/// Returns the bookings that are listed or decided, in the order of sessions and slots. Each has the child's name and
+/// social worker, and the papers that were received.
+#[op(get "/v1/councils/{council}/sittings/{sittingId}/agenda", tag = "Panel")]
+async fn get_agenda(
+    who: Authz<scope::PanelRead>,
+    path: Path<SittingPath>,
+) -> Reply<Tagged<Agenda>> {
+    let context = who.context()?;
+    let (mut sitting, entries) = lists::agenda(&context, path.sitting_id.into()).await?;
+    SittingTexts::of(&context).await?.limit_sitting(&mut sitting);
+    let agenda = Agenda {
+        sitting: SittingView::from(&sitting),
+        entries: entries.iter().map(AgendaEntry::new).collect(),
+    };
+    Ok(Tagged::computed(agenda, sitting.version))
+}
+
+/// Get a sitting's agenda as a page
+///
+/// Returns the agenda as a page to print and to send: the running order with times, children, requests, presenters and
+/// papers. It contains only the cases that the caller may see.
+#[op(get "/v1/councils/{council}/sittings/{sittingId}/agenda/page", tag = "Panel")]
+async fn get_agenda_page(
+    who: Authz<scope::PanelRead>,
+    path: Path<SittingPath>,
+) -> Reply<About<Printed>> {
+    let context = who.context()?;
+    let (sitting, entries) = lists::agenda(&context, path.sitting_id.into()).await?;
+    let name = format!("agenda-{}", sitting.held_on);
+    Ok(About::cases(
+        entries.iter().map(|item| item.case.id),
+        Printed::new(name, page::agenda(&context, &sitting, &entries)?),
+    ))
+}

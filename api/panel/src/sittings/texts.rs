@@ -1,0 +1,69 @@
+//! Text that is typed about a whole sitting can name any child on it. With strict access it is only for callers whose scope is
+//! the council, and for people who attend the whole sitting. It is filtered when it is read, because events cannot be changed.
+
+use permanence_service::{CouncilContext, ServiceError, Services};
+use permanence_store::ids::SittingId;
+use permanence_store::{CaseScope, Conn};
+use serde_json::Value;
+
+use super::record::Sitting;
+use crate::attendance::store::attendance_whole_sittings;
+use crate::minutes::record::Minutes;
+
+/// The operations whose reason is about a whole sitting, and is also in the events of its cases.
+pub const ON_WHOLE_SITTINGS: [&str; 4] =
+    ["recordAttendance", "recordAttendanceLists", "updateSitting", "reinstateSitting"];
+
+/// Whether `panel.read` with this scope covers the texts of every sitting.
+pub fn reads_all_texts(services: &Services, scope: &CaseScope) -> bool {
+    scope.all || !services.access.strict
+}
+
+/// The sittings whose texts a caller may read; `None` for all.
+#[derive(Debug)]
+pub struct SittingTexts(Option<Vec<SittingId>>);
+
+impl SittingTexts {
+    /// Those of the caller.
+    pub async fn of(context: &CouncilContext) -> Result<Self, ServiceError> {
+        let caller = &context.caller;
+        if reads_all_texts(&context.services, &caller.scope) {
+            return Ok(Self(None));
+        }
+        let (council, person) = (&caller.council, caller.actor.id.as_str());
+        let read = async |conn: &mut Conn| attendance_whole_sittings(conn, council, person).await;
+        Ok(Self(Some(context.services.store.read(read).await?)))
+    }
+
+    pub fn hides(&self, id: SittingId) -> bool {
+        self.0.as_ref().is_some_and(|own| !own.contains(&id))
+    }
+
+    /// Removes the reasons for a sitting and for its apologies, unless the caller may read them.
+    pub(crate) fn limit_sitting(&self, sitting: &mut Sitting) {
+        if self.hides(sitting.id) {
+            sitting.off_pattern_reason = None;
+            remove_reasons(&mut sitting.details);
+        }
+    }
+
+    /// The same for the opening and closing text of minutes, and the reason for their revision.
+    pub(crate) fn limit_minutes(&self, minutes: &mut Minutes) {
+        if self.hides(minutes.sitting_id) {
+            (minutes.content.opening, minutes.content.closing) = (None, None);
+            minutes.details.reason = None;
+        }
+    }
+}
+
+/// Removes the reasons from the details of a sitting, or from a part of them.
+pub fn remove_reasons(details: &mut Value) {
+    match details {
+        Value::Object(members) => {
+            members.shift_remove("reason");
+            members.values_mut().for_each(remove_reasons);
+        }
+        Value::Array(items) => items.iter_mut().for_each(remove_reasons),
+        _ => {}
+    }
+}

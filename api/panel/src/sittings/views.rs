@@ -1,0 +1,367 @@
+//! Sittings and agendas as the API returns them.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_api_macros::dto;
+use permanence_core::Finding;
+use permanence_core::contract::NamedDay;
+use permanence_http::values::{texts, time_text};
+use permanence_http::{About, Operations, Tagged};
+use permanence_service::rights::Right;
+use serde_json::Value;
+use uuid::Uuid;
+
+use super::creation::SittingsMade;
+use super::record::{Sitting, SittingStatus};
+use super::views_sessions::SessionView;
+use crate::attendance::quorum::ItemQuorum;
+use crate::attendance::record::Attendance;
+use crate::attendance::routes::{ApologyRecord, AttendanceView};
+use crate::attendance::service as attendance;
+use crate::bookings::lists::AgendaItem;
+use crate::bookings::views::operations as booking_operations;
+use crate::views::{NamedDayView, QuorumView};
+
+/// A sitting of a panel.
+#[dto]
+pub struct SittingView {
+    /// Unique id.
+    pub id: Uuid,
+    /// Panel.
+    #[rule(len(1, 80))]
+    #[schema(example = "permanence_panel")]
+    pub panel: String,
+    /// Date of the sitting.
+    #[schema(example = "2026-03-25")]
+    pub held_on: NaiveDate,
+    /// Start time, in local time.
+    #[rule(len(5, 5))]
+    #[schema(example = "13:30")]
+    pub start_time: Option<String>,
+    /// End time, in local time.
+    #[rule(len(5, 5))]
+    #[schema(example = "16:30")]
+    pub end_time: Option<String>,
+    /// Sessions; empty if the panel has none.
+    #[rule(items(0, 50))]
+    pub sessions: Vec<SessionView>,
+    /// Maximum number of cases; null without a limit.
+    #[schema(example = 12)]
+    pub capacity: Option<u16>,
+    /// Length of a slot in minutes, for sittings without sessions and sessions without a length of their own.
+    #[schema(example = 30)]
+    pub slot_minutes: Option<u16>,
+    /// Role that chairs sessions without a chair of their own.
+    #[rule(len(1, 80))]
+    #[schema(example = "head_of_service")]
+    pub chair_role: Option<String>,
+    /// Venue.
+    #[rule(len(1, 200))]
+    #[schema(example = "Committee room 2")]
+    pub location: Option<String>,
+    /// Status of the sitting.
+    pub status: SittingStatus,
+    /// Whether the sitting does not fit the panel's pattern.
+    pub off_pattern: bool,
+    /// Reason for creating, moving or cancelling the sitting.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Moved ahead of the holidays.")]
+    pub reason: Option<String>,
+    /// Previous date, if the sitting was moved.
+    pub moved_from: Option<NaiveDate>,
+    /// Deadlines of the sitting, for example for papers and minutes.
+    #[rule(items(0, 100))]
+    pub dates: Vec<NamedDayView>,
+    /// Findings of the policy on the date and time.
+    #[rule(items(0, 200))]
+    pub findings: Vec<Finding>,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["updateSitting", "recordAttendance"]))]
+    pub operations: Operations,
+    /// Time of creation.
+    pub created_at: DateTime<Utc>,
+    /// Time of the last change.
+    pub updated_at: DateTime<Utc>,
+}
+
+/// A sitting with its attendance.
+#[dto]
+pub struct SittingDetail {
+    /// The sitting.
+    pub sitting: SittingView,
+    /// Everyone whose attendance is recorded.
+    #[rule(items(0, 500))]
+    pub attendance: Vec<AttendanceView>,
+    /// The policy's answer on the quorum of each session with bookings; empty until attendance is recorded.
+    #[rule(items(0, 50))]
+    pub quorum: Vec<QuorumView>,
+    /// The quorum for each booking, without those who stand down for it.
+    #[rule(items(0, 500))]
+    pub booking_quorum: Vec<BookingQuorumView>,
+    /// People who sent their apologies.
+    #[rule(items(0, 100))]
+    #[schema(example = json!([]))]
+    pub apologies: Vec<ApologyRecord>,
+}
+
+/// The quorum for one booking.
+#[dto]
+pub struct BookingQuorumView {
+    /// Id of the booking.
+    pub booking_id: Uuid,
+    /// Whether the panel is quorate for the session, but not for this booking.
+    pub lost: bool,
+    /// The policy's answer.
+    pub quorum: QuorumView,
+}
+
+/// Result of a request to create sittings.
+#[dto]
+pub struct SittingsMadeView {
+    /// Created sittings, in date order.
+    #[rule(items(0, 120))]
+    pub made: Vec<SittingView>,
+    /// Dates that were left out because a sitting was already created for them. `known` says what became of each.
+    #[rule(items(0, 120))]
+    #[schema(example = json!([]))]
+    pub existing: Vec<NaiveDate>,
+    /// The sittings of the dates in `existing`, also those that were moved or cancelled.
+    #[rule(items(0, 120))]
+    pub known: Vec<KnownSitting>,
+    /// Dates of the pattern that were left out because of a bank holiday.
+    #[rule(items(0, 120))]
+    #[schema(example = json!([]))]
+    pub skipped: Vec<NaiveDate>,
+}
+
+/// The sitting that was already created for a date.
+#[dto]
+pub struct KnownSitting {
+    /// Date for which it was created.
+    #[schema(example = "2026-03-25")]
+    pub planned_on: NaiveDate,
+    /// Id of the sitting.
+    pub sitting_id: Uuid,
+    /// Its date now; another one than `plannedOn` if the sitting was moved.
+    #[schema(example = "2026-03-26")]
+    pub held_on: NaiveDate,
+    /// Its status. A cancelled sitting can be reinstated.
+    pub status: SittingStatus,
+}
+
+/// The agenda of a sitting.
+#[dto]
+pub struct Agenda {
+    /// The sitting.
+    pub sitting: SittingView,
+    /// Bookings in the order of sessions and slots.
+    #[rule(items(0, 500))]
+    pub entries: Vec<AgendaEntry>,
+}
+
+/// A booking on the agenda.
+#[dto]
+pub struct AgendaEntry {
+    /// Id of the booking.
+    pub booking_id: Uuid,
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// The council's reference for the case.
+    #[rule(len(1, 100))]
+    #[schema(example = "CH-20417")]
+    pub reference: String,
+    /// Given names of the child.
+    #[rule(len(1, 200))]
+    #[schema(example = "Wren")]
+    pub given_name: Option<String>,
+    /// Family name of the child.
+    #[rule(len(1, 200))]
+    #[schema(example = "Finch")]
+    pub family_name: Option<String>,
+    /// Social worker of the child.
+    #[rule(len(1, 200))]
+    #[schema(example = "sw-104")]
+    pub social_worker: Option<String>,
+    /// Name of the social worker, if the council has a record of them.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub social_worker_name: Option<String>,
+    /// People who present the case.
+    #[rule(items(0, 50))]
+    pub presenters: Vec<PresenterView>,
+    /// Id of the item, if the case is heard together with those of siblings: their bookings have the same one.
+    pub item_id: Option<Uuid>,
+    /// Role that requested the booking.
+    #[rule(len(1, 80))]
+    #[schema(example = "social_worker")]
+    pub requested_by: String,
+    /// Papers that were received, as codes.
+    #[rule(items(0, 200))]
+    #[schema(example = json!(["care_plan"]))]
+    pub papers: Vec<String>,
+    /// Session of the sitting.
+    #[rule(len(1, 80))]
+    #[schema(example = "permanent_fostering")]
+    pub session: Option<String>,
+    /// Start of the slot, in local time.
+    #[rule(len(5, 5))]
+    #[schema(example = "13:30")]
+    pub slot_start_time: Option<String>,
+    /// End of the slot, in local time.
+    #[rule(len(5, 5))]
+    #[schema(example = "14:00")]
+    pub slot_end_time: Option<String>,
+    /// Type of request to the panel.
+    #[rule(len(1, 80))]
+    #[schema(example = "permanent_fostering_match")]
+    pub request_type: String,
+    /// Outcome; null until the booking is decided.
+    #[rule(len(1, 80))]
+    #[schema(example = "approved")]
+    pub outcome: Option<String>,
+    /// Id of the decision, for `getDecision`; null until the booking is decided.
+    pub decision_id: Option<Uuid>,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["recordDecision"]))]
+    pub operations: Operations,
+}
+
+/// A person who presents a case.
+#[dto]
+pub struct PresenterView {
+    /// Role of the person.
+    #[rule(len(1, 80))]
+    #[schema(example = "social_worker")]
+    pub role: String,
+    /// Name, if the council has a record of the person.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub name: Option<String>,
+}
+
+impl From<&Sitting> for SittingView {
+    fn from(sitting: &Sitting) -> Self {
+        let read = |name: &str| sitting.deadlines.get(name).cloned().unwrap_or(Value::Null);
+        let dates: Vec<NamedDay> = serde_json::from_value(read("dates")).unwrap_or_default();
+        Self {
+            id: sitting.id.into(),
+            panel: sitting.panel.to_string(),
+            held_on: sitting.held_on,
+            start_time: time_text(sitting.starts_at),
+            end_time: time_text(sitting.ends_at),
+            sessions: sitting.sessions.iter().map(SessionView::from).collect(),
+            capacity: sitting.capacity,
+            slot_minutes: sitting.slot_minutes,
+            chair_role: sitting.chair_role.as_ref().map(ToString::to_string),
+            location: sitting.location.clone(),
+            status: sitting.status,
+            off_pattern: sitting.off_pattern,
+            reason: sitting.off_pattern_reason.clone(),
+            moved_from: sitting.moved_from,
+            dates: dates.iter().map(NamedDayView::from).collect(),
+            findings: serde_json::from_value(read("findings")).unwrap_or_default(),
+            operations: operations(sitting.status),
+            created_at: sitting.created_at,
+            updated_at: sitting.updated_at,
+        }
+    }
+}
+
+fn operations(status: SittingStatus) -> Operations {
+    let (manage, is) = (Right::PanelManage, |wanted| status == wanted);
+    let takes_place = is(SittingStatus::Scheduled) || is(SittingStatus::Held);
+    Operations::of([
+        ("updateSitting", manage, is(SittingStatus::Scheduled)),
+        ("createBooking", Right::PanelBook, is(SittingStatus::Scheduled)),
+        ("recordAttendance", manage, takes_place),
+        ("draftMinutes", Right::PanelRecord, is(SittingStatus::Held)),
+        ("reinstateSitting", manage, is(SittingStatus::Cancelled)),
+    ])
+}
+
+impl From<&SittingsMade> for SittingsMadeView {
+    fn from(made: &SittingsMade) -> Self {
+        let known = |(planned_on, sitting): &(NaiveDate, Sitting)| KnownSitting {
+            planned_on: *planned_on,
+            sitting_id: sitting.id.into(),
+            held_on: sitting.held_on,
+            status: sitting.status,
+        };
+        Self {
+            made: made.made.iter().map(SittingView::from).collect(),
+            existing: made.known.iter().map(|(day, _)| *day).collect(),
+            known: made.known.iter().map(known).collect(),
+            skipped: made.skipped.clone(),
+        }
+    }
+}
+
+impl SittingDetail {
+    /// The sitting, without the parts that belong to cases outside the caller's scope.
+    pub fn tagged(attended: &attendance::Attended) -> About<Tagged<Self>> {
+        let visible = &attended.visible;
+        let entries =
+            attended.attendance.iter().filter_map(|entry| entry.limited_to(|id| visible.has(id)));
+        let items = attended.items.iter().filter(|item| visible.has(item.booking_id));
+        let named = attended.attendance.iter().flat_map(Attendance::bookings);
+        let bookings = named.chain(attended.items.iter().map(|item| item.booking_id));
+        let detail = Self {
+            sitting: SittingView::from(&attended.sitting),
+            attendance: entries
+                .map(|entry| AttendanceView::new(&entry, attended.names.get(&entry.id)))
+                .collect(),
+            booking_quorum: items.map(BookingQuorumView::from).collect(),
+            apologies: attended.sitting.apologies().into_iter().map(Into::into).collect(),
+            quorum: attended
+                .quorum
+                .iter()
+                .map(|(session, answer)| QuorumView::new(session.as_ref(), answer))
+                .collect(),
+        };
+        let cases = bookings.filter_map(|id| visible.case_of(id));
+        About::cases(cases, Tagged::computed(detail, attended.sitting.version))
+    }
+}
+
+impl From<&ItemQuorum> for BookingQuorumView {
+    fn from(item: &ItemQuorum) -> Self {
+        Self {
+            booking_id: item.booking_id.into(),
+            lost: item.is_lost,
+            quorum: QuorumView::new(item.session.as_ref(), &item.answer),
+        }
+    }
+}
+
+impl AgendaEntry {
+    pub(crate) fn new(item: &AgendaItem) -> Self {
+        let (listed, case) = (&item.listed, &item.case);
+        let booking = &listed.booking;
+        let decided = booking.status == crate::bookings::record::BookingStatus::Decided;
+        Self {
+            booking_id: booking.id.into(),
+            case_id: booking.case_id.into(),
+            reference: case.reference.clone(),
+            given_name: case.given_name.clone(),
+            family_name: case.family_name.clone(),
+            social_worker: case.social_worker.clone(),
+            social_worker_name: item.social_worker_name.clone(),
+            presenters: item
+                .presenters
+                .iter()
+                .map(|(role, name)| PresenterView { role: role.to_string(), name: name.clone() })
+                .collect(),
+            item_id: booking.item_id.map(Uuid::from),
+            requested_by: booking.booked_by.clone(),
+            papers: texts(&item.papers),
+            session: booking.session.as_ref().map(ToString::to_string),
+            slot_start_time: time_text(booking.slot_starts_at),
+            slot_end_time: time_text(booking.slot_ends_at),
+            request_type: booking.request_type.to_string(),
+            outcome: booking.status_reason.clone().filter(|_| decided),
+            decision_id: listed.decision_id.map(Uuid::from),
+            operations: booking_operations(booking),
+        }
+    }
+}

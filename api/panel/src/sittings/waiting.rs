@@ -1,0 +1,66 @@
+//! The waiting list of a full sitting: bookings that get the next free place, in the order in which they were made.
+//!
+//! A waiting booking is deferred and has no slot. Its papers can already be submitted, and if no place becomes free it can be
+//! moved to another sitting like any deferred booking.
+
+use chrono::{DateTime, Utc};
+use permanence_cases::closure::refuse_closed_in_txn;
+use permanence_core::CouncilCode;
+use permanence_core::panel::places::from_waiting_list;
+use permanence_service::{Caller, ServiceError};
+use permanence_store::Tx;
+use permanence_store::ids::SittingId;
+
+use super::record::SittingStatus;
+use super::store::{sitting_get, sitting_lock_in_txn};
+use crate::bookings::record::Booking;
+use crate::bookings::store::{booking_list_of_sitting, booking_update_in_txn};
+pub use permanence_core::panel::WAITING;
+
+/// Whether a booking is on the waiting list of its sitting.
+#[must_use]
+pub fn is_waiting(booking: &Booking) -> bool {
+    booking.is_waiting()
+}
+
+/// Gives the free places of a sitting to the bookings on its waiting list.
+pub(crate) async fn fill_places_in_txn(
+    tx: &mut Tx,
+    caller: &Caller,
+    id: SittingId,
+    now: DateTime<Utc>,
+) -> Result<(), ServiceError> {
+    sitting_lock_in_txn(tx, &caller.council, id).await?;
+    let sitting = sitting_get(tx, &caller.council, id).await?;
+    let Some(sitting) = sitting.filter(|sitting| sitting.status == SittingStatus::Scheduled) else {
+        return Ok(());
+    };
+    let mut bookings = booking_list_of_sitting(tx, &caller.council, id).await?;
+    for index in 0..bookings.len() {
+        let Some(waiting) = bookings.get(index).filter(|one| one.is_waiting()) else { continue };
+        let Some(listed) = from_waiting_list(waiting, &sitting, &bookings) else { continue };
+        if !is_open(tx, &caller.council, &listed).await? {
+            continue;
+        }
+        let listed = Booking { updated_at: now, ..listed };
+        let kept = booking_update_in_txn(tx, &caller.council, listed).await?;
+        let kept = kept.ok_or(ServiceError::Stale)?;
+        caller.record(tx, now, &kept, None)?;
+        if let Some(place) = bookings.get_mut(index) {
+            *place = kept;
+        }
+    }
+    Ok(())
+}
+
+/// A case that was closed while it waited gets no place.
+async fn is_open(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    booking: &Booking,
+) -> Result<bool, ServiceError> {
+    match refuse_closed_in_txn(tx, council, booking.case_id).await {
+        Err(ServiceError::ConflictAt(_)) => Ok(false),
+        other => other.map(|()| true),
+    }
+}

@@ -1,0 +1,3 @@
+//! The clauses of a policy.
+
+pub mod routes;

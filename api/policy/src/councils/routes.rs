@@ -1,0 +1,362 @@
+//! The councils on this server, with their panels and code lists. Permission: `policy.read`.
+
+use std::collections::BTreeSet;
+
+use chrono::NaiveDate;
+use permanence_api_macros::{dto, op};
+use permanence_core::rulebook::Policy;
+use permanence_core::vocabulary::CodeList;
+use permanence_core::{Code, rulebook};
+use permanence_host::plugins::Council;
+use permanence_http::app::State;
+use permanence_http::auth::{Authz, Permitted, scope};
+use permanence_http::filters::edition;
+use permanence_http::{ETag, Listing, Page, Query, Reply, Routes, Tagged};
+
+use super::views_page::CouncilPage;
+use crate::evaluations::service as evaluations;
+
+/// Registers the routes of this module.
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_councils).add(get_council).add(list_codes);
+}
+
+/// Paging of the list of councils.
+#[dto(query, paged)]
+pub struct ListCouncils {}
+
+/// Filters for code lists.
+#[dto(query, paged)]
+pub struct ListCodes {
+    /// Edition id; defaults to the edition in force today.
+    #[rule(len(1, 80))]
+    #[schema(example = "1")]
+    pub edition: Option<String>,
+}
+
+/// Summary of a council.
+#[dto]
+pub struct CouncilSummary {
+    /// Council code, as used in paths.
+    #[rule(len(1, 80))]
+    #[schema(example = "anytown")]
+    pub code: String,
+    /// Name.
+    #[rule(len(1, 200))]
+    #[schema(example = "Anytown Council")]
+    pub name: String,
+    /// Government Statistical Service (GSS) code.
+    #[rule(len(1, 9))]
+    #[schema(example = "E06000999")]
+    pub gss: String,
+    /// The edition of the council's policy in force today.
+    #[rule(len(1, 80))]
+    #[schema(example = "1")]
+    pub current_edition: String,
+}
+
+/// A council.
+#[dto]
+pub struct CouncilView {
+    /// Council code, as used in paths.
+    #[rule(len(1, 80))]
+    #[schema(example = "anytown")]
+    pub code: String,
+    /// Name.
+    #[rule(len(1, 200))]
+    #[schema(example = "Anytown Council")]
+    pub name: String,
+    /// Government Statistical Service (GSS) code.
+    #[rule(len(1, 9))]
+    #[schema(example = "E06000999")]
+    pub gss: String,
+    /// The edition of the council's policy in force today.
+    #[rule(len(1, 80))]
+    #[schema(example = "1")]
+    pub current_edition: String,
+    /// All editions, oldest first.
+    #[rule(items(1, 100))]
+    pub editions: Vec<EditionView>,
+    /// The panels of the edition in force today.
+    #[rule(items(0, 50))]
+    pub panels: Vec<PanelView>,
+    /// Topics that the policy does not cover.
+    #[rule(items(0, 200))]
+    #[schema(example = json!(["quorum"]))]
+    pub silent: Vec<String>,
+    /// The plugin that provides the policy.
+    pub plugin: PluginView,
+}
+
+/// An edition of a policy.
+#[dto]
+pub struct EditionView {
+    /// Id.
+    #[rule(len(1, 80))]
+    #[schema(example = "1")]
+    pub id: String,
+    /// Title of the policy document.
+    #[rule(len(1, 500))]
+    #[schema(example = "Permanence policy")]
+    pub title: String,
+    /// First day in force; null if the edition also covers all earlier dates.
+    pub effective_from_on: Option<NaiveDate>,
+    /// Last day in force; null if it has no end date.
+    pub effective_to_on: Option<NaiveDate>,
+    /// Date of publication, as precisely as it is known.
+    #[rule(len(1, 80))]
+    #[schema(example = "2025-04")]
+    pub published: Option<String>,
+}
+
+/// A panel.
+#[dto]
+pub struct PanelView {
+    /// Code.
+    #[rule(len(1, 80))]
+    #[schema(example = "permanence_panel")]
+    pub code: String,
+    /// Display name.
+    #[rule(len(1, 200))]
+    #[schema(example = "Permanence panel")]
+    pub label: String,
+    /// Types of request that the panel considers.
+    #[rule(items(0, 100))]
+    #[schema(example = json!(["permanence_plan"]))]
+    pub request_types: Vec<String>,
+    /// Sessions of a sitting; empty if sittings are not divided.
+    #[rule(items(0, 50))]
+    pub sessions: Vec<PanelSessionView>,
+    /// Clauses that set the dates of sittings.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["ANY-FREQUENCY-01"]))]
+    pub clauses: Vec<String>,
+}
+
+/// A session of a sitting.
+#[dto]
+pub struct PanelSessionView {
+    /// Code.
+    #[rule(len(1, 80))]
+    #[schema(example = "session_1")]
+    pub code: String,
+    /// Types of request that the session considers.
+    #[rule(items(0, 100))]
+    #[schema(example = json!(["permanence_plan"]))]
+    pub request_types: Vec<String>,
+    /// Roles that can chair the session, in order of preference.
+    #[rule(items(0, 20))]
+    #[schema(example = json!(["head_of_service"]))]
+    pub chair: Vec<String>,
+    /// Length of a slot in minutes; null if the policy does not set it.
+    pub slot_minutes: Option<i32>,
+}
+
+/// The plugin that provides a policy. It is stored with every decision that the policy assesses.
+#[dto]
+pub struct PluginView {
+    /// Name of the plugin.
+    #[rule(len(1, 200))]
+    #[schema(example = "permanence-council-anytown")]
+    pub name: String,
+    /// Version of the plugin.
+    #[rule(len(1, 80))]
+    #[schema(example = "0.1.0")]
+    pub version: String,
+    /// SHA-256 of the plugin file.
+    #[rule(len(64, 64))]
+    #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
+    pub sha256: String,
+}
+
+/// A code list.
+#[dto]
+pub struct CodeListView {
+    /// Name of the list.
+    #[rule(len(1, 80))]
+    #[schema(example = "outcomes")]
+    pub name: String,
+    /// Purpose of the list.
+    #[rule(len(0, 500))]
+    #[schema(example = "Outcomes of a panel")]
+    pub title: String,
+    /// Whether codes outside the list are accepted.
+    pub open: bool,
+    /// The codes.
+    #[rule(items(0, 1000))]
+    pub codes: Vec<CodeView>,
+}
+
+/// A code of a code list.
+#[dto]
+pub struct CodeView {
+    /// The code.
+    #[rule(len(1, 80))]
+    #[schema(example = "approved")]
+    pub code: String,
+    /// Display name.
+    #[rule(len(1, 500))]
+    #[schema(example = "Approved")]
+    pub label: String,
+    /// Group within the list, if the list has groups.
+    #[rule(len(1, 80))]
+    #[schema(example = "favourable")]
+    pub group: Option<String>,
+    /// Whether this council's policy mentions the code. Lists also contain the codes of other councils.
+    pub used: bool,
+}
+
+/// List councils
+///
+/// Returns the councils on this server that the caller has access to, sorted by code. `missing` lists those whose plugin
+/// could not be loaded.
+#[op(get "/v1/councils", tag = "Councils")]
+async fn list_councils(
+    who: Permitted<scope::PolicyRead>,
+    query: Query<ListCouncils>,
+    listing: Listing,
+    state: State,
+) -> Reply<CouncilPage> {
+    let after: Option<String> = listing.after(&query.0)?;
+    let today = state.clock.today();
+    let mine = state.councils.iter().filter(|council| who.councils.contains(council.code()));
+    let rest =
+        mine.filter(|council| after.as_deref().is_none_or(|after| council.code().as_str() > after));
+    let views = rest.map(|council| CouncilSummary::of(council, today));
+    let page = listing.keyed(views, query.limit, |view| view.code.clone())?;
+    let missing = state.councils.not_loaded().filter(|code| who.councils.contains(*code));
+    Ok(CouncilPage::new(page, missing.map(ToString::to_string).collect()))
+}
+
+/// Get a council
+///
+/// Returns the council, the editions of its policy, its panels and the plugin that provides the policy.
+#[op(get "/v1/councils/{council}", tag = "Councils")]
+async fn get_council(who: Authz<scope::PolicyRead>) -> Reply<Tagged<CouncilView>> {
+    let council = evaluations::council(&who.services().councils, who.council())?;
+    let policy = evaluations::edition(council, None, who.services().today())?;
+    let etag = ETag::named(&format!("{}-{}", council.plugin().digest, policy.rulebook.edition.id));
+    Ok(Tagged::with_tag(CouncilView::of(council, policy), etag))
+}
+
+/// List code lists
+///
+/// Returns every code list used by the facts, outcomes and findings of this council, with display names.
+/// New codes can be added at any time.
+#[op(get "/v1/councils/{council}/codes", tag = "Councils")]
+async fn list_codes(
+    who: Authz<scope::PolicyRead>,
+    query: Query<ListCodes>,
+    listing: Listing,
+) -> Reply<Page<CodeListView>> {
+    let after: Option<String> = listing.after(&query.0)?;
+    let council = evaluations::council(&who.services().councils, who.council())?;
+    let policy = edition(council, query.edition.as_deref(), who.services().today())?;
+    let lists = policy.dictionary().vocabulary().lists().iter();
+    let rest = lists.filter(|(name, _)| after.as_deref().is_none_or(|after| name.as_str() > after));
+    let mentioned = policy.rulebook.mentioned_codes();
+    let views = rest.map(|(name, list)| CodeListView::of(name, list, &mentioned));
+    listing.keyed(views, query.limit, |view| view.name.clone())
+}
+
+impl CouncilSummary {
+    fn of(council: &Council, today: NaiveDate) -> Self {
+        let policy = council.policy();
+        Self {
+            code: policy.council.code.to_string(),
+            name: policy.council.name.clone(),
+            gss: policy.council.gss.clone(),
+            current_edition: policy
+                .on(today)
+                .map(|policy| policy.rulebook.edition.id.clone())
+                .unwrap_or_default(),
+        }
+    }
+}
+
+impl CouncilView {
+    fn of(council: &Council, policy: &Policy) -> Self {
+        let plugin = council.plugin();
+        let label = |code: &Code| policy.dictionary().vocabulary().label(code);
+        Self {
+            code: policy.council.code.to_string(),
+            name: policy.council.name.clone(),
+            gss: policy.council.gss.clone(),
+            current_edition: policy.rulebook.edition.id.clone(),
+            editions: council
+                .policy()
+                .editions()
+                .iter()
+                .map(|policy| (&policy.rulebook.edition).into())
+                .collect(),
+            panels: policy
+                .rulebook
+                .panels
+                .iter()
+                .map(|panel| PanelView::of(panel, label(&panel.code)))
+                .collect(),
+            silent: policy.rulebook.silent.iter().map(|silence| silence.topic.clone()).collect(),
+            plugin: PluginView {
+                name: plugin.id.clone(),
+                version: plugin.version.clone(),
+                sha256: plugin.digest.to_string(),
+            },
+        }
+    }
+}
+
+impl From<&rulebook::Edition> for EditionView {
+    fn from(edition: &rulebook::Edition) -> Self {
+        Self {
+            id: edition.id.clone(),
+            title: edition.title.clone(),
+            effective_from_on: edition.effective_from,
+            effective_to_on: edition.effective_to,
+            published: edition.published.clone(),
+        }
+    }
+}
+
+impl PanelView {
+    fn of(panel: &rulebook::Panel, label: String) -> Self {
+        Self {
+            code: panel.code.to_string(),
+            label,
+            request_types: texts(&panel.request_types),
+            sessions: panel.sessions.iter().map(PanelSessionView::from).collect(),
+            clauses: texts(&panel.clauses),
+        }
+    }
+}
+
+impl From<&rulebook::Session> for PanelSessionView {
+    fn from(session: &rulebook::Session) -> Self {
+        Self {
+            code: session.code.to_string(),
+            request_types: texts(&session.request_types),
+            chair: texts(&session.chair),
+            slot_minutes: session.slot_minutes.map(i32::from),
+        }
+    }
+}
+
+impl CodeListView {
+    fn of(name: &Code, list: &CodeList, mentioned: &BTreeSet<String>) -> Self {
+        let codes = list.codes.iter().map(|(code, entry)| CodeView {
+            code: code.to_string(),
+            label: if entry.label.is_empty() { code.label() } else { entry.label.clone() },
+            group: entry.group.as_ref().map(Code::to_string),
+            used: mentioned.contains(code.as_str()),
+        });
+        Self {
+            name: name.to_string(),
+            title: list.title.clone(),
+            open: list.open,
+            codes: codes.collect(),
+        }
+    }
+}
+
+fn texts(names: &[impl ToString]) -> Vec<String> {
+    names.iter().map(ToString::to_string).collect()
+}

@@ -1,0 +1,4 @@
+//! Stateless policy questions.
+
+pub mod routes;
+pub mod service;

@@ -1,0 +1,147 @@
+//! Stateless policy questions: evaluates a council's rules on facts from the request.
+
+use std::sync::Arc;
+
+use chrono::NaiveDate;
+use permanence_core::rulebook::Policy;
+use permanence_core::{
+    Answer, Capability, ClauseId, Code, CouncilCode, Effect, Finding, Request, unused,
+};
+use permanence_host::plugins::{Asked, Council, Councils, EvaluateError, QuestionError};
+use permanence_service::fact_sheet::sentence;
+use permanence_service::{Fault, ServiceError};
+use serde_json::Map;
+
+pub use permanence_service::codes::edition;
+
+/// The council with this code.
+///
+/// # Errors
+///
+/// [`ServiceError::NotFound`] if it is not loaded.
+pub fn council<'a>(
+    councils: &'a Councils,
+    code: &CouncilCode,
+) -> Result<&'a Arc<Council>, ServiceError> {
+    councils.get(code.as_str()).ok_or(ServiceError::NotFound)
+}
+
+/// The statutory rules in force on a day, which apply to every council.
+///
+/// # Errors
+///
+/// [`ServiceError::NotFound`] if there are none.
+pub fn law(day: NaiveDate) -> Result<&'static Policy, ServiceError> {
+    permanence_core::statute::on(day).ok_or(ServiceError::NotFound)
+}
+
+/// Evaluates a capability on the facts of a request. The answer lists the facts that were not used.
+///
+/// # Errors
+///
+/// If the request is invalid for this council or its plugin fails; no default is substituted.
+pub async fn evaluate(
+    council: &Arc<Council>,
+    capability: Capability,
+    request: &Request,
+    today: NaiveDate,
+) -> Result<Answer, ServiceError> {
+    let mut answer = put(council, capability, read(council, request, today)?).await?;
+    if let Some(policy) = council.policy().edition(&answer.edition) {
+        answer.unused_facts =
+            unused::by_capability(policy, capability, answer.as_of, &request.facts);
+    }
+    Ok(answer)
+}
+
+/// Evaluates a capability on facts that have already been read.
+///
+/// # Errors
+///
+/// If the council's plugin fails; no default is substituted.
+pub async fn put(
+    council: &Arc<Council>,
+    capability: Capability,
+    asked: Asked,
+) -> Result<Answer, ServiceError> {
+    let answered = council.evaluate(capability, asked.clone()).await;
+    answer(council, asked, answered)
+}
+
+/// Evaluates a single clause. The answer lists the facts that were not used.
+///
+/// # Errors
+///
+/// Those of [`evaluate`]; [`ServiceError::NotFound`] for an unknown clause, and a conflict for a clause that computes nothing.
+pub async fn evaluate_clause(
+    council: &Arc<Council>,
+    clause: &ClauseId,
+    request: &Request,
+    today: NaiveDate,
+) -> Result<Answer, ServiceError> {
+    let asked = read(council, request, today)?;
+    let answered = council.evaluate_clause(clause, asked.clone()).await;
+    let mut answer = answer(council, asked, answered)?;
+    if let Some(policy) = council.policy().edition(&answer.edition) {
+        answer.unused_facts = unused::by_clause(policy, clause, &request.facts);
+    }
+    Ok(answer)
+}
+
+fn read(council: &Council, request: &Request, today: NaiveDate) -> Result<Asked, ServiceError> {
+    council.read(request, today).map_err(|error| match error {
+        QuestionError::NoSuchEdition => ServiceError::invalid(
+            "/edition",
+            "unknown_edition",
+            "The council has no edition with this id.",
+        ),
+        QuestionError::Facts(errors) => ServiceError::Invalid(
+            errors
+                .into_iter()
+                .map(|error| {
+                    Fault::new(
+                        format!("/facts{}", error.pointer),
+                        error.code,
+                        sentence(&error.message),
+                    )
+                })
+                .collect(),
+        ),
+    })
+}
+
+/// Returns a refusal by a rule as a blocking finding: the question changes nothing, so there is nothing to refuse.
+fn answer(
+    council: &Council,
+    asked: Asked,
+    answered: Result<Answer, EvaluateError>,
+) -> Result<Answer, ServiceError> {
+    match answered {
+        Ok(answer) => Ok(answer),
+        Err(EvaluateError::NoSuchClause) => Err(ServiceError::NotFound),
+        Err(EvaluateError::NotARule) => Err(ServiceError::Conflict(
+            "This clause cannot be evaluated: it is recorded as data or shown as guidance."
+                .to_owned(),
+        )),
+        Err(EvaluateError::Refused { code, message, clause }) => {
+            let code = Code::new(code).map_err(|_| {
+                ServiceError::PluginFailed("the plugin returned a refusal without a code".into())
+            })?;
+            let mut finding = Finding::new(code, Effect::Block, message);
+            finding.clauses.extend(clause);
+            Ok(Answer {
+                council: council.code().clone(),
+                edition: asked.edition,
+                as_of: asked.question.as_of,
+                results: Map::new(),
+                because: std::collections::BTreeMap::new(),
+                findings: vec![finding],
+                silent: Vec::new(),
+                statute: std::collections::BTreeMap::new(),
+                unused_facts: Vec::new(),
+                follow_ups: Vec::new(),
+            })
+        }
+        Err(error) => Err(error.into()),
+    }
+}

@@ -1,0 +1,4 @@
+//! Guidance for people, from the text clauses of a policy.
+
+pub mod routes;
+pub mod service;

@@ -1,0 +1,3 @@
+//! The statutory rules for every council in England.
+
+pub mod routes;

@@ -1,0 +1,105 @@
+//! The statutory rules for every council in England. Permission: `policy.read`.
+
+use permanence_api_macros::{dto, op};
+use permanence_core::Capability;
+use permanence_core::rulebook::{Clause, Policy, Rule};
+use permanence_http::app::State;
+use permanence_http::auth::{Permitted, scope};
+use permanence_http::problem::Problem;
+use permanence_http::{Listing, Page, Query, Reply, Routes};
+use serde_json::{Map, Value};
+
+use crate::evaluations::service::law;
+
+/// Registers the routes of this module.
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_statutory_rules);
+}
+
+/// Paging of the statutory rules.
+#[dto(query, paged)]
+pub struct ListStatutoryRules {}
+
+/// A statutory rule.
+#[dto]
+pub struct StatutoryRule {
+    /// Id, as cited by findings and dates.
+    #[rule(len(1, 80))]
+    #[schema(example = "ENG-REVIEW-01")]
+    pub id: String,
+    /// The Act or Regulations, with the section or regulation.
+    #[rule(len(1, 500))]
+    #[schema(example = "Children Act 1989, s. 32(1)(a)(ii)")]
+    pub citation: String,
+    /// The rule, paraphrased.
+    #[rule(len(1, 8000))]
+    #[schema(example = "The second review follows within three months of the first.")]
+    pub says: String,
+    /// How the period is counted, and how unclear points are interpreted.
+    #[rule(len(1, 8000))]
+    #[schema(example = "Calendar months; the last day is in time.")]
+    pub reading: Option<String>,
+    /// Numbers of the rule, with member names in camel case.
+    #[schema(value_type = Object, example = json!({"within": "3 calendar_months"}))]
+    pub values: Map<String, Value>,
+    /// The capabilities whose answers include it.
+    #[rule(items(1, 13))]
+    pub capabilities: Vec<Capability>,
+    /// Message of its findings.
+    #[rule(len(1, 8000))]
+    #[schema(example = "The second review is due within three months of the first.")]
+    pub message: Option<String>,
+    /// Names of the dates and states that it returns under `statute`.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["secondStatutoryReviewDueOn"]))]
+    pub returns: Vec<String>,
+    /// The edition of the statutory rules in force today.
+    #[rule(len(1, 80))]
+    #[schema(example = "2020-09-26")]
+    pub edition: String,
+}
+
+/// List statutory rules
+///
+/// Returns the rules on reviews of looked-after children, the plan for permanence and the length of care proceedings, with
+/// citations.
+/// They are added to the answers on checkpoints and exceptions of every council. They do not change the results of a council's
+/// policy, and a stricter council rule still applies.
+#[op(get "/v1/statute", tag = "Policy")]
+async fn list_statutory_rules(
+    _who: Permitted<scope::PolicyRead>,
+    query: Query<ListStatutoryRules>,
+    listing: Listing,
+    state: State,
+) -> Reply<Page<StatutoryRule>> {
+    let after: Option<String> = listing.after(&query.0)?;
+    let law = law(state.clock.today()).map_err(Problem::from)?;
+    let mut clauses: Vec<&Clause> = law.rulebook.clauses.iter().collect();
+    clauses.sort_by(|one, other| one.id.cmp(&other.id));
+    let rest = clauses
+        .into_iter()
+        .filter(|clause| after.as_deref().is_none_or(|after| clause.id.as_str() > after));
+    listing.keyed(rest.map(|clause| StatutoryRule::of(law, clause)), query.limit, |rule| {
+        rule.id.clone()
+    })
+}
+
+impl StatutoryRule {
+    fn of(law: &Policy, clause: &Clause) -> Self {
+        let rule: Option<&Rule> = law.rules_of(&clause.id).next();
+        let also = rule.into_iter().flat_map(|rule| rule.also.iter().copied());
+        let values = clause.values.iter();
+        let returns = law.returns_of(&clause.id);
+        Self {
+            id: clause.id.to_string(),
+            citation: clause.at.clone(),
+            says: clause.says.clone(),
+            reading: clause.reading.clone(),
+            values: values.map(|(name, value)| (name.camel(), value.clone())).collect(),
+            capabilities: clause.capability().into_iter().chain(also).collect(),
+            message: rule.and_then(|rule| rule.message.clone()),
+            returns: returns.iter().map(|name| name.camel()).collect(),
+            edition: law.rulebook.edition.id.clone(),
+        }
+    }
+}

@@ -1,0 +1,178 @@
+//! Comparisons of two policies on the same facts or on the caseload.
+//!
+//! Permission: `policy.read`; for the caseload also `exceptions.read`, within the caller's scope.
+
+use std::sync::Arc;
+
+use chrono::NaiveDate;
+use permanence_api_macros::{dto, op};
+use permanence_core::Capability;
+use permanence_http::app::State;
+use permanence_http::auth::{Authz, scope};
+use permanence_http::problem::{Problem, ProblemCode};
+use permanence_http::{Json, Listing, Query, Reply, Routes};
+use permanence_policy::evaluations::service as evaluations;
+use permanence_service::ServiceError;
+use permanence_store::ids::CaseId;
+use serde_json::{Map, Value};
+use sha2::{Digest as _, Sha256};
+
+use super::service;
+use super::service::{Side, Two};
+use super::views::PolicyComparison;
+
+/// Registers the routes of this module.
+pub fn configure(routes: &mut Routes) {
+    routes.add(compare_councils);
+}
+
+/// Paging of a caseload comparison; a page covers `limit` cases.
+#[dto(query, paged)]
+pub struct ComparisonPage {}
+
+/// The two policies to compare, and the facts or the caseload to evaluate.
+#[dto(input)]
+pub struct ComparisonRequest {
+    /// The day that the questions are about; today where it is absent.
+    #[schema(example = "2026-03-02")]
+    pub as_of: Option<NaiveDate>,
+    /// Edition of this council's policy; defaults to the edition in force on `asOf`.
+    #[rule(len(1, 80))]
+    #[schema(example = json!(null))]
+    pub edition: Option<String>,
+    /// The other policy.
+    #[rule(nested)]
+    pub against: ComparisonAgainst,
+    /// Capabilities to evaluate under both policies; defaults to `exceptions` and `checkpoints`, which are the only ones allowed
+    /// for a caseload.
+    #[rule(items(0, 13))]
+    #[serde(default)]
+    #[schema(example = json!(["exceptions"]))]
+    pub capabilities: Vec<Capability>,
+    /// Facts, by the names of the fact dictionaries; omit them to compare the caseload.
+    #[schema(value_type = Option<Object>, example = json!({"becameLookedAfterOn": "2025-09-01"}))]
+    pub facts: Option<Map<String, Value>>,
+    /// Set to true to compare the open cases of this council instead of facts. Requires the permission `exceptions.read`.
+    #[schema(example = false)]
+    pub caseload: Option<bool>,
+}
+
+/// The other policy of a comparison.
+#[dto(input)]
+pub struct ComparisonAgainst {
+    /// Code of another council on this server; defaults to this council.
+    #[rule(len(1, 80))]
+    #[schema(example = json!(null))]
+    pub council: Option<String>,
+    /// Edition of that council's policy; defaults to the edition in force on `asOf`.
+    #[rule(len(1, 80))]
+    #[schema(example = json!(null))]
+    pub edition: Option<String>,
+}
+
+/// Compare two policies
+///
+/// Evaluates the same facts, or every open case in the caller's scope, under two policies: those of this and another council, or
+/// two editions of one policy.
+/// Lists the findings that are added, removed, dated differently or changed, with the clauses on each side.
+/// Another council's rules are public; its cases are never read.
+/// A fact that only one policy knows is ignored by the other and listed in the response; a fact that neither knows returns 422.
+/// A caseload is compared page by page (`cursor`, `limit`) and requires the permission `exceptions.read`; without it the response
+/// is 403.
+#[op(post "/v1/councils/{council}/comparisons", tag = "Policy")]
+async fn compare_councils(
+    who: Authz<scope::PolicyRead>,
+    query: Query<ComparisonPage>,
+    listing: Listing,
+    body: Json<ComparisonRequest>,
+    state: State,
+) -> Reply<Json<PolicyComparison>> {
+    let own = evaluations::council(&state.councils, who.council())?;
+    let two = body.two(&state, own)?;
+    let Some(facts) = body.facts()? else {
+        let caller = who.also::<scope::ExceptionsRead>(&state).await?.caller();
+        let search = fingerprint(&body.0, &two);
+        let after = match listing.after::<(String, CaseId)>(&query.0)? {
+            Some((of, after)) if of == search => Some(after),
+            Some(_) => {
+                let detail =
+                    "This cursor belongs to a different comparison. Start again without a cursor.";
+                return Err(Problem::new(ProblemCode::BadCursor, detail));
+            }
+            None => None,
+        };
+        let compared = service::cases(&state.services, &caller, &two, after, query.limit).await?;
+        let next = compared.next.map(|next| (search, next));
+        let next_cursor = listing.page(std::iter::empty::<()>(), next)?.next_cursor;
+        return Ok(Json(PolicyComparison::of_caseload(&two, compared, next_cursor)));
+    };
+    let compared = service::facts(&two, facts).await?;
+    Ok(Json(PolicyComparison::of_facts(&two, compared)))
+}
+
+impl ComparisonRequest {
+    fn two(
+        &self,
+        state: &State,
+        own: &Arc<permanence_host::plugins::Council>,
+    ) -> Result<Two, ServiceError> {
+        let as_of = self.as_of.unwrap_or_else(|| state.clock.today());
+        let other = match self.against.council.as_deref() {
+            None => own,
+            Some(code) => state.councils.get(code).ok_or_else(|| {
+                let message = "No council with this code is loaded.";
+                ServiceError::invalid("/against/council", "unknown_council", message)
+            })?,
+        };
+        let usual = [Capability::Exceptions, Capability::Checkpoints];
+        let mut capabilities = self.capabilities.clone();
+        if capabilities.is_empty() {
+            capabilities = usual.to_vec();
+        } else if self.facts.is_none() && !capabilities.iter().all(|it| usual.contains(it)) {
+            let message = "A caseload can only be compared on exceptions and checkpoints.";
+            return Err(ServiceError::invalid("/capabilities", "not_of_a_caseload", message));
+        }
+        Ok(Two {
+            own: Side::new(own, self.edition.as_deref(), as_of, "/edition")?,
+            other: Side::new(other, self.against.edition.as_deref(), as_of, "/against/edition")?,
+            as_of,
+            capabilities,
+        })
+    }
+
+    /// The facts to compare; `None` for a caseload comparison.
+    fn facts(&self) -> Result<Option<&Map<String, Value>>, ServiceError> {
+        match (&self.facts, self.caseload.unwrap_or(false)) {
+            (Some(facts), false) => Ok(Some(facts)),
+            (None, true) => Ok(None),
+            (None, false) => Err(ServiceError::invalid(
+                "/facts",
+                "missing_member",
+                "Send either facts or caseload: true.",
+            )),
+            (Some(_), true) => Err(ServiceError::invalid(
+                "/caseload",
+                "one_of_two",
+                "Send either facts or caseload: true, not both.",
+            )),
+        }
+    }
+}
+
+/// Identifies a caseload comparison, so that a cursor is only valid for its own comparison.
+fn fingerprint(body: &ComparisonRequest, two: &Two) -> String {
+    let mut hash = Sha256::new();
+    for part in [
+        two.as_of.to_string(),
+        two.own.edition.clone(),
+        body.against.council.clone().unwrap_or_default(),
+        two.other.edition.clone(),
+        format!("{:?}", two.capabilities),
+    ] {
+        hash.update(part);
+        hash.update([0xFF]);
+    }
+    let digest = hash.finalize();
+    let bytes = digest.iter().take(12);
+    bytes.map(|byte| format!("{byte:02x}")).collect()
+}

@@ -1,0 +1,332 @@
+//! Compares two policies on the same facts or on a caseload: those of two councils, or two editions of one policy.
+//!
+//! Another council's rules are public; its cases are not, and this module never reads them.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use chrono::NaiveDate;
+use permanence_core::compare::{Change, Comparison};
+use permanence_core::contract::NamedDay;
+use permanence_core::evaluation::Question;
+use permanence_core::rulebook::Policy;
+use permanence_core::{Answer, Capability, Code, FactError, Facts, Finding, compare};
+use permanence_drift::exceptions::service::caseload;
+use permanence_host::plugins::{Asked, Council, EvaluateError};
+use permanence_policy::evaluations::service as evaluations;
+use permanence_service::fact_sheet::sentence;
+use permanence_service::{Caller, Fault, ServiceError, Services};
+use permanence_store::ids::CaseId;
+use serde_json::{Map, Value};
+
+/// One of the two policies.
+#[derive(Clone)]
+pub struct Side {
+    /// The council.
+    pub council: Arc<Council>,
+    /// The edition.
+    pub edition: String,
+}
+
+/// Two policies and the capabilities to evaluate.
+#[derive(Clone)]
+pub struct Two {
+    /// The caller's council.
+    pub own: Side,
+    /// The other policy.
+    pub other: Side,
+    /// Date of the evaluation.
+    pub as_of: NaiveDate,
+    /// Capabilities to evaluate.
+    pub capabilities: Vec<Capability>,
+}
+
+/// A date result that differs between the policies.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DayDiffers {
+    /// Name of the result.
+    pub name: String,
+    /// Date under the caller's policy; `None` if it returns none.
+    pub own: Option<NamedDay>,
+    /// Date under the other policy.
+    pub other: Option<NamedDay>,
+}
+
+/// Facts that one policy could not read, by name, each with its error code.
+pub type Unread = BTreeMap<String, String>;
+
+/// Result of comparing two policies on the same facts.
+#[derive(Debug, Clone)]
+pub struct FactsCompared {
+    /// The findings.
+    pub findings: Comparison,
+    /// Dates that differ.
+    pub days: Vec<DayDiffers>,
+    /// Facts that the caller's policy could not read.
+    pub unread_by_own: Unread,
+    /// Facts that the other policy could not read.
+    pub unread_by_other: Unread,
+}
+
+/// A case whose findings differ.
+#[derive(Debug, Clone)]
+pub struct CaseCompared {
+    /// Id of the case.
+    pub case_id: CaseId,
+    /// The council's own reference for the case.
+    pub reference: String,
+    /// The findings.
+    pub findings: Comparison,
+}
+
+/// Result of comparing two policies on part of a caseload.
+#[derive(Debug, Clone, Default)]
+pub struct CaseloadCompared {
+    /// Number of cases evaluated.
+    pub cases: usize,
+    /// Cases whose findings differ.
+    pub differing: Vec<CaseCompared>,
+    /// Number of findings by code and kind of change; `None` counts the unchanged ones.
+    pub counts: BTreeMap<Code, BTreeMap<Option<Change>, usize>>,
+    /// Facts of any case that the other policy could not read.
+    pub unread_by_other: Unread,
+    /// The last case of this page; `None` if there are no more.
+    pub next: Option<CaseId>,
+}
+
+impl Side {
+    /// Selects an edition by id, or the edition in force on a day.
+    ///
+    /// # Errors
+    ///
+    /// [`ServiceError::Invalid`] at the pointer if the council has no such edition.
+    pub fn new(
+        council: &Arc<Council>,
+        edition: Option<&str>,
+        as_of: NaiveDate,
+        pointer: &str,
+    ) -> Result<Self, ServiceError> {
+        let policy = evaluations::edition(council, edition, as_of).map_err(|_| {
+            let message = "The council has no edition with this id.";
+            ServiceError::invalid(pointer, "unknown_edition", message)
+        })?;
+        Ok(Self { council: Arc::clone(council), edition: policy.rulebook.edition.id.clone() })
+    }
+
+    fn policy(&self) -> Result<&Policy, ServiceError> {
+        let policy = self.council.policy().edition(&self.edition);
+        policy.ok_or(ServiceError::NotFound)
+    }
+
+    fn asked(&self, as_of: NaiveDate, facts: Facts) -> Asked {
+        Asked { edition: self.edition.clone(), question: Question { as_of, facts } }
+    }
+}
+
+/// Compares two policies on facts from the request.
+///
+/// A fact that only one policy can read is ignored by the other and reported; a fact that neither can read is an error.
+///
+/// # Errors
+///
+/// [`ServiceError::Invalid`], and errors of the councils' plugins.
+pub async fn facts(two: &Two, members: &Map<String, Value>) -> Result<FactsCompared, ServiceError> {
+    let (own, own_faults) = read_each(members, two.own.policy()?);
+    let (other, other_faults) = read_each(members, two.other.policy()?);
+    let read_by_none = own_faults
+        .iter()
+        .filter(|(name, _)| other_faults.contains_key(*name))
+        .map(|(_, error)| error);
+    let period_of = |side: &Side, facts: &Facts| -> Result<Option<FactError>, ServiceError> {
+        let dictionary = side.policy()?.dictionary();
+        Ok(facts.period_fault(members, dictionary, two.as_of))
+    };
+    let too_long = period_of(&two.own, &own)?.or(period_of(&two.other, &other)?);
+    let refused: Vec<Fault> = read_by_none
+        .chain(&too_long)
+        .map(|error| {
+            let pointer = format!("/facts{}", error.pointer);
+            Fault::new(pointer, error.code, sentence(&error.message))
+        })
+        .collect();
+    if !refused.is_empty() {
+        return Err(ServiceError::Invalid(refused));
+    }
+    let own = one_by_one(&two.own, two.as_of, &two.capabilities, own).await?;
+    let other = one_by_one(&two.other, two.as_of, &two.capabilities, other).await?;
+    Ok(FactsCompared {
+        findings: compared(two, &own, &other)?,
+        days: days(&by_name(&two.own, &own), &by_name(&two.other, &other)),
+        unread_by_own: names(own_faults),
+        unread_by_other: names(other_faults),
+    })
+}
+
+/// Compares two policies on the open cases in the caller's scope, starting after a given case.
+///
+/// # Errors
+///
+/// Database and plugin errors. A failure never shortens the list of differences.
+pub async fn cases(
+    services: &Services,
+    caller: &Caller,
+    two: &Two,
+    after: Option<CaseId>,
+    limit: u16,
+) -> Result<CaseloadCompared, ServiceError> {
+    let children = caseload(services, caller, after, i64::from(limit)).await?;
+    let mut result = CaseloadCompared { cases: children.len(), ..CaseloadCompared::default() };
+    let (mut own, mut other) = (Vec::new(), Vec::new());
+    let dictionary = two.own.policy()?.dictionary();
+    for child in &children {
+        let facts = child.facts(dictionary, two.as_of)?;
+        let (read, faults) = read_each(&facts.to_json(), two.other.policy()?);
+        result.unread_by_other.extend(names(faults));
+        own.push(two.own.asked(two.as_of, facts));
+        other.push(two.other.asked(two.as_of, read));
+    }
+    let own = many(&two.own, &two.capabilities, own).await?;
+    let other = many(&two.other, &two.capabilities, other).await?;
+    for ((child, own), other) in children.iter().zip(own).zip(other) {
+        let findings = compared(two, &own, &other)?;
+        result.count(&findings);
+        if !findings.differences.is_empty() {
+            result.differing.push(CaseCompared {
+                case_id: child.case.id,
+                reference: child.case.reference.clone(),
+                findings,
+            });
+        }
+    }
+    if children.len() == usize::from(limit) {
+        result.next = children.last().map(|child| child.case.id);
+    }
+    Ok(result)
+}
+
+impl CaseloadCompared {
+    fn count(&mut self, findings: &Comparison) {
+        let changed = findings.differences.iter().map(|it| (&it.code, Some(it.change)));
+        let same = findings.unchanged.iter().map(|code| (code, None));
+        for (code, change) in changed.chain(same) {
+            let of_code = self.counts.entry(code.clone()).or_default();
+            *of_code.entry(change).or_default() += 1;
+        }
+    }
+}
+
+fn compared(two: &Two, own: &[Answer], other: &[Answer]) -> Result<Comparison, ServiceError> {
+    let findings = |answers: &[Answer]| -> Vec<Finding> {
+        answers.iter().flat_map(|answer| answer.findings.clone()).collect()
+    };
+    let vocabulary = two.own.policy()?.dictionary().vocabulary();
+    Ok(compare::findings(vocabulary, &findings(own), &findings(other)))
+}
+
+/// Reads facts one by one, so that one unknown fact does not hide the others.
+fn read_each(
+    members: &Map<String, Value>,
+    policy: &Policy,
+) -> (Facts, BTreeMap<String, FactError>) {
+    let (mut facts, mut faults) = (Facts::default(), BTreeMap::new());
+    for (name, value) in members {
+        let one = Map::from_iter([(name.clone(), value.clone())]);
+        match Facts::read(&one, policy.dictionary()) {
+            Ok(read) => {
+                for (name, value) in read.iter() {
+                    facts.insert(name.clone(), value.clone());
+                }
+            }
+            Err(errors) => faults.extend(errors.into_iter().map(|error| (name.clone(), error))),
+        }
+    }
+    (facts, faults)
+}
+
+fn names(faults: BTreeMap<String, FactError>) -> Unread {
+    faults.into_iter().map(|(name, error)| (name, error.code.to_owned())).collect()
+}
+
+async fn one_by_one(
+    side: &Side,
+    as_of: NaiveDate,
+    capabilities: &[Capability],
+    facts: Facts,
+) -> Result<Vec<Answer>, ServiceError> {
+    let mut answers = Vec::with_capacity(capabilities.len());
+    for capability in capabilities {
+        let asked = side.asked(as_of, facts.clone());
+        answers.push(evaluations::put(&side.council, *capability, asked).await?);
+    }
+    Ok(answers)
+}
+
+/// The answers of all capabilities for each question.
+async fn many(
+    side: &Side,
+    capabilities: &[Capability],
+    asked: Vec<Asked>,
+) -> Result<Vec<Vec<Answer>>, ServiceError> {
+    let mut answers: Vec<Vec<Answer>> = asked.iter().map(|_| Vec::new()).collect();
+    for capability in capabilities {
+        let batch = side.council.evaluate_batch(*capability, asked.clone());
+        let given = match batch.await {
+            Ok(given) => given,
+            // Evaluate the cases one by one, so that one case with unusable facts does not hide the others.
+            Err(EvaluateError::Refused { .. }) => {
+                let mut given = Vec::with_capacity(asked.len());
+                for one in &asked {
+                    given.push(evaluations::put(&side.council, *capability, one.clone()).await?);
+                }
+                given
+            }
+            Err(error) => return Err(error.into()),
+        };
+        for (answers, answer) in answers.iter_mut().zip(given) {
+            answers.push(answer);
+        }
+    }
+    Ok(answers)
+}
+
+type DaysByName = BTreeMap<String, Vec<NamedDay>>;
+
+/// Date results that differ between the answers.
+fn days(own: &DaysByName, other: &DaysByName) -> Vec<DayDiffers> {
+    let all: BTreeSet<&String> = own.keys().chain(other.keys()).collect();
+    let mut differing = Vec::new();
+    for name in all {
+        let none = Vec::new();
+        let (mine, theirs) = (own.get(name).unwrap_or(&none), other.get(name).unwrap_or(&none));
+        let told = |days: &[NamedDay]| -> BTreeSet<_> {
+            days.iter().map(|day| (day.on, day.at.clone())).collect()
+        };
+        if told(mine) == told(theirs) {
+            continue;
+        }
+        let (mut mine, mut theirs) = (mine.iter(), theirs.iter());
+        loop {
+            match (mine.next(), theirs.next()) {
+                (None, None) => break,
+                (own, other) => differing.push(DayDiffers {
+                    name: name.clone(),
+                    own: own.cloned(),
+                    other: other.cloned(),
+                }),
+            }
+        }
+    }
+    differing
+}
+
+fn by_name(side: &Side, answers: &[Answer]) -> DaysByName {
+    let mut named = DaysByName::new();
+    let Some(policy) = side.council.policy().edition(&side.edition) else { return named };
+    for day in answers.iter().flat_map(|answer| NamedDay::all(policy, answer)) {
+        let days = named.entry(day.name.clone()).or_default();
+        if !days.contains(&day) {
+            days.push(day);
+        }
+    }
+    named
+}

@@ -1,0 +1,158 @@
+//! What a council's panels did in a period. This report exists for every council.
+
+use std::collections::BTreeMap;
+
+use permanence_core::calendar::Period;
+use permanence_core::code::camel;
+use permanence_core::contract::fact;
+use permanence_core::rulebook::Policy;
+use permanence_panel::bookings::record::BookingStatus;
+use permanence_panel::decisions::ratification::{Ratification, RatificationState};
+use permanence_panel::decisions::record::{Decision, DecisionKind};
+use permanence_panel::sittings::record::SittingStatus;
+use permanence_service::codes::label;
+use permanence_store::ids::CaseId;
+use serde_json::Value;
+
+use super::figures::{Figure, Group};
+use super::records::{Records, placements};
+
+/// Code of the report.
+pub const ACTIVITY: &str = "panel_activity";
+
+/// Title of the report.
+pub const TITLE: &str = "Activity of the panels";
+
+/// Calculates the report.
+#[must_use]
+pub fn groups(policy: &Policy, records: &Records, period: Period) -> Vec<Group> {
+    vec![
+        sittings(records),
+        agenda(records),
+        by_outcome(policy, records),
+        by_request(policy, records),
+        urgent(records),
+        actions(records),
+        children(records, period),
+    ]
+}
+
+fn group(title: &str, figures: Vec<Figure>) -> Group {
+    Group { title: title.to_owned(), figures }
+}
+
+fn sittings(records: &Records) -> Group {
+    let of = |status: SittingStatus, label: &str| {
+        let count = records.sittings.iter().filter(|sitting| sitting.status == status).count();
+        Figure::of_others(format!("sittings_{}", status.as_str()), label, count)
+    };
+    let figures = vec![
+        of(SittingStatus::Held, "Held"),
+        of(SittingStatus::Cancelled, "Cancelled"),
+        of(SittingStatus::Scheduled, "Planned, nothing recorded"),
+    ];
+    group("Sittings", figures)
+}
+
+fn agenda(records: &Records) -> Group {
+    let of = |status: BookingStatus, label: &str| {
+        let own = records.bookings.iter().filter(|booking| booking.status == status);
+        let code = format!("bookings_{}", status.as_str());
+        Figure::of_children(code, label, own.map(|booking| booking.case_id))
+    };
+    let figures = vec![
+        of(BookingStatus::Decided, "Decided"),
+        of(BookingStatus::Deferred, "Deferred or adjourned"),
+        of(BookingStatus::RemovedFromList, "Removed because papers were missing"),
+        of(BookingStatus::Withdrawn, "Withdrawn"),
+        of(BookingStatus::Listed, "Without a decision"),
+    ];
+    group("Cases on the agenda", figures)
+}
+
+/// Counts decisions by a code.
+fn counted<'a>(
+    policy: &Policy,
+    prefix: &str,
+    decisions: impl Iterator<Item = (&'a Decision, String)>,
+) -> Vec<Figure> {
+    let mut by_code: BTreeMap<String, Vec<CaseId>> = BTreeMap::new();
+    for (decision, code) in decisions {
+        by_code.entry(code).or_default().push(decision.case_id);
+    }
+    let figure = |(code, cases): (String, Vec<CaseId>)| {
+        Figure::of_children(format!("{prefix}_{code}"), label(policy, &code), cases)
+    };
+    by_code.into_iter().map(figure).collect()
+}
+
+/// The decisions of panels and their chairs.
+fn of_panels(records: &Records) -> impl Iterator<Item = &Decision> {
+    records.decisions.iter().filter(|decision| decision.kind != DecisionKind::Urgent)
+}
+
+fn by_outcome(policy: &Policy, records: &Records) -> Group {
+    let decisions = of_panels(records).map(|decision| (decision, decision.outcome.to_string()));
+    group("Decisions by outcome", counted(policy, "outcome", decisions))
+}
+
+fn by_request(policy: &Policy, records: &Records) -> Group {
+    let asked = |decision: &Decision| {
+        let facts = decision.facts.get(camel(fact::REQUEST_TYPE)).and_then(Value::as_str);
+        facts.unwrap_or("other").to_owned()
+    };
+    let decisions = of_panels(records).map(|decision| (decision, asked(decision)));
+    group("Decisions by type of request", counted(policy, "request", decisions))
+}
+
+fn urgent(records: &Records) -> Group {
+    let urgent = || records.decisions.iter().filter(|one| one.kind == DecisionKind::Urgent);
+    let in_state = |state: Option<RatificationState>, code: &str, label: &str| {
+        let own = urgent().filter(|one| Ratification::of(one).map(|it| it.state) == state);
+        Figure::of_children(code, label, own.map(|one| one.case_id))
+    };
+    let figures = vec![
+        in_state(Some(RatificationState::Ratified), "urgent_ratified", "Ratified by the panel"),
+        in_state(Some(RatificationState::Refused), "urgent_refused", "Refused by the panel"),
+        in_state(Some(RatificationState::Awaited), "urgent_awaited", "Awaiting ratification"),
+        in_state(None, "urgent_final", "Without ratification"),
+    ];
+    group("Decisions outside panel", figures)
+}
+
+fn actions(records: &Records) -> Group {
+    let of = |late: Option<bool>, code: &str, label: &str| {
+        let own = records.actions.iter().filter(|action| action.late == late);
+        let own: Vec<_> = own.collect();
+        let cases = own.iter().filter_map(|action| action.case_id);
+        Figure { count: own.len() as u64, ..Figure::of_children(code, label, cases) }
+    };
+    let figures = vec![
+        of(Some(false), "actions_on_time", "Completed on time"),
+        of(Some(true), "actions_late", "Completed late"),
+        of(None, "actions_open", "Not completed at the end of the period"),
+    ];
+    group("Actions due in the period", figures)
+}
+
+fn children(records: &Records, period: Period) -> Group {
+    let (mut began, mut at_end, mut moved) = (Vec::new(), Vec::new(), Vec::new());
+    for child in &records.children {
+        let all = placements(child, period.to);
+        if all.iter().any(|one| one.is_first && period.contains(one.started_on)) {
+            began.push(child.case.id);
+        }
+        if all.last().is_some_and(|last| last.ended_on.is_none()) {
+            at_end.push(child.case.id);
+        }
+        if all.iter().any(|one| !one.is_first && period.contains(one.started_on)) {
+            moved.push(child.case.id);
+        }
+    }
+    let figures = vec![
+        Figure::of_children("children_began", "Became looked after", began),
+        Figure::of_children("children_moved", "Moved to another placement", moved),
+        Figure::of_children("children_at_end", "Looked after on the last day", at_end),
+    ];
+    group("Children", figures)
+}

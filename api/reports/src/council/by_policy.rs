@@ -1,0 +1,306 @@
+//! The figures that the rules of a council's policy calculate.
+//!
+//! The rules are asked about all children together, and about each child alone. The second question shows which children are
+//! behind a figure, and gives the figures that count within one child's history, such as moves.
+
+use std::collections::{BTreeMap, HashMap};
+
+use chrono::NaiveDate;
+use permanence_cases::child::Child;
+use permanence_cases::facts::stated::Stated;
+use permanence_core::calendar::Period;
+use permanence_core::code::camel;
+use permanence_core::contract::code::{is_favourable, is_median};
+use permanence_core::contract::fact;
+use permanence_core::facts::FactValue;
+use permanence_core::rulebook::{Policy, Report};
+use permanence_core::{Answer, Capability, ClauseId, FactName, Facts, Finding};
+use permanence_service::codes::label;
+use permanence_service::fact_sheet::FactSheet;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::CaseId;
+use serde_json::{Map, Value, json};
+
+use super::figures::{Figure, Group};
+use super::records::{Records, placements};
+
+/// Number of children in one question to the plugin.
+const AT_A_TIME: usize = 200;
+
+/// Lists that are complete only for all children together.
+const JOINED: [&str; 1] = [fact::PANEL_DECISIONS];
+
+/// Placements that are recorded as long-term foster care in the statutory return.
+const LONG_TERM: [&str; 2] = ["U1", "U4"];
+
+/// A value in the results of a rule.
+#[derive(Debug, Clone, PartialEq, Eq)]
+enum Leaf {
+    Number(u64),
+    Texts(Vec<String>),
+    Children(Vec<CaseId>),
+}
+
+/// Calculates the figures of some clauses. Also returns the findings of these clauses.
+///
+/// # Errors
+/// If the council's plugin returns no answer.
+pub async fn groups(
+    context: &CouncilContext,
+    policy: &Policy,
+    report: Option<&Report>,
+    clauses: &[ClauseId],
+    records: &Records,
+    forms: &[NaiveDate],
+    period: Period,
+) -> Result<(Vec<Group>, Vec<Finding>), ServiceError> {
+    let by_reference: HashMap<&str, CaseId> =
+        records.children.iter().map(|it| (it.case.reference.as_str(), it.case.id)).collect();
+    let (mut rows, mut admitted) = (Vec::new(), Vec::new());
+    let mut joined: BTreeMap<FactName, Vec<FactValue>> = BTreeMap::new();
+    let mut questions: Vec<(CaseId, Facts)> = Vec::with_capacity(records.children.len());
+    for child in &records.children {
+        let facts = child.facts(policy.dictionary(), period.to)?;
+        for name in JOINED {
+            if let (Ok(name), Some(FactValue::List(list))) = (FactName::new(name), facts.get(name))
+            {
+                joined.entry(name).or_default().extend(list.iter().cloned());
+            }
+        }
+        let own = Own::of(policy, records, child, period);
+        let mut sheet = FactSheet::from(facts);
+        sheet.read(&own.alone(period), policy.dictionary());
+        questions.push((child.case.id, sheet.into_facts()));
+        rows.extend(own.row);
+        admitted.extend(own.admission);
+    }
+    let whole = Map::from_iter([
+        (camel(fact::FROM), json!(period.from)),
+        (camel(fact::TO), json!(period.to)),
+        (camel(fact::CHILDREN), Value::Array(rows)),
+        (camel(fact::ADMISSIONS), Value::Array(admitted)),
+        (camel(fact::REPORTS), json!(forms)),
+    ]);
+    let mut sheet = FactSheet::default();
+    sheet.read(&whole, policy.dictionary());
+    for (name, list) in joined {
+        sheet.set(name.as_str(), Some(FactValue::List(list)));
+    }
+    let answer = context.ask(Capability::Reports, period.to, sheet.into_facts()).await?;
+    let mut alone: Vec<(CaseId, Answer)> = Vec::with_capacity(questions.len());
+    for some in questions.chunks(AT_A_TIME) {
+        let asked = some.iter().map(|(_, facts)| context.council.ask(period.to, facts.clone()));
+        let answers = context.council.evaluate_batch(Capability::Reports, asked.collect()).await?;
+        alone.extend(some.iter().map(|(case, _)| *case).zip(answers));
+    }
+    let mut groups = Vec::new();
+    for clause in clauses {
+        let results = |answer: &Answer| {
+            answer.results_by_clause().remove(clause).map(|it| leaves(&it, &by_reference))
+        };
+        let whole = results(&answer).unwrap_or_default();
+        let of_children: Vec<(CaseId, BTreeMap<String, Leaf>)> =
+            alone.iter().filter_map(|(case, answer)| Some((*case, results(answer)?))).collect();
+        let figures = figures(policy, report, whole, &of_children);
+        if !figures.is_empty() {
+            let says = policy.clause(clause).map(|clause| clause.says.clone());
+            groups.push(Group { title: says.unwrap_or_else(|| clause.to_string()), figures });
+        }
+    }
+    let is_ours = |finding: &&Finding| finding.clauses.iter().any(|id| clauses.contains(id));
+    Ok((groups, answer.findings.iter().filter(is_ours).cloned().collect()))
+}
+
+/// What a report says about one child.
+struct Own {
+    row: Option<Value>,
+    admission: Option<Value>,
+    placements: Value,
+}
+
+impl Own {
+    fn of(policy: &Policy, records: &Records, child: &Child, period: Period) -> Self {
+        let all = placements(child, period.to);
+        let reference = &child.case.reference;
+        let current = all.last().filter(|last| last.ended_on.is_none());
+        let row = current.map(|current| {
+            let mut row = Map::new();
+            row.insert(camel(fact::CHILD), json!(reference));
+            row.insert(
+                camel(fact::IN_LONG_TERM_CARE),
+                LONG_TERM.contains(&current.code.as_str()).into(),
+            );
+            let decided = decided_on(policy, child, period.to);
+            let decided = decided.map_or(Value::Bool(false), |day| json!(day));
+            row.insert(camel(fact::PERMANENCE_DECISION), decided);
+            if let Some(reason) = records.reasons.get(&child.case.id) {
+                row.insert(camel(fact::REASON), json!(reason));
+            }
+            Value::Object(row)
+        });
+        let began = all.iter().rfind(|one| one.is_first && period.contains(one.started_on));
+        let admission =
+            began.map(|one| json!({ fact::CHILD: reference, camel(fact::BECAME_LOOKED_AFTER_ON): one.started_on }));
+        let spells = all.iter().map(|one| {
+            let mut spell = Map::new();
+            spell.insert(camel(fact::STARTED_ON), json!(one.started_on));
+            spell.extend(one.ended_on.map(|end| (camel(fact::ENDED_ON), json!(end))));
+            Value::Object(spell)
+        });
+        Self { row, admission, placements: Value::Array(spells.collect()) }
+    }
+
+    /// The facts for a question about this child alone.
+    fn alone(&self, period: Period) -> Map<String, Value> {
+        let list = |one: &Option<Value>| Value::Array(one.iter().cloned().collect());
+        Map::from_iter([
+            (camel(fact::FROM), json!(period.from)),
+            (camel(fact::TO), json!(period.to)),
+            (camel(fact::CHILDREN), list(&self.row)),
+            (camel(fact::ADMISSIONS), list(&self.admission)),
+            (camel(fact::PLACEMENTS), self.placements.clone()),
+        ])
+    }
+}
+
+/// The date of the last favourable decision of a panel on a child.
+fn decided_on(policy: &Policy, child: &Child, until: NaiveDate) -> Option<NaiveDate> {
+    let decisions = child.stated.iter().filter_map(|record| match record {
+        Stated::Decision(decision) => Some(decision),
+        _ => None,
+    });
+    decisions
+        .filter(|decision| {
+            decision.decided_on <= until && is_favourable(policy.dictionary(), &decision.outcome)
+        })
+        .map(|decision| decision.decided_on)
+        .max()
+}
+
+/// The numbers and lists among the results of a clause, by their place.
+fn leaves(
+    results: &Map<String, Value>,
+    by_reference: &HashMap<&str, CaseId>,
+) -> BTreeMap<String, Leaf> {
+    fn add(
+        place: String,
+        value: &Value,
+        by_reference: &HashMap<&str, CaseId>,
+        found: &mut BTreeMap<String, Leaf>,
+    ) {
+        match value {
+            Value::Number(number) => {
+                found.extend(number.as_u64().map(|number| (place, Leaf::Number(number))));
+            }
+            Value::Object(members) => {
+                for (name, value) in members {
+                    add(format!("{place}.{name}"), value, by_reference, found);
+                }
+            }
+            Value::Array(entries) => {
+                let named = |entry: &Value| {
+                    entry.get(fact::CHILD).unwrap_or(entry).as_str().map(str::to_owned)
+                };
+                let Some(texts) = entries.iter().map(named).collect::<Option<Vec<String>>>() else {
+                    return;
+                };
+                let cases = texts.iter().map(|text| by_reference.get(text.as_str()).copied());
+                let leaf = match cases.collect::<Option<Vec<CaseId>>>() {
+                    Some(cases) if !cases.is_empty() => Leaf::Children(cases),
+                    _ => Leaf::Texts(texts),
+                };
+                found.insert(place, leaf);
+            }
+            Value::Null | Value::Bool(_) | Value::String(_) => {}
+        }
+    }
+    let mut found = BTreeMap::new();
+    for (name, value) in results {
+        add(name.clone(), value, by_reference, &mut found);
+    }
+    found
+}
+
+fn figures(
+    policy: &Policy,
+    report: Option<&Report>,
+    mut whole: BTreeMap<String, Leaf>,
+    alone: &[(CaseId, BTreeMap<String, Leaf>)],
+) -> Vec<Figure> {
+    let behind = |place: &str| {
+        let counts = |leaves: &BTreeMap<String, Leaf>| match leaves.get(place) {
+            Some(Leaf::Number(count)) => *count > 0,
+            Some(Leaf::Children(_)) => true,
+            _ => false,
+        };
+        alone.iter().filter(|(_, leaves)| counts(leaves)).map(|(case, _)| *case).collect::<Vec<_>>()
+    };
+    // Figures that only a question about one child has.
+    let mut within: BTreeMap<&String, Vec<u64>> = BTreeMap::new();
+    for (place, leaf) in alone.iter().flat_map(|(_, leaves)| leaves) {
+        if let (Leaf::Number(count), false) = (leaf, whole.contains_key(place)) {
+            within.entry(place).or_default().push(*count);
+        }
+    }
+    let mut figures = Vec::new();
+    // A list of children that only repeats a number is not a figure of its own.
+    let numbers: Vec<u64> = whole.values().filter_map(Leaf::number).collect();
+    whole.retain(|_, leaf| match leaf {
+        Leaf::Children(cases) => !numbers.contains(&(cases.len() as u64)),
+        Leaf::Texts(texts) => !texts.is_empty() || numbers.is_empty(),
+        Leaf::Number(_) => true,
+    });
+    for (place, leaf) in whole {
+        let label = titled(policy, report, &place);
+        figures.push(match leaf {
+            Leaf::Number(count) => {
+                Figure { count, ..Figure::of_children(&place, label, behind(&place)) }
+            }
+            Leaf::Children(cases) => Figure::of_children(&place, label, cases),
+            Leaf::Texts(entries) => Figure {
+                entries: entries.clone(),
+                ..Figure::of_others(&place, label, entries.len())
+            },
+        });
+    }
+    for (place, mut counts) in within {
+        let label = titled(policy, report, place);
+        counts.sort_unstable();
+        let (count, label) = if is_median(place) {
+            let middle = counts.get(counts.len() / 2).copied().unwrap_or_default();
+            (middle, format!("{label} (median)"))
+        } else {
+            (counts.iter().sum(), label)
+        };
+        figures.push(Figure { count, ..Figure::of_children(place, label, behind(place)) });
+    }
+    figures
+}
+
+impl Leaf {
+    fn number(&self) -> Option<u64> {
+        match self {
+            Self::Number(count) => Some(*count),
+            _ => None,
+        }
+    }
+}
+
+/// The meaning of a result: that of the report's indicator, or the names as words.
+fn titled(policy: &Policy, report: Option<&Report>, place: &str) -> String {
+    let part = |name: &str| {
+        let mut code = String::new();
+        for letter in name.chars() {
+            if letter.is_ascii_uppercase() {
+                code.push('_');
+            }
+            code.push(letter.to_ascii_lowercase());
+        }
+        let means = report.and_then(|report| {
+            let mut indicators = report.indicators.iter();
+            indicators.find(|(indicator, _)| **indicator == *code).map(|(_, means)| means.clone())
+        });
+        means.unwrap_or_else(|| label(policy, &code))
+    };
+    place.split('.').map(part).collect::<Vec<_>>().join(": ")
+}

@@ -1,0 +1,119 @@
+//! The figures of a report, and hiding small ones.
+
+use permanence_core::calendar::Period;
+use permanence_core::{ClauseId, Finding};
+use permanence_service::small_numbers::SMALLEST;
+use permanence_store::ids::CaseId;
+
+/// A report with its figures.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Calculated {
+    /// Code of the report.
+    pub code: String,
+    /// Title.
+    pub title: String,
+    /// Period.
+    pub period: Period,
+    /// Edition of the policy that was applied.
+    pub edition: String,
+    /// Clauses that require the report.
+    pub clauses: Vec<ClauseId>,
+    /// Figures, in groups.
+    pub groups: Vec<Group>,
+    /// Findings of the policy on the report.
+    pub findings: Vec<Finding>,
+}
+
+/// Figures on one subject.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Group {
+    /// Title.
+    pub title: String,
+    /// Figures.
+    pub figures: Vec<Figure>,
+}
+
+/// A figure.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Figure {
+    /// Code.
+    pub code: String,
+    /// Label.
+    pub label: String,
+    /// Number.
+    pub count: u64,
+    /// What was counted, if it has names of its own, such as the months without a report.
+    pub entries: Vec<String>,
+    /// The children behind it; `None` if it does not count children or their records.
+    pub children: Option<Vec<CaseId>>,
+}
+
+impl Figure {
+    /// A figure on children or their records.
+    pub fn of_children(
+        code: impl Into<String>,
+        label: impl Into<String>,
+        cases: impl IntoIterator<Item = CaseId>,
+    ) -> Self {
+        let mut children: Vec<CaseId> = cases.into_iter().collect();
+        let count = children.len() as u64;
+        children.sort_unstable();
+        children.dedup();
+        let (code, label) = (code.into(), label.into());
+        Self { code, label, count, entries: Vec::new(), children: Some(children) }
+    }
+
+    /// A figure that is not about children.
+    pub fn of_others(code: impl Into<String>, label: impl Into<String>, count: usize) -> Self {
+        let (code, label, count) = (code.into(), label.into(), count as u64);
+        Self { code, label, count, entries: Vec::new(), children: None }
+    }
+}
+
+/// The counts of a group as somebody may see them: small numbers of children are hidden from those who may not see the
+/// children. If that hides one count only, the next smallest is hidden too, because the total would give the first one away.
+#[must_use]
+pub fn shown(group: &Group, sees: impl Fn(&Figure) -> bool) -> Vec<Option<u64>> {
+    let is_open = |figure: &Figure| figure.children.is_none() || sees(figure);
+    let is_small = |count: u64| (1..SMALLEST).contains(&count);
+    let mut counts: Vec<Option<u64>> = group
+        .figures
+        .iter()
+        .map(|figure| (is_open(figure) || !is_small(figure.count)).then_some(figure.count))
+        .collect();
+    if counts.iter().filter(|count| count.is_none()).count() == 1 {
+        let others = group.figures.iter().zip(&mut counts);
+        let others =
+            others.filter(|(figure, count)| !is_open(figure) && count.is_some_and(|it| it > 0));
+        if let Some((_, count)) = others.min_by_key(|(figure, _)| figure.count) {
+            *count = None;
+        }
+    }
+    counts
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn group(counts: &[u64]) -> Group {
+        let figure = |count: &u64| Figure {
+            code: count.to_string(),
+            label: String::new(),
+            count: *count,
+            entries: Vec::new(),
+            children: Some(Vec::new()),
+        };
+        Group { title: String::new(), figures: counts.iter().map(figure).collect() }
+    }
+
+    #[test]
+    fn small_counts_are_hidden_and_cannot_be_derived() {
+        let hidden = |counts: &[u64]| shown(&group(counts), |_| false);
+        assert_eq!(hidden(&[0, 5, 12]), [Some(0), Some(5), Some(12)]);
+        assert_eq!(hidden(&[3, 0, 7, 12]), [None, Some(0), None, Some(12)]);
+        assert_eq!(hidden(&[3, 1, 7]), [None, None, Some(7)]);
+        assert_eq!(hidden(&[4]), [None]);
+        assert_eq!(shown(&group(&[3, 1, 7]), |_| true), [Some(3), Some(1), Some(7)]);
+    }
+}

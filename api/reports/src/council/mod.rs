@@ -1,0 +1,13 @@
+//! The periodic reports that a policy requires: their definitions, and their figures for any past period.
+
+pub mod activity;
+pub mod by_policy;
+pub mod calculation;
+pub mod figures;
+pub(crate) mod page;
+pub mod records;
+pub mod routes;
+pub mod routes_figures;
+pub mod service;
+pub mod store;
+pub(crate) mod views;

@@ -1,0 +1,163 @@
+//! The reports that a policy requires. Permission: `policy.read`.
+
+use permanence_api_macros::{dto, op};
+use permanence_core::rulebook::{Clause, Policy, Report};
+use permanence_http::auth::{Authz, scope};
+use permanence_http::filters::edition;
+use permanence_http::{Listing, Page, Query, Reply, Routes};
+use permanence_policy::clauses::routes::ClauseKind;
+use permanence_policy::evaluations::service as evaluations;
+use serde_json::{Map, Value};
+
+use super::calculation::code_of;
+use super::service::{Defined, definitions};
+
+/// Registers the routes of this module.
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_reports);
+}
+
+/// Filters for reports.
+#[dto(query, paged)]
+pub struct ListReports {
+    /// Edition id; defaults to the edition in force today.
+    #[rule(len(1, 80))]
+    #[schema(example = "1")]
+    pub edition: Option<String>,
+}
+
+/// A report that a policy requires.
+#[dto]
+pub struct ReportDefinition {
+    /// Code of the report; the clause id in lower case if the policy does not name the report.
+    #[rule(len(1, 80))]
+    #[schema(example = "annual_permanence_report")]
+    pub code: String,
+    /// Title of the report, or the text of the clause.
+    #[rule(len(1, 8000))]
+    #[schema(example = "Annual permanence report")]
+    pub title: String,
+    /// How often the report is due; null if the policy sets no period, or sets it only in the values of a clause.
+    #[rule(len(1, 40))]
+    #[schema(example = "12 calendar_months")]
+    pub every: Option<String>,
+    /// What the report counts.
+    #[rule(items(0, 100))]
+    pub indicators: Vec<IndicatorView>,
+    /// Roles that write the report.
+    #[rule(items(0, 20))]
+    #[schema(example = json!(["head_of_service"]))]
+    pub written_by: Vec<String>,
+    /// Roles and meetings that receive the report.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["service_manager"]))]
+    pub recipients: Vec<String>,
+    /// Clauses that require it.
+    #[rule(items(1, 50))]
+    pub clauses: Vec<ReportClause>,
+}
+
+/// An indicator of a report.
+#[dto]
+pub struct IndicatorView {
+    /// Code.
+    #[rule(len(1, 80))]
+    #[schema(example = "children_without_decision")]
+    pub code: String,
+    /// What is counted.
+    #[rule(len(1, 2000))]
+    #[schema(
+        example = "Children in long-term care for whom no decision on permanence has been made"
+    )]
+    pub means: String,
+}
+
+/// A clause that requires a report.
+#[dto]
+pub struct ReportClause {
+    /// Clause id. See `getClause` for details, and `evaluateClause` for clauses of the kind `rule`.
+    #[rule(len(1, 80))]
+    #[schema(example = "ANY-REPORT-01")]
+    pub id: String,
+    /// How the service implements it.
+    pub kind: ClauseKind,
+    /// The rule, paraphrased.
+    #[rule(len(1, 8000))]
+    #[schema(example = "Once a year a report counts the plans that the panel agreed.")]
+    pub says: String,
+    /// Numbers, names and codes of the clause, with member names in camel case.
+    #[schema(value_type = Object, example = json!({"frequency": "annual"}))]
+    pub values: Map<String, Value>,
+}
+
+/// List reports
+///
+/// Returns every periodic report that the policy requires, with its period, authors, recipients, indicators and clauses.
+/// A clause on reports without a definition in the rulebook is listed as a report of its own.
+/// `getReport` calculates a report from the records, and `evaluateReports` returns the reports that are due.
+#[op(get "/v1/councils/{council}/reports", tag = "Councils")]
+async fn list_reports(
+    who: Authz<scope::PolicyRead>,
+    query: Query<ListReports>,
+    listing: Listing,
+) -> Reply<Page<ReportDefinition>> {
+    let after: Option<String> = listing.after(&query.0)?;
+    let council = evaluations::council(&who.services().councils, who.council())?;
+    let policy = edition(council, query.edition.as_deref(), who.services().today())?;
+    let mut reports: Vec<ReportDefinition> = definitions(&policy.rulebook)
+        .into_iter()
+        .map(|defined| ReportDefinition::of(policy, defined))
+        .collect();
+    reports.sort_by(|one, other| one.code.cmp(&other.code));
+    let rest = reports
+        .into_iter()
+        .filter(|report| after.as_ref().is_none_or(|after| report.code > *after));
+    listing.keyed(rest, query.limit, |report| report.code.clone())
+}
+
+impl ReportDefinition {
+    fn of(policy: &Policy, defined: Defined<'_>) -> Self {
+        match &defined {
+            Defined::Report(report) => Self::named(policy, report),
+            Defined::Clause(clause) => Self {
+                code: code_of(&defined),
+                title: clause.says.clone(),
+                every: None,
+                indicators: Vec::new(),
+                written_by: Vec::new(),
+                recipients: Vec::new(),
+                clauses: vec![(*clause).into()],
+            },
+        }
+    }
+
+    fn named(policy: &Policy, report: &Report) -> Self {
+        let texts =
+            |codes: &[permanence_core::Code]| codes.iter().map(ToString::to_string).collect();
+        let indicators = report.indicators.iter();
+        let clauses = report.clauses.iter();
+        Self {
+            code: report.code.to_string(),
+            title: report.title.clone(),
+            every: report.every.map(|every| every.to_string()),
+            indicators: indicators
+                .map(|(code, means)| IndicatorView { code: code.to_string(), means: means.clone() })
+                .collect(),
+            written_by: texts(&report.written_by),
+            recipients: texts(&report.recipients),
+            clauses: clauses.filter_map(|id| policy.clause(id)).map(ReportClause::from).collect(),
+        }
+    }
+}
+
+impl From<&Clause> for ReportClause {
+    fn from(clause: &Clause) -> Self {
+        let values = clause.values.iter();
+        Self {
+            id: clause.id.to_string(),
+            kind: clause.kind.into(),
+            says: clause.says.clone(),
+            values: values.map(|(name, value)| (name.camel(), value.clone())).collect(),
+        }
+    }
+}

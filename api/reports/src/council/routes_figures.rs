@@ -1,0 +1,168 @@
+//! The figures of reports for past periods. Permission: `reports.read`. The children behind them are only for callers who also
+//! have `cases.read`, within their scope; small numbers are hidden from others.
+
+use std::collections::{BTreeSet, HashMap};
+
+use chrono::{Datelike as _, Months, NaiveDate};
+use permanence_api_macros::{dto, op};
+use permanence_cases::service::visible;
+use permanence_core::calendar::Period;
+use permanence_http::app::State;
+use permanence_http::auth::{Authz, scope};
+use permanence_http::problem::{FieldError, Place, Problem, ProblemCode};
+use permanence_http::{About, Path, Printed, Query, Reply, Routes, Spreadsheet, Tagged};
+use permanence_store::ids::CaseId;
+
+use super::calculation::calculate;
+use super::figures::Calculated;
+use super::page;
+use super::views::{Reader, ReportFigures};
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(get_report).add(get_report_page).add(get_report_table);
+}
+
+/// Path of a report.
+#[dto(path)]
+pub struct ReportPath {
+    /// Code of the report: `panel_activity`, or one that `listReports` returns.
+    #[rule(len(1, 80))]
+    #[schema(example = "panel_activity")]
+    pub report: String,
+}
+
+/// Period of a report.
+#[dto(query)]
+pub struct GetReport {
+    /// First day. Default: one year before the day after `periodTo`.
+    #[schema(example = "2025-01-01")]
+    pub period_from: Option<NaiveDate>,
+    /// Last day, not in the future and at most 40 years (14,610 days) after `periodFrom`. Default: today.
+    #[schema(example = "2025-12-31")]
+    pub period_to: Option<NaiveDate>,
+    /// Whether to list the children behind each figure.
+    #[serde(default)]
+    #[schema(default = false, example = false)]
+    pub children: bool,
+}
+
+/// Period of a report to print.
+#[dto(query)]
+pub struct GetReportPage {
+    /// First day. Default: one year before the day after `periodTo`.
+    #[schema(example = "2025-01-01")]
+    pub period_from: Option<NaiveDate>,
+    /// Last day, not in the future and at most 40 years (14,610 days) after `periodFrom`. Default: today.
+    #[schema(example = "2025-12-31")]
+    pub period_to: Option<NaiveDate>,
+}
+
+fn period(from: Option<NaiveDate>, to: Option<NaiveDate>, today: NaiveDate) -> Reply<Period> {
+    let to = to.unwrap_or(today);
+    let year_before = || to.succ_opt()?.checked_sub_months(Months::new(12));
+    let from = from.or_else(year_before).unwrap_or(to);
+    let (code, message) = if to > today {
+        ("in_the_future", "The last day must not be in the future.")
+    } else if from > to {
+        ("out_of_order", "The last day is before the first day.")
+    } else if let Some(period) = Period::new(from, to) {
+        return Ok(period);
+    } else {
+        ("too_long", "The period must not be longer than 40 years.")
+    };
+    let fault = FieldError::at(Place::Query, "/periodTo", code, message);
+    Err(Problem::new(ProblemCode::BadQuery, message).with([fault]))
+}
+
+/// A period of whole quarters, so that two periods cannot single out a day. By default it ends with the last whole quarter.
+fn quarters(from: Option<NaiveDate>, to: Option<NaiveDate>, today: NaiveDate) -> Reply<Period> {
+    let begins = |day: NaiveDate| day.day() == 1 && day.month0().is_multiple_of(3);
+    let ends = |day: &NaiveDate| day.succ_opt().is_some_and(begins);
+    let period = period(from, to.or_else(|| today.iter_days().rev().find(ends)), today)?;
+    let pointer = match (begins(period.from), ends(&period.to)) {
+        (true, true) => return Ok(period),
+        (_, false) => "/periodTo",
+        (false, _) => "/periodFrom",
+    };
+    let message =
+        "Without access to all cases, the period must consist of whole quarters of a year.";
+    let fault = FieldError::at(Place::Query, pointer, "not_whole_quarters", message);
+    Err(Problem::new(ProblemCode::BadQuery, message).with([fault]))
+}
+
+/// Calculates a report, and what the caller may see of it.
+async fn calculated(
+    who: &Authz<scope::ReportsRead>,
+    state: &State,
+    report: &str,
+    (from, to): (Option<NaiveDate>, Option<NaiveDate>),
+    listed: bool,
+) -> Reply<(Calculated, Reader)> {
+    let context = who.context()?;
+    let rounded = who.needs_rounding(state).await;
+    let today = context.services.today();
+    let period = if rounded { quarters(from, to, today)? } else { period(from, to, today)? };
+    let report = calculate(&context, report, period).await?;
+    let Ok(reading) = who.also::<scope::CasesRead>(state).await else {
+        return Ok((report, Reader { rounded, ..Reader::default() }));
+    };
+    let figures = report.groups.iter().flat_map(|group| &group.figures);
+    let behind: BTreeSet<CaseId> =
+        figures.flat_map(|figure| figure.children.iter().flatten()).copied().collect();
+    let caller = reading.caller();
+    let all = caller.scope.is_whole_council();
+    let found = visible(&state.services, &caller, behind.into_iter().collect()).await?;
+    let cases: HashMap<_, _> = found.into_iter().map(|case| (case.id, case)).collect();
+    Ok((report, Reader { cases, all, listed, rounded }))
+}
+
+/// Calculate a report
+///
+/// Calculates a periodic report from the records, for any past period: one of the council's policy, or `panel_activity`,
+/// which every council has. The children behind the figures are listed for callers who may see them. For others, numbers
+/// from 1 to 4 are null. If the server has strict access, callers who read only some cases or none get whole quarters and
+/// rounded numbers.
+#[op(get "/v1/councils/{council}/reports/{report}", tag = "Panel", also(503))]
+async fn get_report(
+    who: Authz<scope::ReportsRead>,
+    path: Path<ReportPath>,
+    query: Query<GetReport>,
+    state: State,
+) -> Reply<Tagged<ReportFigures>> {
+    let period = (query.period_from, query.period_to);
+    let (report, reader) = calculated(&who, &state, &path.report, period, query.children).await?;
+    Ok(Tagged::computed(ReportFigures::new(&report, &reader), 1))
+}
+
+/// Calculate a report as a page
+///
+/// Returns the same figures as `getReport` as a page to print and to send, with charts. It names no child.
+#[op(get "/v1/councils/{council}/reports/{report}/page", tag = "Panel", also(503))]
+async fn get_report_page(
+    who: Authz<scope::ReportsRead>,
+    path: Path<ReportPath>,
+    query: Query<GetReportPage>,
+    state: State,
+) -> Reply<About<Printed>> {
+    let period = (query.period_from, query.period_to);
+    let (report, reader) = calculated(&who, &state, &path.report, period, false).await?;
+    let name = format!("{}-{}", report.code, report.period.to);
+    Ok(About::no_case(Printed::new(name, page::page(&who.context()?, &report, &reader))))
+}
+
+/// Calculate a report as a table
+///
+/// Returns the same figures as `getReport` as CSV. It names no child.
+#[op(get "/v1/councils/{council}/reports/{report}/table", tag = "Panel", also(503))]
+async fn get_report_table(
+    who: Authz<scope::ReportsRead>,
+    path: Path<ReportPath>,
+    query: Query<GetReportPage>,
+    state: State,
+) -> Reply<About<Spreadsheet>> {
+    let period = (query.period_from, query.period_to);
+    let (report, reader) = calculated(&who, &state, &path.report, period, false).await?;
+    let name = format!("{}-{}", report.code, report.period.to);
+    Ok(About::no_case(Spreadsheet::new(name, page::table(&report, &reader))))
+}

@@ -1,0 +1,86 @@
+//! Reads the bookings and actions of a period, for reports.
+
+use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _};
+use permanence_core::CouncilCode;
+use permanence_core::calendar::Period;
+use permanence_panel::bookings::record::BookingStatus;
+use permanence_store::ids::CaseId;
+use permanence_store::schema::{bookings, follow_ups, sittings};
+use permanence_store::{Conn, StoreError, on};
+
+/// A booking on a sitting of the period.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct BookedCase {
+    /// Id of the case.
+    pub case_id: CaseId,
+    /// Status.
+    pub status: BookingStatus,
+}
+
+/// An action that was due in the period.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct DueAction {
+    /// Id of the case.
+    pub case_id: Option<CaseId>,
+    /// Whether it was done by the end of the period; `None` if not, otherwise whether it was late.
+    pub late: Option<bool>,
+}
+
+/// Lists the bookings on sittings of a period.
+pub async fn report_booking_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    period: Period,
+) -> Result<Vec<BookedCase>, StoreError> {
+    let rows: Vec<(CaseId, String)> = on!(
+        conn,
+        load(
+            bookings::table
+                .inner_join(
+                    sittings::table.on(sittings::council
+                        .eq(bookings::council)
+                        .and(sittings::id.eq(bookings::sitting_id)))
+                )
+                .filter(bookings::council.eq(council.as_str()))
+                .filter(sittings::held_on.ge(period.from))
+                .filter(sittings::held_on.le(period.to))
+                .order(bookings::id.asc())
+                .select((bookings::case_id, bookings::status))
+        )
+    )?;
+    let read = |(case_id, status): (CaseId, String)| {
+        let status = BookingStatus::from_code(&status);
+        Ok(BookedCase {
+            case_id,
+            status: status.ok_or(StoreError::Corrupt("the status of a booking"))?,
+        })
+    };
+    rows.into_iter().map(read).collect()
+}
+
+/// Lists the actions due in a period that were not cancelled.
+pub async fn report_action_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    period: Period,
+) -> Result<Vec<DueAction>, StoreError> {
+    type Row = (Option<CaseId>, chrono::NaiveDate, Option<chrono::NaiveDate>);
+    let rows: Vec<Row> = on!(
+        conn,
+        load(
+            follow_ups::table
+                .filter(follow_ups::council.eq(council.as_str()))
+                .filter(follow_ups::kind.eq("action"))
+                .filter(follow_ups::status.ne("cancelled"))
+                .filter(follow_ups::due_key.ge(period.from))
+                .filter(follow_ups::due_key.le(period.to))
+                .order(follow_ups::id.asc())
+                .select((follow_ups::case_id, follow_ups::due_key, follow_ups::completed_on))
+        )
+    )?;
+    let read = |(case_id, due, done): Row| {
+        let done = done.filter(|done| *done <= period.to);
+        DueAction { case_id, late: done.map(|done| done > due) }
+    };
+    Ok(rows.into_iter().map(read).collect())
+}

@@ -1,0 +1,6 @@
+//! Everything that is held on one child, for a subject access request.
+
+mod marks;
+mod page;
+pub mod routes;
+pub mod service;

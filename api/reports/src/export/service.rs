@@ -1,0 +1,161 @@
+//! Gathers everything that is held on one child.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use chrono::{DateTime, Utc};
+use permanence_http::openapi::set;
+use permanence_panel::legal_advice::store::legal_advice_list_of_case;
+use permanence_panel::minutes::store::minutes_list_of_sitting;
+use permanence_service::rights::Right;
+use permanence_service::{Caller, ServiceError, Services};
+use permanence_store::audit::read_journal::ReadKind;
+use permanence_store::audit::{AuditFilter, audit_list};
+use permanence_store::ids::{CaseId, SittingId};
+use permanence_store::{Conn, StoreError};
+use serde_json::{Value, json};
+
+use super::marks::Marks;
+use crate::history::readable::Readable;
+use crate::history::service::{StandingRecord, readable_as_of};
+
+/// Number of audit events read at a time.
+const STRIDE: i64 = 1_000;
+
+/// A record with the parts that have to be checked.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ExportedRecord {
+    /// The record.
+    pub record: StandingRecord,
+    /// What has to be checked before it is given away.
+    pub marks: Marks,
+}
+
+/// The people of one role who read the records.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Readers {
+    /// Role; `None` for callers without one.
+    pub role: Option<String>,
+    /// Number of people and systems.
+    pub people: usize,
+    /// Number of reads.
+    pub reads: usize,
+    /// Time of the last one.
+    pub last_at: DateTime<Utc>,
+}
+
+/// Everything that is held on a child.
+#[derive(Debug, Clone, PartialEq)]
+pub struct CaseExport {
+    /// Time of the export.
+    pub at: DateTime<Utc>,
+    /// The case first, then its records, grouped by kind.
+    pub records: Vec<ExportedRecord>,
+    /// Who read them.
+    pub readers: Vec<Readers>,
+}
+
+/// Exports the records of a child. Without the permission for privileged text it is left out.
+///
+/// # Errors
+/// [`ServiceError::NotFound`] if the case does not exist or is outside the caller's scope.
+pub async fn export(
+    services: &Services,
+    caller: &Caller,
+    case_id: CaseId,
+    privileged: bool,
+) -> Result<CaseExport, ServiceError> {
+    let readable = Readable::whole(services, caller, case_id, privileged).await?;
+    readable_export(services, caller, &readable).await
+}
+
+/// The same with only the records that the caller's permissions cover.
+pub(crate) async fn readable_export(
+    services: &Services,
+    caller: &Caller,
+    readable: &Readable,
+) -> Result<CaseExport, ServiceError> {
+    let at = services.now();
+    let (case_id, privileged) = (readable.case_id, readable.has(Right::PrivilegedRead));
+    let mut records = readable_as_of(services, caller, readable, at).await?;
+    let sittings: BTreeSet<SittingId> =
+        records.iter().flat_map(|record| sittings_in(&record.document)).collect();
+    let council = caller.council.clone();
+    let work = async move |conn: &mut Conn| {
+        let advice = match privileged {
+            true => legal_advice_list_of_case(conn, &council, case_id).await?,
+            false => Vec::new(),
+        };
+        let mut minutes = Vec::new();
+        for sitting in sittings {
+            minutes.extend(minutes_list_of_sitting(conn, &council, sitting).await?);
+        }
+        let filter = AuditFilter { case_id: Some(case_id), ..AuditFilter::default() };
+        let mut readers: BTreeMap<Option<String>, (BTreeSet<String>, usize, DateTime<Utc>)> =
+            BTreeMap::new();
+        let mut after = None;
+        loop {
+            let events = audit_list(conn, &council, &filter, after, false, STRIDE).await?;
+            let Some(last) = events.last() else { break };
+            after = Some(last.seq);
+            let reads = events.into_iter().filter(|event| event.document.is_none());
+            for event in reads.filter(|event| event.subject_kind == ReadKind::Case.as_str()) {
+                let of_role = readers.entry(event.actor.role).or_default();
+                of_role.0.insert(event.actor.id);
+                of_role.1 += 1;
+                of_role.2 = of_role.2.max(event.occurred_at);
+            }
+        }
+        Ok::<_, StoreError>((advice, minutes, readers))
+    };
+    let (advice, minutes, readers) = services.store.list(work).await?;
+    // The audit trail has legal advice without its text.
+    for one in advice {
+        if let Some(record) = records.iter_mut().find(|record| record.id == one.id.untyped()) {
+            record.document = json!(one);
+        }
+    }
+    for one in minutes {
+        let (id, version, since) = (one.id.untyped(), one.version, one.updated_at);
+        let status = one.status;
+        let items = one.content.items.into_iter().filter(|item| item.case_id == case_id);
+        for mut item in items {
+            item.privileged = item.privileged.filter(|_| privileged);
+            let mut document = json!(item);
+            set(&mut document, "minutesStatus", json!(status));
+            let kind = "minutes_item".to_owned();
+            records.push(StandingRecord { kind, id, version, since, document });
+        }
+    }
+    let marked = |record: StandingRecord| ExportedRecord {
+        marks: Marks::of(&record.kind, &record.document),
+        record,
+    };
+    let counted = |(role, (people, reads, last_at)): (_, (BTreeSet<String>, _, _))| Readers {
+        role,
+        people: people.len(),
+        reads,
+        last_at,
+    };
+    Ok(CaseExport {
+        at,
+        records: records.into_iter().map(marked).collect(),
+        readers: readers.into_iter().map(counted).collect(),
+    })
+}
+
+/// The sittings that a record refers to.
+fn sittings_in(document: &Value) -> Vec<SittingId> {
+    match document {
+        Value::Object(members) => {
+            let mut found = Vec::new();
+            for (name, value) in members {
+                let id = value.as_str().filter(|_| name == "sittingId" || name == "movedFrom");
+                found.extend(id.and_then(|id| id.parse::<uuid::Uuid>().ok()).map(SittingId::from));
+                found.extend(sittings_in(value));
+            }
+            found
+        }
+        Value::Array(values) => values.iter().flat_map(sittings_in).collect(),
+        _ => Vec::new(),
+    }
+}

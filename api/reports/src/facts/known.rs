@@ -1,0 +1,175 @@
+//! The facts of a case: the value that applies, its source, and the values of the other sources.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_cases::child::{Child, child_load};
+use permanence_cases::facts::record::CaseFact;
+use permanence_core::FactName;
+use permanence_core::care::{Account, Settled, settle};
+use permanence_core::facts::Dictionary;
+use permanence_panel::bookings::settle::settle_status;
+use permanence_service::pages::page;
+use permanence_service::{Caller, ServiceError, Services};
+use permanence_store::Conn;
+use permanence_store::ids::CaseId;
+use serde_json::Value;
+
+pub use self::get_fact as changed_fact;
+
+/// A fact of a case with the value that applies.
+#[derive(Debug, Clone, PartialEq)]
+pub struct KnownFact {
+    /// Name.
+    pub name: FactName,
+    /// The value that applies.
+    pub value: Value,
+    /// First day on which the value applies, if set.
+    pub dated_on: Option<NaiveDate>,
+    /// Source of the value.
+    pub source: String,
+    /// Date for which the source reports the value; none for a fact set by name.
+    pub known_on: Option<NaiveDate>,
+    /// Free-text note.
+    pub note: Option<String>,
+    /// Time of recording.
+    pub recorded_at: DateTime<Utc>,
+    /// Version of the fact set by name, starting at 1; 0 if it only follows from other records.
+    pub version: i64,
+    /// Values of the other sources.
+    pub others: Vec<OtherValue>,
+}
+
+/// The value of the same fact in another source.
+#[derive(Debug, Clone, PartialEq)]
+pub struct OtherValue {
+    /// Source.
+    pub source: &'static str,
+    /// Value.
+    pub value: Value,
+    /// Date for which the source reports the value.
+    pub known_on: NaiveDate,
+}
+
+/// Lists the facts of a case, sorted by name. Also returns the cursor of the next page, if there is one.
+///
+/// # Errors
+/// [`ServiceError::NotFound`] if the case does not exist or is outside the caller's scope.
+pub async fn list_facts(
+    services: &Services,
+    caller: &Caller,
+    case_id: CaseId,
+    after: Option<FactName>,
+    limit: u16,
+) -> Result<(Vec<KnownFact>, Option<FactName>), ServiceError> {
+    let facts = known(services, caller, &child(services, caller, case_id).await?)?;
+    let is_next = |fact: &KnownFact| after.as_ref().is_none_or(|after| fact.name > *after);
+    let rest = facts.into_iter().filter(is_next);
+    let rest = rest.take(usize::from(limit) + 1).collect();
+    Ok(page(rest, limit, |fact: &KnownFact| fact.name.clone()))
+}
+
+/// Reads a fact of a case.
+///
+/// # Errors
+/// [`ServiceError::NotFound`] if no record gives the fact, or if the case does not exist or is outside the caller's
+/// scope.
+pub async fn get_fact(
+    services: &Services,
+    caller: &Caller,
+    case_id: CaseId,
+    name: &FactName,
+) -> Result<KnownFact, ServiceError> {
+    let facts = known(services, caller, &child(services, caller, case_id).await?)?;
+    let found = facts.into_iter().find(|fact| fact.name == *name);
+    found.ok_or(ServiceError::NotFound)
+}
+
+async fn child(
+    services: &Services,
+    caller: &Caller,
+    case_id: CaseId,
+) -> Result<Child, ServiceError> {
+    settle_status(services, caller, Some(case_id)).await?;
+    let asking = caller.clone();
+    let found = services
+        .store
+        .list(async move |conn: &mut Conn| {
+            child_load(conn, &asking.council, &asking.scope, case_id).await
+        })
+        .await?;
+    found.ok_or(ServiceError::NotFound)
+}
+
+fn known(
+    services: &Services,
+    caller: &Caller,
+    child: &Child,
+) -> Result<Vec<KnownFact>, ServiceError> {
+    let today = services.today();
+    let council = services.council(caller)?;
+    let policy = council.policy().on(today).ok_or(ServiceError::NotFound)?;
+    all(child, policy.dictionary(), today)
+}
+
+fn all(
+    child: &Child,
+    dictionary: &Dictionary,
+    today: NaiveDate,
+) -> Result<Vec<KnownFact>, ServiceError> {
+    let accounts = child.accounts(dictionary, today)?;
+    let settled = settle(&accounts);
+    let said: BTreeMap<&str, &CaseFact> =
+        child.said.iter().map(|fact| (fact.name.as_str(), fact)).collect();
+    let names: BTreeSet<&str> =
+        settled.keys().map(String::as_str).chain(said.keys().copied()).collect();
+    let facts = names.into_iter().filter_map(|name| {
+        if let Some(fact) = said.get(name) {
+            return Some(of_person(fact, &accounts));
+        }
+        of_source(child, name, settled.get(name)?, &accounts)
+    });
+    Ok(facts.collect())
+}
+
+fn of_person(fact: &CaseFact, accounts: &[Account]) -> KnownFact {
+    KnownFact {
+        name: fact.name.clone(),
+        value: fact.value.clone(),
+        dated_on: fact.dated_on,
+        source: fact.source.clone(),
+        known_on: None,
+        note: fact.note.clone(),
+        recorded_at: fact.recorded_at,
+        version: fact.version,
+        others: others(fact.name.as_str(), None, accounts),
+    }
+}
+
+fn of_source(child: &Child, name: &str, fact: &Settled, accounts: &[Account]) -> Option<KnownFact> {
+    Some(KnownFact {
+        name: FactName::new(name).ok()?,
+        value: fact.told.value.clone(),
+        dated_on: None,
+        source: fact.by.as_str().to_owned(),
+        known_on: Some(fact.told.known_on),
+        note: None,
+        recorded_at: child.brought_at(fact.by),
+        version: 0,
+        others: others(name, Some(fact), accounts),
+    })
+}
+
+/// The values of the other sources for a fact; the source whose value applies is left out.
+fn others(name: &str, counts: Option<&Settled>, accounts: &[Account]) -> Vec<OtherValue> {
+    let other = |account: &Account| {
+        let told = account.facts.get(name)?;
+        let is_other = counts.is_none_or(|counts| counts.by != account.by);
+        is_other.then(|| OtherValue {
+            source: account.by.as_str(),
+            value: told.value.clone(),
+            known_on: told.known_on,
+        })
+    };
+    accounts.iter().filter_map(other).collect()
+}

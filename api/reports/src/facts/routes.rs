@@ -1,0 +1,230 @@
+//! Facts of a case by name, for information that the statutory return does not contain. Permissions: `cases.read` and
+//! `cases.write`, within the caller's scope.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_api_macros::{dto, op};
+use permanence_cases::facts::service;
+use permanence_cases::facts::service::NewFact;
+use permanence_cases::routes::CasePath;
+use permanence_core::FactName;
+use permanence_core::facts::Dictionary;
+use permanence_http::auth::{Authz, Right, scope};
+use permanence_http::outcome::admits;
+use permanence_http::problem::Problem;
+use permanence_http::values::Reason;
+use permanence_http::{
+    IfMatch, Json, Listing, MaybeMatch, NoContent, Operations, Page, Path, Query, Reply, Routes,
+    Tagged,
+};
+use permanence_service::{Caller, ServiceError, Services};
+use serde_json::Value;
+use uuid::Uuid;
+
+use super::known;
+use super::known::{KnownFact, OtherValue};
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(list_case_facts).add(get_case_fact).add(put_case_fact).add(withdraw_case_fact);
+}
+
+/// Path of a fact.
+#[dto(path)]
+pub struct CaseFactPath {
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// Name of the fact, as in policy questions.
+    #[rule(len(1, 80))]
+    #[schema(example = "finalCourtDate")]
+    pub fact: String,
+}
+
+/// Page of a list of facts.
+#[dto(query, paged)]
+pub struct ListCaseFacts {}
+
+/// Value of a fact.
+#[dto(input)]
+pub struct CaseFactPut {
+    /// Value, in the format used by policy questions; null means "known to be none".
+    #[schema(value_type = Value, example = "2026-03-02")]
+    pub value: Value,
+    /// First day on which the value applies; before it the value is ignored. Absent: the value applies to every day.
+    pub dated_on: Option<NaiveDate>,
+    /// Source of the information. Default: `api`.
+    #[rule(len(1, 50))]
+    #[schema(example = "case system")]
+    pub source: Option<String>,
+    /// Free-text note.
+    #[rule(len(1, 2000))]
+    #[schema(example = "From the court's order.")]
+    pub note: Option<String>,
+}
+
+/// A fact of a case.
+#[dto]
+pub struct CaseFactView {
+    /// Name of the fact, as in policy questions.
+    #[rule(len(1, 80))]
+    #[schema(example = "finalCourtDate")]
+    pub name: String,
+    /// Value.
+    #[schema(value_type = Value, example = "2026-03-02")]
+    pub value: Value,
+    /// First day on which the value applies.
+    pub dated_on: Option<NaiveDate>,
+    /// Source of the information.
+    #[rule(len(1, 50))]
+    #[schema(example = "case system")]
+    pub source: String,
+    /// Free-text note.
+    #[rule(len(1, 2000))]
+    #[schema(example = "From the court's order.")]
+    pub note: Option<String>,
+    /// Time of recording.
+    pub recorded_at: DateTime<Utc>,
+    /// Date for which the source reports the value; null for a fact that was set by name.
+    pub known_on: Option<NaiveDate>,
+    /// Values of the other sources for this fact.
+    #[rule(items(0, 10))]
+    pub others: Vec<OtherValueView>,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["putCaseFact"]))]
+    pub operations: Operations,
+}
+
+/// A value of the fact in another source; it does not apply.
+#[dto]
+pub struct OtherValueView {
+    /// Source: `api` for care events recorded through this API, `form`, `panel`, or the kind of import.
+    #[rule(len(1, 50))]
+    #[schema(example = "ssda903")]
+    pub source: String,
+    /// Value.
+    #[schema(value_type = Value, example = "2026-02-27")]
+    pub value: Value,
+    /// Date for which the source reports the value.
+    pub known_on: NaiveDate,
+}
+
+impl From<&KnownFact> for CaseFactView {
+    fn from(fact: &KnownFact) -> Self {
+        Self {
+            name: fact.name.camel(),
+            value: fact.value.clone(),
+            dated_on: fact.dated_on,
+            source: fact.source.clone(),
+            note: fact.note.clone(),
+            recorded_at: fact.recorded_at,
+            known_on: fact.known_on,
+            others: fact.others.iter().map(OtherValueView::from).collect(),
+            operations: Operations::of([
+                ("putCaseFact", Right::CasesWrite, true),
+                ("withdrawCaseFact", Right::CasesWrite, fact.known_on.is_none()),
+            ]),
+        }
+    }
+}
+
+impl From<&OtherValue> for OtherValueView {
+    fn from(other: &OtherValue) -> Self {
+        Self {
+            source: other.source.to_owned(),
+            value: other.value.clone(),
+            known_on: other.known_on,
+        }
+    }
+}
+
+/// List a case's facts
+///
+/// Returns every fact that the rules use about the child, sorted by name: facts set on the case, and those that follow
+/// from care events, imports, forms, bookings and decisions. Each has the value that applies with its source, and the
+/// values of the other sources.
+#[op(get "/v1/councils/{council}/cases/{caseId}/facts", tag = "Care history")]
+async fn list_case_facts(
+    who: Authz<scope::CasesRead>,
+    path: Path<CasePath>,
+    query: Query<ListCaseFacts>,
+    listing: Listing,
+) -> Reply<Page<CaseFactView>> {
+    let after = listing.after(&query.0)?;
+    let case_id = path.case_id.into();
+    let (facts, next) =
+        known::list_facts(who.services(), &who.caller(), case_id, after, query.limit).await?;
+    listing.page(facts.iter().map(CaseFactView::from), next)
+}
+
+/// Get a fact of a case
+///
+/// Returns the value that applies, with its version as `ETag`. Earlier values are in the case history.
+#[op(get "/v1/councils/{council}/cases/{caseId}/facts/{fact}", tag = "Care history")]
+async fn get_case_fact(
+    who: Authz<scope::CasesRead>,
+    path: Path<CaseFactPath>,
+) -> Reply<Tagged<CaseFactView>> {
+    let caller = who.caller();
+    let (name, _) = named(who.services(), &caller, &path.fact)?;
+    let fact = known::get_fact(who.services(), &caller, path.case_id.into(), &name).await?;
+    Ok(Tagged::new(CaseFactView::from(&fact), fact.version))
+}
+
+/// Set a fact on a case
+///
+/// The latest value applies and overrides the values of other sources. The council's dictionary defines the available
+/// facts and their types. To change a fact that already has a value, send its `ETag` as `If-Match`.
+#[op(put "/v1/councils/{council}/cases/{caseId}/facts/{fact}", tag = "Care history")]
+async fn put_case_fact(
+    who: Authz<scope::CasesWrite>,
+    path: Path<CaseFactPath>,
+    version: MaybeMatch,
+    body: Json<CaseFactPut>,
+) -> Reply<Tagged<CaseFactView>> {
+    let caller = who.caller();
+    let (name, dictionary) = named(who.services(), &caller, &path.fact)?;
+    let new = NewFact {
+        value: body.value.clone(),
+        dated_on: body.dated_on,
+        source: body.source.clone(),
+        note: body.note.clone(),
+    };
+    let admits = version.0.map(admits);
+    let case_id = path.case_id.into();
+    let fact =
+        service::put_fact(who.services(), &caller, case_id, name, admits, new, &dictionary).await?;
+    let known = known::get_fact(who.services(), &caller, case_id, &fact.name).await?;
+    Ok(Tagged::new(CaseFactView::from(&known), fact.version))
+}
+
+/// Withdraw a fact of a case
+///
+/// For a fact that was set by mistake. Values from care events, imports, forms, bookings and decisions apply again, if there
+/// are any. The history keeps the fact with the reason.
+#[op(post "/v1/councils/{council}/cases/{caseId}/facts/{fact}/withdrawal", tag = "Care history")]
+async fn withdraw_case_fact(
+    who: Authz<scope::CasesWrite>,
+    path: Path<CaseFactPath>,
+    version: IfMatch,
+    body: Json<Reason>,
+) -> Reply<NoContent> {
+    let caller = who.caller();
+    let (name, _) = named(who.services(), &caller, &path.fact)?;
+    let (case_id, admits) = (path.case_id.into(), admits(version));
+    let reason = body.0.reason;
+    service::withdraw_fact(who.services(), &caller, case_id, name, admits, reason).await?;
+    Ok(NoContent)
+}
+
+/// Looks up a fact by name in the council's current dictionary.
+fn named(
+    services: &Services,
+    caller: &Caller,
+    wire: &str,
+) -> Result<(FactName, Dictionary), Problem> {
+    let council = services.council(caller)?;
+    let policy = council.policy().on(services.today()).ok_or(ServiceError::NotFound)?;
+    let dictionary = policy.dictionary();
+    let (name, _) = dictionary.by_wire_name(wire).ok_or(ServiceError::NotFound)?;
+    Ok((name.clone(), dictionary.clone()))
+}

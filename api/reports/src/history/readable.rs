@@ -1,0 +1,113 @@
+//! What a caller may read of the events of a case. Events cannot be changed, so they are filtered when they are read.
+
+use std::collections::BTreeSet;
+
+use permanence_cases::store::{case_get, case_is_visible};
+use permanence_core::code::camel;
+use permanence_core::contract::fact;
+use permanence_panel::sittings::texts::{ON_WHOLE_SITTINGS, reads_all_texts};
+use permanence_service::audit::kinds::OF_CASES;
+use permanence_service::rights::Right;
+use permanence_service::{Caller, ServiceError, Services};
+use permanence_store::audit::record::AuditEvent;
+use permanence_store::ids::CaseId;
+use permanence_store::{CaseScope, Conn, StoreError};
+use serde_json::Value;
+
+/// A case in the caller's scope, with the permissions that the caller has for it.
+#[derive(Debug, Clone)]
+pub struct Readable {
+    /// The case.
+    pub case_id: CaseId,
+    rights: BTreeSet<Right>,
+    /// Whether the caller may read what is typed about whole sittings.
+    sitting_texts: bool,
+}
+
+impl Readable {
+    /// Checks the case against the scope of each permission.
+    ///
+    /// # Errors
+    /// [`ServiceError::NotFound`] if the case does not exist or is outside the caller's scope.
+    pub async fn of(
+        services: &Services,
+        caller: &Caller,
+        case_id: CaseId,
+        scope_of: impl Fn(Right) -> CaseScope,
+    ) -> Result<Self, ServiceError> {
+        let sitting_texts = reads_all_texts(services, &scope_of(Right::PanelRead));
+        let read = async |conn: &mut Conn| {
+            let found = case_get(conn, &caller.council, &caller.scope, case_id).await?;
+            let case = found.ok_or(ServiceError::NotFound)?;
+            let mut rights = BTreeSet::new();
+            for right in BTreeSet::from(OF_CASES.map(|(_, right)| right)) {
+                if case_is_visible(conn, &caller.council, &scope_of(right), &case).await? {
+                    rights.insert(right);
+                }
+            }
+            Ok(Self { case_id, rights, sitting_texts })
+        };
+        services.store.read(read).await
+    }
+
+    /// A case of which the caller may read every kind of record, and privileged text only if `privileged`.
+    pub(crate) async fn whole(
+        services: &Services,
+        caller: &Caller,
+        case_id: CaseId,
+        privileged: bool,
+    ) -> Result<Self, ServiceError> {
+        let scope_of = |right: Right| match privileged || right != Right::PrivilegedRead {
+            true => caller.scope.clone(),
+            false => CaseScope::default(),
+        };
+        Self::of(services, caller, case_id, scope_of).await
+    }
+
+    /// Whether the caller has a permission to read for this case.
+    #[must_use]
+    pub fn has(&self, right: Right) -> bool {
+        self.rights.contains(&right)
+    }
+
+    /// An event without the content that the caller may not read.
+    pub(super) fn shown(&self, mut event: AuditEvent) -> AuditEvent {
+        if !OF_CASES.iter().any(|(kind, right)| *kind == event.subject_kind && self.has(*right)) {
+            (event.document, event.why) = (None, None);
+        }
+        if event.operation == "setCaseRestriction" && !self.has(Right::AccessManage) {
+            event.why = None;
+        }
+        if !self.sitting_texts && ON_WHOLE_SITTINGS.contains(&event.operation.as_str()) {
+            event.why = None;
+        }
+        event
+    }
+}
+
+/// The record in an event, without what it has copied from records that have other readers.
+pub(super) fn own_document(event: &AuditEvent) -> Result<Option<Value>, StoreError> {
+    let Some(text) = &event.document else { return Ok(None) };
+    let mut document: Value = serde_json::from_str(text)?;
+    match event.subject_kind.as_str() {
+        // Earlier versions wrote the interests in all items of a sitting into the event of each.
+        "attendance" => {
+            let booking = document.get("bookingId").cloned();
+            let entries = document.get_mut("attendance").and_then(Value::as_array_mut);
+            for entry in entries.into_iter().flatten() {
+                if let Some(Value::Array(interests)) = entry.pointer_mut("/details/interests") {
+                    interests.retain(|interest| interest.get("bookingId") == booking.as_ref());
+                }
+            }
+        }
+        "decision" => {
+            let facts = document.get_mut("facts").and_then(Value::as_object_mut);
+            // This text is from the legal advice, where its readers find it.
+            if let Some(facts) = facts.filter(|facts| facts.contains_key(&camel(fact::GIVEN_BY))) {
+                facts.shift_remove(&camel(fact::EXCEPTIONAL_REASON));
+            }
+        }
+        _ => {}
+    }
+    Ok(Some(document))
+}

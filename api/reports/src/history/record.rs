@@ -1,0 +1,36 @@
+//! The timeline entry of a case.
+
+use chrono::NaiveDate;
+use permanence_store::ids::AnyId;
+
+/// A past or future event on a case's timeline.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct TimelineEntry {
+    /// Date.
+    pub on: NaiveDate,
+    /// Kind of entry.
+    pub kind: TimelineKind,
+    /// Id of the record that the entry is about.
+    pub subject_id: AnyId,
+    /// Code that depends on the kind: the kind of care event, the request type, the outcome or the action.
+    pub code: String,
+    /// Last day, or due date.
+    pub until: Option<NaiveDate>,
+    /// Status, a code.
+    pub status: Option<String>,
+}
+
+/// Kinds of entries; entries of one day are sorted in this order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum TimelineKind {
+    /// An event in the child's care history.
+    CareEvent,
+    /// A booking of the case on a sitting, in any status.
+    Booking,
+    /// A decision.
+    Decision,
+    /// A follow-up of a decision or a sitting, on the day it was completed or is due.
+    FollowUp,
+    /// An import that changed the case.
+    Import,
+}

@@ -1,0 +1,290 @@
+//! The history of a case. Permission: `cases.read`, within the caller's scope. Each kind of record also requires
+//! its own permission.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_api_macros::{dto, op};
+use permanence_cases::routes::CasePath;
+use permanence_http::auth::{Authz, scope};
+use permanence_http::{Json, Listing, Page, Path, Query, Reply, Routes};
+use serde_json::Value;
+use uuid::Uuid;
+
+use super::readable::Readable;
+use super::record::{TimelineEntry, TimelineKind};
+use super::service;
+use super::service::{CaseChange, StandingRecord};
+
+/// Registers these routes.
+pub fn configure(routes: &mut Routes) {
+    routes.add(get_case_history).add(get_case_as_of).add(get_case_timeline);
+}
+
+/// Page of the changes of a case.
+#[dto(query, paged)]
+pub struct GetCaseHistory {}
+
+/// Time for which the case is requested.
+#[dto(query)]
+pub struct GetCaseAsOf {
+    /// Time for which the case is returned.
+    pub at: DateTime<Utc>,
+}
+
+/// Filters of a timeline.
+#[dto(query, paged)]
+pub struct GetCaseTimeline {
+    /// Only entries of this kind. Repeat the parameter for several.
+    #[rule(items(0, 5))]
+    pub kind: Vec<TimelineEntryKind>,
+}
+
+/// Kind of entry.
+#[dto(code)]
+pub enum TimelineEntryKind {
+    /// An event in the child's care history.
+    CareEvent,
+    /// A booking of the case on a sitting, in any status.
+    Booking,
+    /// A decision.
+    Decision,
+    /// A follow-up of a decision or a sitting, on the day it was completed or is due.
+    FollowUp,
+    /// An import that changed the case.
+    Import,
+}
+
+/// A change to a case or to one of its records.
+#[dto]
+pub struct CaseChangeView {
+    /// Sequence number in the council's audit log.
+    #[schema(minimum = 1, example = 4711)]
+    pub seq: i64,
+    /// Time of the change.
+    pub occurred_at: DateTime<Utc>,
+    /// User who made the change, by the `sub` claim of their token; for a job the value starts with `job:`.
+    #[rule(len(1, 255))]
+    #[schema(example = "sw-104")]
+    pub actor: String,
+    /// Role that permitted the change.
+    #[rule(len(1, 80))]
+    #[schema(example = "social_worker")]
+    pub actor_role: Option<String>,
+    /// Operation that made the change.
+    #[rule(len(1, 80))]
+    #[schema(example = "updateCase")]
+    pub operation: String,
+    /// Kind of record that changed.
+    #[rule(len(1, 80))]
+    #[schema(example = "case")]
+    pub subject_kind: String,
+    /// Id of the record.
+    pub subject_id: Option<Uuid>,
+    /// Version of the record after the change.
+    #[schema(minimum = 1, example = 2)]
+    pub subject_version: Option<i64>,
+    /// Reason given by the user.
+    #[rule(len(1, 2000))]
+    #[schema(example = "The family moved.")]
+    pub why: Option<String>,
+    /// Id of the request that made the change.
+    #[rule(len(1, 64))]
+    #[schema(example = "01980f0e-8a70-7c55-9d36-1b1f5a8f0c11")]
+    pub request_id: Option<String>,
+    /// Members that changed. Empty if the caller lacks the permission for this kind of record.
+    #[rule(items(0, 10000))]
+    pub differences: Vec<DifferenceView>,
+}
+
+/// A member that changed.
+#[dto]
+pub struct DifferenceView {
+    /// Position of the member in the record, as a JSON Pointer.
+    #[rule(len(0, 1000))]
+    #[schema(example = "/team")]
+    pub pointer: String,
+    /// Value before the change; null if there was none.
+    #[schema(value_type = Value, example = "north")]
+    pub before: Value,
+    /// Value after the change; null if the member was removed.
+    #[schema(value_type = Value, example = "south")]
+    pub after: Value,
+}
+
+/// A case and its records, in their state at a given time.
+#[dto]
+pub struct CaseAsOfView {
+    /// Time for which the state is returned.
+    pub at: DateTime<Utc>,
+    /// The case first, then its records, grouped by kind.
+    #[rule(items(1, 100000))]
+    pub records: Vec<StandingRecordView>,
+}
+
+/// A record in its state at a given time.
+#[dto]
+pub struct StandingRecordView {
+    /// Kind of record.
+    #[rule(len(1, 80))]
+    #[schema(example = "case")]
+    pub kind: String,
+    /// Unique id.
+    pub id: Uuid,
+    /// Version at that time.
+    #[schema(minimum = 1, example = 2)]
+    pub version: i64,
+    /// Time from which this version applied.
+    pub since_at: DateTime<Utc>,
+    /// The complete record.
+    #[schema(value_type = Object, example = json!({"reference": "CH-20417", "status": "open"}))]
+    pub document: Value,
+}
+
+/// A past or future event on a case's timeline.
+#[dto]
+pub struct TimelineEntryView {
+    /// Date.
+    #[schema(example = "2026-03-02")]
+    pub day_on: NaiveDate,
+    /// Kind of entry.
+    pub kind: TimelineEntryKind,
+    /// Id of the record that the entry is about.
+    pub subject_id: Uuid,
+    /// Code that depends on the kind: the kind of care event, the request type, the outcome or the action.
+    #[rule(len(1, 80))]
+    #[schema(example = "review")]
+    pub code: String,
+    /// Last day, or due date.
+    pub until_on: Option<NaiveDate>,
+    /// Status.
+    #[rule(len(1, 80))]
+    #[schema(example = "listed")]
+    pub status: Option<String>,
+}
+
+impl From<CaseChange> for CaseChangeView {
+    fn from(change: CaseChange) -> Self {
+        let event = change.event;
+        Self {
+            seq: event.seq,
+            occurred_at: event.occurred_at,
+            actor: event.actor.id,
+            actor_role: event.actor.role,
+            operation: event.operation,
+            subject_kind: event.subject_kind,
+            subject_id: event.subject_id.map(Into::into),
+            subject_version: event.subject_version,
+            why: event.why,
+            request_id: event.request_id,
+            differences: change
+                .differences
+                .into_iter()
+                .map(|one| DifferenceView {
+                    pointer: one.pointer,
+                    before: one.before.unwrap_or_default(),
+                    after: one.after.unwrap_or_default(),
+                })
+                .collect(),
+        }
+    }
+}
+
+impl From<StandingRecord> for StandingRecordView {
+    fn from(record: StandingRecord) -> Self {
+        Self {
+            kind: record.kind,
+            id: record.id.into(),
+            version: record.version,
+            since_at: record.since,
+            document: record.document,
+        }
+    }
+}
+
+impl From<TimelineEntry> for TimelineEntryView {
+    fn from(entry: TimelineEntry) -> Self {
+        Self {
+            day_on: entry.on,
+            kind: match entry.kind {
+                TimelineKind::CareEvent => TimelineEntryKind::CareEvent,
+                TimelineKind::Booking => TimelineEntryKind::Booking,
+                TimelineKind::Decision => TimelineEntryKind::Decision,
+                TimelineKind::FollowUp => TimelineEntryKind::FollowUp,
+                TimelineKind::Import => TimelineEntryKind::Import,
+            },
+            subject_id: entry.subject_id.into(),
+            code: entry.code,
+            until_on: entry.until,
+            status: entry.status,
+        }
+    }
+}
+
+impl From<TimelineEntryKind> for TimelineKind {
+    fn from(kind: TimelineEntryKind) -> Self {
+        match kind {
+            TimelineEntryKind::CareEvent => Self::CareEvent,
+            TimelineEntryKind::Booking => Self::Booking,
+            TimelineEntryKind::Decision => Self::Decision,
+            TimelineEntryKind::FollowUp => Self::FollowUp,
+            TimelineEntryKind::Import => Self::Import,
+        }
+    }
+}
+
+/// List the changes of a case
+///
+/// Returns every change to the case and its records, newest first, with the time, the user, the reason and the members
+/// that changed.
+#[op(get "/v1/councils/{council}/cases/{caseId}/history", tag = "Cases")]
+async fn get_case_history(
+    who: Authz<scope::CasesRead>,
+    path: Path<CasePath>,
+    query: Query<GetCaseHistory>,
+    listing: Listing,
+) -> Reply<Page<CaseChangeView>> {
+    let before = listing.after(&query.0)?;
+    let (caller, case_id) = (who.caller(), path.case_id.into());
+    let readable =
+        Readable::of(who.services(), &caller, case_id, |right| who.scope_of(right)).await?;
+    let (changes, next) =
+        service::readable_changes(who.services(), &caller, readable, before, query.limit).await?;
+    listing.page(changes.into_iter().map(CaseChangeView::from), next)
+}
+
+/// Get a case as of a given time
+///
+/// Returns the case and all its records in their state at that time, reconstructed from the audit log. A case that did
+/// not exist then returns 404.
+#[op(get "/v1/councils/{council}/cases/{caseId}/as-of", tag = "Cases")]
+async fn get_case_as_of(
+    who: Authz<scope::CasesRead>,
+    path: Path<CasePath>,
+    query: Query<GetCaseAsOf>,
+) -> Reply<Json<CaseAsOfView>> {
+    let (caller, case_id) = (who.caller(), path.case_id.into());
+    let readable =
+        Readable::of(who.services(), &caller, case_id, |right| who.scope_of(right)).await?;
+    let records = service::readable_as_of(who.services(), &caller, &readable, query.at).await?;
+    Ok(Json(CaseAsOfView {
+        at: query.at,
+        records: records.into_iter().map(StandingRecordView::from).collect(),
+    }))
+}
+
+/// Get a case's timeline
+///
+/// Returns care events, bookings, decisions, follow-ups and imports, in date order.
+#[op(get "/v1/councils/{council}/cases/{caseId}/timeline", tag = "Cases")]
+async fn get_case_timeline(
+    who: Authz<scope::CasesRead>,
+    path: Path<CasePath>,
+    query: Query<GetCaseTimeline>,
+    listing: Listing,
+) -> Reply<Page<TimelineEntryView>> {
+    let after = listing.after(&query.0)?;
+    let kinds = query.kind.iter().map(|kind| (*kind).into()).collect();
+    let (caller, case_id) = (who.caller(), path.case_id.into());
+    let (entries, next) =
+        service::timeline(who.services(), &caller, case_id, kinds, after, query.limit).await?;
+    listing.page(entries.into_iter().map(TimelineEntryView::from), next)
+}

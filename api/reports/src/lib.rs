@@ -1,0 +1,9 @@
+//! Reads that span subjects: all that is known of a child, and figures on a council.
+
+pub mod comparisons;
+pub mod council;
+pub mod datasets;
+pub mod export;
+pub mod facts;
+pub mod history;
+pub mod overview;

@@ -1,0 +1,4 @@
+//! Everything about one child in one response.
+
+pub mod routes;
+pub(crate) mod views;

@@ -1,0 +1,48 @@
+//! The records of one child as the API returns them together.
+
+use permanence_api_macros::dto;
+use permanence_cases::care_events::views::CareEventView;
+use permanence_cases::views::CaseView;
+use permanence_drift::exception_reports::views::ExceptionReportView;
+use permanence_drift::exceptions::routes::ExceptionView;
+use permanence_drift::trackers::views::TrackerEntryView;
+use permanence_panel::bookings::views::BookingSummary;
+use permanence_panel::decisions::views::DecisionSummary;
+use permanence_panel::follow_ups::views::FollowUpView;
+use permanence_panel::forms::views::FormSubmissionView;
+
+use crate::facts::routes::CaseFactView;
+
+/// A case with its records. A list that the caller may not read is null; any other has at most 200 entries.
+#[dto]
+pub struct CaseOverview {
+    /// The case.
+    pub case: CaseView,
+    /// Every fact that the rules use about the child, as in `listCaseFacts`.
+    #[rule(items(0, 200))]
+    pub facts: Vec<CaseFactView>,
+    /// Care events, as in `listCareEvents`.
+    #[rule(items(0, 200))]
+    pub care_events: Vec<CareEventView>,
+    /// Bookings, as in `listBookings`.
+    #[rule(items(0, 200))]
+    pub bookings: Option<Vec<BookingSummary>>,
+    /// Decisions in force, latest first, as in `listDecisions`.
+    #[rule(items(0, 200))]
+    pub decisions: Option<Vec<DecisionSummary>>,
+    /// Open tasks, earliest due date first, as in `listTasks`.
+    #[rule(items(0, 200))]
+    pub tasks: Option<Vec<FollowUpView>>,
+    /// Findings of drift, as in `listExceptions`.
+    #[rule(items(0, 200))]
+    pub exceptions: Option<Vec<ExceptionView>>,
+    /// Exception reports, as in `listExceptionReports`.
+    #[rule(items(0, 200))]
+    pub exception_reports: Option<Vec<ExceptionReportView>>,
+    /// Entries on trackers, as in `listTrackerEntries`.
+    #[rule(items(0, 200))]
+    pub tracker_entries: Option<Vec<TrackerEntryView>>,
+    /// Submitted forms, as in `listFormSubmissions`.
+    #[rule(items(0, 200))]
+    pub form_submissions: Option<Vec<FormSubmissionView>>,
+}

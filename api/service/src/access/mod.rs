@@ -1,0 +1,63 @@
+//! What narrows the scope of a caller's roles: restrictions, exclusions, and with strict access the items that they hear.
+
+pub mod store;
+
+use permanence_core::CouncilCode;
+use permanence_store::Conn;
+use permanence_store::ids::CaseId;
+
+use self::store::{
+    attendance_cases_heard, excluded_case_ids, hidden_case_ids, hidden_case_ids_with,
+};
+use crate::rights::{Principal, Right};
+use crate::{ServiceError, Services};
+
+/// The limits of one caller in one operation.
+#[derive(Debug, Clone, Default)]
+pub struct Limits {
+    /// Cases that no role of the caller covers.
+    pub hidden: Vec<CaseId>,
+    /// The cases that a seat on a panel covers, if it does not cover whole sittings.
+    pub heard: Option<Vec<CaseId>>,
+}
+
+impl Limits {
+    /// Reads them for an operation that needs this permission.
+    pub async fn of(
+        services: &Services,
+        council: &CouncilCode,
+        principal: &Principal,
+        right: Right,
+    ) -> Result<Self, ServiceError> {
+        let (now, person, strict) = (services.now(), &principal.subject, services.access.strict);
+        if right == Right::AccessManage {
+            let read = async |conn: &mut Conn| excluded_case_ids(conn, council, person, now).await;
+            return Ok(Self { hidden: services.store.read(read).await?, heard: None });
+        }
+        if !right.is_about_children() {
+            return Ok(Self::default());
+        }
+        let has_seat = || Right::ALL.iter().any(|right| principal.reach(*right).sittings);
+        let read = async |conn: &mut Conn| {
+            let with_emergency = !strict || right.is_for_emergencies();
+            let hidden = hidden_case_ids_with(conn, council, person, now, with_emergency).await?;
+            let heard = match strict && has_seat() {
+                true => Some(attendance_cases_heard(conn, council, person).await?),
+                false => None,
+            };
+            Ok(Self { hidden, heard })
+        };
+        services.store.read(read).await
+    }
+}
+
+/// Returns the cases that a person may not read now, whatever their roles.
+pub async fn hidden_cases(
+    services: &Services,
+    council: &CouncilCode,
+    person: &str,
+) -> Result<Vec<CaseId>, ServiceError> {
+    let now = services.now();
+    let read = async |conn: &mut Conn| hidden_case_ids(conn, council, person, now).await;
+    Ok(services.store.read(read).await?)
+}

@@ -1,0 +1,246 @@
+//! Evaluates a council's policy for the other services and reads the answers.
+//!
+//! Panel services get everything that depends on the council from here: answers of its policy and the panels of its rulebook.
+
+use std::sync::Arc;
+
+use chrono::{Months, NaiveDate};
+use permanence_core::contract::fact;
+use permanence_core::facts::FactValue;
+use permanence_core::rulebook::{Panel, Policy};
+use permanence_core::{Answer, Capability, Code, Effect, FactName, Facts, Finding};
+use permanence_host::plugins::{Council, EvaluateError};
+use permanence_store::StoreError;
+use serde_json::{Map, Value};
+
+use crate::judged_by::JudgedBy;
+use crate::store::sitting_dates;
+use crate::{Caller, Fault, ServiceError, Services, Work};
+
+const LOG_TARGET: &str = "permanence_api::policy::ask";
+
+/// Context of a request to one council: the services, the caller, and the council with its policy.
+#[derive(Clone)]
+pub struct CouncilContext {
+    /// Services shared by all operations.
+    pub services: Services,
+    /// The caller.
+    pub caller: Caller,
+    /// The council named in the path.
+    pub council: Arc<Council>,
+}
+
+impl CouncilContext {
+    /// Work for the caller at the current time.
+    #[must_use]
+    pub fn work(&self) -> Work {
+        self.services.work(&self.caller)
+    }
+
+    /// The edition in force on a day.
+    ///
+    /// # Errors
+    ///
+    /// If the council has no edition.
+    pub fn policy(&self, on: NaiveDate) -> Result<&Policy, ServiceError> {
+        self.council.policy().on(on).ok_or_else(no_question)
+    }
+
+    /// The edition and plugin that assess a record, as stored with it.
+    #[must_use]
+    pub fn judged_by(&self, policy: &Policy) -> JudgedBy {
+        let plugin = self.council.plugin();
+        JudgedBy {
+            edition: policy.rulebook.edition.id.clone(),
+            plugin_id: plugin.id.clone(),
+            plugin_version: plugin.version.clone(),
+            plugin_digest: plugin.digest.to_string(),
+        }
+    }
+
+    /// The council's panel with this code, or its first panel.
+    ///
+    /// # Errors
+    ///
+    /// [`ServiceError::Invalid`] if the policy has no such panel.
+    pub fn panel(&self, on: NaiveDate, code: Option<&str>) -> Result<&Panel, ServiceError> {
+        self.policy(on)?.panel(code).ok_or_else(|| {
+            ServiceError::invalid(
+                "/panel",
+                "unknown_code",
+                "The council has no panel with this code.",
+            )
+        })
+    }
+
+    /// Evaluates one capability.
+    ///
+    /// # Errors
+    ///
+    /// If the plugin returns no answer; no default is substituted.
+    pub async fn ask(
+        &self,
+        capability: Capability,
+        as_of: NaiveDate,
+        facts: Facts,
+    ) -> Result<Answer, ServiceError> {
+        let [answer] = self.ask_several([capability], as_of, facts).await?;
+        Ok(answer)
+    }
+
+    /// Evaluates several capabilities on the same facts and returns one answer for each, in order.
+    ///
+    /// # Errors
+    ///
+    /// If any of them has no answer.
+    pub async fn ask_several<const N: usize>(
+        &self,
+        capabilities: [Capability; N],
+        as_of: NaiveDate,
+        facts: Facts,
+    ) -> Result<[Answer; N], ServiceError> {
+        let facts = self.with_calendar(&capabilities, as_of, facts).await?;
+        let asked = self.council.ask(as_of, self.named_as_council_does(as_of, facts)?);
+        Ok(self.council.evaluate_several(capabilities, asked).await?)
+    }
+
+    /// If a panel's pattern counts from an anchor date, adds the dates of the sittings on record, because the pattern alone does
+    /// not give them.
+    async fn with_calendar(
+        &self,
+        capabilities: &[Capability],
+        as_of: NaiveDate,
+        mut facts: Facts,
+    ) -> Result<Facts, ServiceError> {
+        let told = !facts.is_absent(fact::PANEL_DATES) || !facts.is_absent(fact::ANCHOR_DATE);
+        let panel = self
+            .policy(as_of)?
+            .panel(facts.code(fact::PANEL).map(Code::as_str))
+            .filter(|panel| panel.sits.needs_anchor());
+        let Some(panel) = panel.filter(|_| !told && *capabilities != [Capability::Sittings]) else {
+            return Ok(facts);
+        };
+        let from = as_of.checked_sub_months(Months::new(12)).unwrap_or(NaiveDate::MIN);
+        let panel = panel.code.clone();
+        let work = self.work();
+        let days = work
+            .list(async move |conn, caller| {
+                sitting_dates(conn, &caller.council, &panel, from).await
+            })
+            .await?;
+        if let Ok(name) = FactName::new(fact::PANEL_DATES) {
+            let days = days.into_iter().map(FactValue::Date);
+            facts.insert(name, FactValue::List(days.collect()));
+        }
+        Ok(facts)
+    }
+
+    /// Evaluates one capability on several sets of facts and returns the answers in order.
+    ///
+    /// # Errors
+    ///
+    /// If any of them has no answer.
+    pub async fn ask_each(
+        &self,
+        capability: Capability,
+        as_of: NaiveDate,
+        facts: Vec<Facts>,
+    ) -> Result<Vec<Answer>, ServiceError> {
+        let mut asked = Vec::with_capacity(facts.len());
+        for facts in facts {
+            let facts = self.with_calendar(&[capability], as_of, facts).await?;
+            asked.push(self.council.ask(as_of, self.named_as_council_does(as_of, facts)?));
+        }
+        Ok(self.council.evaluate_batch(capability, asked).await?)
+    }
+
+    /// Converts each fact to the name and format that the council's dictionary defines.
+    ///
+    /// Facts outside the dictionary are left out: no rule can read them, and the plugin would reject the question.
+    fn named_as_council_does(&self, as_of: NaiveDate, facts: Facts) -> Result<Facts, ServiceError> {
+        let dictionary = self.policy(as_of)?.dictionary();
+        let mut members: Map<String, Value> = facts
+            .iter()
+            .filter_map(|(name, value)| {
+                let (own, _) = dictionary.by_wire_name(&name.camel())?;
+                let given_itself = own != name && !facts.is_absent(own.as_str());
+                (!given_itself).then(|| (own.camel(), value.to_json()))
+            })
+            .collect();
+        let faults = match Facts::read(&members, dictionary) {
+            Ok(named) => return Ok(named),
+            Err(faults) => faults,
+        };
+        for fault in faults {
+            let fact = fault.pointer.split('/').nth(1).unwrap_or_default();
+            if members.remove(fact).is_some() {
+                tracing::warn!(target: LOG_TARGET,
+                    fact,
+                    "fact ignored: its value does not match the council's fact dictionary"
+                );
+            }
+        }
+        Facts::read(&members, dictionary).map_err(|_| no_question())
+    }
+}
+
+impl From<EvaluateError> for ServiceError {
+    fn from(error: EvaluateError) -> Self {
+        match error {
+            EvaluateError::Refused { code, message, clause } => {
+                Self::Refused(vec![Fault::new("", code, message).citing(clause)])
+            }
+            EvaluateError::PluginFailed => Self::PluginFailed(error.to_string()),
+            EvaluateError::NoSuchClause | EvaluateError::NotARule | EvaluateError::ServerFault => {
+                no_question()
+            }
+        }
+    }
+}
+
+fn no_question() -> ServiceError {
+    ServiceError::Internal(StoreError::Corrupt(
+        "the question cannot be evaluated by the council's policy",
+    ))
+}
+
+/// Returns an error if an answer has a blocking finding; the error cites every clause that blocks.
+pub fn refuse_blocked<'a>(
+    answers: impl IntoIterator<Item = &'a Answer>,
+    pointer: &str,
+) -> Result<(), ServiceError> {
+    refuse_blocked_at(answers.into_iter().map(|answer| (answer, pointer)))
+}
+
+/// Like [`refuse_blocked`], with a separate request pointer for each answer.
+pub fn refuse_blocked_at<'a>(
+    answers: impl IntoIterator<Item = (&'a Answer, &'a str)>,
+) -> Result<(), ServiceError> {
+    let mut faults: Vec<Fault> = Vec::new();
+    for (answer, pointer) in answers {
+        for finding in answer.findings.iter().filter(|one| one.effect == Effect::Block) {
+            let fault = fault(finding, pointer);
+            // A rule that serves two capabilities returns the same finding twice.
+            let said = |one: &Fault| {
+                (one.code == fault.code)
+                    && one.message == fault.message
+                    && one.clauses == fault.clauses
+            };
+            if !faults.iter().any(said) {
+                faults.push(fault);
+            }
+        }
+    }
+    if faults.is_empty() { Ok(()) } else { Err(ServiceError::Refused(faults)) }
+}
+
+/// Converts a blocking finding into an error entry.
+#[must_use]
+pub fn fault(finding: &Finding, pointer: &str) -> Fault {
+    let mut message = finding.message.clone();
+    // Name the missing facts, so that the caller can supply them.
+    if !finding.missing.is_empty() {
+        message.push_str(&format!(" Missing facts: {}.", finding.missing.join(", ")));
+    }
+    Fault::new(pointer, finding.code.as_str(), message).citing(finding.clauses.iter().cloned())
+}

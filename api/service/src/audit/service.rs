@@ -1,0 +1,134 @@
+//! Reads and verifies the audit trail for auditors.
+
+use permanence_core::CouncilCode;
+use permanence_store::audit::read_journal::ReadKind;
+use permanence_store::audit::record::{AuditEvent, AuditHead};
+use permanence_store::audit::{AuditFilter, audit_check, audit_head, audit_list};
+use permanence_store::ids::CaseId;
+use permanence_store::{Conn, Store, StoreError};
+
+use super::access::record;
+use crate::pages::{one_more, page};
+use crate::{Caller, ServiceError, Services};
+
+/// Number of events verified in one database read.
+const STRIDE: i64 = 2_000;
+
+/// Type of the records about who may see a restricted case. Only those who manage access may know of them.
+const ACCESS: &str = "case_access";
+
+/// Result of verifying a chain.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ChainCheck {
+    /// Number of valid events from the start of the chain.
+    pub good: i64,
+    /// Position of the first missing or altered event.
+    pub broken_at: Option<i64>,
+    /// The last valid event, to be stored elsewhere for later comparison.
+    pub head: Option<AuditHead>,
+}
+
+/// Lists events. The second value is the position of the next page, if there is one.
+///
+/// Recorded reads are moved to the audit trail first.
+pub async fn list(
+    services: &Services,
+    caller: &Caller,
+    filter: AuditFilter,
+    after: Option<i64>,
+    newest_first: bool,
+    limit: u16,
+) -> Result<(Vec<AuditEvent>, Option<i64>), ServiceError> {
+    services.reads.drain(&services.store).await?;
+    let (council, case_id) = (caller.council.clone(), filter.case_id);
+    let events = services
+        .store
+        .list(async move |conn: &mut Conn| {
+            let rows = one_more(limit);
+            audit_list(conn, &council, &filter, after, newest_first, rows).await
+        })
+        .await?;
+    let (events, next) = page(events, limit, |event| event.seq);
+    // If each page added an event to the list, a client with small pages would never reach its end.
+    let kind = ReadKind::AuditLog;
+    if after.is_none() || events.iter().any(|event| event.subject_kind != kind.as_str()) {
+        record(services, caller, kind, case_id)?;
+    }
+    Ok((events, next))
+}
+
+/// Lists changes after a position in the chain, oldest first, without those of cases that are hidden from the caller. The second
+/// value is the position of the next page, if there is one.
+pub async fn changes(
+    services: &Services,
+    caller: &Caller,
+    filter: AuditFilter,
+    after: i64,
+    limit: u16,
+) -> Result<(Vec<AuditEvent>, Option<i64>), ServiceError> {
+    let council = caller.council.clone();
+    let filter = AuditFilter { changes_only: true, ..filter };
+    let read = async move |conn: &mut Conn| {
+        audit_list(conn, &council, &filter, Some(after), false, one_more(limit)).await
+    };
+    let events = services.store.list(read).await?;
+    let (mut events, next) = page(events, limit, |event| event.seq);
+    events.retain(|event| is_shown(event, &caller.scope.hidden));
+    Ok((events, next))
+}
+
+/// Whether a caller from whom these cases are hidden may know of a change. The restriction of a case is shown to all, so that
+/// they can hide their copies.
+#[must_use]
+pub fn is_shown(event: &AuditEvent, hidden: &[CaseId]) -> bool {
+    let is_open = event.case_id.is_none_or(|id| !hidden.contains(&id));
+    event.subject_kind != ACCESS && (is_open || event.restriction() == Some(true))
+}
+
+/// Verifies the chain of the caller's council from its first to its last event.
+pub async fn verify(services: &Services, caller: &Caller) -> Result<ChainCheck, ServiceError> {
+    Ok(verify_chain(&services.store, &caller.council).await?)
+}
+
+/// Verifies the chain of a council from its first to its last event.
+pub async fn verify_chain(store: &Store, council: &CouncilCode) -> Result<ChainCheck, StoreError> {
+    // Read the head first: events added in the meantime are beyond it and are ignored.
+    let head = store.read(async |conn: &mut Conn| audit_head(conn, council).await).await?;
+    let Some(head) = head else {
+        return Ok(ChainCheck { good: 0, broken_at: None, head: None });
+    };
+    let mut good: Option<AuditHead> = None;
+    let mut at_head: Option<Vec<u8>> = None;
+    let mut skipped = 0;
+    loop {
+        let (council, from) = (council.clone(), good.clone());
+        let left = head.seq - from.as_ref().map_or(0, |good| good.seq);
+        if left <= 0 {
+            break;
+        }
+        let stretch = store
+            .list(async move |conn: &mut Conn| {
+                audit_check(conn, &council, from, left.min(STRIDE)).await
+            })
+            .await?;
+        skipped += stretch.skipped;
+        let reached = stretch.good_until.clone();
+        if reached.seq == head.seq {
+            at_head = Some(reached.hash.clone());
+        }
+        let stopped = stretch.broken_at.is_some() || stretch.reached_end;
+        good = Some(reached);
+        if stopped {
+            break;
+        }
+    }
+    let good = good.filter(|good| good.seq > 0);
+    let last = good.as_ref().map_or(0, |good| good.seq);
+    let broken_at = match at_head {
+        Some(hash) if hash == head.hash => None,
+        // The last event exists, but its hash differs from the one stored in the head.
+        Some(_) => Some(head.seq),
+        None => Some(last + 1),
+    };
+    Ok(ChainCheck { good: last - skipped, broken_at, head: good })
+}

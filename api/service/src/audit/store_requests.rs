@@ -1,0 +1,53 @@
+//! Finds the cases that a request changed or named.
+
+use std::collections::BTreeSet;
+
+use chrono::{DateTime, Utc};
+use diesel::{ExpressionMethods as _, QueryDsl as _};
+use permanence_core::CouncilCode;
+use permanence_store::ids::{AnyId, CaseId};
+use permanence_store::schema::audit_events;
+use permanence_store::{Conn, Moment, StoreError, on};
+
+use super::kinds::OF_CASES;
+use crate::Caller;
+
+/// Those of the cases that the caller's request has changed. Clients choose request ids, so the id alone proves nothing.
+pub(super) async fn cases_changed_by(
+    conn: &mut Conn,
+    caller: &Caller,
+    cases: &BTreeSet<CaseId>,
+    since: DateTime<Utc>,
+) -> Result<Vec<CaseId>, StoreError> {
+    let changed = audit_events::table
+        .filter(audit_events::council.eq(caller.council.as_str()))
+        .filter(audit_events::occurred_at.ge(Moment::new(since)))
+        .filter(audit_events::case_id.is_not_null())
+        .filter(audit_events::document.is_not_null())
+        .filter(audit_events::case_id.eq_any(cases.iter().copied().collect::<Vec<CaseId>>()))
+        .filter(audit_events::request_id.eq(&caller.request_id))
+        .filter(audit_events::actor.eq(&caller.actor.id))
+        .filter(audit_events::operation.eq(caller.operation))
+        .select(audit_events::case_id);
+    let found: Vec<Option<CaseId>> = on!(conn, load(changed))?;
+    Ok(found.into_iter().flatten().collect())
+}
+
+/// The cases to which these records belong.
+pub(super) async fn cases_of_records(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    records: &[AnyId],
+) -> Result<Vec<CaseId>, StoreError> {
+    // A case is found by its own id, without going through all its reads.
+    let kinds: Vec<&str> =
+        OF_CASES.iter().map(|(kind, _)| *kind).filter(|kind| *kind != "case").collect();
+    let events = audit_events::table
+        .filter(audit_events::council.eq(council.as_str()))
+        .filter(audit_events::subject_kind.eq_any(kinds))
+        .filter(audit_events::subject_id.eq_any(records))
+        .select(audit_events::case_id);
+    let found: Vec<Option<CaseId>> = on!(conn, load(events))?;
+    let cases: BTreeSet<CaseId> = found.into_iter().flatten().collect();
+    Ok(cases.into_iter().collect())
+}

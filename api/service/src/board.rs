@@ -1,0 +1,164 @@
+//! Keeps what was computed for each case in memory, such as its findings, until the records change from which it follows.
+//!
+//! The audit trail tells which cases changed, because each change has a position in the council's chain. So the findings
+//! are right with several servers on one database, and a page of overdue children does not need a new evaluation of the
+//! whole caseload. A restore or a failover is an event of the whole council at a new position, so it drops everything.
+
+use std::collections::HashMap;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use chrono::NaiveDate;
+use permanence_core::care::Coverage;
+use permanence_core::{CouncilCode, Finding};
+use permanence_store::ids::CaseId;
+
+/// Maximum number of cases of a council that are kept.
+const MAX_CASES: usize = 50_000;
+
+/// The findings on a case.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Judged {
+    /// Edition of the policy that was applied.
+    pub edition: Arc<str>,
+    /// The findings.
+    pub findings: Vec<Finding>,
+}
+
+/// The state of a council's records when they were read.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Mark {
+    /// Position of the last event in the audit trail.
+    pub seq: i64,
+    /// The periods that the imports cover; facts about every child depend on them.
+    pub coverage: Coverage,
+    /// What changed since the position that was asked about.
+    pub changed: Changed,
+}
+
+/// Cases whose findings may have changed.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Changed {
+    /// These cases.
+    Cases(Vec<CaseId>),
+    /// Any case.
+    All,
+}
+
+/// What was computed for the cases of all councils as of the current day: the findings, unless another type is named.
+#[derive(Debug)]
+pub struct Board<T = Arc<Judged>> {
+    councils: Mutex<HashMap<CouncilCode, Kept<T>>>,
+}
+
+#[derive(Debug)]
+struct Kept<T> {
+    as_of: NaiveDate,
+    seq: i64,
+    coverage: Coverage,
+    cases: HashMap<CaseId, T>,
+}
+
+impl<T> Default for Board<T> {
+    fn default() -> Self {
+        Self { councils: Mutex::default() }
+    }
+}
+
+impl<T: Clone> Board<T> {
+    /// The position in the audit trail up to which everything for this day is right.
+    pub fn seq(&self, council: &CouncilCode, as_of: NaiveDate) -> Option<i64> {
+        let councils = self.councils();
+        councils.get(council).filter(|kept| kept.as_of == as_of).map(|kept| kept.seq)
+    }
+
+    /// Drops what is out of date, and returns what is known about these cases.
+    pub fn find(
+        &self,
+        council: &CouncilCode,
+        as_of: NaiveDate,
+        mark: &Mark,
+        cases: impl Iterator<Item = CaseId>,
+    ) -> Vec<Option<T>> {
+        let mut councils = self.councils();
+        let empty = || Kept {
+            as_of,
+            seq: mark.seq,
+            coverage: mark.coverage.clone(),
+            cases: HashMap::new(),
+        };
+        let kept = councils.entry(council.clone()).or_insert_with(empty);
+        if kept.as_of != as_of || kept.coverage != mark.coverage {
+            *kept = empty();
+        }
+        match &mark.changed {
+            Changed::All => kept.cases.clear(),
+            Changed::Cases(changed) => changed.iter().for_each(|id| {
+                kept.cases.remove(id);
+            }),
+        }
+        kept.seq = kept.seq.max(mark.seq);
+        cases.map(|id| kept.cases.get(&id).cloned()).collect()
+    }
+
+    /// Keeps something new, unless the records changed after the mark.
+    pub fn keep(
+        &self,
+        council: &CouncilCode,
+        as_of: NaiveDate,
+        mark: &Mark,
+        new: impl Iterator<Item = (CaseId, T)>,
+    ) {
+        let mut councils = self.councils();
+        let Some(kept) = councils.get_mut(council) else { return };
+        let is_current = kept.as_of == as_of && kept.seq == mark.seq;
+        if is_current && kept.coverage == mark.coverage && kept.cases.len() < MAX_CASES {
+            kept.cases.extend(new);
+        }
+    }
+
+    fn councils(&self) -> MutexGuard<'_, HashMap<CouncilCode, Kept<T>>> {
+        // A thread that panicked here left whole entries behind.
+        self.councils.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use super::*;
+
+    fn mark(seq: i64, changed: Changed) -> Mark {
+        Mark { seq, coverage: Coverage::default(), changed }
+    }
+
+    fn judged() -> Arc<Judged> {
+        Arc::new(Judged { edition: "1".into(), findings: Vec::new() })
+    }
+
+    #[test]
+    fn findings_are_kept_until_their_case_the_council_or_the_day_changes() {
+        let (board, council) = (Board::default(), CouncilCode::new("anytown").unwrap());
+        let today: NaiveDate = "2026-03-02".parse().unwrap();
+        let (one, other) = (CaseId::generate(), CaseId::generate());
+        let none = || Changed::Cases(Vec::new());
+        let known = |day, seq, changed| {
+            let found = board.find(&council, day, &mark(seq, changed), [one, other].into_iter());
+            found.iter().map(Option::is_some).collect::<Vec<_>>()
+        };
+        let keep = |seq| {
+            let both = [one, other].map(|id| (id, judged()));
+            board.keep(&council, today, &mark(seq, none()), both.into_iter());
+        };
+        assert_eq!(known(today, 5, none()), [false, false]);
+        keep(5);
+        assert_eq!(known(today, 5, none()), [true, true]);
+        assert_eq!(known(today, 7, Changed::Cases(vec![one])), [false, true]);
+        keep(6);
+        assert_eq!(known(today, 7, none()), [false, true], "read before the last change");
+        keep(7);
+        assert_eq!(known(today, 7, none()), [true, true]);
+        assert_eq!(known(today, 8, Changed::All), [false, false]);
+        keep(8);
+        assert_eq!(known(today.succ_opt().unwrap(), 8, none()), [false, false]);
+    }
+}

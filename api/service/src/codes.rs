@@ -1,0 +1,110 @@
+//! Codes in answers and in a council's code lists.
+
+use chrono::NaiveDate;
+pub use permanence_core::contract::code::postpones as postpones_in;
+use permanence_core::rulebook::Policy;
+use permanence_core::{Answer, Code};
+use permanence_host::plugins::Council;
+use serde_json::Value;
+
+use crate::ServiceError;
+
+/// The list of codes under a name in an answer's results; `None` if the answer has no such result.
+#[must_use]
+pub fn listed_codes(answer: &Answer, name: &str) -> Option<Vec<Code>> {
+    let list = answer.results.get(name)?.as_array()?;
+    Some(list.iter().filter_map(Value::as_str).filter_map(|text| Code::new(text).ok()).collect())
+}
+
+/// The code under a name in an answer's results.
+#[must_use]
+pub fn given_code(answer: &Answer, name: &str) -> Option<Code> {
+    answer.results.get(name).and_then(Value::as_str).and_then(|text| Code::new(text).ok())
+}
+
+/// The label of a code, for people to read.
+#[must_use]
+pub fn label(policy: &Policy, code: &str) -> String {
+    let labelled = |code: Code| policy.dictionary().vocabulary().label(&code);
+    Code::new(code).map_or_else(|_| code.to_owned(), labelled)
+}
+
+/// A name as words: `decidedOn` as `Decided on`, `care_event` as `Care event`.
+#[must_use]
+pub fn words(name: &str) -> String {
+    let mut words = String::new();
+    for letter in name.chars() {
+        match letter {
+            '_' => words.push(' '),
+            _ if words.is_empty() => words.extend(letter.to_uppercase()),
+            _ if letter.is_uppercase() => {
+                words.push(' ');
+                words.extend(letter.to_lowercase());
+            }
+            _ => words.push(letter),
+        }
+    }
+    words
+}
+
+/// The group of a code in the council's code list, such as `postponed` for outcomes.
+#[must_use]
+pub fn group_of<'a>(policy: &'a Policy, list: &str, code: &Code) -> Option<&'a Code> {
+    let list = policy.dictionary().vocabulary().list(&Code::new(list).ok()?)?;
+    list.codes.get(code)?.group.as_ref()
+}
+
+/// Whether an outcome only postpones the item, so that it still needs a decision.
+#[must_use]
+pub fn postpones(policy: &Policy, outcome: &Code) -> bool {
+    postpones_in(policy.dictionary(), outcome)
+}
+
+/// Validates a code against a code list of the council.
+pub fn known_code(
+    policy: &Policy,
+    list: &str,
+    pointer: &str,
+    code: &Code,
+) -> Result<(), ServiceError> {
+    let known =
+        Code::new(list).ok().and_then(|list| policy.dictionary().vocabulary().list(&list).cloned());
+    match known {
+        Some(list) if !list.open && !list.codes.contains_key(code) => Err(ServiceError::invalid(
+            pointer,
+            "unknown_code",
+            "The council's code list does not contain this code.",
+        )),
+        _ => Ok(()),
+    }
+}
+
+/// The edition with this id, or the edition in force on a day.
+///
+/// # Errors
+///
+/// [`ServiceError::NotFound`] if there is none.
+pub fn edition<'a>(
+    council: &'a Council,
+    id: Option<&str>,
+    day: NaiveDate,
+) -> Result<&'a Policy, ServiceError> {
+    let policy = council.policy();
+    match id {
+        Some(id) => policy.edition(id),
+        None => policy.on(day),
+    }
+    .ok_or(ServiceError::NotFound)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_are_written_as_words() {
+        assert_eq!(words("dissent, 0, view"), "Dissent, 0, view");
+        assert_eq!(words("care_event"), "Care event");
+        assert_eq!(words("decidedOn"), "Decided on");
+    }
+}

@@ -1,0 +1,111 @@
+//! An id in another system, and where records keep theirs.
+
+use std::sync::LazyLock;
+
+use permanence_core::case::EXTERNAL_REFS;
+use regex::Regex;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde_json::{Value, json};
+use utoipa::ToSchema;
+use validator::Validate;
+
+use crate::FromObject;
+
+/// The version of a record that does not exist, for the condition of a request that creates or updates it.
+pub const ABSENT: i64 = -1;
+
+#[expect(clippy::expect_used, reason = "the pattern is a literal")]
+static SYSTEM: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new("^[a-z0-9_.-]+$").expect("a valid pattern"));
+
+// Records contain this type, so it cannot use `#[dto(both)]`, which needs the HTTP crate.
+/// The id of a record in another system.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[serde(deny_unknown_fields, remote = "Self", expecting = "an object")]
+pub struct ExternalRef {
+    /// Code of the other system, chosen by the council.
+    #[schema(min_length = 1, max_length = 80, pattern = "^[a-z0-9_.-]+$", example = "case_system")]
+    #[validate(length(min = 1, max = 80), regex(path = *SYSTEM))]
+    pub system: String,
+    /// Id of the record there.
+    #[schema(min_length = 1, max_length = 200, example = "4711")]
+    #[validate(length(min = 1, max = 200))]
+    pub id: String,
+}
+
+impl Serialize for ExternalRef {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        Self::serialize(self, serializer)
+    }
+}
+
+impl<'de> Deserialize<'de> for ExternalRef {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        Self::deserialize(FromObject(deserializer))
+    }
+}
+
+/// A kind of record that has ids in other systems. The same id can belong to one record of each kind.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ReferredKind {
+    /// A case.
+    Case,
+    /// A person.
+    Person,
+    /// A booking.
+    Booking,
+    /// A paper.
+    Paper,
+}
+
+impl ReferredKind {
+    /// Code, as in the database.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Case => "case",
+            Self::Person => "person",
+            Self::Booking => "booking",
+            Self::Paper => "paper",
+        }
+    }
+}
+
+/// The ids in the further details of a record.
+#[must_use]
+pub fn refs_in(details: &Value) -> Vec<ExternalRef> {
+    let refs = details.get(EXTERNAL_REFS).cloned();
+    refs.and_then(|refs| serde_json::from_value(refs).ok()).unwrap_or_default()
+}
+
+/// Replaces the ids in the further details of a record.
+pub fn set_refs(details: &mut Value, refs: Vec<ExternalRef>) {
+    if !details.is_object() {
+        *details = json!({});
+    }
+    if let Value::Object(members) = details {
+        match refs.is_empty() {
+            true => members.remove(EXTERNAL_REFS),
+            false => members.insert(EXTERNAL_REFS.to_owned(), json!(distinct(refs))),
+        };
+    }
+}
+
+/// The ids without repetitions, in their order.
+#[must_use]
+pub fn distinct(refs: Vec<ExternalRef>) -> Vec<ExternalRef> {
+    let mut kept: Vec<ExternalRef> = Vec::with_capacity(refs.len());
+    for one in refs {
+        if !kept.contains(&one) {
+            kept.push(one);
+        }
+    }
+    kept
+}
+
+/// These ids and one more.
+#[must_use]
+pub fn with_ref(mut refs: Vec<ExternalRef>, key: ExternalRef) -> Vec<ExternalRef> {
+    refs.push(key);
+    distinct(refs)
+}

@@ -1,0 +1,72 @@
+//! Giving ids of other systems to records, and finding records by them.
+
+use permanence_store::ids::AnyId;
+use permanence_store::{Conn, StoreError, Tx};
+
+use super::record::{ExternalRef, ReferredKind};
+use super::store::{
+    external_ref_create_in_txn, external_ref_find, external_ref_release_all_in_txn,
+    external_ref_release_in_txn,
+};
+use crate::{Caller, ServiceError, Services};
+
+/// How often a request by an id is tried, because another one may create the record at the same time.
+const MAX_TRIES: usize = 3;
+
+/// Returns the record of this kind that has this id.
+pub async fn find(
+    services: &Services,
+    caller: &Caller,
+    kind: ReferredKind,
+    key: &ExternalRef,
+) -> Result<Option<AnyId>, ServiceError> {
+    let council = &caller.council;
+    let read = async |conn: &mut Conn| external_ref_find(conn, council, kind, key).await;
+    Ok(services.store.read(read).await?)
+}
+
+/// Makes these the ids of a record. A paper takes them from an earlier paper, because one document can be submitted for
+/// several bookings.
+///
+/// # Errors
+/// [`ServiceError::ConflictAt`] if another record of this kind has one of them.
+pub async fn claim_in_txn(
+    tx: &mut Tx,
+    caller: &Caller,
+    of: (ReferredKind, AnyId),
+    refs: &[ExternalRef],
+) -> Result<(), ServiceError> {
+    external_ref_release_all_in_txn(tx, &caller.council, of).await?;
+    for (index, key) in refs.iter().enumerate() {
+        if of.0 == ReferredKind::Paper {
+            external_ref_release_in_txn(tx, &caller.council, of.0, key).await?;
+        }
+        let made = external_ref_create_in_txn(tx, &caller.council, of, key).await;
+        made.map_err(|error| match error {
+            StoreError::Duplicate(_) => ServiceError::conflict_at(
+                format!("/externalRefs/{index}"),
+                "already_used",
+                "Another record has this id of the other system.",
+            ),
+            other => other.into(),
+        })?;
+    }
+    Ok(())
+}
+
+/// Creates or updates a record by an id. Repeats this after a conflict, because another request may have created the record at
+/// the same time.
+///
+/// # Errors
+/// Those of the last try.
+pub async fn put_repeatedly<T>(
+    put_once: impl AsyncFn() -> Result<T, ServiceError>,
+) -> Result<T, ServiceError> {
+    for _ in 1..MAX_TRIES {
+        let done = put_once().await;
+        if !matches!(done, Err(ServiceError::AlreadyExists(_) | ServiceError::ConflictAt(_))) {
+            return done;
+        }
+    }
+    put_once().await
+}

@@ -1,0 +1,327 @@
+//! Shared types of the services. A service function is the only place where the store, core and the plugins are combined.
+//!
+//! A function takes [`Services`], the [`Caller`] and its input, or a `CouncilContext` with all of these.
+//! It makes its changes in one [`Unit`] of work.
+//! Services do not depend on HTTP.
+
+pub mod access;
+pub mod ask;
+pub mod audit;
+pub mod board;
+pub mod codes;
+pub mod config;
+pub mod cursor_keys;
+pub mod error;
+pub mod external;
+pub mod fact_sheet;
+pub mod import_queue;
+pub mod judged_by;
+mod last_success;
+mod memory;
+pub mod merge_patch;
+mod object;
+pub mod outbound;
+pub mod pages;
+pub mod records;
+pub mod replay;
+pub mod rights;
+pub mod schema_check;
+pub mod small_numbers;
+pub mod store;
+mod unit;
+
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_core::CouncilCode;
+use permanence_core::weekly::Outlook;
+use permanence_host::plugins::{Council, Councils};
+use permanence_store::audit::audit_record_in_txn;
+use permanence_store::audit::read_journal::{ReadJournal, ReadKind};
+use permanence_store::audit::record::{Actor, Event};
+use permanence_store::clock::Clock;
+use permanence_store::idempotency::{
+    Claim, Claimed, FirstAnswer, idempotency_answer_in_txn, idempotency_claim_in_txn,
+};
+use permanence_store::ids::{AnyId, BookingId, CaseId};
+use permanence_store::{CaseScope, Moment, Store, StoreError, Tx};
+use serde::Serialize;
+
+use crate::board::Board;
+use crate::config::Webhooks;
+use crate::import_queue::Queue;
+use crate::rights::Rights;
+
+pub use ask::CouncilContext;
+pub use cursor_keys::CursorKeys;
+pub use error::{Fault, ServiceError};
+pub use last_success::LastSuccess;
+pub use memory::return_free_memory;
+pub use object::FromObject;
+pub use unit::{Admits, Unit, Work, current};
+
+/// The dependencies shared by all services; clones share the same state.
+#[derive(Clone)]
+pub struct Services {
+    /// The database.
+    pub store: Store,
+    /// The journal that records reads.
+    pub reads: Arc<ReadJournal>,
+    /// The clock.
+    pub clock: Clock,
+    /// The councils on this server, with their policies.
+    pub councils: Councils,
+    /// When the server's own work last succeeded.
+    pub last_success: Arc<LastSuccess>,
+    /// Keys that encrypt the cursors of lists.
+    pub cursor_keys: Arc<CursorKeys>,
+    /// Findings on overdue children, kept until the records change.
+    pub drift: Arc<Board>,
+    /// What the weekly list needs of each child, kept until the records change.
+    pub weekly: Arc<Board<Arc<Outlook>>>,
+    /// Bookings for which nothing is due today, kept until the records change.
+    pub settled: Arc<Board<Vec<BookingId>>>,
+    /// The imports of this process.
+    pub imports: Arc<Queue>,
+    /// Settings for the delivery of changes to other systems.
+    pub webhooks: Arc<Webhooks>,
+    /// Settings for who sees a child.
+    pub access: crate::config::Access,
+    /// Folder in which the worker stores the files of an import while reading them.
+    pub scratch: PathBuf,
+}
+
+/// The caller, the council and the caller's scope.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Caller {
+    /// The council in the path.
+    pub council: CouncilCode,
+    /// The caller, for the audit trail.
+    pub actor: Actor,
+    /// The cases that the caller can see. Every query is limited to them.
+    pub scope: CaseScope,
+    /// Permissions of the caller.
+    pub rights: Rights,
+    /// Id of the request.
+    pub request_id: Option<String>,
+    /// Operation id of the API, such as `createCase`; for a job, its own name.
+    pub operation: &'static str,
+}
+
+/// Result of a creation.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Creation<T> {
+    /// Newly created.
+    New(T),
+    /// Created earlier with the same idempotency key; contains the stored response.
+    Again(FirstAnswer),
+}
+
+/// Builds the response to store for a created record.
+type Answering<T> = Arc<dyn Fn(&T) -> Result<FirstAnswer, ServiceError> + Send + Sync>;
+
+/// Ensures that a creation happens once: the idempotency key, and the response to store with it.
+///
+/// A transaction may run again after a conflict with another one, so clones share the function that builds the response.
+pub struct Idempotent<T> {
+    keyed: Option<(Claim, CaseScope, Answering<T>)>,
+}
+
+impl<T> Clone for Idempotent<T> {
+    fn clone(&self) -> Self {
+        Self { keyed: self.keyed.clone() }
+    }
+}
+
+impl<T> Idempotent<T> {
+    /// Without a key: every request creates a new record.
+    #[must_use]
+    pub fn unkeyed() -> Self {
+        Self { keyed: None }
+    }
+
+    /// With a key, for a caller who may see every case.
+    pub fn keyed(
+        claim: Claim,
+        answer: impl Fn(&T) -> Result<FirstAnswer, ServiceError> + Send + Sync + 'static,
+    ) -> Self {
+        Self::keyed_within(claim, CaseScope::all(), answer)
+    }
+
+    /// With a key; `answer` builds the response for the first request and all repetitions within `scope`.
+    pub fn keyed_within(
+        claim: Claim,
+        scope: CaseScope,
+        answer: impl Fn(&T) -> Result<FirstAnswer, ServiceError> + Send + Sync + 'static,
+    ) -> Self {
+        Self { keyed: Some((claim, scope, Arc::new(answer))) }
+    }
+
+    /// Runs `work` and stores its response, unless it was already done with this key.
+    ///
+    /// # Errors
+    ///
+    /// Those of `work`, [`ServiceError::KeyReused`], and [`ServiceError::StillRunning`]. [`ServiceError::NotFound`] if the
+    /// caller has lost access to a case in the stored response.
+    pub async fn run_in_txn(
+        self,
+        tx: &mut Tx,
+        now: DateTime<Utc>,
+        work: impl AsyncFnOnce(&mut Tx) -> Result<T, ServiceError>,
+    ) -> Result<Creation<T>, ServiceError> {
+        if let Some((claim, scope, _)) = &self.keyed {
+            match idempotency_claim_in_txn(tx, claim, now).await? {
+                Claimed::Again(first) => {
+                    let body = serde_json::from_str(&first.body).map_err(StoreError::from)?;
+                    let cases =
+                        replay::cases_in(first.location.as_deref().unwrap_or_default(), &body);
+                    replay::require_all(tx, &claim.council, scope, cases).await?;
+                    return Ok(Creation::Again(first));
+                }
+                Claimed::Reused => return Err(ServiceError::KeyReused),
+                Claimed::New => {}
+            }
+        }
+        let made = work(tx).await?;
+        if let Some((claim, _, answer)) = &self.keyed {
+            idempotency_answer_in_txn(tx, claim, &answer(&made)?).await?;
+        }
+        Ok(Creation::New(made))
+    }
+}
+
+impl Services {
+    /// The current time in the precision of the database, so that the history and the record have the same value.
+    #[must_use]
+    pub fn now(&self) -> DateTime<Utc> {
+        Moment::new(self.clock.now()).utc()
+    }
+
+    /// Work for a caller at the current time.
+    #[must_use]
+    pub fn work(&self, caller: &Caller) -> Work {
+        Work { store: self.store.clone(), caller: caller.clone(), now: self.now() }
+    }
+
+    /// The context of a caller in their council.
+    pub fn context(&self, caller: Caller) -> Result<CouncilContext, ServiceError> {
+        let council = self.council(&caller)?.clone();
+        Ok(CouncilContext { services: self.clone(), caller, council })
+    }
+
+    /// The current date in England.
+    #[must_use]
+    pub fn today(&self) -> NaiveDate {
+        self.clock.today()
+    }
+
+    /// The caller's council, with its policy.
+    ///
+    /// # Errors
+    ///
+    /// [`ServiceError::NotFound`] if the council is not on this server.
+    pub fn council(&self, caller: &Caller) -> Result<&Arc<Council>, ServiceError> {
+        self.councils.get(caller.council.as_str()).ok_or(ServiceError::NotFound)
+    }
+
+    /// Records a read of these cases outside a request. The router records those of a response.
+    ///
+    /// # Errors
+    ///
+    /// If the read cannot be recorded.
+    pub fn record_read(
+        &self,
+        caller: &Caller,
+        cases: impl IntoIterator<Item = CaseId>,
+    ) -> Result<(), ServiceError> {
+        let mut cases = cases.into_iter().peekable();
+        match cases.peek() {
+            Some(_) => crate::audit::access::record(self, caller, ReadKind::Case, cases),
+            None => Ok(()),
+        }
+    }
+}
+
+/// The caller recorded in the audit trail for jobs.
+pub const JOBS_ACTOR: &str = "system:jobs";
+
+impl Caller {
+    /// The server itself, when it does due work.
+    #[must_use]
+    pub fn of_jobs(council: &CouncilCode) -> Self {
+        Self {
+            council: council.clone(),
+            actor: Actor { id: JOBS_ACTOR.to_owned(), role: None },
+            scope: CaseScope::all(),
+            rights: Rights::default(),
+            request_id: None,
+            operation: "runJobs",
+        }
+    }
+
+    /// Records a changed record in the audit trail, as part of the transaction of the change.
+    ///
+    /// # Errors
+    ///
+    /// If the record cannot be serialised as JSON.
+    pub fn record(
+        &self,
+        tx: &mut Tx,
+        now: DateTime<Utc>,
+        record: &impl Audited,
+        why: Option<String>,
+    ) -> Result<(), ServiceError> {
+        self.record_as(tx, now, record.subject(), record, why)
+    }
+
+    /// Records a change whose document is not the record itself.
+    ///
+    /// # Errors
+    ///
+    /// If the document cannot be serialised as JSON.
+    pub fn record_as(
+        &self,
+        tx: &mut Tx,
+        now: DateTime<Utc>,
+        subject: Subject,
+        document: &impl Serialize,
+        why: Option<String>,
+    ) -> Result<(), ServiceError> {
+        let document = serde_json::to_value(document).map_err(StoreError::from)?;
+        let event = Event {
+            council: self.council.clone(),
+            occurred_at: now,
+            actor: self.actor.clone(),
+            operation: self.operation.to_owned(),
+            subject_kind: subject.kind,
+            subject_id: Some(subject.id),
+            subject_version: Some(subject.version),
+            case_id: subject.case_id,
+            after_document: Some(document),
+            why,
+            request_id: self.request_id.clone(),
+        };
+        audit_record_in_txn(tx, event);
+        Ok(())
+    }
+}
+
+/// A record whose changes are part of the audit trail.
+pub trait Audited: Serialize {
+    /// The record, as the audit trail refers to it.
+    fn subject(&self) -> Subject;
+}
+
+/// The record that an event is about.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Subject {
+    /// Type of the record, such as `case`, `care_event` or `booking`.
+    pub kind: &'static str,
+    /// Id of the record.
+    pub id: AnyId,
+    /// Version of the record after the event.
+    pub version: i64,
+    /// The related case.
+    pub case_id: Option<CaseId>,
+}

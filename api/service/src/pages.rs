@@ -1,0 +1,62 @@
+//! Pagination: queries read one row more than a page holds, which shows whether there is another page.
+
+use permanence_store::ids::CaseId;
+use permanence_store::{Conn, StoreError};
+
+use crate::{Caller, CouncilContext, ServiceError};
+
+/// Number of rows to query.
+pub fn one_more(limit: u16) -> i64 {
+    i64::from(limit) + 1
+}
+
+/// Cuts the extra row. The second value is the key of the last row, if there is another page.
+pub fn page<T, K>(mut found: Vec<T>, limit: u16, key: impl FnOnce(&T) -> K) -> (Vec<T>, Option<K>) {
+    let limit = usize::from(limit);
+    let more = found.len() > limit;
+    found.truncate(limit);
+    let next = found.last().filter(|_| more).map(key);
+    (found, next)
+}
+
+/// The distinct cases of a page.
+pub fn cases_of(rows: impl IntoIterator<Item = CaseId>) -> Vec<CaseId> {
+    let mut cases: Vec<CaseId> = rows.into_iter().collect();
+    cases.sort_unstable();
+    cases.dedup();
+    cases
+}
+
+/// Loads a page of records that belong to cases.
+///
+/// `rows` queries the given number of rows within the caller's scope; `key` returns the key of a record.
+pub async fn page_of_cases<R, K>(
+    context: &CouncilContext,
+    limit: u16,
+    rows: impl AsyncFnOnce(&mut Conn, &Caller, i64) -> Result<Vec<R>, StoreError> + Send + 'static,
+    key: impl Fn(&R) -> K,
+) -> Result<(Vec<R>, Option<K>), ServiceError>
+where
+    R: Send + 'static,
+{
+    let caller = context.caller.clone();
+    let found = context
+        .services
+        .store
+        .list(async move |conn: &mut Conn| rows(conn, &caller, one_more(limit)).await)
+        .await?;
+    Ok(page(found, limit, key))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_extra_row_indicates_another_page() {
+        let rows = |count: u16| page((0..count).collect(), 2, |row| *row);
+        assert_eq!(rows(0), (vec![], None));
+        assert_eq!(rows(2), (vec![0, 1], None));
+        assert_eq!(rows(3), (vec![0, 1], Some(1)));
+    }
+}

@@ -1,0 +1,54 @@
+//! The cases in a response that is stored under an idempotency key. A replay needs today's access to all of them.
+
+use std::collections::BTreeSet;
+
+use permanence_core::CouncilCode;
+use permanence_store::ids::CaseId;
+use permanence_store::{CaseScope, Conn};
+use serde_json::Value;
+
+use crate::ServiceError;
+use crate::access::store::case_ids_within;
+
+/// Members whose content the client chooses.
+const FREE: [&str; 3] = ["content", "details", "facts"];
+
+/// The case in the address of a response, and those that its body names.
+pub fn cases_in(location: &str, body: &Value) -> BTreeSet<CaseId> {
+    let in_address = location.split('/').skip_while(|segment| *segment != "cases").nth(1);
+    let mut found = in_address.and_then(|id| id.parse().ok()).into_iter().collect();
+    collect(body, &mut found);
+    found
+}
+
+fn collect(value: &Value, found: &mut BTreeSet<CaseId>) {
+    match value {
+        Value::Object(members) => {
+            found.extend(case_of(value));
+            let own = members.iter().filter(|(name, _)| !FREE.contains(&name.as_str()));
+            own.for_each(|(_, member)| collect(member, found));
+        }
+        Value::Array(items) => items.iter().for_each(|item| collect(item, found)),
+        _ => {}
+    }
+}
+
+/// The case of a record in a stored response.
+pub fn case_of(record: &Value) -> Option<CaseId> {
+    record.get("caseId")?.as_str()?.parse().ok()
+}
+
+/// Returns [`ServiceError::NotFound`] unless all cases are within the scope.
+pub async fn require_all(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+    cases: BTreeSet<CaseId>,
+) -> Result<(), ServiceError> {
+    let cases: Vec<CaseId> = cases.into_iter().collect();
+    if !cases.is_empty() && case_ids_within(conn, council, scope, &cases).await?.len() < cases.len()
+    {
+        return Err(ServiceError::NotFound);
+    }
+    Ok(())
+}

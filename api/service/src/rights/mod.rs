@@ -1,0 +1,41 @@
+//! Callers, their roles, and the permissions that follow from them.
+
+pub mod matrix;
+mod principal;
+
+pub use matrix::{Right, Role, Scope, reach, scope};
+pub use principal::{Principal, Reach};
+
+/// The permissions of a caller, without the cases that they cover.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct Rights(u32);
+
+impl Rights {
+    /// The permissions that follow from the roles of a caller.
+    #[must_use]
+    pub fn of(principal: &Principal) -> Self {
+        let held = Right::ALL.iter().filter(|right| !principal.reach(**right).is_none());
+        Self(held.fold(0, |all, right| all | bit(*right)))
+    }
+
+    #[must_use]
+    pub fn has(self, right: Right) -> bool {
+        self.0 & bit(right) != 0
+    }
+}
+
+const fn bit(right: Right) -> u32 {
+    1 << (right as u32)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_permission_has_its_own_bit() {
+        assert!(Right::ALL.len() <= 32);
+        let all = Right::ALL.iter().fold(0, |all, right| all | bit(*right));
+        assert_eq!(all.count_ones() as usize, Right::ALL.len());
+    }
+}

@@ -1,0 +1,122 @@
+//! The unit of work: one transaction that knows its caller and time, checks versions and writes the audit events.
+
+use std::sync::Arc;
+
+use chrono::{DateTime, Utc};
+use permanence_core::CouncilCode;
+use permanence_store::keyed::{Create, Update};
+use permanence_store::{CaseScope, Conn, Store, StoreError, Tx};
+use serde::Serialize;
+
+use crate::{Audited, Caller, Creation, Idempotent, ServiceError, Subject};
+
+/// Checks whether a request applies to this version of a record.
+pub type Admits = Arc<dyn Fn(i64) -> bool + Send + Sync>;
+
+/// The record, if it exists and has the version that the request names.
+pub fn current<T: Audited>(found: Option<T>, admits: &Admits) -> Result<T, ServiceError> {
+    let record = found.ok_or(ServiceError::NotFound)?;
+    admits(record.subject().version).then_some(record).ok_or(ServiceError::Stale)
+}
+
+/// Work for a caller that has not begun. Records that are prepared before it take their time from `now`, so that they agree with
+/// their audit events.
+pub struct Work {
+    pub(crate) store: Store,
+    pub(crate) caller: Caller,
+    pub now: DateTime<Utc>,
+}
+
+impl Work {
+    /// Runs a transaction; see [`Store::write`] for what `work` may do.
+    pub async fn write<T: Send + 'static>(
+        self,
+        work: impl AsyncFnOnce(&mut Unit<'_>) -> Result<T, ServiceError> + Clone + Send + 'static,
+    ) -> Result<T, ServiceError> {
+        let Self { store, caller, now } = self;
+        store.write(async move |tx: &mut Tx| work(&mut Unit::new(tx, &caller, now)).await).await
+    }
+
+    /// Runs a transaction that creates something, unless it has already run with this idempotency key.
+    pub async fn create<T: Send + 'static>(
+        self,
+        once: Idempotent<T>,
+        work: impl AsyncFnOnce(&mut Unit<'_>) -> Result<T, ServiceError> + Clone + Send + 'static,
+    ) -> Result<Creation<T>, ServiceError> {
+        let Self { store, caller, now } = self;
+        let first_time = async move |tx: &mut Tx| work(&mut Unit::new(tx, &caller, now)).await;
+        store.write(async move |tx: &mut Tx| once.run_in_txn(tx, now, first_time).await).await
+    }
+
+    /// Runs longer reads; see [`Store::list`].
+    pub async fn list<
+        T: Send + 'static,
+        E: From<StoreError> + Into<ServiceError> + Send + 'static,
+    >(
+        self,
+        work: impl AsyncFnOnce(&mut Conn, &Caller) -> Result<T, E> + Send + 'static,
+    ) -> Result<T, ServiceError> {
+        let Self { store, caller, .. } = self;
+        store.list(async move |conn: &mut Conn| work(conn, &caller).await).await.map_err(E::into)
+    }
+}
+
+/// An open transaction of a caller.
+pub struct Unit<'a> {
+    pub tx: &'a mut Tx,
+    pub caller: &'a Caller,
+    pub council: &'a CouncilCode,
+    pub scope: &'a CaseScope,
+    pub now: DateTime<Utc>,
+}
+
+impl<'a> Unit<'a> {
+    pub fn new(tx: &'a mut Tx, caller: &'a Caller, now: DateTime<Utc>) -> Self {
+        Self { tx, caller, council: &caller.council, scope: &caller.scope, now }
+    }
+
+    /// Inserts a record with its audit event, which gives `why` as the reason.
+    pub async fn create<R, T: Audited + Create<R>>(
+        &mut self,
+        record: &T,
+        why: Option<String>,
+    ) -> Result<(), ServiceError> {
+        record.create(self.tx, self.council).await?;
+        self.audit(record, why)
+    }
+
+    /// Stores a changed record with its audit event, and returns it with its next version and the time of the change.
+    ///
+    /// # Errors
+    ///
+    /// [`ServiceError::Stale`] if another request has changed it since it was read.
+    pub async fn update<R, T: Audited + Update<R>>(
+        &mut self,
+        record: T,
+        why: Option<String>,
+    ) -> Result<T, ServiceError> {
+        let record =
+            record.update(self.tx, self.council, self.now).await?.ok_or(ServiceError::Stale)?;
+        self.audit(&record, why)?;
+        Ok(record)
+    }
+
+    /// Writes the audit event of a record that has a query of its own.
+    pub fn audit(
+        &mut self,
+        record: &impl Audited,
+        why: Option<String>,
+    ) -> Result<(), ServiceError> {
+        self.caller.record(self.tx, self.now, record, why)
+    }
+
+    /// Writes an audit event whose document is not the record itself.
+    pub fn audit_as(
+        &mut self,
+        subject: Subject,
+        document: &impl Serialize,
+        why: Option<String>,
+    ) -> Result<(), ServiceError> {
+        self.caller.record_as(self.tx, self.now, subject, document, why)
+    }
+}

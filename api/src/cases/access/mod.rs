@@ -1,9 +1,0 @@
-//! Restricted cases, such as those of adopted children and of the children of staff: hidden from everyone without access.
-
-pub mod emergency;
-pub(crate) mod limits;
-pub mod record;
-pub(crate) mod routes;
-pub mod service;
-pub mod store;
-mod views;

@@ -1,6 +1,0 @@
-//! Everything that is held on one child, for a subject access request.
-
-mod marks;
-mod page;
-pub(crate) mod routes;
-pub mod service;

@@ -1,7 +1,0 @@
-//! The history of a case: its changes, its state at any time, and its timeline.
-
-pub mod readable;
-pub mod record;
-pub(crate) mod routes;
-pub mod service;
-pub mod store;

@@ -1,4 +1,0 @@
-//! Everything about one child in one response.
-
-pub(crate) mod routes;
-pub(crate) mod views;

@@ -1,8 +1,0 @@
-//! Exception reports on overdue children, with their signatures.
-
-pub mod record;
-pub(crate) mod routes;
-pub mod service;
-pub mod sign_off;
-pub mod store;
-pub(crate) mod views;

@@ -1,6 +1,0 @@
-//! Drift: overdue children, exception reports about them, and trackers.
-
-pub mod exception_reports;
-pub mod exceptions;
-pub mod trackers;
-pub(crate) mod weekly;

@@ -1,7 +1,0 @@
-//! Undoing an import.
-
-pub mod record;
-pub(crate) mod routes;
-pub(crate) mod service;
-pub mod store;
-pub(crate) mod work;

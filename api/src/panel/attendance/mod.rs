@@ -1,9 +1,0 @@
-//! Attendance at sittings, and quorum.
-
-mod correction;
-pub mod quorum;
-pub mod record;
-pub(crate) mod routes;
-pub mod scope;
-pub mod service;
-pub mod store;

@@ -1,7 +1,0 @@
-//! Calendars that other programs subscribe to: sittings and due dates, without the name of any child.
-
-mod content;
-pub mod record;
-pub(crate) mod routes;
-pub mod service;
-pub mod store;

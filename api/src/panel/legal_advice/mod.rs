@@ -1,6 +1,0 @@
-//! Legal advice on bookings. Its text is legally privileged.
-
-pub mod record;
-pub(crate) mod routes;
-pub mod service;
-pub mod store;

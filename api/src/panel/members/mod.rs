@@ -1,6 +1,0 @@
-//! Panel members and their terms of office.
-
-pub mod record;
-pub(crate) mod routes;
-pub mod service;
-pub mod store;

@@ -1,9 +1,0 @@
-//! People whom records refer to: members of staff, carers and others.
-
-pub mod external;
-pub mod names;
-pub mod record;
-pub(crate) mod routes;
-pub(crate) mod routes_external;
-pub mod service;
-pub mod store;

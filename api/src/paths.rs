@@ -1,0 +1,62 @@
+//! The public paths of this crate. They stay the same when code moves between the crates below it.
+
+pub use permanence_drift as drift;
+pub use permanence_events as events;
+pub use permanence_host::{batch, json_schema};
+pub use permanence_http::{auth, openapi, problem};
+pub use permanence_imports as imports;
+pub use permanence_panel as panel;
+pub use permanence_returns as returns;
+pub use permanence_returns::invented as demo;
+pub use permanence_service as service;
+pub use permanence_service::{config, external};
+pub use permanence_store as store;
+pub use permanence_store::{causes, clock, on};
+
+pub mod app {
+    pub use permanence_http::app::*;
+
+    pub use crate::server::build_server;
+}
+
+pub mod audit {
+    pub use permanence_service::audit::{kinds, service};
+    pub use permanence_store::audit::{
+        self as store, imports as store_imports, read_journal, record,
+    };
+}
+
+pub mod cases {
+    pub use permanence_cases::*;
+    pub use permanence_reports::{datasets, export, history};
+
+    pub mod facts {
+        pub use permanence_cases::facts::*;
+        pub use permanence_reports::facts::known;
+    }
+}
+
+pub mod http {
+    pub use permanence_http::*;
+
+    pub mod server {
+        pub use crate::server::build_server;
+    }
+}
+
+pub mod metrics {
+    pub use permanence_http::metrics::Metrics;
+    pub use permanence_service::LastSuccess;
+}
+
+pub mod plugins {
+    pub use permanence_host::plugins::*;
+    pub use permanence_service::return_free_memory;
+}
+
+pub mod policy {
+    pub use permanence_panel::forms;
+    pub use permanence_policy::*;
+    pub use permanence_reports::{comparisons, council as reports};
+    pub use permanence_service::{ask, codes, fact_sheet, judged_by, schema_check};
+}

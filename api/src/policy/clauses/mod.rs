@@ -1,3 +1,0 @@
-//! The clauses of a policy.
-
-pub(crate) mod routes;

@@ -1,5 +1,0 @@
-//! Comparisons of two policies on the same facts or on all cases.
-
-pub(crate) mod routes;
-pub mod service;
-pub(crate) mod views;

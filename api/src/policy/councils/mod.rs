@@ -1,4 +1,0 @@
-//! The councils on this server, with their panels and code lists.
-
-pub(crate) mod routes;
-mod views_page;

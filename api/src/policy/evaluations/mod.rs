@@ -1,4 +1,0 @@
-//! Stateless policy questions.
-
-pub(crate) mod routes;
-pub mod service;

@@ -1,4 +1,0 @@
-//! Guidance for people, from the text clauses of a policy.
-
-pub(crate) mod routes;
-pub mod service;

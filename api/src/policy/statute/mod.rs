@@ -1,3 +1,0 @@
-//! The statutory rules for every council in England.
-
-pub(crate) mod routes;

@@ -1,0 +1,82 @@
+//! The days that a council's imports cover. The facts of every child depend on them.
+
+use diesel::{ExpressionMethods as _, OptionalExtension as _, QueryDsl as _};
+use permanence_core::CouncilCode;
+use permanence_core::care::Coverage;
+use serde_json::Value;
+
+use crate::schema::{import_undos, imports};
+use crate::{Conn, Document, Moment, StoreError, on};
+
+/// The status of an import that has ended well.
+const SUCCEEDED: &str = "succeeded";
+
+/// Whether there is no request to undo the import.
+#[diesel::dsl::auto_type]
+pub fn is_not_undone() -> _ {
+    diesel::dsl::not(diesel::dsl::exists(
+        import_undos::table
+            .filter(import_undos::council.eq(imports::council))
+            .filter(import_undos::import_id.eq(imports::id)),
+    ))
+}
+
+/// The combined coverage of the council's imports.
+pub async fn import_coverage(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Coverage, StoreError> {
+    let result: Option<Document> = on!(
+        conn,
+        get_result(
+            imports::table
+                .filter(imports::council.eq(council.as_str()))
+                .filter(imports::dry_run.eq(false))
+                .filter(imports::status.eq(SUCCEEDED))
+                .filter(is_not_undone())
+                .order(imports::id.desc())
+                .limit(1)
+                .select(imports::result)
+        )
+    )
+    .optional()?;
+    coverage_in(result)
+}
+
+/// The coverage as it was at an earlier time.
+pub async fn import_coverage_at(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    at: chrono::DateTime<chrono::Utc>,
+) -> Result<Coverage, StoreError> {
+    let undone = import_undos::table
+        .filter(import_undos::council.eq(council.as_str()))
+        .filter(import_undos::created_at.lt(Moment::new(at)))
+        .select(import_undos::import_id);
+    let result: Option<Document> = on!(
+        conn,
+        get_result(
+            imports::table
+                .filter(imports::council.eq(council.as_str()))
+                .filter(imports::dry_run.eq(false))
+                .filter(imports::status.eq(SUCCEEDED))
+                .filter(imports::finished_at.lt(Moment::new(at)))
+                .filter(imports::id.ne_all(undone))
+                .order(imports::id.desc())
+                .limit(1)
+                .select(imports::result)
+        )
+    )
+    .optional()?;
+    coverage_in(result)
+}
+
+fn coverage_in(result: Option<Document>) -> Result<Coverage, StoreError> {
+    let Some(Document(mut result)) = result else {
+        return Ok(Coverage::default());
+    };
+    match result.get_mut("coverage").map(Value::take) {
+        Some(coverage) => Ok(serde_json::from_value(coverage)?),
+        None => Ok(Coverage::default()),
+    }
+}
