@@ -1,13 +1,21 @@
 //! A child in care, as a panel sees the child.
 
 use chrono::{DateTime, NaiveDate, Utc};
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
 
 use crate::codes::codes;
 use crate::ids::Ids;
 
 /// Member of a record's further details that lists its ids in other systems.
 pub const EXTERNAL_REFS: &str = "externalRefs";
+
+/// The ids in other systems that the further details of a record list.
+pub fn external_refs_in<T: DeserializeOwned>(details: &Value) -> Vec<T> {
+    let refs = details.get(EXTERNAL_REFS);
+    refs.and_then(|refs| Vec::<T>::deserialize(refs).ok()).unwrap_or_default()
+}
 
 codes! {
     CaseStatus: "Status of a case.";
@@ -45,8 +53,8 @@ pub struct Case<I: Ids> {
     pub closed_reason: Option<String>,
     /// Where the case was first recorded: `api` or an import.
     pub source: String,
-    /// Further details.
-    pub details: serde_json::Value,
+    /// Further details; see [`CaseDetails`].
+    pub details: Value,
     /// Version, starting at 1; each change increments it.
     pub version: i64,
     /// Time of creation.
@@ -58,11 +66,54 @@ pub struct Case<I: Ids> {
     pub restricted: bool,
 }
 
+/// The further details of a case. The program that imports cases chooses `M`, the type of its marks.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CaseDetails<M: Default + PartialEq> {
+    /// All other members, with the ids in other systems, which every kind of record keeps in the same way.
+    #[serde(flatten)]
+    other: Map<String, Value>,
+    /// What the next import needs to know about the case.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub imported: M,
+    /// The last closure that was undone.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reopened: Option<Reopening>,
+}
+
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
+}
+
+/// A closure that a user undid.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Reopening {
+    /// Day on which the case was reopened.
+    pub on: NaiveDate,
+    /// Date of the closure.
+    pub closed_on: Option<NaiveDate>,
+}
+
+impl<M: Default + PartialEq + Serialize + DeserializeOwned> CaseDetails<M> {
+    /// Reads [`Case::details`].
+    ///
+    /// # Errors
+    ///
+    /// If a known member has another format.
+    pub fn read(details: &Value) -> serde_json::Result<Self> {
+        if details.is_null() { Ok(Self::default()) } else { Self::deserialize(details) }
+    }
+
+    /// Replaces [`Case::details`].
+    pub fn write(&self, details: &mut Value) {
+        *details = serde_json::json!(self);
+    }
+}
+
 impl<I: Ids> Case<I> {
     /// Its ids in other systems.
     pub fn external_refs(&self) -> Vec<I::External> {
-        let refs = self.details.get(EXTERNAL_REFS).cloned();
-        refs.and_then(|refs| serde_json::from_value(refs).ok()).unwrap_or_default()
+        external_refs_in(&self.details)
     }
 
     /// The child's names, or a note that they are not recorded.
@@ -70,5 +121,35 @@ impl<I: Ids> Case<I> {
         let names = [&self.given_name, &self.family_name];
         let names: Vec<&str> = names.into_iter().flatten().map(String::as_str).collect();
         if names.is_empty() { "(name not recorded)".to_owned() } else { names.join(" ") }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    type Details = CaseDetails<Vec<String>>;
+
+    #[test]
+    fn details_are_written_as_they_were_read() {
+        let full = json!({
+            "externalRefs": [{ "system": "case_system", "id": "4711" }],
+            "unknown": null,
+            "imported": ["mark"],
+            "reopened": { "on": "2025-02-01", "closedOn": null },
+        });
+        for stored in [json!({}), full] {
+            let mut written = Value::Null;
+            Details::read(&stored).unwrap().write(&mut written);
+            assert_eq!(written, stored);
+        }
+    }
+
+    #[test]
+    fn a_member_in_another_format_is_an_error() {
+        assert!(Details::read(&json!({ "reopened": "yesterday" })).is_err());
+        assert_eq!(Details::read(&Value::Null).unwrap(), Details::default());
     }
 }

@@ -30,7 +30,6 @@ use crate::store::case_get;
 /// A child's case with all records from which facts are derived.
 #[derive(Debug, Clone)]
 pub struct Child {
-    /// The case.
     pub case: Case,
     /// Care events that are not withdrawn.
     pub events: Vec<CareEvent>,
@@ -60,9 +59,6 @@ pub async fn child_load(
 }
 
 /// Loads the child of a case within the caller's scope.
-///
-/// # Errors
-/// [`ServiceError::NotFound`] if the case does not exist or is outside the caller's scope.
 pub async fn child_of(context: &CouncilContext, case_id: CaseId) -> Result<Child, ServiceError> {
     let caller = &context.caller;
     let found = context
@@ -76,9 +72,6 @@ pub async fn child_of(context: &CouncilContext, case_id: CaseId) -> Result<Child
 }
 
 /// Loads a record and the child it belongs to. `get` reads the record; `case_of` returns the id of its case.
-///
-/// # Errors
-/// [`ServiceError::NotFound`] if the record does not exist or its case is outside the caller's scope.
 pub async fn with_child<R: Send + 'static>(
     context: &CouncilContext,
     get: impl AsyncFnOnce(&mut Conn, &CouncilCode) -> Result<Option<R>, StoreError>,

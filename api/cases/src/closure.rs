@@ -4,17 +4,15 @@
 
 use chrono::NaiveDate;
 use permanence_core::CouncilCode;
+use permanence_core::case::Reopening;
 use permanence_service::{Admits, Caller, ServiceError, Services};
 use permanence_store::Tx;
 use permanence_store::ids::CaseId;
-use serde_json::{Map, Value, json};
 
+use crate::imported::details_of;
 use crate::record::{Case, CaseStatus};
 use crate::service::change;
 use crate::store::case_lock_in_txn;
-
-/// Member of a case's details with the last closure that was undone.
-const REOPENED: &str = "reopened";
 
 /// Closes a case.
 ///
@@ -67,13 +65,9 @@ pub async fn reopen(
         if case.status == CaseStatus::Open {
             return Err(ServiceError::Conflict("The case is already open.".to_owned()));
         }
-        let undone = json!({ "on": today, "closedOn": case.closed_on });
-        if !case.details.is_object() {
-            case.details = Value::Object(Map::new());
-        }
-        if let Value::Object(details) = &mut case.details {
-            details.insert(REOPENED.to_owned(), undone);
-        }
+        let mut details = details_of(case)?;
+        details.reopened = Some(Reopening { on: today, closed_on: case.closed_on });
+        details.write(&mut case.details);
         case.status = CaseStatus::Open;
         case.closed_on = None;
         case.closed_reason = None;
@@ -85,9 +79,8 @@ pub async fn reopen(
 /// Whether a user reopened the case after it was closed on this day or later. The next import then does not close it again
 /// for the same reason.
 pub fn is_reopened(case: &Case, closed_on: NaiveDate) -> bool {
-    let undone = case.details.get(REOPENED).and_then(|undone| undone.get("closedOn"));
-    let undone = undone.and_then(Value::as_str).and_then(|day| day.parse::<NaiveDate>().ok());
-    undone.is_some_and(|undone| undone >= closed_on)
+    let reopened = details_of(case).unwrap_or_default().reopened;
+    reopened.is_some_and(|undone| undone.closed_on >= Some(closed_on))
 }
 
 /// Rejects new work on a closed case.
@@ -116,9 +109,6 @@ pub fn refuse_after_closure(
 }
 
 /// Rejects new work on a case that was closed in the meantime, and keeps it open until the end of the transaction.
-///
-/// # Errors
-/// As for [`refuse_closed`], or any database error.
 pub async fn refuse_closed_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

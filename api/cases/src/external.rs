@@ -6,16 +6,11 @@ use permanence_service::external::record::{ABSENT, ExternalRef, ReferredKind, wi
 use permanence_service::external::service::{find, put_repeatedly};
 use permanence_service::{Admits, Caller, Creation, Idempotent, ServiceError, Services};
 use permanence_store::ids::CaseId;
-use permanence_store::{Conn, StoreError};
 
 use crate::record::Case;
-use crate::service::{CaseChanges, NewCase, create, update};
-use crate::store::{case_find_by_reference, case_is_visible};
+use crate::service::{CaseChanges, NewCase, create, update, with_reference};
 
 /// Reads a case by its id in another system.
-///
-/// # Errors
-/// [`ServiceError::NotFound`] if there is none, or it is outside the caller's scope.
 pub async fn get(
     services: &Services,
     caller: &Caller,
@@ -76,13 +71,7 @@ async fn without_id(
     key: &ExternalRef,
     reference: &str,
 ) -> Result<Option<CaseId>, ServiceError> {
-    let read = async |conn: &mut Conn| {
-        let found = case_find_by_reference(conn, &caller.council, reference).await?;
-        let Some(case) = found else { return Ok(None) };
-        let visible = case_is_visible(conn, &caller.council, &caller.scope, &case).await?;
-        Ok::<_, StoreError>(visible.then_some(case))
-    };
-    let Some(case) = services.store.read(read).await? else { return Ok(None) };
+    let Some(case) = with_reference(services, caller, reference).await? else { return Ok(None) };
     // Two ids with one reference are two children, or a mistake: their records must not be mixed.
     if case.external_refs().iter().any(|other| other.system == key.system) {
         return Err(ServiceError::conflict_at(

@@ -7,16 +7,22 @@ use chrono::NaiveDate;
 use permanence_core::care::Teller;
 use permanence_returns::format::Table;
 use permanence_returns::{Behind, reconcile};
+use permanence_store::StoreError;
 use serde::{Deserialize, Serialize};
-use serde_json::{Map, Value, json};
+use serde_json::json;
 
 use crate::care_events::history as kind;
 use crate::care_events::record::CareEvent;
 use crate::child::Child;
 use crate::record::Case;
 
-/// Member of a case's details.
-const IMPORTED: &str = "imported";
+/// The reason for closing a case whose import was undone.
+pub const IMPORT_UNDONE: &str = "import_undone";
+
+/// Record type of a list's facts in the history.
+pub const SOURCE_FACTS: &str = "source_facts";
+
+pub type CaseDetails = permanence_core::case::CaseDetails<Imported>;
 
 /// What the next import needs to know about a case.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -44,22 +50,9 @@ pub struct Allocated {
     pub on: NaiveDate,
 }
 
-impl Imported {
-    pub fn of(case: &Case) -> Self {
-        case.details.get(IMPORTED).and_then(|it| Self::deserialize(it).ok()).unwrap_or_default()
-    }
-
-    pub fn write(&self, case: &mut Case) {
-        if !case.details.is_object() {
-            case.details = Value::Object(Map::new());
-        }
-        let Value::Object(details) = &mut case.details else { return };
-        if *self == Self::default() {
-            details.shift_remove(IMPORTED);
-        } else {
-            details.insert(IMPORTED.to_owned(), json!(self));
-        }
-    }
+/// Reads the details of a case; [`CaseDetails::write`] stores them.
+pub fn details_of(case: &Case) -> Result<CaseDetails, StoreError> {
+    Ok(CaseDetails::read(&case.details)?)
 }
 
 /// Whether an import created the case, so that a later import can change the child's details.
@@ -68,16 +61,18 @@ pub fn is_imported(case: &Case) -> bool {
 }
 
 /// Remembers the reference that a user replaced, so that the next import does not create a second case with it.
-pub(super) fn keep_reference(case: &mut Case, former: &str) {
+pub(super) fn keep_reference(case: &mut Case, former: &str) -> Result<(), StoreError> {
     if case.reference == former || !is_imported(case) {
-        return;
+        return Ok(());
     }
-    let mut imported = Imported::of(case);
-    match imported.former_references.iter().position(|it| *it == case.reference) {
-        Some(place) => imported.former_references.truncate(place),
-        None => imported.former_references.push(former.to_owned()),
+    let mut details = details_of(case)?;
+    let references = &mut details.imported.former_references;
+    match references.iter().position(|it| *it == case.reference) {
+        Some(place) => references.truncate(place),
+        None => references.push(former.to_owned()),
     }
-    imported.write(case);
+    details.write(&mut case.details);
+    Ok(())
 }
 
 impl Child {
@@ -85,7 +80,8 @@ impl Child {
     /// the days that are known for this child. Imports do not rewrite a record only to change this day.
     #[must_use]
     pub fn dated(mut self) -> Self {
-        let (behind, council) = (Imported::of(&self.case).known_to, &self.coverage);
+        let behind = details_of(&self.case).unwrap_or_default().imported.known_to;
+        let council = &self.coverage;
         let mut together: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for list in self.listed.iter_mut().filter(|list| !list.is_undone()) {
             let written = json!(list.known_on);
@@ -101,10 +97,9 @@ impl Child {
         together.into_values().for_each(reconcile);
         for event in &mut self.events {
             if let Some(table) = table_of(event)
-                && let Some(day) = event.details.pointer_mut("/source/knownOn")
-                && let Some(written) = day.as_str().and_then(|day| day.parse().ok())
+                && let Some(written) = event.known_on()
             {
-                *day = json!(behind.known_on(table.name(), written, council));
+                event.set_known_on(behind.known_on(table.name(), written, council));
             }
         }
         self.coverage = Arc::new(behind.coverage(council));

@@ -13,13 +13,9 @@ pub use permanence_store::CaseScope;
 /// Filter for a list of cases; an empty member does not restrict the list.
 #[derive(Debug, Clone, Default)]
 pub struct CaseFilter {
-    /// Matches any of these values.
     pub status: Vec<CaseStatus>,
-    /// Matches any of these values.
     pub social_worker: Vec<String>,
-    /// Matches any of these values.
     pub team: Vec<String>,
-    /// Matches any of these values.
     pub service: Vec<String>,
     /// Exactly this reference.
     pub reference: Option<String>,
@@ -27,7 +23,6 @@ pub struct CaseFilter {
     pub family_name: Option<String>,
     /// Prefix of the given names, in any letter case.
     pub given_name: Option<String>,
-    /// Date of birth.
     pub date_of_birth: Option<NaiveDate>,
     /// Changed at or after this time, also by a change of one of their records.
     pub updated_from: Option<DateTime<Utc>>,
@@ -36,32 +31,24 @@ pub struct CaseFilter {
 /// Sort orders for lists of cases; the id breaks ties.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum CaseSort {
-    /// By creation.
     #[default]
     Created,
-    /// By the council's reference.
     Reference,
-    /// By family name.
     FamilyName,
-    /// By last change.
     Updated,
 }
 
 /// Position of the last case of a page, as far as its sort order needs it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum CaseCursor {
-    /// In order of creation.
     Created(CaseId),
-    /// In order of reference.
     Reference(String, CaseId),
     /// In order of folded family name.
     FamilyName(String, CaseId),
-    /// In order of the last change.
     Updated(DateTime<Utc>, CaseId),
 }
 
 impl CaseCursor {
-    /// Position of a case in a sort order.
     #[must_use]
     pub fn at(case: &Case, sort: CaseSort) -> Self {
         match sort {
@@ -73,15 +60,12 @@ impl CaseCursor {
     }
 }
 
-/// Request for a page of cases.
 #[derive(Debug, Clone, Copy)]
 pub struct CasePage<'a> {
     /// Sort order; a cursor of another order is ignored.
     pub sort: CaseSort,
-    /// Reverses the order.
     pub descending: bool,
     /// Position of the last case of the previous page.
     pub after: Option<&'a CaseCursor>,
-    /// Maximum number of entries.
     pub limit: i64,
 }

@@ -4,14 +4,13 @@
 //! for searching and sorting.
 
 use diesel::sql_types::Text;
-use diesel::{
-    BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, OptionalExtension as _,
-    QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::CaseId;
 use permanence_store::schema::{attendance, bookings, cases};
-use permanence_store::{CaseScope, Conn, Document, Prepared, Row as _, StoreError, Tx, on, row};
+use permanence_store::{
+    CaseScope, Conn, Document, Prepared, Row as _, StoreError, Tx, on, row, within_scope,
+};
 
 use crate::record::{Case, CaseStatus};
 pub use crate::record::{CaseCursor, CaseFilter, CasePage, CaseSort};
@@ -83,22 +82,15 @@ pub fn index_key(reference: &str) -> String {
     reference.trim_start_matches('0').to_ascii_lowercase()
 }
 
-/// Returns the case with this reference, if there is one.
 pub async fn case_find_by_reference(
     conn: &mut Conn,
     council: &CouncilCode,
     reference: &str,
 ) -> Result<Option<Case>, StoreError> {
-    let row: Option<CaseRow> = on!(
-        conn,
-        get_result(
-            cases::table
-                .filter(cases::council.eq(council.as_str()))
-                .filter(cases::reference.eq(reference))
-                .select(CaseRow::as_select())
-        )
-    )
-    .optional()?;
+    let stored = cases::table
+        .filter(cases::council.eq(council.as_str()))
+        .filter(cases::reference.eq(reference));
+    let row = on!(conn, get_result(stored.select(CaseRow::as_select()))).optional()?;
     Ok(row.map(CaseRow::record))
 }
 
@@ -117,24 +109,11 @@ pub async fn case_is_visible(
     if scope.all || own || of_team || scope.cases.contains(&case.id) {
         return Ok(true);
     }
-    let Some(person) = &scope.person else {
+    if scope.person.is_none() {
         return Ok(false);
-    };
-    let booked: bool = on!(
-        conn,
-        get_result(diesel::select(diesel::dsl::exists(
-            bookings::table
-                .inner_join(
-                    attendance::table.on(attendance::council
-                        .eq(bookings::council)
-                        .and(attendance::sitting_id.eq(bookings::sitting_id)))
-                )
-                .filter(bookings::council.eq(council.as_str()))
-                .filter(bookings::case_id.eq(case.id))
-                .filter(attendance::person_ref.eq(person))
-        )))
-    )?;
-    Ok(booked)
+    }
+    let heard = within_scope!(@heard council, scope).filter(bookings::case_id.eq(case.id));
+    Ok(on!(conn, get_result(diesel::select(diesel::dsl::exists(heard))))?)
 }
 
 /// Locks a case until the end of the transaction, so that it is not closed in the meantime. Returns its status.

@@ -3,10 +3,7 @@
 //! Each sort order is unique or ends in the id, so a page starts exactly after the previous one, even if cases were
 //! added in between.
 
-use diesel::{
-    BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _,
-    NullableExpressionMethods as _, QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::CaseId;
 use permanence_store::keyset::{after, before};
@@ -16,7 +13,6 @@ use permanence_store::{CaseScope, Conn, Moment, Row as _, StoreError, on, within
 use crate::record::{Case, CaseCursor, CaseFilter, CasePage, CaseSort};
 use crate::store::{CaseRow, folded};
 
-/// Lists the cases within the scope.
 pub async fn case_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -24,6 +20,7 @@ pub async fn case_list(
     filter: &CaseFilter,
     page: CasePage<'_>,
 ) -> Result<Vec<Case>, StoreError> {
+    use CaseSort::{Created, FamilyName, Reference, Updated};
     use cases::dsl;
     let status: Vec<&str> = filter.status.iter().map(|status| status.as_str()).collect();
     let rows: Vec<CaseRow> = on!(
@@ -75,57 +72,38 @@ pub async fn case_list(
                     .select(audit_events::case_id);
                 query = query.filter(dsl::id.nullable().eq_any(changed));
             }
+            query = match (page.sort, page.after) {
+                (Created, Some(CaseCursor::Created(id))) => match page.descending {
+                    false => query.filter(dsl::id.gt(id)),
+                    true => query.filter(dsl::id.lt(id)),
+                },
+                (Reference, Some(CaseCursor::Reference(reference, _))) => match page.descending {
+                    false => query.filter(dsl::reference.gt(reference)),
+                    true => query.filter(dsl::reference.lt(reference)),
+                },
+                (FamilyName, Some(CaseCursor::FamilyName(name, id))) => match page.descending {
+                    false => query.filter(after((dsl::family_name_key, dsl::id), (name, id))),
+                    true => query.filter(before((dsl::family_name_key, dsl::id), (name, id))),
+                },
+                (Updated, Some(CaseCursor::Updated(at, id))) => match page.descending {
+                    false => {
+                        query.filter(after((dsl::updated_at, dsl::id), (Moment::new(*at), id)))
+                    }
+                    true => {
+                        query.filter(before((dsl::updated_at, dsl::id), (Moment::new(*at), id)))
+                    }
+                },
+                _ => query,
+            };
             match (page.sort, page.descending) {
-                (CaseSort::Created, false) => {
-                    if let Some(CaseCursor::Created(id)) = page.after {
-                        query = query.filter(dsl::id.gt(id));
-                    }
-                    query.order(dsl::id.asc())
-                }
-                (CaseSort::Created, true) => {
-                    if let Some(CaseCursor::Created(id)) = page.after {
-                        query = query.filter(dsl::id.lt(id));
-                    }
-                    query.order(dsl::id.desc())
-                }
-                (CaseSort::Reference, false) => {
-                    if let Some(CaseCursor::Reference(reference, _)) = page.after {
-                        query = query.filter(dsl::reference.gt(reference));
-                    }
-                    query.order(dsl::reference.asc())
-                }
-                (CaseSort::Reference, true) => {
-                    if let Some(CaseCursor::Reference(reference, _)) = page.after {
-                        query = query.filter(dsl::reference.lt(reference));
-                    }
-                    query.order(dsl::reference.desc())
-                }
-                (CaseSort::FamilyName, false) => {
-                    if let Some(CaseCursor::FamilyName(name, id)) = page.after {
-                        query = query.filter(after((dsl::family_name_key, dsl::id), (name, id)));
-                    }
-                    query.order((dsl::family_name_key.asc(), dsl::id.asc()))
-                }
-                (CaseSort::FamilyName, true) => {
-                    if let Some(CaseCursor::FamilyName(name, id)) = page.after {
-                        query = query.filter(before((dsl::family_name_key, dsl::id), (name, id)));
-                    }
-                    query.order((dsl::family_name_key.desc(), dsl::id.desc()))
-                }
-                (CaseSort::Updated, false) => {
-                    if let Some(CaseCursor::Updated(at, id)) = page.after {
-                        query =
-                            query.filter(after((dsl::updated_at, dsl::id), (Moment::new(*at), id)));
-                    }
-                    query.order((dsl::updated_at.asc(), dsl::id.asc()))
-                }
-                (CaseSort::Updated, true) => {
-                    if let Some(CaseCursor::Updated(at, id)) = page.after {
-                        query = query
-                            .filter(before((dsl::updated_at, dsl::id), (Moment::new(*at), id)));
-                    }
-                    query.order((dsl::updated_at.desc(), dsl::id.desc()))
-                }
+                (Created, false) => query.order(dsl::id.asc()),
+                (Created, true) => query.order(dsl::id.desc()),
+                (Reference, false) => query.order(dsl::reference.asc()),
+                (Reference, true) => query.order(dsl::reference.desc()),
+                (FamilyName, false) => query.order((dsl::family_name_key.asc(), dsl::id.asc())),
+                (FamilyName, true) => query.order((dsl::family_name_key.desc(), dsl::id.desc())),
+                (Updated, false) => query.order((dsl::updated_at.asc(), dsl::id.asc())),
+                (Updated, true) => query.order((dsl::updated_at.desc(), dsl::id.desc())),
             }
         })
     )?;

@@ -101,6 +101,7 @@ impl AppState {
             drift: Arc::default(),
             weekly: Arc::default(),
             settled: Arc::default(),
+            settled_for_good: Arc::default(),
             imports: Arc::default(),
             webhooks: Arc::new(config.webhooks.clone()),
             access: config.access,

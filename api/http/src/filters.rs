@@ -5,6 +5,7 @@
 use std::str::FromStr;
 
 use chrono::NaiveDate;
+use permanence_api_macros::dto;
 use permanence_core::rulebook::Policy;
 use permanence_core::{ClauseId, Code, statute};
 use permanence_host::plugins::Council;
@@ -18,8 +19,7 @@ pub fn edition<'a>(council: &'a Council, id: Option<&str>, day: NaiveDate) -> Re
     let found = codes::edition(council, id, day);
     if id.is_some() && found.is_err() {
         let message = "The council has no edition with this id.";
-        let fault = FieldError::at(Place::Query, "/edition", "unknown_edition", message);
-        return Err(Problem::new(ProblemCode::BadQuery, message).with([fault]));
+        return Err(Problem::bad_query("/edition", "unknown_edition", message));
     }
     Ok(found?)
 }
@@ -166,4 +166,13 @@ impl<'a> Filters<'a> {
         }
         read
     }
+}
+
+/// Selects an edition.
+#[dto(query)]
+pub struct InEdition {
+    /// Edition id; defaults to the edition in force today.
+    #[rule(len(1, 80))]
+    #[schema(example = "1")]
+    pub edition: Option<String>,
 }

@@ -86,6 +86,19 @@ impl Listing {
         request.cursor().map(decode).transpose()
     }
 
+    /// Builds the page that follows `after` from items that are in memory, in any order.
+    pub fn sorted<T, K: Ord + Serialize>(
+        &self,
+        items: impl IntoIterator<Item = T>,
+        after: Option<K>,
+        limit: u16,
+        key: impl Fn(&T) -> K,
+    ) -> Result<Page<T>, Problem> {
+        let mut rest: Vec<T> = items.into_iter().filter(|item| Some(key(item)) > after).collect();
+        rest.sort_by_cached_key(&key);
+        self.keyed(rest, limit, key)
+    }
+
     /// Builds a page from items that are in memory and sorted by key, with a cursor if there are more.
     pub fn keyed<T, K: Serialize>(
         &self,

@@ -219,6 +219,12 @@ impl Problem {
         Self { code, detail: detail.into(), errors: Vec::new(), headers: Vec::from_iter(header) }
     }
 
+    /// One parameter of the query is invalid.
+    pub fn bad_query(pointer: &str, code: &'static str, message: &str) -> Self {
+        let fault = FieldError::at(Place::Query, pointer, code, message);
+        Self::new(ProblemCode::BadQuery, message).with([fault])
+    }
+
     /// The resource does not exist or is outside the caller's scope.
     pub fn not_found() -> Self {
         Self::new(ProblemCode::NotFound, NOT_FOUND)

@@ -49,6 +49,11 @@ pub fn texts<T: ToString>(codes: &[T]) -> Vec<String> {
     codes.iter().map(T::to_string).collect()
 }
 
+/// A count in the format of the API; no council has enough records to exceed it.
+pub fn number(counted: usize) -> u32 {
+    u32::try_from(counted).unwrap_or(u32::MAX)
+}
+
 /// A value of a patch for a member that cannot be cleared.
 pub fn kept<T>(pointer: &str, patch: Patch<T>) -> Reply<Option<T>> {
     match patch {

@@ -44,7 +44,6 @@ pub struct Arriving {
     open: Option<OpenFile>,
 }
 
-/// The file that is being uploaded.
 struct OpenFile {
     hash: Sha256,
     pieces: i64,
@@ -257,9 +256,7 @@ impl Drop for Folder {
 /// A file of an import on the worker's disk.
 #[derive(Debug, Clone)]
 pub(crate) struct Unpacked {
-    /// File name, for the report.
     pub(crate) name: String,
-    /// Path of its content.
     pub(crate) path: PathBuf,
     /// Collection year, if the request states it.
     pub(crate) year: Option<CollectionYear>,

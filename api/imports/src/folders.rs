@@ -18,7 +18,7 @@ use permanence_service::config::ImportFolder;
 use permanence_service::{Caller, Creation, Idempotent, ServiceError, Services};
 use permanence_store::audit::record::Actor;
 use permanence_store::ids::ImportId;
-use permanence_store::{CaseScope, Conn, StoreError};
+use permanence_store::{Conn, StoreError};
 use tokio::sync::oneshot;
 
 use crate::record::{ImportIssue, ImportStatus, IssueFilter};
@@ -110,14 +110,8 @@ impl Folder {
     }
 
     async fn look(&mut self, services: &Services) {
-        let caller = Caller {
-            council: self.council.clone(),
-            actor: Actor { id: ACTOR.to_owned(), role: None },
-            scope: CaseScope::all(),
-            rights: permanence_service::rights::Rights::default(),
-            request_id: None,
-            operation: "createImport",
-        };
+        let actor = Actor { id: ACTOR.to_owned(), role: None };
+        let caller = Caller { actor, operation: "createImport", ..Caller::of_jobs(&self.council) };
         let mut found = Vec::new();
         let outcome = match gather(&self.path, Path::new(""), &mut found) {
             Ok(()) if found == self.seen && !found.iter().all(Found::is_confirmation) => {

@@ -12,28 +12,23 @@ use crate::record::{Import, ImportIssue};
 use crate::report::{Line, Places};
 use crate::work::changes::Counts;
 
-/// Current stage of an import.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Stage {
     /// Not started, or ended.
     #[default]
     None,
-    /// The files are being read.
     Reading,
     /// Children are being compared with the records, and changes written.
     Writing,
 }
 
-/// Progress of an import.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct Progress {
     /// Number of children in the files; 0 until they are read.
     pub children: u32,
-    /// Number of children processed.
     pub children_done: u32,
-    /// Current stage.
     pub stage: Stage,
     /// Whether the sender accepts that the files are older than the stored data, or remove much of it.
     pub(crate) confirmed: bool,

@@ -105,7 +105,6 @@ impl Line {
         self
     }
 
-    /// Severity.
     pub(crate) fn severity(&self) -> &str {
         &self.text.severity
     }

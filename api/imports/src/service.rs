@@ -12,12 +12,12 @@ use permanence_service::pages::{one_more, page};
 use permanence_service::{
     Audited, Caller, Creation, Fault, Idempotent, ServiceError, Services, Subject,
 };
+use permanence_store::Conn;
 use permanence_store::ids::ImportId;
-use permanence_store::{Conn, Tx};
 use serde::{Deserialize, Serialize};
 
 use crate::record::{Import, ImportIssue, ImportStatus, IssueFilter};
-use crate::store::{import_create_in_txn, import_get, import_latest, import_list};
+use crate::store::{import_get, import_latest, import_list};
 use crate::store_issues::import_issue_list;
 use crate::undo::record::ImportUndo;
 use crate::undo::store::{import_undo_get, import_undo_list};
@@ -30,21 +30,17 @@ pub use crate::undo::service::{UndoProgress, UndoResult, undo};
 /// The statutory return on looked-after children (SSDA903), as the kind of an import and the source of its records.
 pub const SSDA903: &str = "ssda903";
 
-/// A file to import.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewFile {
     /// File name, for the report.
     pub name: String,
-    /// Content of the file.
     pub content: Vec<u8>,
     /// Collection year by its first calendar year, if the request states it.
     pub collection_year: Option<i32>,
 }
 
-/// Files to import.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewImport {
-    /// Whether this is a dry run.
     pub dry_run: bool,
     /// The files, which are read together.
     pub files: Vec<NewFile>,
@@ -55,11 +51,9 @@ pub struct NewImport {
 pub struct Followed {
     /// The import, without the content of its files.
     pub import: Import,
-    /// The request to undo it.
     pub undo: Option<ImportUndo>,
 }
 
-/// Result of an import.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct ImportResult {
@@ -71,7 +65,6 @@ pub struct ImportResult {
     pub rows_not_used: u32,
     /// Number of children in the files.
     pub children: u32,
-    /// Cases created.
     pub cases_created: u32,
     /// Cases whose personal details, team or worker changed.
     pub cases_updated: u32,
@@ -79,9 +72,7 @@ pub struct ImportResult {
     pub cases_closed: u32,
     /// Cases reopened because a new period of care began.
     pub cases_reopened: u32,
-    /// Care events created.
     pub events_created: u32,
-    /// Care events changed.
     pub events_changed: u32,
     /// Care events withdrawn because the returns no longer contain them.
     pub events_withdrawn: u32,
@@ -124,24 +115,23 @@ pub(super) async fn create_confirmed(
     one_name_each(new.files.iter().map(|file| file.name.as_str()))?;
     let mut arriving = Arriving::begin(services, caller)?;
     arriving.confirmed = confirmed;
-    for file in new.files {
-        let kept = async {
+    let dry_run = new.dry_run;
+    let kept = async {
+        for file in new.files {
             arriving.file(file.name, file.collection_year).await?;
-            arriving.write(&file.content).await
-        };
-        if let Err(cause) = kept.await {
-            arriving.give_up().await;
-            return Err(cause);
+            arriving.write(&file.content).await?;
         }
-    }
-    let hash = match arriving.complete().await {
+        arriving.complete().await
+    };
+    let kept = kept.await;
+    let hash = match kept {
         Ok(hash) => hash,
         Err(cause) => {
             arriving.give_up().await;
             return Err(cause);
         }
     };
-    create_of(services, caller, arriving, hash, new.dry_run, once).await
+    create_of(services, caller, arriving, hash, dry_run, once).await
 }
 
 /// Creates an import from uploaded files, and removes the files if it does not need them.
@@ -157,7 +147,7 @@ pub async fn create_of(
     dry_run: bool,
     once: Idempotent<Import>,
 ) -> Result<Creation<Import>, ServiceError> {
-    let now = services.now();
+    let work = services.work(caller);
     let import = Import {
         id: arriving.id,
         kind: SSDA903.to_owned(),
@@ -170,30 +160,23 @@ pub async fn create_of(
         problem: None,
         created_by: caller.actor.id.clone(),
         version: 1,
-        created_at: now,
-        updated_at: now,
+        created_at: work.now,
+        updated_at: work.now,
         finished_at: None,
     };
-    let own = caller.clone();
     let made = async {
         one_name_each(arriving.files.iter().map(|file| file.name.as_str()))?;
-        services
-            .store
-            .write(async move |tx: &mut Tx| {
-                once.run_in_txn(tx, now, async |tx| {
-                    if !import.dry_run
-                        && let Some(latest) = import_latest(tx, &own.council).await?
-                        && latest.content_hash == import.content_hash
-                    {
-                        return Ok(without_content(latest));
-                    }
-                    import_create_in_txn(tx, &own.council, &import).await?;
-                    own.record(tx, now, &import, None)?;
-                    Ok(import)
-                })
-                .await
-            })
-            .await
+        work.create(once, async move |unit| {
+            if !import.dry_run
+                && let Some(latest) = import_latest(unit.tx, unit.council).await?
+                && latest.content_hash == import.content_hash
+            {
+                return Ok(without_content(latest));
+            }
+            unit.create(&import, None).await?;
+            Ok(import)
+        })
+        .await
     };
     let made = made.await;
     if matches!(&made, Ok(Creation::New(import)) if import.id == arriving.id) {
@@ -205,10 +188,6 @@ pub async fn create_of(
 }
 
 /// Returns an import with its progress and result.
-///
-/// # Errors
-///
-/// [`ServiceError::NotFound`] if the council has no import with this id.
 pub async fn get(
     services: &Services,
     caller: &Caller,
@@ -234,16 +213,13 @@ pub async fn list(
     before: Option<ImportId>,
     limit: u16,
 ) -> Result<(Vec<Followed>, Option<ImportId>), ServiceError> {
-    let council = caller.council.clone();
-    let (imports, undos) = services
-        .store
-        .list(async move |conn: &mut Conn| {
-            let imports = import_list(conn, &council, &status, before, one_more(limit)).await?;
-            let ids: Vec<ImportId> = imports.iter().map(|import| import.id).collect();
-            let undos = import_undo_list(conn, &council, &ids).await?;
-            Ok::<_, ServiceError>((imports, undos))
-        })
-        .await?;
+    let found = services.work(caller).list(async move |conn, caller| {
+        let imports = import_list(conn, &caller.council, &status, before, one_more(limit)).await?;
+        let ids: Vec<ImportId> = imports.iter().map(|import| import.id).collect();
+        let undos = import_undo_list(conn, &caller.council, &ids).await?;
+        Ok::<_, ServiceError>((imports, undos))
+    });
+    let (imports, undos) = found.await?;
     let (imports, next) = page(imports, limit, |import| import.id);
     let followed = imports.into_iter().map(|import| Followed {
         undo: undos.iter().find(|undo| undo.import_id == import.id).cloned(),
@@ -253,10 +229,6 @@ pub async fn list(
 }
 
 /// Lists the issues of an import. The second value is the position of the next page, if there is one.
-///
-/// # Errors
-///
-/// [`ServiceError::NotFound`] if the council has no import with this id.
 pub async fn list_issues(
     services: &Services,
     caller: &Caller,
@@ -265,17 +237,12 @@ pub async fn list_issues(
     after: Option<i64>,
     limit: u16,
 ) -> Result<(Vec<ImportIssue>, Option<i64>), ServiceError> {
-    let council = caller.council.clone();
-    let issues = services
-        .store
-        .list(async move |conn: &mut Conn| {
-            import_get(conn, &council, id).await?.ok_or(ServiceError::NotFound)?;
-            let rows = one_more(limit);
-            let found = import_issue_list(conn, &council, id, &filter, after, rows).await?;
-            Ok::<_, ServiceError>(found)
-        })
-        .await?;
-    Ok(page(issues, limit, |issue| issue.seq))
+    let issues = services.work(caller).list(async move |conn, caller| {
+        import_get(conn, &caller.council, id).await?.ok_or(ServiceError::NotFound)?;
+        let found = import_issue_list(conn, &caller.council, id, &filter, after, one_more(limit));
+        Ok::<_, ServiceError>(found.await?)
+    });
+    Ok(page(issues.await?, limit, |issue| issue.seq))
 }
 
 fn one_name_each<'a>(names: impl Iterator<Item = &'a str>) -> Result<(), ServiceError> {

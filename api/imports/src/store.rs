@@ -3,9 +3,7 @@
 //! Table `imports`. The content of the files is in `import_chunks` until the import has ended.
 //! See `import_work` for the assignment to workers and `import_issues` for the report.
 
-use diesel::{
-    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::coverage::is_not_undone;
 use permanence_store::ids::ImportId;

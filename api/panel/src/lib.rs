@@ -6,6 +6,7 @@ pub mod bulk;
 pub mod calendars;
 pub mod days;
 pub mod decisions;
+pub mod due_work;
 pub mod follow_ups;
 pub mod forms;
 pub mod legal_advice;

@@ -79,7 +79,6 @@ impl From<Quorum> for QuorumState {
 }
 
 impl QuorumView {
-    /// Builds the view of an answer for one session.
     pub fn new(session: Option<&Code>, answer: &Answer) -> Self {
         Self {
             session: session.map(Code::to_string),

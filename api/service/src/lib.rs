@@ -30,8 +30,9 @@ pub mod small_numbers;
 pub mod store;
 mod unit;
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::CouncilCode;
@@ -82,6 +83,8 @@ pub struct Services {
     pub weekly: Arc<Board<Arc<Outlook>>>,
     /// Bookings for which nothing is due today, kept until the records change.
     pub settled: Arc<Board<Vec<BookingId>>>,
+    /// Undecided bookings on past sittings for which nothing was due, so that the passing of time changes nothing.
+    pub settled_for_good: Arc<Mutex<BTreeSet<BookingVersion>>>,
     /// The imports of this process.
     pub imports: Arc<Queue>,
     /// Settings for the delivery of changes to other systems.
@@ -91,6 +94,9 @@ pub struct Services {
     /// Folder in which the worker stores the files of an import while reading them.
     pub scratch: PathBuf,
 }
+
+/// A version of a booking. It includes the time, because a failover can lose a version, whose number is then used again.
+pub type BookingVersion = (BookingId, i64, DateTime<Utc>);
 
 /// The caller, the council and the caller's scope.
 #[derive(Debug, Clone, PartialEq, Eq)]

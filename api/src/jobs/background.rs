@@ -9,8 +9,7 @@ use permanence_host::plugins::Council;
 use permanence_http::app::AppState;
 use permanence_imports::folders::Watcher;
 use permanence_imports::service::Worker;
-use permanence_service::Caller;
-use permanence_service::{LastSuccess, Services};
+use permanence_service::{Caller, LastSuccess, Services};
 
 /// Interval at which recorded reads are moved to the audit trail.
 const DRAIN_EVERY: Duration = Duration::from_secs(1);
@@ -22,10 +21,6 @@ const FIRST_JOBS_AFTER: Duration = Duration::from_secs(60);
 const LOOK_FOR_IMPORTS_EVERY: Duration = Duration::from_secs(3);
 
 /// Starts the work; it stops with this runtime.
-///
-/// # Errors
-///
-/// If a thread cannot be started.
 pub(crate) fn start(state: &AppState) -> std::io::Result<()> {
     let services = state.services.clone();
     actix_web::rt::spawn(async move {

@@ -7,19 +7,20 @@
 //! so no answer depends on when the job ran. A notice stays open until it is sent.
 
 pub(crate) mod background;
-mod items;
-mod overdue;
 
 use chrono::{NaiveDate, TimeDelta};
 use permanence_core::CouncilCode;
 use permanence_events::webhooks::store_deliveries::delivery_forget_in_txn;
+use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_service::{Caller, CouncilContext, ServiceError, Services};
-use permanence_store::Tx;
 use permanence_store::clock::Clock;
 use permanence_store::idempotency::idempotency_forget_in_txn;
 
 pub use permanence_panel::follow_ups::job_run as record;
 pub use permanence_service::JOBS_ACTOR as ACTOR;
+
+/// The notice that sends the papers to the chair; the report counts it separately.
+const PAPERS_TO_CHAIR: &str = "papers_to_chair";
 
 /// How long the deliveries of webhooks are kept.
 const KEEP_DELIVERIES: TimeDelta = TimeDelta::days(30);
@@ -27,7 +28,6 @@ const KEEP_DELIVERIES: TimeDelta = TimeDelta::days(30);
 /// Result of the jobs for one council.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Report {
-    /// Code of the council.
     pub council: String,
     /// Reminders and other notices about bookings that became due.
     pub notices: usize,
@@ -58,16 +58,18 @@ pub async fn run(
         if only.is_some_and(|only| only != council.code()) {
             continue;
         }
-        let panel = CouncilContext {
-            services: services.clone(),
-            caller: Caller::of_jobs(council.code()),
-            council: council.clone(),
-        };
-        let mut report = Report { council: council.code().to_string(), ..Report::default() };
-        items::run(&panel, as_of, &mut report).await?;
-        overdue::run(&panel, as_of, &mut report).await?;
-        report.forgotten = forget_keys(&panel).await?;
-        reports.push(report);
+        let context = services.context(Caller::of_jobs(council.code()))?;
+        let done = catch_up(&context, About::Council, Extent::AllAsOf(as_of)).await?;
+        let papers_sent = done.notices.iter().filter(|code| **code == *PAPERS_TO_CHAIR).count();
+        reports.push(Report {
+            council: council.code().to_string(),
+            notices: done.notices.len() - papers_sent,
+            removals: done.removals,
+            papers_sent,
+            overdue: done.overdue,
+            left: done.left,
+            forgotten: forget_keys(&context).await?,
+        });
     }
     Ok(reports)
 }
@@ -75,10 +77,11 @@ pub async fn run(
 /// Deletes expired idempotency keys, and old deliveries of webhooks. Their expiry depends on the clock and not on the date of the
 /// run.
 async fn forget_keys(context: &CouncilContext) -> Result<usize, ServiceError> {
-    let (council, now) = (context.caller.council.clone(), context.services.now());
-    let work = async move |tx: &mut Tx| {
-        delivery_forget_in_txn(tx, &council, Clock::System.now() - KEEP_DELIVERIES).await?;
-        Ok(idempotency_forget_in_txn(tx, &council, now).await?)
-    };
-    context.services.store.write(work).await
+    let work = context.work();
+    work.write(async move |unit| {
+        delivery_forget_in_txn(unit.tx, unit.council, Clock::System.now() - KEEP_DELIVERIES)
+            .await?;
+        Ok(idempotency_forget_in_txn(unit.tx, unit.council, unit.now).await?)
+    })
+    .await
 }

@@ -2,7 +2,9 @@
 
 use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
 
+use super::details;
 use crate::code::Code;
 use crate::codes::codes;
 use crate::ids::Ids;
@@ -35,14 +37,43 @@ pub struct Attendance<I: Ids> {
     pub person_ref: Option<String>,
     /// Role that the person substitutes for.
     pub substitute_for: Option<Code>,
-    /// Further details.
-    pub details: serde_json::Value,
+    /// Further details; see [`AttendanceDetails`].
+    pub details: Value,
     /// Version, starting at 1; each change increments it.
     pub version: i64,
     /// Time of creation.
     pub created_at: DateTime<Utc>,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
+}
+
+/// The further details of a person's attendance.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", bound = "")]
+pub struct AttendanceDetails<I: Ids> {
+    /// Grade of the substitute.
+    pub grade: Option<String>,
+    /// Grade of the member who is substituted.
+    pub member_grade: Option<String>,
+    /// Id of the panel member.
+    pub member_id: Option<I::Member>,
+    /// Interests that the person declared.
+    #[serde(default)]
+    pub interests: Vec<Interest<I>>,
+    /// Set if the person was taken off the list, and the entry only keeps an interest.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub absent: Option<Absence>,
+    /// All other members.
+    #[serde(flatten)]
+    pub other: Map<String, Value>,
+}
+
+/// A person who was taken off the list.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Absence {
+    /// The council's id for the person. Here it gives no access.
+    pub person_ref: Option<String>,
 }
 
 /// An interest that a person declared in an item.
@@ -70,10 +101,22 @@ pub struct Apology {
 }
 
 impl<I: Ids> Attendance<I> {
+    /// Reads the further details.
+    pub fn read_details(&self) -> serde_json::Result<AttendanceDetails<I>> {
+        details::read(&self.details)
+    }
+
+    /// Changes the further details.
+    pub fn edit_details(
+        &mut self,
+        change: impl FnOnce(&mut AttendanceDetails<I>),
+    ) -> serde_json::Result<()> {
+        details::edit(&mut self.details, change)
+    }
+
     /// Interests that the person declared.
     pub fn interests(&self) -> Vec<Interest<I>> {
-        let all = self.details.get("interests").cloned().unwrap_or_default();
-        serde_json::from_value(all).unwrap_or_default()
+        self.read_details().map(|details| details.interests).unwrap_or_default()
     }
 
     /// Whether the person takes part in an item.
@@ -84,13 +127,6 @@ impl<I: Ids> Attendance<I> {
             && !self.interests().iter().any(stands_down)
     }
 
-    /// Replaces the interests that the person declared.
-    pub fn set_interests(&mut self, interests: &[Interest<I>]) {
-        if let Some(details) = self.details.as_object_mut() {
-            details.insert("interests".to_owned(), serde_json::json!(interests));
-        }
-    }
-
     /// The bookings that the entry names.
     pub fn bookings(&self) -> impl Iterator<Item = I::Booking> + use<I> {
         self.interests().into_iter().map(|interest| interest.booking_id).chain(self.booking_id)
@@ -99,24 +135,24 @@ impl<I: Ids> Attendance<I> {
     /// The entry without its interests in other bookings than these; `None` if it is for another booking.
     pub fn limited_to(&self, is_wanted: impl Fn(I::Booking) -> bool) -> Option<Self> {
         let mut entry = self.booking_id.is_none_or(&is_wanted).then(|| self.clone())?;
-        let mut interests = self.interests();
-        interests.retain(|interest| is_wanted(interest.booking_id));
-        entry.set_interests(&interests);
+        entry
+            .edit_details(|details| details.interests.retain(|one| is_wanted(one.booking_id)))
+            .ok()?;
         Some(entry)
     }
 
     /// Whether the person was taken off the list, and the entry only keeps an interest.
     pub fn is_absent(&self) -> bool {
-        self.details.get("absent").is_some()
+        self.read_details().is_ok_and(|details| details.absent.is_some())
     }
 
     /// The person's reference, also if they are absent.
-    pub fn person(&self) -> Option<&str> {
-        self.person_ref.as_deref().or_else(|| self.details.pointer("/absent/personRef")?.as_str())
+    pub fn person(&self) -> Option<String> {
+        self.person_ref.clone().or_else(|| self.read_details().ok()?.absent?.person_ref)
     }
 
     /// Id of the panel member, if recorded.
     pub fn member_id(&self) -> Option<I::Member> {
-        serde_json::from_value(self.details.get("memberId")?.clone()).ok()
+        self.read_details().ok()?.member_id
     }
 }

@@ -2,7 +2,9 @@
 
 use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
 use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
 
+use super::details;
 use crate::code::Code;
 use crate::codes::codes;
 use crate::ids::Ids;
@@ -59,9 +61,9 @@ pub struct Booking<I: Ids> {
     /// Id of the previous sitting, if the booking was moved.
     pub moved_from: Option<I::Sitting>,
     /// Facts sent with the booking, by their API names.
-    pub facts: serde_json::Map<String, serde_json::Value>,
-    /// Further details.
-    pub details: serde_json::Value,
+    pub facts: Map<String, Value>,
+    /// Further details; see [`BookingDetails`].
+    pub details: Value,
     /// Version, starting at 1; each change increments it.
     pub version: i64,
     /// Time of creation.
@@ -76,20 +78,84 @@ pub struct Booking<I: Ids> {
     pub continues_id: Option<I::Booking>,
 }
 
+/// The further details of a booking. `Some(None)` is a member that was cleared.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", bound = "")]
+pub struct BookingDetails<I: Ids> {
+    /// The sitting to which it should move after it was deferred.
+    #[serde(default, deserialize_with = "details::present")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub target: Option<Option<Target<I>>>,
+    /// Its adjournments, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub adjournments: Vec<Adjournment<I>>,
+    /// Who kept it on the agenda although papers were missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub maintained: Option<Maintained>,
+    /// Id of the panel's recommendation.
+    #[serde(default, deserialize_with = "details::present")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recommendation_id: Option<Option<I::Decision>>,
+    /// All other members.
+    #[serde(flatten)]
+    pub other: Map<String, Value>,
+}
+
+/// The sitting to which a deferred booking should move.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", bound = "")]
+pub struct Target<I: Ids> {
+    /// Date.
+    pub on: NaiveDate,
+    /// The sitting on that day, if it exists.
+    pub sitting_id: Option<I::Sitting>,
+}
+
+/// One adjournment of an item.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", bound = "")]
+pub struct Adjournment<I: Ids> {
+    /// Date of the sitting.
+    pub on: NaiveDate,
+    /// Id of the sitting.
+    pub sitting_id: I::Sitting,
+    /// Reason.
+    pub reason: String,
+    /// What the panel has heard so far.
+    pub heard: Option<String>,
+}
+
+/// The agreement to keep a booking on the agenda.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Maintained {
+    /// Role that requested it.
+    pub requested_by: Code,
+    /// Role that approved it.
+    pub decided_by: Code,
+    /// Date.
+    pub on: NaiveDate,
+    /// Edition of the policy that allowed it.
+    pub edition: String,
+}
+
 impl<I: Ids> Booking<I> {
     /// Whether two bookings are heard together as one item.
     pub fn is_heard_with(&self, other: &Self) -> bool {
         self.item_id.is_some() && self.item_id == other.item_id
     }
 
-    /// Sets a member of the further details.
-    pub fn note(&mut self, name: &str, value: serde_json::Value) {
-        if !self.details.is_object() {
-            self.details = serde_json::json!({});
-        }
-        if let serde_json::Value::Object(details) = &mut self.details {
-            details.insert(name.to_owned(), value);
-        }
+    /// Reads the further details.
+    pub fn read_details(&self) -> serde_json::Result<BookingDetails<I>> {
+        details::read(&self.details)
+    }
+
+    /// Changes the further details.
+    pub fn edit_details(
+        &mut self,
+        change: impl FnOnce(&mut BookingDetails<I>),
+    ) -> serde_json::Result<()> {
+        details::edit(&mut self.details, change)
     }
 
     /// Whether it is on the list of its sitting.

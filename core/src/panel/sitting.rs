@@ -1,10 +1,12 @@
 //! A day of a panel, with its sessions.
 
+use std::collections::BTreeMap;
+
 use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
+use serde_json::{Map, Value};
 
-use super::Apology;
+use super::{Apology, details};
 use crate::code::Code;
 use crate::codes::codes;
 use crate::ids::Ids;
@@ -81,9 +83,9 @@ pub struct Sitting<I: Ids> {
     /// Previous date, if the sitting was moved.
     pub moved_from: Option<NaiveDate>,
     /// Deadlines and findings of the policy, computed when the sitting was created or last changed.
-    pub deadlines: serde_json::Value,
-    /// Further details.
-    pub details: serde_json::Value,
+    pub deadlines: Value,
+    /// Further details; see [`SittingDetails`].
+    pub details: Value,
     /// Version, starting at 1; each change increments it.
     pub version: i64,
     /// Time of creation.
@@ -92,7 +94,36 @@ pub struct Sitting<I: Ids> {
     pub updated_at: DateTime<Utc>,
 }
 
+/// The further details of a sitting, which are recorded with its attendance.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct SittingDetails {
+    /// Role that chaired it.
+    pub chair: Option<Code>,
+    /// Roles that chaired single sessions, by session.
+    #[serde(default)]
+    pub chairs: BTreeMap<Code, Code>,
+    /// The people who sent their apologies.
+    #[serde(default)]
+    pub apologies: Vec<Apology>,
+    /// All other members.
+    #[serde(flatten)]
+    pub other: Map<String, Value>,
+}
+
 impl<I: Ids> Sitting<I> {
+    /// Reads the further details.
+    pub fn read_details(&self) -> serde_json::Result<SittingDetails> {
+        details::read(&self.details)
+    }
+
+    /// Changes the further details.
+    pub fn edit_details(
+        &mut self,
+        change: impl FnOnce(&mut SittingDetails),
+    ) -> serde_json::Result<()> {
+        details::edit(&mut self.details, change)
+    }
+
     /// The session with this code.
     pub fn session(&self, code: Option<&Code>) -> Option<&SittingSession> {
         self.sessions.iter().find(|session| Some(&session.session) == code)
@@ -121,15 +152,12 @@ impl<I: Ids> Sitting<I> {
 
     /// The role that chaired it, or one of its sessions.
     pub fn chaired_by(&self, session: Option<&Code>) -> Option<Code> {
-        let chairs = self.details.get("chairs");
-        let own = session.and_then(|session| chairs?.get(session.as_str())?.as_str());
-        let all = self.details.get("chair").and_then(Value::as_str);
-        own.or(all).and_then(|text| Code::new(text).ok())
+        let mut details = self.read_details().ok()?;
+        session.and_then(|session| details.chairs.remove(session)).or(details.chair)
     }
 
     /// The people who sent their apologies.
     pub fn apologies(&self) -> Vec<Apology> {
-        let all = self.details.get("apologies").cloned().unwrap_or_default();
-        serde_json::from_value(all).unwrap_or_default()
+        self.read_details().map(|details| details.apologies).unwrap_or_default()
     }
 }

@@ -1,7 +1,9 @@
 //! The rules of sittings, bookings and follow-ups that hold for every council, on records with numbers as ids.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, missing_docs)]
 
+mod details;
 mod due;
+mod noted;
 mod places;
 
 use permanence_core::ids::Ids;

@@ -1,16 +1,16 @@
 //! Access to a restricted case that a caller takes in an emergency.
 
-use chrono::{DateTime, TimeDelta, Utc};
+use chrono::TimeDelta;
 use permanence_service::access::store::excluded_case_ids;
 use permanence_service::rights::Role;
-use permanence_service::{Caller, Creation, Idempotent, ServiceError, Services, Subject};
+use permanence_service::{Caller, Creation, Idempotent, ServiceError, Services, Subject, Unit};
+use permanence_store::CaseScope;
 use permanence_store::ids::CaseId;
-use permanence_store::{CaseScope, Tx};
 use serde_json::json;
 
 use super::record::{AccessFilter, CaseAccess};
 use super::service::NewAccess;
-use super::store::{case_access_create_in_txn, case_access_list};
+use super::store::case_access_list;
 use crate::store::{case_find_by_reference, case_is_visible};
 
 /// How long it lasts.
@@ -28,66 +28,56 @@ pub async fn take(
     reason: String,
     once: Idempotent<CaseAccess>,
 ) -> Result<Creation<CaseAccess>, ServiceError> {
-    let (now, caller, strict) = (services.now(), caller.clone(), services.access.strict);
+    let strict = services.access.strict;
     if strict && caller.actor.role.as_deref() == Some(Role::IntegrationClient.as_str()) {
         let reason = "Only a person can take access in an emergency, not another system.";
         return Err(ServiceError::Conflict(reason.into()));
     }
-    let work = async move |tx: &mut Tx| {
-        once.run_in_txn(tx, now, async |tx| {
-            let case_id = hidden_case(tx, &caller, &reference, now).await?;
-            if strict && was_revoked(tx, &caller, case_id).await? {
-                let reason = "Your access to this case was revoked. Ask for it to be granted.";
-                return Err(ServiceError::Conflict(reason.into()));
-            }
-            let (person, until_at) = (caller.actor.id.clone(), Some(now + DURATION));
-            let new = NewAccess { person, reason, until_at, excluded: false };
-            let access =
-                CaseAccess { emergency: true, ..CaseAccess::new(case_id, new, &caller, now) };
-            case_access_create_in_txn(tx, &caller.council, &access).await?;
-            caller.record(tx, now, &access, Some(access.reason.clone()))?;
-            if strict {
-                // The notice to review it names no case, so the feed and webhooks have it.
-                let id = access.id.untyped();
-                let notice = Subject { kind: "emergency_access", id, version: 1, case_id: None };
-                caller.record_as(tx, now, notice, &json!({ "id": id, "version": 1 }), None)?;
-            }
-            Ok(access)
-        })
-        .await
-    };
-    services.store.write(work).await
+    let taken = services.work(caller).create(once, async move |unit| {
+        let case_id = hidden_case(unit, &reference).await?;
+        if strict && was_revoked(unit, case_id).await? {
+            let reason = "Your access to this case was revoked. Ask for it to be granted.";
+            return Err(ServiceError::Conflict(reason.into()));
+        }
+        let (person, until_at) = (unit.caller.actor.id.clone(), Some(unit.now + DURATION));
+        let new = NewAccess { person, reason, until_at, excluded: false };
+        let access = CaseAccess { emergency: true, ..CaseAccess::new(unit, case_id, new) };
+        unit.create(&access, Some(access.reason.clone())).await?;
+        if strict {
+            // The notice to review it names no case, so the feed and webhooks have it.
+            let id = access.id.untyped();
+            let notice = Subject { kind: "emergency_access", id, version: 1, case_id: None };
+            unit.audit_as(notice, &json!({ "id": id, "version": 1 }), None)?;
+        }
+        Ok(access)
+    });
+    taken.await
 }
 
 /// The case with this reference, if only its restriction hides it from the caller.
-async fn hidden_case(
-    tx: &mut Tx,
-    caller: &Caller,
-    reference: &str,
-    now: DateTime<Utc>,
-) -> Result<CaseId, ServiceError> {
-    let council = &caller.council;
-    let case =
-        case_find_by_reference(tx, council, reference).await?.ok_or(ServiceError::NotFound)?;
-    let hidden = excluded_case_ids(tx, council, &caller.actor.id, now).await?;
-    if !case_is_visible(tx, council, &CaseScope { hidden, ..caller.scope.clone() }, &case).await? {
+async fn hidden_case(unit: &mut Unit<'_>, reference: &str) -> Result<CaseId, ServiceError> {
+    let found = case_find_by_reference(unit.tx, unit.council, reference).await?;
+    let case = found.ok_or(ServiceError::NotFound)?;
+    let hidden = excluded_case_ids(unit.tx, unit.council, &unit.caller.actor.id, unit.now).await?;
+    let unrestricted = CaseScope { hidden, ..unit.scope.clone() };
+    if !case_is_visible(unit.tx, unit.council, &unrestricted, &case).await? {
         return Err(ServiceError::NotFound);
     }
-    if !caller.scope.hidden.contains(&case.id) {
+    if !unit.scope.hidden.contains(&case.id) {
         return Err(ServiceError::Conflict("You already have access to this case.".into()));
     }
     Ok(case.id)
 }
 
 /// Whether the caller's access was revoked, and none was granted since.
-async fn was_revoked(tx: &mut Tx, caller: &Caller, case_id: CaseId) -> Result<bool, ServiceError> {
+async fn was_revoked(unit: &mut Unit<'_>, case_id: CaseId) -> Result<bool, ServiceError> {
     let filter = AccessFilter {
         case_id: Some(case_id),
-        person: Some(caller.actor.id.clone()),
+        person: Some(unit.caller.actor.id.clone()),
         excluded: Some(false),
         ..AccessFilter::default()
     };
-    let all = case_access_list(tx, &caller.council, &filter, None, i64::from(i32::MAX)).await?;
+    let all = case_access_list(unit.tx, unit.council, &filter, None, i64::from(i32::MAX)).await?;
     let latest = all.iter().max_by_key(|access| access.updated_at);
     Ok(latest.is_some_and(|access| access.revoked_at.is_some()))
 }

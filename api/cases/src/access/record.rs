@@ -8,13 +8,10 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct CaseAccess {
-    /// Unique id.
     pub id: CaseAccessId,
-    /// Id of the case.
     pub case_id: CaseId,
     /// The person, by the `sub` claim of their tokens.
     pub person: String,
-    /// Reason.
     pub reason: String,
     /// Whether the person took the access in an emergency.
     pub emergency: bool,
@@ -27,20 +24,15 @@ pub struct CaseAccess {
     pub until_at: Option<DateTime<Utc>>,
     /// Time at which it was taken back.
     pub revoked_at: Option<DateTime<Utc>>,
-    /// Version, starting at 1; each change increments it.
     pub version: i64,
-    /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Time of the last change.
     pub updated_at: DateTime<Utc>,
 }
 
 /// Filter for a list of accesses; an empty member does not restrict the list.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct AccessFilter {
-    /// Access to this case.
     pub case_id: Option<CaseId>,
-    /// Access of this person.
     pub person: Option<String>,
     /// Access that was taken in an emergency, or that was granted.
     pub emergency: Option<bool>,

@@ -2,9 +2,7 @@
 //!
 //! Table `case_access`. Access that ended is kept.
 
-use diesel::{
-    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::CaseAccessId;
 use permanence_store::schema::case_access;

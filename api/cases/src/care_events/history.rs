@@ -20,7 +20,6 @@ pub struct EventDraft {
     pub kind: &'static str,
     /// Date of the event, or its first day.
     pub started_on: Option<NaiveDate>,
-    /// Last day.
     pub ended_on: Option<NaiveDate>,
     /// Remaining members of the record.
     pub details: Value,
@@ -28,19 +27,14 @@ pub struct EventDraft {
     pub source_key: String,
 }
 
-/// An episode of care.
 pub const EPISODE: &str = "episode";
-/// A statutory review.
 pub const REVIEW: &str = "review";
 /// The decision that a child should be placed for adoption.
 pub const PLACED_FOR_ADOPTION: &str = "placed_for_adoption";
-/// An adoption.
 pub const ADOPTION: &str = "adoption";
 /// Permanence achieved before this period of care.
 pub const PREVIOUS_PERMANENCE: &str = "previous_permanence";
-/// A period missing from care.
 pub const MISSING: &str = "missing";
-/// A period with an allocated social worker.
 pub const SOCIAL_WORKER: &str = "social_worker";
 /// A deprivation of liberty order.
 pub const LIBERTY_ORDER: &str = "liberty_order";

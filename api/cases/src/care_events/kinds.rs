@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
 use super::history;
+use super::origin::SOURCE;
 
 /// Kinds of care events; each has its own format for the details.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -23,7 +24,6 @@ pub enum CareEventKind {
     Review,
     /// The decision that the child should be placed for adoption.
     PlacedForAdoption,
-    /// An adoption.
     Adoption,
     /// Permanence achieved before this period of care.
     PreviousPermanence,
@@ -39,16 +39,13 @@ pub enum CareEventKind {
     PermanencePlan,
     /// A permanence planning meeting that took place.
     PlanningMeeting,
-    /// An assessment.
     Assessment,
     /// A person connected to the child.
     ConnectedPerson,
-    /// A brother or sister.
     Sibling,
 }
 
 impl CareEventKind {
-    /// All kinds.
     pub const ALL: &'static [Self] = &[
         Self::Episode,
         Self::Review,
@@ -66,7 +63,6 @@ impl CareEventKind {
         Self::Sibling,
     ];
 
-    /// The kind's code.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         match self {
@@ -87,7 +83,6 @@ impl CareEventKind {
         }
     }
 
-    /// The kind with this code.
     #[must_use]
     pub fn parse(code: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|kind| kind.as_str() == code)
@@ -187,7 +182,7 @@ pub fn faults(
     }
     for (name, value) in details {
         let pointer = format!("/details/{}", name.replace('~', "~0").replace('/', "~1"));
-        if name != "note" && name != "source" && !may.contains(&name.as_str()) {
+        if name != "note" && name != SOURCE && !may.contains(&name.as_str()) {
             faults.push(Fault::new(
                 pointer,
                 "not_of_this_kind",

@@ -2,10 +2,10 @@
 
 pub mod history;
 pub mod kinds;
+pub mod origin;
 pub mod record;
 pub mod routes;
 pub mod service;
 pub mod store;
-mod uncorrected;
 pub mod views;
 pub(crate) mod views_details;

@@ -8,15 +8,11 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct CareEvent {
-    /// Unique id.
     pub id: CareEventId,
-    /// Id of the case.
     pub case_id: CaseId,
-    /// Kind of record, a code.
     pub kind: String,
     /// Date of the event, or its first day.
     pub started_on: Option<NaiveDate>,
-    /// Last day.
     pub ended_on: Option<NaiveDate>,
     /// The record itself, in the format of its kind.
     pub details: serde_json::Value,
@@ -26,10 +22,7 @@ pub struct CareEvent {
     pub source_key: Option<String>,
     /// Date on which the event was withdrawn as incorrect.
     pub withdrawn_on: Option<NaiveDate>,
-    /// Version, starting at 1; each change increments it.
     pub version: i64,
-    /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Time of the last change.
     pub updated_at: DateTime<Utc>,
 }

@@ -3,9 +3,7 @@
 //! Table `care_events`; an import recognises its own records by `source_key`. Incorrect records are marked as
 //! withdrawn; nothing is deleted.
 
-use diesel::{
-    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::{CareEventId, CaseId};
 use permanence_store::schema::care_events;

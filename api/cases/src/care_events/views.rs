@@ -9,6 +9,7 @@ use serde_json::Value;
 use uuid::Uuid;
 
 use super::kinds;
+use super::origin::SOURCE;
 use super::record::CareEvent;
 use super::views_details::CareEventDetails;
 
@@ -81,7 +82,7 @@ impl CareEventView {
     pub fn of(event: &CareEvent) -> Result<Self, Problem> {
         let mut details = event.details.clone();
         if let Some(members) = details.as_object_mut() {
-            members.remove("source");
+            members.remove(SOURCE);
         }
         Ok(Self {
             id: event.id.into(),

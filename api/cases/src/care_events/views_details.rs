@@ -8,6 +8,7 @@ use permanence_service::{Fault, ServiceError};
 use serde_json::{Map, Value};
 use validator::Validate as _;
 
+use super::origin::SOURCE;
 use super::record::CareEvent;
 use super::routes::CareEventUpdate;
 
@@ -182,7 +183,7 @@ pub(crate) fn merge(event: &mut CareEvent, patch: CareEventUpdate) -> Result<(),
         };
     }
     let mut told = details.clone();
-    told.remove("source");
+    told.remove(SOURCE);
     let read: CareEventDetails =
         serde_path_to_error::deserialize(Value::Object(told)).map_err(|fault| {
             let place = fault.path().to_string().replace('.', "/");

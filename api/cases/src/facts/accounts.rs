@@ -125,16 +125,17 @@ impl Child {
                 events.filter(move |event| Teller::of(&event.source) == by)
             };
             // A newer table of reviews does not show where the child is.
-            let episodes = of_source().filter(|event| event.kind == EPISODE).filter_map(drawn_on);
+            let episodes =
+                of_source().filter(|event| event.kind == EPISODE).filter_map(CareEvent::known_on);
             if let Some(known_on) =
-                episodes.max().or_else(|| of_source().filter_map(drawn_on).max())
+                episodes.max().or_else(|| of_source().filter_map(CareEvent::known_on).max())
             {
                 // Records missing from such a source prove nothing, so its coverage is empty.
                 let facts = self.history(of_source(), Coverage::default(), as_of)?;
                 let mut told =
                     Account::of_history(by, &facts, known_to(&facts).unwrap_or(known_on));
                 let reviews = of_source().filter(|event| event.kind == REVIEW);
-                if let Some(drawn_on) = reviews.filter_map(drawn_on).max() {
+                if let Some(drawn_on) = reviews.filter_map(CareEvent::known_on).max() {
                     told.iter_mut().for_each(|it| it.knows_reviews_to(drawn_on));
                 }
                 accounts.extend(told);
@@ -188,10 +189,4 @@ fn known_to(facts: &CareFacts) -> Option<NaiveDate> {
 /// Whether an event belongs to a source whose records form a separate history.
 fn is_apart(event: &CareEvent) -> bool {
     !matches!(Teller::of(&event.source), Teller::Api | Teller::Ssda903)
-}
-
-/// Date of the extract that contained the record.
-fn drawn_on(event: &CareEvent) -> Option<NaiveDate> {
-    let source = event.details.get("source")?;
-    source.get("knownOn")?.as_str()?.parse().ok()
 }

@@ -11,7 +11,6 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct CaseFact {
-    /// Id of the case.
     pub case_id: CaseId,
     /// Name, in snake case.
     pub name: FactName,
@@ -19,13 +18,9 @@ pub struct CaseFact {
     pub value: serde_json::Value,
     /// First day on which the value applies; `None` if it applies to every day.
     pub dated_on: Option<NaiveDate>,
-    /// Source of the information.
     pub source: String,
-    /// Free-text note.
     pub note: Option<String>,
-    /// Time of recording.
     pub recorded_at: DateTime<Utc>,
-    /// Version, starting at 1; each change increments it.
     pub version: i64,
     /// Date on which it was withdrawn; the values of the other sources apply since.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -36,21 +31,16 @@ pub struct CaseFact {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ListedFacts {
-    /// Id of the case.
     pub case_id: CaseId,
-    /// Source of the list.
     pub source: Teller,
-    /// Name of the list.
     pub list: String,
     /// Date for which the list reports the facts.
     pub known_on: NaiveDate,
-    /// Facts.
     pub facts: Vec<SourceFact>,
     /// Name of the imported file.
     pub file: String,
     /// Row in that file; the header is row 1.
     pub line: i64,
-    /// Version, starting at 1; each change increments it.
     pub version: i64,
     /// Time of the import.
     pub recorded_at: DateTime<Utc>,

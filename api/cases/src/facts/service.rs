@@ -4,8 +4,9 @@ use chrono::NaiveDate;
 use permanence_core::facts::Dictionary;
 use permanence_core::{FactName, Facts};
 use permanence_service::fact_sheet::sentence;
-use permanence_service::{Admits, Audited, Caller, Fault, ServiceError, Services, Subject};
-use permanence_store::Tx;
+use permanence_service::{
+    Admits, Audited, Caller, Fault, ServiceError, Services, Subject, Unit, current,
+};
 use permanence_store::ids::CaseId;
 use serde_json::{Map, Value};
 use sha2::{Digest as _, Sha256};
@@ -13,18 +14,15 @@ use sha2::{Digest as _, Sha256};
 use super::record::CaseFact;
 use super::store::{case_fact_get, case_fact_put_in_txn};
 use super::store_sources::source_facts_list_for_cases;
-use crate::care_events::service::case_of;
+use crate::service::case_of;
 
-/// A new value of a fact.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewFact {
     /// JSON value, in the format used by policy questions.
     pub value: Value,
     /// First day on which the value applies; `None` if it applies to every day.
     pub dated_on: Option<NaiveDate>,
-    /// Source of the information.
     pub source: Option<String>,
-    /// Free-text note.
     pub note: Option<String>,
 }
 
@@ -53,42 +51,37 @@ pub async fn put_fact(
         return Err(ServiceError::Invalid(faults.into_iter().map(fault).collect()));
     }
     let name = dictionary.by_wire_name(&name.camel()).map_or(name, |(known, _)| known.clone());
-    let (now, caller) = (services.now(), caller.clone());
-    services
-        .store
-        .write(async move |tx: &mut Tx| {
-            case_of(tx, &caller, case_id).await?;
-            let before = case_fact_get(tx, &caller.council, case_id, &name).await?;
-            let current = before.as_ref().filter(|before| before.withdrawn_on.is_none());
-            match (current, &admits) {
-                (Some(_), None) => return Err(ServiceError::VersionNeeded),
-                (Some(before), Some(admits)) if !admits(before.version) => {
-                    return Err(ServiceError::Stale);
-                }
-                // The caller has read the value of an imported list (version 0) and overrides it.
-                (None, Some(admits))
-                    if admits(0) && is_listed(tx, &caller, case_id, &name).await? => {}
-                (None, Some(_)) => return Err(ServiceError::Stale),
-                (Some(_), Some(_)) | (None, None) => {}
+    let stored = services.work(caller).write(async move |unit| {
+        case_of(unit.tx, unit.caller, case_id).await?;
+        let before = case_fact_get(unit.tx, unit.council, case_id, &name).await?;
+        let standing = before.as_ref().filter(|before| before.withdrawn_on.is_none());
+        match (standing, &admits) {
+            (Some(_), None) => return Err(ServiceError::VersionNeeded),
+            (Some(before), Some(admits)) if !admits(before.version) => {
+                return Err(ServiceError::Stale);
             }
-            let fact = CaseFact {
-                case_id,
-                name,
-                value: new.value,
-                dated_on: new.dated_on,
-                source: new.source.unwrap_or_else(|| "api".to_owned()),
-                note: new.note,
-                recorded_at: now,
-                version: before.map_or(0, |before| before.version),
-                withdrawn_on: None,
-            };
-            let fact = case_fact_put_in_txn(tx, &caller.council, fact)
-                .await?
-                .ok_or(ServiceError::Stale)?;
-            caller.record(tx, now, &fact, None)?;
-            Ok(fact)
-        })
-        .await
+            // The caller has read the value of an imported list (version 0) and overrides it.
+            (None, Some(admits)) if admits(0) && is_listed(unit, case_id, &name).await? => {}
+            (None, Some(_)) => return Err(ServiceError::Stale),
+            (Some(_), Some(_)) | (None, None) => {}
+        }
+        let fact = CaseFact {
+            case_id,
+            name,
+            value: new.value,
+            dated_on: new.dated_on,
+            source: new.source.unwrap_or_else(|| "api".to_owned()),
+            note: new.note,
+            recorded_at: unit.now,
+            version: before.map_or(0, |before| before.version),
+            withdrawn_on: None,
+        };
+        let kept = case_fact_put_in_txn(unit.tx, unit.council, fact).await?;
+        let fact = kept.ok_or(ServiceError::Stale)?;
+        unit.audit(&fact, None)?;
+        Ok(fact)
+    });
+    stored.await
 }
 
 /// Withdraws a fact that was set by mistake. The values of the other sources apply again, if there are any.
@@ -104,30 +97,25 @@ pub async fn withdraw_fact(
     admits: Admits,
     reason: String,
 ) -> Result<(), ServiceError> {
-    let (now, today, caller) = (services.now(), services.today(), caller.clone());
-    let work = async move |tx: &mut Tx| {
-        case_of(tx, &caller, case_id).await?;
-        let found = case_fact_get(tx, &caller.council, case_id, &name).await?;
-        let fact = found.filter(|fact| fact.withdrawn_on.is_none());
-        let fact = fact.ok_or(ServiceError::NotFound)?;
-        if !admits(fact.version) {
-            return Err(ServiceError::Stale);
-        }
-        let fact = CaseFact { withdrawn_on: Some(today), recorded_at: now, ..fact };
-        let kept = case_fact_put_in_txn(tx, &caller.council, fact).await?;
-        caller.record(tx, now, &kept.ok_or(ServiceError::Stale)?, Some(reason))
-    };
-    services.store.write(work).await
+    let today = services.today();
+    let withdrawn = services.work(caller).write(async move |unit| {
+        case_of(unit.tx, unit.caller, case_id).await?;
+        let found = case_fact_get(unit.tx, unit.council, case_id, &name).await?;
+        let fact = current(found.filter(|fact| fact.withdrawn_on.is_none()), &admits)?;
+        let fact = CaseFact { withdrawn_on: Some(today), recorded_at: unit.now, ..fact };
+        let kept = case_fact_put_in_txn(unit.tx, unit.council, fact).await?;
+        unit.audit(&kept.ok_or(ServiceError::Stale)?, Some(reason))
+    });
+    withdrawn.await
 }
 
 /// Whether an imported list has the fact.
 async fn is_listed(
-    tx: &mut Tx,
-    caller: &Caller,
+    unit: &mut Unit<'_>,
     case_id: CaseId,
     name: &FactName,
 ) -> Result<bool, ServiceError> {
-    let lists = source_facts_list_for_cases(tx, &caller.council, &[case_id]).await?;
+    let lists = source_facts_list_for_cases(unit.tx, unit.council, &[case_id]).await?;
     let mut facts = lists.iter().flat_map(|list| &list.facts);
     Ok(facts.any(|fact| fact.name == name.as_str()))
 }

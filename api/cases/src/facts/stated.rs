@@ -16,11 +16,9 @@ use serde_json::{Map, Value, json};
 /// A record from which facts about a child follow.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Stated {
-    /// A submitted form.
     Form(Completed),
     /// A booking that is on the agenda or decided.
     Booking(Heard),
-    /// A decision.
     Decision(Outcome),
 }
 
@@ -36,15 +34,10 @@ pub struct Completed {
 /// A booking with its sitting.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Heard {
-    /// Id of the booking.
     pub id: BookingId,
-    /// Type of request.
     pub request_type: Code,
-    /// Panel of the sitting.
     pub panel: Code,
-    /// Date of the booking.
     pub booked_on: NaiveDate,
-    /// Date of the sitting.
     pub held_on: NaiveDate,
     /// Time of the last change.
     pub at: DateTime<Utc>,
@@ -55,11 +48,8 @@ pub struct Heard {
 pub struct Outcome {
     /// Id of the booking; `None` for a decision outside panel.
     pub booking_id: Option<BookingId>,
-    /// Whether it was made outside panel.
     pub outside_panel: bool,
-    /// Outcome.
     pub outcome: Code,
-    /// Date of the decision.
     pub decided_on: NaiveDate,
     /// Type of request, for a decision outside panel.
     pub request_type: Option<Code>,

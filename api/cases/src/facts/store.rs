@@ -2,9 +2,7 @@
 //!
 //! Table `case_facts`: one row per name, with the latest value. Earlier values are in the audit log.
 
-use diesel::{
-    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::{CouncilCode, FactName};
 use permanence_store::ids::CaseId;
 use permanence_store::schema::case_facts;

@@ -3,9 +3,7 @@
 //! Table `source_facts`: one row per case and list. A later extract of the list replaces the row; earlier ones are in
 //! the audit log.
 
-use diesel::{
-    BoolExpressionMethods as _, ExpressionMethods as _, QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::CaseId;
 use permanence_store::schema::source_facts;

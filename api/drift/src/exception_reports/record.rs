@@ -41,26 +41,17 @@ impl ExceptionReportStatus {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ExceptionReport {
-    /// Unique id.
     pub id: ExceptionReportId,
-    /// Id of the case.
     pub case_id: CaseId,
-    /// Code of the finding.
     pub code: Code,
-    /// Clauses of the finding.
     pub clauses: Vec<ClauseId>,
-    /// Copy of the finding.
     pub finding: Finding,
-    /// Date of the finding.
     pub as_of: NaiveDate,
-    /// Reasons for the delay.
     pub reasons: String,
-    /// Plan to resolve the delay.
     pub plan: String,
     /// The review date, if the delay is accepted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub accepted_until: Option<NaiveDate>,
-    /// Status.
     pub status: ExceptionReportStatus,
     /// Signatures, in the order in which they were added.
     pub signatures: Vec<Signature>,
@@ -69,23 +60,16 @@ pub struct ExceptionReport {
     /// Edition and plugin that produced the finding.
     #[serde(flatten)]
     pub judged_by: JudgedBy,
-    /// Version, starting at 1; each change increments it.
     pub version: i64,
-    /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Time of the last change.
     pub updated_at: DateTime<Utc>,
 }
 
-/// A signature on a report.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Signature {
-    /// Role that signed.
     pub role: Code,
-    /// Name of the person.
     pub name: Option<String>,
-    /// Time of the signature.
     pub signed_at: DateTime<Utc>,
     /// User who recorded the signature.
     pub recorded_by: String,
@@ -106,8 +90,6 @@ pub struct SignOff {
 /// Filter for a list of reports; an empty member does not restrict the list.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct ReportFilter {
-    /// Reports on this case.
     pub case_id: Option<CaseId>,
-    /// Matches any of these values.
     pub status: Vec<ExceptionReportStatus>,
 }

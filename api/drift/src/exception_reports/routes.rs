@@ -25,7 +25,6 @@ use super::sign_off::NewSignature;
 use super::views::ExceptionReportView;
 use super::{service, sign_off};
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes
         .add(list_exception_reports)

@@ -1,6 +1,6 @@
 //! Creating and reading exception reports on overdue children.
 
-use chrono::{Months, NaiveDate};
+use chrono::{DateTime, Months, NaiveDate, Utc};
 use permanence_cases::child::{Child, child_of, with_child};
 use permanence_cases::closure::{refuse_closed, refuse_closed_in_txn};
 use permanence_core::{Certainty, ClauseId, Code, CouncilCode};
@@ -8,27 +8,22 @@ use permanence_service::pages::page_of_cases;
 use permanence_service::{
     Audited, Caller, CouncilContext, Creation, Idempotent, ServiceError, Subject,
 };
+use permanence_store::Conn;
 use permanence_store::ids::{CaseId, ExceptionReportId};
-use permanence_store::{Conn, Tx};
 
 use super::record::{ExceptionReport, ExceptionReportStatus, ReportFilter, SignOff};
 use super::sign_off::judge;
-use super::store::{exception_report_create_in_txn, exception_report_get, exception_report_list};
+use super::store::{exception_report_get, exception_report_list};
 use crate::exceptions::listing::exceptions;
-use crate::exceptions::service::{ExceptionFilter, ExceptionQuestion, ExceptionSort};
+use crate::exceptions::service::{ExceptionFilter, ExceptionQuestion};
 
-/// A new exception report.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewReport {
-    /// Id of the case.
     pub case_id: CaseId,
-    /// Code of the finding.
     pub code: Code,
     /// A clause of the finding, if the case has several findings with this code.
     pub clause: Option<ClauseId>,
-    /// Reasons for the delay.
     pub reasons: String,
-    /// Plan to resolve the delay.
     pub plan: String,
     /// The review date, if the delay is accepted.
     pub accepted_until: Option<NaiveDate>,
@@ -44,24 +39,23 @@ pub async fn create(
     new: NewReport,
     once: Idempotent<ExceptionReport>,
 ) -> Result<Creation<ExceptionReport>, ServiceError> {
-    let now = context.services.now();
-    let planned = plan(context, new).await;
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        once.run_in_txn(tx, now, async |tx| {
-            let report = planned?;
-            refuse_closed_in_txn(tx, &caller.council, report.case_id).await?;
-            exception_report_create_in_txn(tx, &caller.council, &report).await?;
-            caller.record(tx, now, &report, None)?;
-            Ok(report)
-        })
-        .await
-    };
-    context.services.store.write(work).await
+    let work = context.work();
+    let planned = plan(context, new, work.now).await;
+    work.create(once, async move |unit| {
+        let report = planned?;
+        refuse_closed_in_txn(unit.tx, unit.council, report.case_id).await?;
+        unit.create(&report, None).await?;
+        Ok(report)
+    })
+    .await
 }
 
-async fn plan(context: &CouncilContext, new: NewReport) -> Result<ExceptionReport, ServiceError> {
-    let (now, today) = (context.services.now(), context.services.today());
+async fn plan(
+    context: &CouncilContext,
+    new: NewReport,
+    now: DateTime<Utc>,
+) -> Result<ExceptionReport, ServiceError> {
+    let today = context.services.today();
     let child = child_of(context, new.case_id).await?;
     refuse_closed(&child.case)?;
     let latest = today.checked_add_months(Months::new(12)).unwrap_or(today);
@@ -69,18 +63,13 @@ async fn plan(context: &CouncilContext, new: NewReport) -> Result<ExceptionRepor
         let message = "The review date must be after today, and at most a year ahead.";
         return Err(ServiceError::invalid("/acceptedUntil", "out_of_range", message));
     }
-    let question = ExceptionQuestion {
-        as_of: today,
-        filter: ExceptionFilter {
-            case_id: Some(new.case_id),
-            codes: vec![new.code.clone()],
-            clauses: new.clause.clone().into_iter().collect(),
-            ..ExceptionFilter::default()
-        },
-        sort: ExceptionSort::default(),
-        after: None,
-        limit: 100,
+    let filter = ExceptionFilter {
+        case_id: Some(new.case_id),
+        codes: vec![new.code.clone()],
+        clauses: new.clause.clone().into_iter().collect(),
+        ..ExceptionFilter::default()
     };
+    let question = ExceptionQuestion::first(100, filter, today);
     let (found, _) =
         exceptions(&context.services, &context.council, &context.caller, question).await?;
     let mut found = found.into_iter().map(|one| one.finding).peekable();
@@ -116,10 +105,6 @@ async fn plan(context: &CouncilContext, new: NewReport) -> Result<ExceptionRepor
     Ok(report)
 }
 
-/// Reads a report.
-///
-/// # Errors
-/// [`ServiceError::NotFound`] if the record does not exist or its case is outside the caller's scope.
 pub async fn get(
     context: &CouncilContext,
     id: ExceptionReportId,
@@ -128,7 +113,6 @@ pub async fn get(
     Ok(report)
 }
 
-/// Lists reports. Also returns the cursor of the next page, if there is one.
 pub async fn list(
     context: &CouncilContext,
     filter: ReportFilter,
@@ -138,8 +122,7 @@ pub async fn list(
     let rows = async move |conn: &mut Conn, caller: &Caller, rows: i64| {
         exception_report_list(conn, &caller.council, &caller.scope, &filter, after, rows).await
     };
-    let key = |report: &ExceptionReport| report.id;
-    page_of_cases(context, limit, rows, key).await
+    page_of_cases(context, limit, rows, |report: &ExceptionReport| report.id).await
 }
 
 /// Loads a report within the caller's scope, with the child.

@@ -11,20 +11,15 @@ use permanence_core::rulebook::{Policy, Rule};
 use permanence_core::{Capability, ClauseId, Code, FactName, FactValue};
 use permanence_service::codes::known_code;
 use permanence_service::fact_sheet::{FactSheet, local, record};
-use permanence_service::{Admits, CouncilContext, ServiceError};
-use permanence_store::Tx;
+use permanence_service::{Admits, CouncilContext, ServiceError, current};
 use permanence_store::ids::ExceptionReportId;
 
 use super::record::{ExceptionReport, SignOff, Signature};
 use super::service::find;
-use super::store::exception_report_update_in_txn;
 
-/// A new signature.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewSignature {
-    /// Role that signs.
     pub role: Code,
-    /// Name of the person.
     pub name: Option<String>,
     /// Time of the signature. Default: now.
     pub signed_at: Option<DateTime<Utc>>,
@@ -41,13 +36,11 @@ pub async fn sign(
     admits: Admits,
     new: NewSignature,
 ) -> Result<ExceptionReport, ServiceError> {
-    let (mut report, child) = find(context, id).await?;
-    if !admits(report.version) {
-        return Err(ServiceError::Stale);
-    }
-    let now = context.services.now();
-    let signed_at = new.signed_at.unwrap_or(now);
-    if signed_at > now {
+    let (report, child) = find(context, id).await?;
+    let mut report = current(Some(report), &admits)?;
+    let work = context.work();
+    let signed_at = new.signed_at.unwrap_or(work.now);
+    if signed_at > work.now {
         let message = "The time of the signature must not be in the future.";
         return Err(ServiceError::invalid("/signedAt", "in_the_future", message));
     }
@@ -67,16 +60,7 @@ pub async fn sign(
         recorded_by: context.caller.actor.id.clone(),
     });
     judge(context, &child, &mut report).await?;
-    report.updated_at = now;
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        let report = exception_report_update_in_txn(tx, &caller.council, report)
-            .await?
-            .ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &report, None)?;
-        Ok::<_, ServiceError>(report)
-    };
-    context.services.store.write(work).await
+    work.write(async move |unit| unit.update(report, None).await).await
 }
 
 /// Asks the policy which signatures are missing. The edition that applied when the report was created is used.
@@ -92,12 +76,11 @@ pub(crate) async fn judge(
         return Ok(());
     }
     let known = child.facts(policy.dictionary(), report.as_of)?;
-    let own = own_facts(&report.signatures);
     let mut sheet = FactSheet::default();
     for (name, value) in known.iter().filter(|(name, _)| *name != fact::SIGNATURES) {
         sheet.set(name.as_str(), Some(value.clone()));
     }
-    for (name, value) in own {
+    for (name, value) in own_facts(&report.signatures) {
         sheet.set(name.as_str(), Some(value));
     }
     let answer = context.ask(Capability::Exceptions, report.as_of, sheet.into_facts()).await?;

@@ -3,10 +3,7 @@
 //! Table `exception_reports`. The finding is a copy from the day of the report; current findings are computed in
 //! `exceptions`.
 
-use diesel::{
-    BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, OptionalExtension as _,
-    QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_service::judged_by::JudgedBy;
 use permanence_store::ids::ExceptionReportId;

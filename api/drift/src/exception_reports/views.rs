@@ -110,15 +110,7 @@ pub struct SignOffView {
 }
 
 impl ExceptionReportView {
-    /// Builds the view with the name of the child.
     pub fn new(report: &ExceptionReport, names: &Names) -> Self {
-        let child = names.case(report.case_id).map(ChildName::from);
-        Self { child, ..Self::from(report) }
-    }
-}
-
-impl From<&ExceptionReport> for ExceptionReportView {
-    fn from(report: &ExceptionReport) -> Self {
         Self {
             id: report.id.into(),
             case_id: report.case_id.into(),
@@ -135,7 +127,7 @@ impl From<&ExceptionReport> for ExceptionReportView {
             edition: report.judged_by.edition.clone(),
             plugin: report.judged_by.plugin_id.clone(),
             plugin_sha256: report.judged_by.plugin_digest.clone(),
-            child: None,
+            child: names.case(report.case_id).map(ChildName::from),
             operations: Operations::of([(
                 "signOffExceptionReport",
                 Right::ExceptionsWrite,

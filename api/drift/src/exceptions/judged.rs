@@ -15,9 +15,8 @@ use permanence_store::Conn;
 use super::store::APART;
 
 /// Number of cases evaluated at a time.
-pub(crate) const AT_A_TIME: usize = 200;
+pub(crate) const BATCH_SIZE: usize = 200;
 
-/// A case with its findings.
 pub(super) type JudgedCase = (Case, Arc<Judged>);
 
 /// Reads cases and returns each with its findings, in the same order.
@@ -26,10 +25,7 @@ pub(super) async fn judged_cases(
     council: &Arc<Council>,
     caller: &Caller,
     as_of: NaiveDate,
-    read: impl AsyncFnOnce(&mut Conn, &Caller) -> Result<Vec<Case>, ServiceError>
-    + Clone
-    + Send
-    + 'static,
+    read: impl AsyncFnOnce(&mut Conn, &Caller) -> Result<Vec<Case>, ServiceError> + Send + 'static,
 ) -> Result<Vec<JudgedCase>, ServiceError> {
     let judge = async |children: Vec<Child>| {
         let asked = ask(council, children, as_of)?;
@@ -55,15 +51,14 @@ pub(crate) async fn computed_cases<T: Clone>(
     // Only the values of today are asked for again and again.
     let board = board.filter(|_| as_of == services.today());
     let since = board.map(|board| board.seq(&caller.council, as_of));
-    let asking = caller.clone();
-    let (cases, mark) = services
-        .store
-        .list(async move |conn: &mut Conn| {
+    let work = services.work(caller);
+    let (cases, mark) = work
+        .list(async move |conn, caller| {
             let mark = match since {
-                Some(since) => Some(changes_since(conn, &asking.council, since, &APART).await?),
+                Some(since) => Some(changes_since(conn, &caller.council, since, &APART).await?),
                 None => None,
             };
-            Ok::<_, ServiceError>((read(conn, &asking).await?, mark))
+            Ok::<_, ServiceError>((read(conn, caller).await?, mark))
         })
         .await?;
     let kept = board.zip(mark);
@@ -74,11 +69,12 @@ pub(crate) async fn computed_cases<T: Clone>(
         None => vec![None; cases.len()],
     };
     let mut gaps: Vec<_> = cases.iter().zip(&mut found).filter(|(_, it)| it.is_none()).collect();
-    for some in gaps.chunks_mut(AT_A_TIME) {
-        let (of, wanted) =
-            (caller.council.clone(), some.iter().map(|(case, _)| Case::clone(case)).collect());
-        let load = async move |conn: &mut Conn| children_load(conn, &of, wanted).await;
-        let fresh = compute(services.store.list(load).await?).await?;
+    for some in gaps.chunks_mut(BATCH_SIZE) {
+        let wanted: Vec<Case> = some.iter().map(|(case, _)| Case::clone(case)).collect();
+        let work = services.work(caller);
+        let load =
+            work.list(async move |conn, caller| children_load(conn, &caller.council, wanted).await);
+        let fresh = compute(load.await?).await?;
         if let Some((board, mark)) = &kept {
             let by_case = some.iter().map(|(case, _)| case.id).zip(fresh.iter().cloned());
             board.keep(&caller.council, as_of, mark, by_case);

@@ -1,11 +1,10 @@
 //! Pages of findings, in the order of cases or of time limits.
 
-use std::collections::HashMap;
 use std::sync::Arc;
 
 use chrono::{Datelike as _, NaiveDate};
 use permanence_host::plugins::Council;
-use permanence_panel::bookings::settle::settle_status;
+use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::Conn;
 use permanence_store::ids::CaseId;
@@ -13,11 +12,11 @@ use permanence_store::ids::CaseId;
 use super::judged::{JudgedCase, judged_cases};
 use super::service::{
     DriftException, ExceptionCursor, ExceptionQuestion, ExceptionSort, all_cases, next_cases,
+    reports_of,
 };
-use super::store::reports_on;
 
 /// Number of cases read at a time.
-const BATCH: i64 = 200;
+const BATCH_SIZE: i64 = 200;
 /// Maximum number of cases searched for one page. The page is then returned as it is, even if short or empty, with a
 /// cursor.
 const MAX_SEARCHED: usize = 2_000;
@@ -32,12 +31,12 @@ pub async fn exceptions(
     caller: &Caller,
     question: ExceptionQuestion,
 ) -> Result<(Vec<DriftException>, Option<ExceptionCursor>), ServiceError> {
-    settle_status(services, caller, question.filter.case_id).await?;
-    let (found, next) = match question.sort {
-        ExceptionSort::Created => by_case(services, council, caller, &question).await?,
-        _ => by_time_limit(services, council, caller, &question).await?,
-    };
-    Ok((found, next))
+    let about = question.filter.case_id.map_or(About::Council, About::Case);
+    catch_up(&services.context(caller.clone())?, about, Extent::Status).await?;
+    match question.sort {
+        ExceptionSort::Created => by_case(services, council, caller, &question).await,
+        _ => by_time_limit(services, council, caller, &question).await,
+    }
 }
 
 type FoundPage = (Vec<DriftException>, Option<ExceptionCursor>);
@@ -57,10 +56,10 @@ async fn by_case(
     loop {
         let (filter, position) = (question.filter.clone(), after);
         let read = async move |conn: &mut Conn, caller: &Caller| {
-            next_cases(conn, caller, &filter, position, BATCH).await
+            next_cases(conn, caller, &filter, position, BATCH_SIZE).await
         };
         let judged = judged_cases(services, council, caller, question.as_of, read).await?;
-        let full = i64::try_from(judged.len()).is_ok_and(|count| count >= BATCH);
+        let full = i64::try_from(judged.len()).is_ok_and(|count| count >= BATCH_SIZE);
         searched += judged.len();
         for (case, admitted) in admitted(services, caller, question, judged).await? {
             let skip = after.filter(|(id, _)| *id == case).map_or(0, |(_, named)| named);
@@ -130,16 +129,7 @@ async fn admitted(
     let filter = &question.filter;
     let found = |(_, judged): &&JudgedCase| judged.findings.iter().any(|it| filter.admits(it));
     let with_findings: Vec<CaseId> = judged.iter().filter(found).map(|(case, _)| case.id).collect();
-    let of = caller.council.clone();
-    let reports = match with_findings.is_empty() {
-        true => HashMap::new(),
-        false => {
-            services
-                .store
-                .list(async move |conn: &mut Conn| reports_on(conn, &of, &with_findings).await)
-                .await?
-        }
-    };
+    let reports = reports_of(services, caller, with_findings).await?;
     let of_case = |(case, judged): JudgedCase| {
         let findings = judged.findings.iter().filter(|finding| filter.admits(finding));
         let with_report = findings.map(|finding| {

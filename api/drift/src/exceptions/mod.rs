@@ -5,4 +5,4 @@ pub(crate) mod judged;
 pub mod listing;
 pub mod routes;
 pub mod service;
-pub(crate) mod store;
+pub mod store;

@@ -7,10 +7,11 @@ use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_core::evaluation::Severity;
 use permanence_core::{Answer, Certainty, Finding};
-use permanence_http::app::State;
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::filters::Filters;
+use permanence_http::values::number;
 use permanence_http::{Json, Listing, Operations, Page, Path, Query, Reply, Routes};
+use permanence_service::CouncilContext;
 use permanence_service::small_numbers::coarse;
 use uuid::Uuid;
 
@@ -19,9 +20,8 @@ use super::service::{
 };
 use super::{listing, service};
 use crate::weekly::service::{WeeklyQuestion, weekly};
-use crate::weekly::views_summary::{OverdueSummary, number};
+use crate::weekly::views_summary::OverdueSummary;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_exceptions).add(get_exception_summary).add(list_checkpoints);
 }
@@ -200,9 +200,8 @@ async fn list_exceptions(
     query: Query<ListExceptions>,
     listing: Listing,
 ) -> Reply<Page<ExceptionView>> {
-    let caller = who.caller();
-    let council = who.services().council(&caller)?;
-    let as_of = query.as_of.unwrap_or_else(|| who.services().today());
+    let CouncilContext { services, caller, council } = &who.context()?;
+    let as_of = query.as_of.unwrap_or_else(|| services.today());
     let question = ExceptionQuestion {
         as_of,
         filter: filter(&query, Filters::as_of(council, as_of))?,
@@ -214,7 +213,7 @@ async fn list_exceptions(
         after: listing.after(&query.0)?,
         limit: usize::from(query.limit),
     };
-    let (found, next) = listing::exceptions(who.services(), council, &caller, question).await?;
+    let (found, next) = listing::exceptions(services, council, caller, question).await?;
     listing.page(found.into_iter().map(|exception| view(exception, as_of)), next)
 }
 
@@ -226,16 +225,15 @@ async fn list_exceptions(
 async fn get_exception_summary(
     who: Authz<scope::ReportsRead>,
     query: Query<OnDay>,
-    state: State,
 ) -> Reply<Json<ExceptionSummary>> {
-    let caller = who.caller();
-    let council = state.services.council(&caller)?;
-    let as_of = query.as_of.unwrap_or_else(|| state.services.today());
-    let counts = service::count_exceptions(&state.services, council, &caller, as_of).await?;
-    let lists = weekly(&who.context()?, WeeklyQuestion::on(as_of)).await?;
+    let context = who.context()?;
+    let CouncilContext { services, caller, council } = &context;
+    let as_of = query.as_of.unwrap_or_else(|| services.today());
+    let counts = service::count_exceptions(services, council, caller, as_of).await?;
+    let lists = weekly(&context, WeeklyQuestion::on(as_of)).await?;
     let mut summary = summary(counts, OverdueSummary::from(&lists), as_of);
-    if !caller.rights.has(Right::ExceptionsRead) || who.needs_rounding(&state).await {
-        summary.round(state.services.access.strict);
+    if !caller.rights.has(Right::ExceptionsRead) || who.needs_rounding().await? {
+        summary.round(services.access.strict);
     }
     Ok(Json(summary))
 }
@@ -250,12 +248,9 @@ async fn list_checkpoints(
     path: Path<CheckpointPath>,
     query: Query<OnDay>,
 ) -> Reply<Json<Answer>> {
-    let caller = who.caller();
-    let council = who.services().council(&caller)?;
-    let as_of = query.as_of.unwrap_or_else(|| who.services().today());
-    Ok(Json(
-        service::checkpoints(who.services(), council, &caller, path.case_id.into(), as_of).await?,
-    ))
+    let CouncilContext { services, caller, council } = &who.context()?;
+    let as_of = query.as_of.unwrap_or_else(|| services.today());
+    Ok(Json(service::checkpoints(services, council, caller, path.case_id.into(), as_of).await?))
 }
 
 fn filter(query: &ListExceptions, mut named: Filters<'_>) -> Reply<ExceptionFilter> {

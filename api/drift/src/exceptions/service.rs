@@ -2,49 +2,42 @@
 //!
 //! Nothing is stored: results are computed from the current records and the policy edition of the requested date.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_cases::child::{Child, child_load, children_load};
 use permanence_cases::record::{Case, CaseStatus};
-use permanence_cases::store::{CaseCursor, CaseFilter, CasePage, CaseSort, case_get, case_list};
+use permanence_cases::store::{CaseFilter, case_get};
 use permanence_core::evaluation::Severity;
 use permanence_core::{Answer, Capability, Certainty, ClauseId, Code, Finding};
 use permanence_host::plugins::Council;
-use permanence_panel::bookings::settle::settle_status;
+use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::Conn;
 use permanence_store::ids::{CaseId, ExceptionReportId};
 use serde::{Deserialize, Serialize};
 
 use super::judged::{JudgedCase, ask, judged_cases};
+use super::store::{ReportOn, cases_after, reports_on};
 
 /// Number of cases read at a time.
-const ALL: i64 = 2_000;
+const BATCH_SIZE: i64 = 2_000;
 
 /// Filter for findings; an empty member does not restrict the list.
 #[derive(Debug, Clone, Default)]
 pub struct ExceptionFilter {
-    /// Findings on this case.
     pub case_id: Option<CaseId>,
-    /// Findings on cases of any of these social workers.
     pub social_worker: Vec<String>,
-    /// Findings on cases of any of these teams.
     pub team: Vec<String>,
     /// Findings with a report, or without one.
     pub reported: Option<bool>,
     /// First and last date on which the time limit ran out.
     pub ran_out: (Option<NaiveDate>, Option<NaiveDate>),
-    /// Any of these codes.
     pub codes: Vec<Code>,
-    /// Any of these clauses.
     pub clauses: Vec<ClauseId>,
-    /// Any of these certainties.
     pub certainty: Vec<Certainty>,
-    /// Any of these severities.
     pub severity: Vec<Severity>,
-    /// Any of these responsible roles.
     pub responsible: Vec<Code>,
 }
 
@@ -58,7 +51,6 @@ pub enum ExceptionCursor {
     RanOut(Option<NaiveDate>, CaseId, usize),
 }
 
-/// Order of a list of findings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum ExceptionSort {
     /// In the order in which the cases were created.
@@ -70,29 +62,21 @@ pub enum ExceptionSort {
     LatestOverdue,
 }
 
-/// Request for a page of findings.
 #[derive(Debug, Clone)]
 pub struct ExceptionQuestion {
-    /// Date as of which the findings are computed.
     pub as_of: NaiveDate,
-    /// Filter.
     pub filter: ExceptionFilter,
-    /// Order.
     pub sort: ExceptionSort,
     /// Position of the last finding of the previous page.
     pub after: Option<ExceptionCursor>,
-    /// Maximum number of entries.
     pub limit: usize,
 }
 
 /// A finding of drift on a case.
 #[derive(Debug, Clone, PartialEq)]
 pub struct DriftException {
-    /// The case.
     pub case: Case,
-    /// Edition of the policy that was applied.
     pub edition: Arc<str>,
-    /// The finding.
     pub finding: Finding,
     /// The latest report on the finding, if it was made since the time limit ran out.
     pub report_id: Option<ExceptionReportId>,
@@ -109,17 +93,22 @@ pub struct ExceptionCounts {
     pub counts: BTreeMap<(ClauseId, Code), BTreeMap<Certainty, usize>>,
 }
 
+impl ExceptionQuestion {
+    /// The first findings, in the order of cases.
+    pub fn first(limit: usize, filter: ExceptionFilter, as_of: NaiveDate) -> Self {
+        Self { as_of, filter, sort: ExceptionSort::Created, after: None, limit }
+    }
+}
+
 impl ExceptionFilter {
     pub fn admits(&self, finding: &Finding) -> bool {
-        let any = |clauses: &[ClauseId]| {
-            clauses.is_empty() || finding.clauses.iter().any(|id| clauses.contains(id))
-        };
         let (from, to) = self.ran_out;
         let ran_out = |fits: &dyn Fn(NaiveDate) -> bool| finding.ran_out_on.is_some_and(fits);
         from.is_none_or(|from| ran_out(&|day| day >= from))
             && to.is_none_or(|to| ran_out(&|day| day <= to))
             && (self.codes.is_empty() || self.codes.contains(&finding.code))
-            && any(&self.clauses)
+            && (self.clauses.is_empty()
+                || finding.clauses.iter().any(|id| self.clauses.contains(id)))
             && (self.certainty.is_empty() || self.certainty.contains(&finding.certainty))
             && (self.severity.is_empty() || self.severity.contains(&finding.severity))
             && (self.responsible.is_empty()
@@ -131,16 +120,13 @@ impl ExceptionFilter {
 }
 
 /// Counts the findings that [`exceptions`](super::listing::exceptions) lists, without identifying a child.
-///
-/// # Errors
-/// Any error of the store or of the council's plugin.
 pub async fn count_exceptions(
     services: &Services,
     council: &Arc<Council>,
     caller: &Caller,
     as_of: NaiveDate,
 ) -> Result<ExceptionCounts, ServiceError> {
-    settle_status(services, caller, None).await?;
+    catch_up(&services.context(caller.clone())?, About::Council, Extent::Status).await?;
     let filter = ExceptionFilter::default();
     let mut counts = ExceptionCounts::default();
     for (_, judged) in all_cases(services, council, caller, as_of, &filter).await? {
@@ -172,10 +158,10 @@ pub(super) async fn all_cases(
         let after = all.last().map(|(case, _): &JudgedCase| (case.id, usize::MAX));
         let filter = filter.clone();
         let read = async move |conn: &mut Conn, caller: &Caller| {
-            next_cases(conn, caller, &filter, after, ALL).await
+            next_cases(conn, caller, &filter, after, BATCH_SIZE).await
         };
         let judged = judged_cases(services, council, caller, as_of, read).await?;
-        let full = i64::try_from(judged.len()).is_ok_and(|count| count >= ALL);
+        let full = i64::try_from(judged.len()).is_ok_and(|count| count >= BATCH_SIZE);
         all.extend(judged);
         if !full {
             return Ok(all);
@@ -184,9 +170,6 @@ pub(super) async fn all_cases(
 }
 
 /// Returns the due dates of a case as of a day, with the answer of each clause.
-///
-/// # Errors
-/// [`ServiceError::NotFound`], or any error of the store or of the council's plugin.
 pub async fn checkpoints(
     services: &Services,
     council: &Arc<Council>,
@@ -194,16 +177,12 @@ pub async fn checkpoints(
     case_id: CaseId,
     as_of: NaiveDate,
 ) -> Result<Answer, ServiceError> {
-    settle_status(services, caller, Some(case_id)).await?;
-    let asking = caller.clone();
-    let child = services
-        .store
-        .list(async move |conn: &mut Conn| {
-            child_load(conn, &asking.council, &asking.scope, case_id).await
-        })
-        .await?
-        .ok_or(ServiceError::NotFound)?;
-    let questions = ask(council, vec![child], as_of)?;
+    catch_up(&services.context(caller.clone())?, About::Case(case_id), Extent::Status).await?;
+    let work = services.work(caller);
+    let child = work.list(async move |conn, caller| {
+        child_load(conn, &caller.council, &caller.scope, case_id).await
+    });
+    let questions = ask(council, vec![child.await?.ok_or(ServiceError::NotFound)?], as_of)?;
     let mut answers = council.evaluate_batch(Capability::Checkpoints, questions).await?;
     answers.pop().ok_or(ServiceError::NotFound)
 }
@@ -216,22 +195,27 @@ pub async fn caseload(
     after: Option<CaseId>,
     limit: i64,
 ) -> Result<Vec<Child>, ServiceError> {
-    let asking = caller.clone();
-    services
-        .store
-        .list(async move |conn: &mut Conn| {
-            let filter = CaseFilter { status: vec![CaseStatus::Open], ..CaseFilter::default() };
-            let cursor = after.map(CaseCursor::Created);
-            let page = CasePage {
-                sort: CaseSort::Created,
-                descending: false,
-                after: cursor.as_ref(),
-                limit,
-            };
-            let cases = case_list(conn, &asking.council, &asking.scope, &filter, page).await?;
-            Ok::<_, ServiceError>(children_load(conn, &asking.council, cases).await?)
-        })
-        .await
+    let work = services.work(caller);
+    work.list(async move |conn, caller| {
+        let filter = CaseFilter { status: vec![CaseStatus::Open], ..CaseFilter::default() };
+        let cases =
+            cases_after(conn, &caller.council, &caller.scope, &filter, after, limit).await?;
+        children_load(conn, &caller.council, cases).await
+    })
+    .await
+}
+
+/// The exception reports on some cases, the latest first.
+pub(crate) async fn reports_of(
+    services: &Services,
+    caller: &Caller,
+    cases: Vec<CaseId>,
+) -> Result<HashMap<CaseId, Vec<ReportOn>>, ServiceError> {
+    if cases.is_empty() {
+        return Ok(HashMap::new());
+    }
+    let work = services.work(caller);
+    work.list(async move |conn, caller| reports_on(conn, &caller.council, &cases).await).await
 }
 
 /// Returns open cases, oldest first: the case in which the previous page ended, if it has further findings, then those
@@ -261,9 +245,7 @@ pub(super) async fn next_cases(
         team: wanted.team.clone(),
         ..CaseFilter::default()
     };
-    let cursor = after.map(|(id, _)| CaseCursor::Created(id));
-    let page =
-        CasePage { sort: CaseSort::Created, descending: false, after: cursor.as_ref(), limit };
-    cases.extend(case_list(conn, &caller.council, &caller.scope, &filter, page).await?);
+    let after = after.map(|(id, _)| id);
+    cases.extend(cases_after(conn, &caller.council, &caller.scope, &filter, after, limit).await?);
     Ok(cases)
 }

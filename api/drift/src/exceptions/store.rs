@@ -1,15 +1,17 @@
-//! Reads the reports on overdue children.
+//! Reads the cases to assess, and the reports on them.
 
 use std::collections::HashMap;
 
 use chrono::NaiveDate;
 use diesel::{ExpressionMethods as _, QueryDsl as _};
+use permanence_cases::record::{Case, CaseCursor, CaseFilter, CasePage, CaseSort};
+use permanence_cases::store::case_list;
 use permanence_core::weekly::Reported;
 use permanence_core::{Code, CouncilCode};
 use permanence_store::columns::code;
 use permanence_store::ids::{CaseId, ExceptionReportId};
 use permanence_store::schema::exception_reports;
-use permanence_store::{Conn, StoreError, on};
+use permanence_store::{CaseScope, Conn, StoreError, on};
 
 /// Records of the council on which no finding about a child depends.
 pub const APART: [&str; 5] =
@@ -18,12 +20,24 @@ pub const APART: [&str; 5] =
 /// An exception report, as far as lists of findings need it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ReportOn {
-    /// Id of the report.
     pub id: ExceptionReportId,
-    /// Code of the finding.
     pub code: Code,
-    /// Its dates.
     pub dates: Reported,
+}
+
+/// The cases that follow a given one, oldest first.
+pub async fn cases_after(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+    filter: &CaseFilter,
+    after: Option<CaseId>,
+    limit: i64,
+) -> Result<Vec<Case>, StoreError> {
+    let after = after.map(CaseCursor::Created);
+    let page =
+        CasePage { sort: CaseSort::Created, descending: false, after: after.as_ref(), limit };
+    case_list(conn, council, scope, filter, page).await
 }
 
 /// The reports on some cases, the latest first.

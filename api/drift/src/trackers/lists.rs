@@ -13,23 +13,17 @@ use super::store::{tracker_entry_counts, tracker_entry_list};
 /// A section of a tracker, with its number of entries.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SectionCount {
-    /// Tracker.
     pub tracker: Code,
-    /// Title of the tracker.
     pub tracker_title: String,
     /// Section; `None` if the tracker has no sections.
     pub section: Option<Code>,
-    /// Title of the section.
     pub title: String,
-    /// Roles that lead the section.
     pub lead: Vec<Code>,
-    /// Clauses that define the section.
     pub clauses: Vec<permanence_core::ClauseId>,
     /// Number of entries, among the cases within the caller's scope.
     pub entries: i64,
 }
 
-/// Lists entries. Also returns the cursor of the next page, if there is one.
 pub async fn list(
     context: &CouncilContext,
     filter: EntryFilter,
@@ -39,8 +33,7 @@ pub async fn list(
     let rows = async move |conn: &mut Conn, caller: &Caller, rows: i64| {
         tracker_entry_list(conn, &caller.council, &caller.scope, &filter, after, rows).await
     };
-    let key = |entry: &TrackerEntry| entry.id;
-    page_of_cases(context, limit, rows, key).await
+    page_of_cases(context, limit, rows, |entry: &TrackerEntry| entry.id).await
 }
 
 /// Returns the sections of every tracker in the current policy, with their leads and the number of entries: of all
@@ -50,11 +43,9 @@ pub async fn sections(
     tracker: Option<&Code>,
     case_id: Option<CaseId>,
 ) -> Result<Vec<SectionCount>, ServiceError> {
-    let caller = context.caller.clone();
-    let counted = context
-        .services
-        .store
-        .list(async move |conn: &mut Conn| {
+    let work = context.work();
+    let counted = work
+        .list(async move |conn, caller| {
             tracker_entry_counts(conn, &caller.council, &caller.scope, case_id).await
         })
         .await?;

@@ -13,7 +13,7 @@ use permanence_store::ids::TrackerEntryId;
 use serde_json::{Map, Value};
 
 use super::record::{Move, TrackerEntry};
-use super::service::{child_facts, find, future, gone, keep, placed, tracker_of};
+use super::service::{child_facts, find_current, future, gone, placed, tracker_of};
 
 /// Maximum number of moves stored with an entry.
 const MAX_MOVES: usize = 500;
@@ -24,21 +24,17 @@ const NOT_DUE: &str = "transfer_not_due";
 /// A move on a tracker, with the meeting that decided it.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Transfer {
-    /// Destination.
     pub to: Destination,
     /// Date of the move. Default: the date of the meeting, or today.
     pub moved_on: Option<NaiveDate>,
     /// Date of the meeting that decided the move.
     pub meeting_on: Option<NaiveDate>,
-    /// The council's reference for the meeting.
     pub meeting_ref: Option<String>,
-    /// Reason.
     pub reason: Option<String>,
     /// Further facts for the policy, named as in its dictionary.
     pub facts: Map<String, Value>,
 }
 
-/// Destination of a move.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Destination {
     /// Another section, or another lead in the same section.
@@ -63,10 +59,7 @@ pub async fn transfer(
     admits: Admits,
     transfer: Transfer,
 ) -> Result<TrackerEntry, ServiceError> {
-    let (mut entry, child) = find(context, id).await?;
-    if !admits(entry.version) {
-        return Err(ServiceError::Stale);
-    }
+    let (mut entry, child) = find_current(context, id, &admits).await?;
     if entry.left_on.is_some() {
         let message = "The child has already left this tracker.";
         return Err(ServiceError::Conflict(message.into()));
@@ -131,7 +124,8 @@ pub async fn transfer(
         }
     }
     entry.judged_by = context.judged_by(policy);
-    keep(context, entry, transfer.reason).await
+    let why = transfer.reason;
+    context.work().write(async move |unit| unit.update(entry, why).await).await
 }
 
 /// The section and the lead after the move; `None` if the child leaves the tracker.

@@ -11,21 +11,16 @@ use serde_json::{Map, Value};
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct TrackerEntry {
-    /// Unique id.
     pub id: TrackerEntryId,
-    /// Tracker.
     pub tracker: Code,
     /// Section; `None` if the tracker has no sections.
     pub section: Option<Code>,
     /// Role that leads the section for this child.
     pub lead: Option<Code>,
-    /// Id of the case.
     pub case_id: CaseId,
     /// Date on which the child joined the section.
     pub joined_on: NaiveDate,
-    /// Role that added the child.
     pub added_by: Option<Code>,
-    /// Date on which the child left the tracker.
     pub left_on: Option<NaiveDate>,
     /// Content, in the format of the tracker's schema.
     pub content: Map<String, Value>,
@@ -36,11 +31,8 @@ pub struct TrackerEntry {
     /// Edition and plugin that last checked the entry.
     #[serde(flatten)]
     pub judged_by: JudgedBy,
-    /// Version, starting at 1; each change increments it.
     pub version: i64,
-    /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Time of the last change.
     pub updated_at: DateTime<Utc>,
 }
 
@@ -48,11 +40,8 @@ pub struct TrackerEntry {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Feedback {
-    /// Date.
     pub given_on: NaiveDate,
-    /// Role that gave the feedback.
     pub given_by: Code,
-    /// Text.
     pub text: String,
 }
 
@@ -60,34 +49,25 @@ pub struct Feedback {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Move {
-    /// Date.
     pub moved_on: NaiveDate,
-    /// Previous section.
     pub from_section: Option<Code>,
     /// New section; `None` if the child left the tracker.
     pub to_section: Option<Code>,
-    /// Previous lead.
     pub from_lead: Option<Code>,
-    /// New lead.
     pub to_lead: Option<Code>,
     /// Date of the meeting that decided the move.
     pub meeting_on: Option<NaiveDate>,
-    /// Reason.
     pub reason: Option<String>,
     /// Findings of the policy on the move.
     pub findings: Vec<permanence_core::Finding>,
-    /// Edition of the policy that was applied.
     pub edition: String,
 }
 
 /// Filter for a list of entries; an empty member does not restrict the list.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct EntryFilter {
-    /// Entries on this tracker.
     pub tracker: Option<Code>,
-    /// Entries in any of these sections.
     pub sections: Vec<Code>,
-    /// Entries for this case.
     pub case_id: Option<CaseId>,
     /// Whether to include children who have left the tracker.
     pub left: bool,

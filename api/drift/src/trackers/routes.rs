@@ -25,7 +25,6 @@ use super::service::NewEntry;
 use super::views::TrackerEntryView;
 use super::{lists, service};
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes
         .add(list_tracker_sections)
@@ -180,12 +179,8 @@ async fn list_tracker_sections(
     let tracker = named.tracker("tracker", query.tracker.as_ref());
     named.check()?;
     let sections = lists::sections(&context, tracker.as_ref(), case_id).await?;
-    let mut views: Vec<TrackerSectionView> =
-        sections.iter().map(TrackerSectionView::from).collect();
-    views.sort_by_key(place);
-    let rest =
-        views.into_iter().filter(|view| after.as_ref().is_none_or(|after| place(view) > *after));
-    Ok(About::cases(case_id, listing.keyed(rest, query.limit, place)?))
+    let views = sections.iter().map(TrackerSectionView::from);
+    Ok(About::cases(case_id, listing.sorted(views, after, query.limit, place)?))
 }
 
 fn place(view: &TrackerSectionView) -> (String, String) {

@@ -15,7 +15,6 @@ use super::routes::{TrackerEntryPath, tagged};
 use super::views::TrackerEntryView;
 use super::{moves, service};
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(transfer_tracker_entry).add(record_tracker_feedback);
 }

@@ -1,11 +1,11 @@
 //! Tracker entries: adding children to trackers, updating the content, and recording feedback.
 
-use chrono::NaiveDate;
+use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::child::{Child, child_of, with_child};
 use permanence_cases::closure::{refuse_closed, refuse_closed_in_txn};
 use permanence_core::contract::fact;
 use permanence_core::rulebook::{Policy, Tracker};
-use permanence_core::{Code, CouncilCode};
+use permanence_core::{Capability, Code, CouncilCode};
 use permanence_host::plugins::What;
 use permanence_service::ask::refuse_blocked;
 use permanence_service::codes::known_code;
@@ -13,32 +13,28 @@ use permanence_service::fact_sheet::FactSheet;
 use permanence_service::merge_patch::merged;
 use permanence_service::schema_check::fits;
 use permanence_service::{
-    Admits, Audited, CouncilContext, Creation, Idempotent, ServiceError, Subject,
+    Admits, Audited, CouncilContext, Creation, Idempotent, ServiceError, Subject, current,
 };
+use permanence_store::Conn;
 use permanence_store::ids::{CaseId, TrackerEntryId};
-use permanence_store::{Conn, Tx};
 use serde_json::{Map, Value};
 
 use super::record::{Feedback, TrackerEntry};
-use super::store::{tracker_entry_create_in_txn, tracker_entry_get, tracker_entry_update_in_txn};
+use super::store::tracker_entry_get;
 
 /// Maximum number of feedback records stored with an entry.
 const MAX_FEEDBACK: usize = 500;
 
-/// A new entry on a tracker.
 #[derive(Debug, Clone, PartialEq)]
 pub struct NewEntry {
     /// Tracker. Default: the council's first tracker.
     pub tracker: Option<Code>,
-    /// Id of the case.
     pub case_id: CaseId,
-    /// Section.
     pub section: Option<Code>,
     /// Role that leads the section for this child. Default: the section's lead, if it has exactly one.
     pub lead: Option<Code>,
     /// Date of joining. Default: today.
     pub joined_on: Option<NaiveDate>,
-    /// Role that adds the child.
     pub added_by: Option<Code>,
     /// Content, in the format of the tracker's schema.
     pub content: Map<String, Value>,
@@ -55,24 +51,23 @@ pub async fn record(
     new: NewEntry,
     once: Idempotent<TrackerEntry>,
 ) -> Result<Creation<TrackerEntry>, ServiceError> {
-    let now = context.services.now();
-    let planned = plan(context, new).await;
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        once.run_in_txn(tx, now, async |tx| {
-            let entry = planned?;
-            refuse_closed_in_txn(tx, &caller.council, entry.case_id).await?;
-            tracker_entry_create_in_txn(tx, &caller.council, &entry).await?;
-            caller.record(tx, now, &entry, None)?;
-            Ok(entry)
-        })
-        .await
-    };
-    context.services.store.write(work).await
+    let work = context.work();
+    let planned = plan(context, new, work.now).await;
+    work.create(once, async move |unit| {
+        let entry = planned?;
+        refuse_closed_in_txn(unit.tx, unit.council, entry.case_id).await?;
+        unit.create(&entry, None).await?;
+        Ok(entry)
+    })
+    .await
 }
 
-async fn plan(context: &CouncilContext, new: NewEntry) -> Result<TrackerEntry, ServiceError> {
-    let (now, today) = (context.services.now(), context.services.today());
+async fn plan(
+    context: &CouncilContext,
+    new: NewEntry,
+    now: DateTime<Utc>,
+) -> Result<TrackerEntry, ServiceError> {
+    let today = context.services.today();
     let child = child_of(context, new.case_id).await?;
     refuse_closed(&child.case)?;
     let joined_on = new.joined_on.unwrap_or(today);
@@ -96,8 +91,7 @@ async fn plan(context: &CouncilContext, new: NewEntry) -> Result<TrackerEntry, S
     sheet
         .text(fact::SECTION, new.section.as_ref().map(Code::as_str))
         .code(fact::ADDED_BY, new.added_by.as_ref());
-    let tracking = permanence_core::Capability::Tracking;
-    let answer = context.ask(tracking, joined_on, sheet.into_facts()).await?;
+    let answer = context.ask(Capability::Tracking, joined_on, sheet.into_facts()).await?;
     refuse_blocked([&answer], "/section")?;
     Ok(TrackerEntry {
         id: TrackerEntryId::generate(),
@@ -118,10 +112,6 @@ async fn plan(context: &CouncilContext, new: NewEntry) -> Result<TrackerEntry, S
     })
 }
 
-/// Reads an entry.
-///
-/// # Errors
-/// [`ServiceError::NotFound`] if the record does not exist or its case is outside the caller's scope.
 pub async fn get(
     context: &CouncilContext,
     id: TrackerEntryId,
@@ -142,10 +132,7 @@ pub async fn update(
     content: Map<String, Value>,
     why: Option<String>,
 ) -> Result<TrackerEntry, ServiceError> {
-    let (before, _) = find(context, id).await?;
-    if !admits(before.version) {
-        return Err(ServiceError::Stale);
-    }
+    let (before, _) = find_current(context, id, &admits).await?;
     let policy = context.policy(context.services.today())?;
     let tracker = tracker_of(policy, Some(&before.tracker)).ok_or_else(gone)?;
     let mut after = before.clone();
@@ -155,7 +142,7 @@ pub async fn update(
     }
     fits(context, policy, What::Tracker, &tracker.code, &after.content)?;
     after.judged_by = context.judged_by(policy);
-    keep(context, after, why).await
+    context.work().write(async move |unit| unit.update(after, why).await).await
 }
 
 /// Records feedback on a child in a section.
@@ -169,10 +156,7 @@ pub async fn feed_back(
     admits: Admits,
     feedback: Feedback,
 ) -> Result<TrackerEntry, ServiceError> {
-    let (mut entry, _) = find(context, id).await?;
-    if !admits(entry.version) {
-        return Err(ServiceError::Stale);
-    }
+    let (mut entry, _) = find_current(context, id, &admits).await?;
     let today = context.services.today();
     if feedback.given_on > today {
         return Err(future("/givenOn"));
@@ -185,29 +169,21 @@ pub async fn feed_back(
     }
     entry.feedback.push(feedback);
     entry.feedback.sort_by_key(|one| one.given_on);
-    keep(context, entry, None).await
+    context.work().write(async move |unit| unit.update(entry, None).await).await
 }
 
-/// Stores a changed entry with its audit event.
-pub(crate) async fn keep(
+/// Like [`find`], for the version that the request names.
+pub(crate) async fn find_current(
     context: &CouncilContext,
-    entry: TrackerEntry,
-    why: Option<String>,
-) -> Result<TrackerEntry, ServiceError> {
-    let (now, caller) = (context.services.now(), context.caller.clone());
-    let work = async move |tx: &mut Tx| {
-        let entry = TrackerEntry { updated_at: now, ..entry };
-        let entry = tracker_entry_update_in_txn(tx, &caller.council, entry)
-            .await?
-            .ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &entry, why)?;
-        Ok::<_, ServiceError>(entry)
-    };
-    context.services.store.write(work).await
+    id: TrackerEntryId,
+    admits: &Admits,
+) -> Result<(TrackerEntry, Child), ServiceError> {
+    let (entry, child) = find(context, id).await?;
+    Ok((current(Some(entry), admits)?, child))
 }
 
 /// Loads an entry within the caller's scope, with the child.
-pub(crate) async fn find(
+async fn find(
     context: &CouncilContext,
     id: TrackerEntryId,
 ) -> Result<(TrackerEntry, Child), ServiceError> {
@@ -250,9 +226,6 @@ pub(crate) fn placed(
 
 /// The facts about a child, overridden by the content of the tracker entry. Facts that each request states itself are
 /// left out.
-///
-/// # Errors
-/// Any error of [`Child::facts`].
 pub(crate) fn child_facts(
     child: &Child,
     content: &Map<String, Value>,

@@ -3,10 +3,7 @@
 //! Table `tracker_entries`. A child is in one section of a tracker at a time; entries of children who have left are
 //! kept.
 
-use diesel::{
-    BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, OptionalExtension as _,
-    QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::{Code, CouncilCode};
 use permanence_service::judged_by::JudgedBy;
 use permanence_store::ids::{CaseId, TrackerEntryId};

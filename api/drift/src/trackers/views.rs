@@ -125,15 +125,7 @@ pub struct TrackerMoveView {
 }
 
 impl TrackerEntryView {
-    /// Builds the view with the name of the child.
     pub fn new(entry: &TrackerEntry, names: &Names) -> Self {
-        let child = names.case(entry.case_id).map(ChildName::from);
-        Self { child, ..Self::from(entry) }
-    }
-}
-
-impl From<&TrackerEntry> for TrackerEntryView {
-    fn from(entry: &TrackerEntry) -> Self {
         Self {
             id: entry.id.into(),
             case_id: entry.case_id.into(),
@@ -149,7 +141,7 @@ impl From<&TrackerEntry> for TrackerEntryView {
             edition: entry.judged_by.edition.clone(),
             plugin: entry.judged_by.plugin_id.clone(),
             plugin_sha256: entry.judged_by.plugin_digest.clone(),
-            child: None,
+            child: names.case(entry.case_id).map(ChildName::from),
             operations: Operations::of([
                 ("updateTrackerEntry", Right::TrackersWrite, true),
                 ("recordTrackerFeedback", Right::TrackersWrite, true),

@@ -7,13 +7,12 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
+use permanence_cases::imported::{IMPORT_UNDONE, SOURCE_FACTS};
 use permanence_cases::child::{Child, children_as_stored, split_withdrawn};
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_core::CouncilCode;
 use permanence_core::calendar::london;
 use permanence_core::weekly::{Outlook, Window};
-use permanence_imports::work::changes::IMPORT_UNDONE;
-use permanence_imports::work::sources::SOURCE_FACTS;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::audit::imports::audit_changes_of_cases;
 use permanence_store::ids::{AnyId, CaseId};
@@ -22,7 +21,7 @@ use serde::de::DeserializeOwned;
 
 use super::outlook::outlooks;
 use super::store::{Past, past_at};
-use crate::exceptions::judged::AT_A_TIME;
+use crate::exceptions::judged::BATCH_SIZE;
 
 /// The records of a case as JSON, by kind and id.
 type Documents = BTreeMap<(String, Option<AnyId>), String>;
@@ -37,28 +36,25 @@ pub(super) async fn outlooks_on(
     day: NaiveDate,
     as_of: NaiveDate,
 ) -> Result<HashMap<CaseId, Arc<Outlook>>, ServiceError> {
-    let store = &context.services.store;
-    let of = context.caller.council.clone();
-    let past = match as_of < context.services.today() {
-        true => None,
-        false => {
-            store.list(async move |conn: &mut Conn| past_at(conn, &of, end_of(day)).await).await?
-        }
-    };
-    let past = past.map(Arc::new);
+    let mut past: Option<Arc<Past>> = None;
+    if as_of >= context.services.today() {
+        let work = context.work();
+        let found =
+            work.list(async move |conn, caller| past_at(conn, &caller.council, end_of(day)).await);
+        past = found.await?.map(Arc::new);
+    }
     let mut found = HashMap::new();
-    for some in cases.chunks(AT_A_TIME) {
-        let (of, past) = (context.caller.council.clone(), past.clone());
+    for some in cases.chunks(BATCH_SIZE) {
         let some: Vec<Case> = some.iter().copied().cloned().collect();
-        let load = async move |conn: &mut Conn| {
-            let children = children_as_stored(conn, &of, some).await?;
+        let (work, past) = (context.work(), past.clone());
+        let load = work.list(async move |conn, caller| {
+            let children = children_as_stored(conn, &caller.council, some).await?;
             match past {
-                Some(past) => rewind(conn, &of, children, &past).await,
-                None => Ok(children),
+                Some(past) => rewind(conn, &caller.council, children, &past).await,
+                None => Ok::<_, StoreError>(children),
             }
-        };
-        let mut children: Vec<Child> =
-            store.list(load).await?.into_iter().map(Child::dated).collect();
+        });
+        let mut children: Vec<Child> = load.await?.into_iter().map(Child::dated).collect();
         children.retain(|child| was_open(&child.case, day));
         let outlooks = outlooks(context, &children, Window { as_of: day, weeks: 0 }).await?;
         found.extend(children.iter().map(|child| child.case.id).zip(outlooks));

@@ -4,7 +4,7 @@ use chrono::{Days, NaiveDate};
 use permanence_api_macros::{dto, op};
 use permanence_core::weekly::{Rank, Window};
 use permanence_http::auth::{Authz, scope};
-use permanence_http::problem::{FieldError, Place, Problem, ProblemCode};
+use permanence_http::problem::Problem;
 use permanence_http::{Listing, Query, Reply, Routes};
 
 use super::lists::{ListKind, Row};
@@ -12,7 +12,6 @@ use super::service::{WeeklyQuestion, weekly};
 use super::views::OverdueChild;
 use super::views_summary::OverduePage;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_overdue_children);
 }
@@ -65,11 +64,8 @@ async fn list_overdue_children(
     let list = query.list.unwrap_or(usual);
     let as_of = query.as_of.unwrap_or_else(|| who.services().today());
     if query.since.is_some_and(|since| since > as_of) {
-        return Err(bad(
-            "/since",
-            "out_of_range",
-            "`since` must not be after the day of the list.",
-        ));
+        let message = "`since` must not be after the day of the list.";
+        return Err(Problem::bad_query("/since", "out_of_range", message));
     }
     let compares = matches!(list, ListKind::New | ListKind::Resolved);
     let question = WeeklyQuestion {
@@ -83,7 +79,8 @@ async fn list_overdue_children(
         && lists.missing.iter().all(|missing| missing.name != *fact)
         && context.policy(as_of)?.dictionary().by_wire_name(fact).is_none()
     {
-        return Err(bad("/fact", "unknown_fact", "The council has no fact with this name."));
+        let message = "The council has no fact with this name.";
+        return Err(Problem::bad_query("/fact", "unknown_fact", message));
     }
     let rows = lists.rows_with(list, |it| query.fact.iter().all(|fact| it.missing.contains(fact)));
     let after = after.as_ref().map(|(rank, reference)| (*rank, reference.as_str()));
@@ -92,9 +89,4 @@ async fn list_overdue_children(
     let next = rest.next().and(shown.last()).map(|row| row.key());
     let page = listing.page(shown.iter().map(|row| OverdueChild::new(row, list, &lists)), next)?;
     Ok(OverduePage::new(page, &lists))
-}
-
-fn bad(parameter: &str, code: &'static str, message: &str) -> Problem {
-    let fault = FieldError::at(Place::Query, parameter, code, message);
-    Problem::new(ProblemCode::BadQuery, message).with([fault])
 }

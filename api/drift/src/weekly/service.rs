@@ -5,22 +5,22 @@ use std::collections::HashMap;
 use chrono::NaiveDate;
 use permanence_cases::child::Child;
 use permanence_cases::record::{Case, CaseStatus};
-use permanence_cases::store::{CaseCursor, CaseFilter, CasePage, CaseSort, case_list};
+use permanence_cases::store::CaseFilter;
 use permanence_core::weekly::{Assessment, Outlook, Window};
 use permanence_core::{ClauseId, Code};
-use permanence_panel::bookings::settle::settle_status;
+use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::Conn;
-use permanence_store::ids::CaseId;
 
 use super::earlier;
 use super::lists::{Entry, Weekly};
 use super::outlook::outlooks;
 use crate::exceptions::judged::computed_cases;
-use crate::exceptions::store::{ReportOn, reports_on};
+use crate::exceptions::service::reports_of;
+use crate::exceptions::store::{ReportOn, cases_after};
 
 /// Number of cases read at a time.
-const BATCH: i64 = 2_000;
+const BATCH_SIZE: i64 = 2_000;
 
 /// Request for the weekly list; an empty filter does not restrict it.
 #[derive(Debug, Clone)]
@@ -29,9 +29,7 @@ pub struct WeeklyQuestion {
     pub window: Window,
     /// An earlier day with whose list it is compared.
     pub since: Option<NaiveDate>,
-    /// Children of any of these social workers.
     pub social_worker: Vec<String>,
-    /// Children of any of these teams.
     pub team: Vec<String>,
 }
 
@@ -52,7 +50,7 @@ pub async fn weekly(
     question: WeeklyQuestion,
 ) -> Result<Weekly, ServiceError> {
     let CouncilContext { services, caller, .. } = context;
-    settle_status(services, caller, None).await?;
+    catch_up(context, About::Council, Extent::Status).await?;
     let (window, since, today) = (question.window, question.since, services.today());
     let board = (window.weeks == Window::WEEKS).then_some(&*services.weekly);
     let read =
@@ -60,10 +58,7 @@ pub async fn weekly(
     let compute = async |children: Vec<Child>| outlooks(context, &children, window).await;
     let found = computed_cases(services, caller, board, window.as_of, read, compute).await?;
     let cases: Vec<&Case> = found.iter().map(|(case, _)| case).collect();
-    let (of, ids): (_, Vec<CaseId>) =
-        (caller.council.clone(), cases.iter().map(|it| it.id).collect());
-    let reports =
-        services.store.list(async move |conn: &mut Conn| reports_on(conn, &of, &ids).await).await?;
+    let reports = reports_of(services, caller, cases.iter().map(|it| it.id).collect()).await?;
     let before = match since {
         Some(day) => earlier::outlooks_on(context, &cases, day, window.as_of).await?,
         None => HashMap::new(),
@@ -117,15 +112,10 @@ async fn cases(
         |case: &Case| then.is_some_and(|it| case.created_at < it && it <= case.updated_at);
     let (mut all, mut after) = (Vec::new(), None);
     loop {
-        let page = CasePage {
-            sort: CaseSort::Created,
-            descending: false,
-            after: after.as_ref(),
-            limit: BATCH,
-        };
-        let cases = case_list(conn, &caller.council, &caller.scope, &filter, page).await?;
+        let cases =
+            cases_after(conn, &caller.council, &caller.scope, &filter, after, BATCH_SIZE).await?;
         let Some(last) = cases.last() else { return Ok(all) };
-        after = Some(CaseCursor::Created(last.id));
+        after = Some(last.id);
         all.extend(
             cases.into_iter().filter(|case| earlier::was_open(case, first) || changed(case)),
         );

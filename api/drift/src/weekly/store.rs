@@ -14,7 +14,6 @@ use permanence_store::{Conn, Moment, StoreError, on};
 
 /// A council's records at an earlier time.
 pub(super) struct Past {
-    /// The time.
     pub(super) at: DateTime<Utc>,
     /// The periods that the imports covered then.
     pub(super) coverage: Arc<Coverage>,

@@ -6,6 +6,7 @@ use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_core::weekly::Rank;
 use permanence_http::openapi::{Answers, Sketch};
+use permanence_http::values::number;
 use permanence_http::{Discloses, Disclosure, Page, Restrict};
 use permanence_service::rights::Rights;
 use serde_json::json;
@@ -168,9 +169,4 @@ impl Answers for OverduePage {
             page.required.push("summary".to_owned());
         }
     }
-}
-
-/// Converts a count for the response; no council has enough cases to exceed the limit.
-pub(crate) fn number(counted: usize) -> u32 {
-    u32::try_from(counted).unwrap_or(u32::MAX)
 }

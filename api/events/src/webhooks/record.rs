@@ -30,19 +30,14 @@ impl fmt::Debug for Secret {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Webhook {
-    /// Unique id.
     pub id: WebhookId,
-    /// The address.
     pub url: String,
-    /// What it is for.
     pub description: Option<String>,
     /// Types of records whose changes it receives; all if empty.
     pub record_kinds: Vec<String>,
-    /// Status.
     pub status: WebhookStatus,
     /// Why the server disabled it.
     pub status_reason: Option<String>,
-    /// The key that signs deliveries.
     #[serde(skip)]
     pub secret: Secret,
     /// The key before it, and until when it signs too.
@@ -50,11 +45,8 @@ pub struct Webhook {
     pub former: Option<(Secret, DateTime<Utc>)>,
     /// The caller who set its address. It receives only the changes that this caller may know of.
     pub created_by: String,
-    /// Version, starting at 1; each change increments it.
     pub version: i64,
-    /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Time of the last change.
     pub updated_at: DateTime<Utc>,
 }
 
@@ -85,9 +77,7 @@ pub enum DeliveryStatus {
 /// The delivery of one change to one webhook.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Delivery {
-    /// Unique id.
     pub id: WebhookDeliveryId,
-    /// The webhook.
     pub webhook_id: WebhookId,
     /// Position of the change in the audit trail.
     pub event_seq: i64,
@@ -95,9 +85,7 @@ pub struct Delivery {
     pub event_id: AuditEventId,
     /// Type of the event, such as `permanence.booking.created`.
     pub event_type: String,
-    /// Status.
     pub status: DeliveryStatus,
-    /// Number of attempts.
     pub attempts: i64,
     /// HTTP status of the last response.
     pub response_status: Option<i64>,

@@ -103,7 +103,6 @@ impl Sender {
         Some(Route::Proxy)
     }
 
-    /// Sends an event.
     pub(super) async fn send(
         &self,
         webhook: &Webhook,

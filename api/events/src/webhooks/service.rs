@@ -3,7 +3,7 @@
 use chrono::TimeDelta;
 use permanence_service::pages::{one_more, page};
 use permanence_service::{
-    Admits, Audited, Caller, Creation, Idempotent, ServiceError, Services, Subject,
+    Admits, Audited, Caller, Creation, Idempotent, ServiceError, Services, Subject, current,
 };
 use permanence_store::audit::audit_head;
 use permanence_store::clock::Clock;
@@ -12,20 +12,15 @@ use permanence_store::{Conn, Tx};
 
 use super::addresses::check;
 use super::record::{Delivery, DeliveryStatus, Secret, Webhook, WebhookStatus};
-use super::store::{
-    webhook_create_in_txn, webhook_get, webhook_list, webhook_remove_in_txn, webhook_update_in_txn,
-};
+use super::store::{webhook_create_in_txn, webhook_get, webhook_list, webhook_remove_in_txn};
 use super::store_deliveries::{delivery_get, delivery_list, delivery_put_in_txn};
 
 /// How long the former key signs beside the new one.
 const BOTH_KEYS: TimeDelta = TimeDelta::hours(24);
 
-/// A new webhook.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewWebhook {
-    /// The address.
     pub url: String,
-    /// What it is for.
     pub description: Option<String>,
     /// Types of records; all if empty.
     pub record_kinds: Vec<String>,
@@ -36,13 +31,9 @@ pub struct NewWebhook {
 /// Changes to a webhook: `None` keeps a member.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct WebhookChanges {
-    /// The address.
     pub url: Option<String>,
-    /// What it is for.
     pub description: Option<Option<String>>,
-    /// Types of records.
     pub record_kinds: Option<Vec<String>>,
-    /// Status.
     pub status: Option<WebhookStatus>,
 }
 
@@ -62,7 +53,7 @@ pub async fn create(
     new: NewWebhook,
     once: Idempotent<Webhook>,
 ) -> Result<Creation<Webhook>, ServiceError> {
-    let now = services.now();
+    let work = services.work(caller);
     let checked = checked(services, &new.url);
     let webhook = Webhook {
         id: WebhookId::generate(),
@@ -75,28 +66,20 @@ pub async fn create(
         former: None,
         created_by: caller.actor.id.clone(),
         version: 1,
-        created_at: now,
-        updated_at: now,
+        created_at: work.now,
+        updated_at: work.now,
     };
-    let (caller, since) = (caller.clone(), new.since);
-    let work = async move |tx: &mut Tx| {
-        once.run_in_txn(tx, now, async |tx| {
-            checked?;
-            let latest = audit_head(tx, &caller.council).await?.map_or(0, |head| head.seq);
-            let position = since.unwrap_or(latest);
-            webhook_create_in_txn(tx, &caller.council, &webhook, position).await?;
-            caller.record(tx, now, &webhook, None)?;
-            Ok(webhook)
-        })
-        .await
-    };
-    services.store.write(work).await
+    let since = new.since;
+    work.create(once, async move |unit| {
+        checked?;
+        let latest = audit_head(unit.tx, unit.council).await?.map_or(0, |head| head.seq);
+        webhook_create_in_txn(unit.tx, unit.council, &webhook, since.unwrap_or(latest)).await?;
+        unit.audit(&webhook, None)?;
+        Ok(webhook)
+    })
+    .await
 }
 
-/// Reads a webhook.
-///
-/// # Errors
-/// [`ServiceError::NotFound`].
 pub async fn get(
     services: &Services,
     caller: &Caller,
@@ -113,10 +96,10 @@ pub async fn list(
     after: Option<WebhookId>,
     limit: u16,
 ) -> Result<(Vec<Webhook>, Option<WebhookId>), ServiceError> {
-    let council = caller.council.clone();
-    let work =
-        async move |conn: &mut Conn| webhook_list(conn, &council, after, one_more(limit)).await;
-    Ok(page(services.store.list(work).await?, limit, |webhook| webhook.id))
+    let found = services.work(caller).list(async move |conn, caller| {
+        webhook_list(conn, &caller.council, after, one_more(limit)).await
+    });
+    Ok(page(found.await?, limit, |webhook| webhook.id))
 }
 
 /// Changes a webhook.
@@ -147,9 +130,6 @@ pub async fn update(
 }
 
 /// Gives a webhook a new key. The former one signs too for a day, so that the receiver can change it in the meantime.
-///
-/// # Errors
-/// [`ServiceError::NotFound`]; [`ServiceError::Stale`].
 pub async fn rotate(
     services: &Services,
     caller: &Caller,
@@ -173,13 +153,8 @@ async fn change(
     admits: Admits,
     edit: impl FnOnce(&mut Webhook) + Clone + Send + 'static,
 ) -> Result<Webhook, ServiceError> {
-    let (now, caller) = (services.now(), caller.clone());
-    let work = async move |tx: &mut Tx| {
-        let found = webhook_get(tx, &caller.council, id).await?;
-        let before = found.ok_or(ServiceError::NotFound)?;
-        if !admits(before.version) {
-            return Err(ServiceError::Stale);
-        }
+    let changed = services.work(caller).write(async move |unit| {
+        let before = current(webhook_get(unit.tx, unit.council, id).await?, &admits)?;
         let mut webhook = before.clone();
         edit(&mut webhook);
         if webhook == before {
@@ -187,46 +162,31 @@ async fn change(
         }
         // Otherwise a new address would receive events with another person's access.
         if webhook.url != before.url {
-            webhook.created_by.clone_from(&caller.actor.id);
+            webhook.created_by.clone_from(&unit.caller.actor.id);
         }
-        webhook.updated_at = now;
-        let kept = webhook_update_in_txn(tx, &caller.council, webhook).await?;
-        let webhook = kept.ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &webhook, None)?;
-        Ok(webhook)
-    };
-    services.store.write(work).await
+        unit.update(webhook, None).await
+    });
+    changed.await
 }
 
 /// Removes a webhook with its deliveries.
-///
-/// # Errors
-/// [`ServiceError::NotFound`]; [`ServiceError::Stale`].
 pub async fn remove(
     services: &Services,
     caller: &Caller,
     id: WebhookId,
     admits: Admits,
 ) -> Result<(), ServiceError> {
-    let (now, caller) = (services.now(), caller.clone());
-    let work = async move |tx: &mut Tx| {
-        let found = webhook_get(tx, &caller.council, id).await?;
-        let webhook = found.ok_or(ServiceError::NotFound)?;
-        if !admits(webhook.version) {
-            return Err(ServiceError::Stale);
-        }
-        webhook_remove_in_txn(tx, &caller.council, id).await?;
-        let removed =
-            Webhook { status: WebhookStatus::Disabled, version: webhook.version + 1, ..webhook };
-        caller.record(tx, now, &removed, Some("The webhook was removed.".to_owned()))
-    };
-    services.store.write(work).await
+    let removed = services.work(caller).write(async move |unit| {
+        let mut webhook = current(webhook_get(unit.tx, unit.council, id).await?, &admits)?;
+        webhook_remove_in_txn(unit.tx, unit.council, id).await?;
+        webhook.status = WebhookStatus::Disabled;
+        webhook.version += 1;
+        unit.audit(&webhook, Some("The webhook was removed.".to_owned()))
+    });
+    removed.await
 }
 
 /// Lists the deliveries of a webhook, latest first. Also returns the cursor of the next page, if there is one.
-///
-/// # Errors
-/// [`ServiceError::NotFound`].
 pub async fn deliveries(
     services: &Services,
     caller: &Caller,
@@ -235,39 +195,31 @@ pub async fn deliveries(
     before: Option<WebhookDeliveryId>,
     limit: u16,
 ) -> Result<(Vec<Delivery>, Option<WebhookDeliveryId>), ServiceError> {
-    let council = caller.council.clone();
-    let work = async move |conn: &mut Conn| {
-        webhook_get(conn, &council, id).await?.ok_or(ServiceError::NotFound)?;
-        let rows = one_more(limit);
-        Ok::<_, ServiceError>(delivery_list(conn, &council, id, &status, before, rows).await?)
-    };
-    Ok(page(services.store.list(work).await?, limit, |delivery| delivery.id))
+    let found = services.work(caller).list(async move |conn, caller| {
+        webhook_get(conn, &caller.council, id).await?.ok_or(ServiceError::NotFound)?;
+        let found = delivery_list(conn, &caller.council, id, &status, before, one_more(limit));
+        Ok::<_, ServiceError>(found.await?)
+    });
+    Ok(page(found.await?, limit, |delivery| delivery.id))
 }
 
 /// Sends a delivery again, as soon as the receiver can be reached.
-///
-/// # Errors
-/// [`ServiceError::NotFound`].
 pub async fn redeliver(
     services: &Services,
     caller: &Caller,
     id: WebhookDeliveryId,
 ) -> Result<Delivery, ServiceError> {
-    let caller = caller.clone();
     let now = Clock::System.now();
-    let work = async move |tx: &mut Tx| {
-        let found = delivery_get(tx, &caller.council, id).await?;
-        let delivery = found.ok_or(ServiceError::NotFound)?;
-        let again = Delivery {
-            status: DeliveryStatus::Retrying,
-            attempts: 0,
-            next_at: Some(now),
-            ..delivery
-        };
-        delivery_put_in_txn(tx, &caller.council, &again).await?;
-        Ok::<_, ServiceError>(again)
-    };
-    services.store.write(work).await
+    let again = services.work(caller).write(async move |unit| {
+        let found = delivery_get(unit.tx, unit.council, id).await?;
+        let mut delivery = found.ok_or(ServiceError::NotFound)?;
+        delivery.status = DeliveryStatus::Retrying;
+        delivery.attempts = 0;
+        delivery.next_at = Some(now);
+        delivery_put_in_txn(unit.tx, unit.council, &delivery).await?;
+        Ok(delivery)
+    });
+    again.await
 }
 
 /// Ends a delivery whose case has become hidden from the owner of its webhook.

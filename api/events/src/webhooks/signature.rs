@@ -22,7 +22,6 @@ impl Secret {
         Ok(Self(format!("{PREFIX}{}", STANDARD.encode(bytes))))
     }
 
-    /// The signature of a message.
     pub(super) fn sign(&self, id: &str, timestamp: i64, body: &str) -> String {
         let key = STANDARD.decode(self.0.trim_start_matches(PREFIX)).unwrap_or_default();
         let key = hmac::Key::new(hmac::HMAC_SHA256, &key);

@@ -1,10 +1,7 @@
 //! Stores webhooks and how far each has got, in the tables `webhooks` and `webhook_states`.
 
 use chrono::{DateTime, Utc};
-use diesel::{
-    BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, OptionalExtension as _,
-    QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::{ServerId, WebhookId};
 use permanence_store::schema::{webhook_states, webhooks};
@@ -84,7 +81,6 @@ pub async fn webhook_list(
     Ok(on!(conn, load(page_by_id!(webhooks, Webhook, council, after, limit)))?)
 }
 
-/// Lists the active webhooks with their states.
 pub async fn webhook_list_active(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -153,7 +149,6 @@ pub async fn webhook_claim_in_txn(
     Ok(claimed == 1)
 }
 
-/// Replaces the state of a webhook.
 pub async fn webhook_state_update_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

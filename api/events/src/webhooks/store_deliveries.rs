@@ -3,9 +3,7 @@
 //! A change has a delivery once it was sent for the first time; those that wait are read from the audit trail.
 
 use chrono::{DateTime, Utc};
-use diesel::{
-    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::{WebhookDeliveryId, WebhookId};
 use permanence_store::schema::webhook_deliveries;

@@ -13,7 +13,7 @@ use chrono::{DateTime, TimeDelta, Utc};
 use permanence_core::CouncilCode;
 use permanence_service::access::hidden_cases;
 use permanence_service::audit::service::is_shown;
-use permanence_service::{Caller, ServiceError, Services};
+use permanence_service::{Caller, ServiceError, Services, Unit};
 use permanence_store::audit::record::AuditEvent;
 use permanence_store::audit::{AuditFilter, audit_head, audit_list};
 use permanence_store::clock::Clock;
@@ -168,13 +168,13 @@ impl Worker {
     ) -> Result<Option<Next>, ServiceError> {
         let now = Clock::System.now();
         let examined = self.examined.borrow().get(&webhook.id).copied().unwrap_or_default();
-        let (own, id) = (council.clone(), webhook.id);
         let (due, head) = self
             .services
             .store
             .read(async |conn: &mut Conn| {
-                let due = delivery_next_due(conn, &own, id, now).await?;
-                Ok::<_, StoreError>((due, audit_head(conn, &own).await?.map_or(0, |head| head.seq)))
+                let due = delivery_next_due(conn, council, webhook.id, now).await?;
+                let head = audit_head(conn, council).await?;
+                Ok::<_, StoreError>((due, head.map_or(0, |head| head.seq)))
             })
             .await?;
         if let Some(delivery) = due {
@@ -233,13 +233,11 @@ impl Worker {
     ) -> Result<Option<WebhookState>, ServiceError> {
         let (now, council, server) = (Clock::System.now(), council.clone(), self.server);
         let until = self.claimed_until(now);
-        let work = async move |tx: &mut Tx| match webhook_claim_in_txn(
-            tx, &council, id, server, now, until,
-        )
-        .await?
-        {
-            true => webhook_state_in_txn(tx, &council, id, server).await,
-            false => Ok(None),
+        let work = async move |tx: &mut Tx| {
+            if !webhook_claim_in_txn(tx, &council, id, server, now, until).await? {
+                return Ok(None);
+            }
+            webhook_state_in_txn(tx, &council, id, server).await
         };
         Ok(self.services.store.write(work).await?)
     }
@@ -268,14 +266,14 @@ impl Worker {
         let now = Clock::System.now();
         let delivery =
             attempted(delivery, outcome, &self.services.webhooks.retry_after_seconds, now);
-        let (council, server, webhook, outcome) =
-            (council.clone(), self.server, webhook.clone(), outcome.clone());
+        let (server, webhook, outcome) = (self.server, webhook.clone(), outcome.clone());
         let until = self.claimed_until(now);
         // Deliveries follow the real time; a change of the webhook itself is dated like every other change.
-        let changed_at = self.services.now();
-        let caller = Caller { operation: "deliverWebhooks", ..Caller::of_jobs(&council) };
-        let work = async move |tx: &mut Tx| {
-            let Some(before) = webhook_state_in_txn(tx, &council, webhook.id, server).await? else {
+        let caller = Caller { operation: "deliverWebhooks", ..Caller::of_jobs(council) };
+        let work = async move |unit: &mut Unit<'_>| {
+            let Some(before) =
+                webhook_state_in_txn(unit.tx, unit.council, webhook.id, server).await?
+            else {
                 return Ok(None);
             };
             let failures = if outcome.problem.is_some() { before.failures + 1 } else { 0 };
@@ -285,9 +283,9 @@ impl Worker {
                 paused_until: pause(failures, outcome.retry_after).map(|pause| now + pause),
                 claim: (failures == 0).then_some((server, until)),
             };
-            webhook_state_update_in_txn(tx, &council, webhook.id, state).await?;
-            delivery_put_in_txn(tx, &council, &delivery).await?;
-            let current = webhook_get(tx, &council, webhook.id).await?;
+            webhook_state_update_in_txn(unit.tx, unit.council, webhook.id, state).await?;
+            delivery_put_in_txn(unit.tx, unit.council, &delivery).await?;
+            let current = webhook_get(unit.tx, unit.council, webhook.id).await?;
             if outcome.status == Some(GONE)
                 && let Some(current) = current.clone()
             {
@@ -295,18 +293,18 @@ impl Worker {
                 let disabled = Webhook {
                     status: WebhookStatus::Disabled,
                     status_reason: Some(reason.to_owned()),
-                    updated_at: changed_at,
+                    updated_at: unit.now,
                     ..current
                 };
-                if let Some(kept) = webhook_update_in_txn(tx, &council, disabled).await? {
-                    caller.record(tx, changed_at, &kept, Some(reason.to_owned()))?;
+                if let Some(kept) = webhook_update_in_txn(unit.tx, unit.council, disabled).await? {
+                    unit.audit(&kept, Some(reason.to_owned()))?;
                 }
                 return Ok(None);
             }
             let is_unchanged = current.is_some_and(|current| current.version == webhook.version);
             Ok::<_, ServiceError>(is_unchanged.then_some(state))
         };
-        self.services.store.write(work).await
+        self.services.work(&caller).write(work).await
     }
 }
 

@@ -111,13 +111,21 @@ impl<S> Authz<S> {
         })
     }
 
-    /// Whether strict access keeps exact figures on the whole council from the caller, who reads only some cases or none.
-    pub async fn needs_rounding(&self, state: &State) -> bool {
-        if !state.services.access.strict {
-            return false;
+    /// Like [`also`](Self::also), but `None` if the caller does not have the permission.
+    pub async fn if_permitted<T: Scope>(&self) -> Result<Option<Authz<T>>, Problem> {
+        if self.principal.reach(T::RIGHT).is_none() {
+            return Ok(None);
         }
-        let reading = self.also::<scope::CasesRead>(state).await;
-        !reading.is_ok_and(|reading| reading.scope_of(Right::CasesRead).all)
+        self.also::<T>(&self.state).await.map(Some)
+    }
+
+    /// Whether strict access keeps exact figures on the whole council from the caller, who reads only some cases or none.
+    pub async fn needs_rounding(&self) -> Result<bool, Problem> {
+        if !self.services().access.strict {
+            return Ok(false);
+        }
+        let reading = self.if_permitted::<scope::CasesRead>().await?;
+        Ok(!reading.is_some_and(|reading| reading.scope_of(Right::CasesRead).all))
     }
 
     /// The council in the path, to which the caller has access.

@@ -10,13 +10,14 @@
 use std::collections::{BTreeMap, HashMap};
 
 use chrono::{DateTime, Utc};
+use permanence_cases::imported::{SOURCE_FACTS};
 use permanence_service::{Caller, Fault, ServiceError, Services};
 use permanence_store::audit::imports::{
     audit_cases_changed_after, audit_cases_of_import, audit_changes_of_cases,
 };
 use permanence_store::audit::record::{AuditEvent, CaseEvent};
 use permanence_store::ids::{AnyId, CaseId, ImportId};
-use permanence_store::{Conn, StoreError, Tx};
+use permanence_store::{Conn, StoreError};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -25,27 +26,23 @@ use super::store::{import_undo_create_in_txn, import_undo_get, import_undo_updat
 use crate::record::{Import, ImportStatus};
 use crate::service::{Followed, without_content};
 use crate::store::{import_get, import_list};
-use crate::work::sources::SOURCE_FACTS;
 
 /// Number of audit events read at a time.
 const STRIDE: i64 = 1_000;
 /// Maximum number of blocking records listed in the error.
 const NAMED: usize = 20;
 
-/// Progress of undoing an import.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct UndoProgress {
     /// Number of cases changed by the import; 0 until they are counted.
     pub cases: u32,
-    /// Number of cases processed.
     pub cases_done: u32,
     /// Position in the audit trail of the last processed case.
     pub(crate) after: i64,
     pub(crate) restored: UndoResult,
 }
 
-/// Result of undoing an import.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct UndoResult {
@@ -73,20 +70,18 @@ pub async fn undo(
     id: ImportId,
     reason: String,
 ) -> Result<Followed, ServiceError> {
-    let (asking, strict) = (caller.clone(), services.access.strict);
-    let (import, known) = services
-        .store
-        .list(async move |conn: &mut Conn| {
-            let import = import_get(conn, &asking.council, id).await?;
-            let import = without_content(import.ok_or(ServiceError::NotFound)?);
-            let known = import_undo_get(conn, &asking.council, id).await?;
-            if known.as_ref().is_none_or(|undo| undo.status == ImportStatus::Failed) {
-                may_be_undone(conn, &asking, &import, strict).await?;
-            }
-            Ok::<_, ServiceError>((import, known))
-        })
-        .await?;
-    let now = services.now();
+    let strict = services.access.strict;
+    let found = services.work(caller).list(async move |conn, caller| {
+        let import = import_get(conn, &caller.council, id).await?;
+        let import = without_content(import.ok_or(ServiceError::NotFound)?);
+        let known = import_undo_get(conn, &caller.council, id).await?;
+        if known.as_ref().is_none_or(|undo| undo.status == ImportStatus::Failed) {
+            may_be_undone(conn, caller, &import, strict).await?;
+        }
+        Ok::<_, ServiceError>((import, known))
+    });
+    let (import, known) = found.await?;
+    let work = services.work(caller);
     let undo = match known {
         Some(undo) if undo.status != ImportStatus::Failed => {
             return Ok(Followed { import, undo: Some(undo) });
@@ -103,30 +98,25 @@ pub async fn undo(
             problem: None,
             created_by: caller.actor.id.clone(),
             version: 0,
-            created_at: now,
-            updated_at: now,
+            created_at: work.now,
+            updated_at: work.now,
             finished_at: None,
         },
     };
-    let own = caller.clone();
     let about = import.clone();
-    let outcome = services
-        .store
-        .write(async move |tx: &mut Tx| {
-            let undo = if undo.version == 0 {
-                let undo = ImportUndo { version: 1, ..undo };
-                import_undo_create_in_txn(tx, &own.council, &undo).await?;
-                undo
-            } else {
-                let again = import_undo_update_in_txn(tx, &own.council, undo).await?;
-                again.ok_or(ServiceError::Stale)?
-            };
-            let why = Some(undo.reason.clone());
-            own.record(tx, now, &about, why)?;
-            Ok(undo)
-        })
-        .await;
-    let undo = match outcome {
+    let stored = work.write(async move |unit| {
+        let undo = if undo.version == 0 {
+            let undo = ImportUndo { version: 1, ..undo };
+            import_undo_create_in_txn(unit.tx, unit.council, &undo).await?;
+            undo
+        } else {
+            let again = import_undo_update_in_txn(unit.tx, unit.council, undo).await?;
+            again.ok_or(ServiceError::Stale)?
+        };
+        unit.audit(&about, Some(undo.reason.clone()))?;
+        Ok(undo)
+    });
+    let undo = match stored.await {
         Ok(undo) => undo,
         // A concurrent request asked for the same.
         Err(ServiceError::AlreadyExists(_) | ServiceError::Stale) => services
@@ -240,7 +230,6 @@ async fn later_import(
     }
 }
 
-/// Groups changes by case.
 pub(crate) fn by_case(events: Vec<CaseEvent>) -> BTreeMap<CaseId, Vec<CaseEvent>> {
     let mut cases: BTreeMap<CaseId, Vec<CaseEvent>> = BTreeMap::new();
     for event in events {

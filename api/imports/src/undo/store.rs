@@ -3,9 +3,7 @@
 //! Table `import_undos`, at most one row for each import.
 //! The changes made by an import are in the audit trail, row by row in chronological order.
 
-use diesel::{
-    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::ImportId;
 use permanence_store::schema::import_undos;

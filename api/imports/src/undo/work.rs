@@ -5,6 +5,7 @@
 use std::time::{Duration, Instant};
 
 use chrono::NaiveDate;
+use permanence_cases::imported::{IMPORT_UNDONE, SOURCE_FACTS};
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::store::care_event_update_all_in_txn;
 use permanence_cases::facts::record::ListedFacts;
@@ -17,16 +18,16 @@ use permanence_store::audit::audit_record_changes_in_txn;
 use permanence_store::audit::imports::{audit_cases_of_import, audit_changes_of_cases};
 use permanence_store::audit::record::{Actor, AuditEvent, CaseChanges};
 use permanence_store::ids::CaseId;
-use permanence_store::{CaseScope, Conn, StoreError, Tx};
+use permanence_store::{Conn, StoreError, Tx};
 
 use super::record::ImportUndo;
 use super::service::{At, UndoProgress, UndoResult, Undoing, by_case};
 use super::store::import_undo_update_in_txn;
 use crate::record::ImportStatus;
 use crate::store::import_get;
-use crate::work::changes::{IMPORT_UNDONE, of_case, of_event};
+use crate::work::changes::{of_case, of_event};
 use crate::work::pace::Pace;
-use crate::work::sources::{SOURCE_FACTS, of_list};
+use crate::work::sources::{of_list};
 
 const LOG_TARGET: &str = "permanence_api::imports::undo::work";
 
@@ -189,14 +190,8 @@ impl Work<'_> {
     }
 
     fn caller(&self) -> Caller {
-        Caller {
-            council: self.council.clone(),
-            actor: Actor { id: self.request.created_by.clone(), role: None },
-            scope: CaseScope::all(),
-            rights: permanence_service::rights::Rights::default(),
-            request_id: None,
-            operation: "finishUndo",
-        }
+        let actor = Actor { id: self.request.created_by.clone(), role: None };
+        Caller { actor, operation: "finishUndo", ..Caller::of_jobs(&self.council) }
     }
 
     /// Writes one transaction and returns whether this worker still holds the request.
@@ -250,29 +245,24 @@ impl Work<'_> {
         status: ImportStatus,
         problem: Option<String>,
     ) -> Result<bool, ServiceError> {
-        let (caller, now) = (self.caller(), self.services.now());
+        let work = self.services.work(&self.caller());
         let request = ImportUndo {
             status,
             problem,
             result: serde_json::to_value(self.progress.restored).map_err(StoreError::from)?,
             updated_at: permanence_store::clock::Clock::System.now(),
-            finished_at: Some(now),
+            finished_at: Some(work.now),
             ..self.request.clone()
         };
-        self.services
-            .store
-            .write(async move |tx: &mut Tx| {
-                let Some(undo) = import_undo_update_in_txn(tx, &caller.council, request).await?
-                else {
-                    return Ok(false);
-                };
-                let import = import_get(tx, &caller.council, undo.import_id).await?;
-                let import = import.ok_or(ServiceError::NotFound)?;
-                let why = Some(undo.reason.clone());
-                caller.record_as(tx, now, import.subject(), &undo, why)?;
-                Ok(true)
-            })
-            .await
+        work.write(async move |unit| {
+            let kept = import_undo_update_in_txn(unit.tx, unit.council, request).await?;
+            let Some(undo) = kept else { return Ok(false) };
+            let import = import_get(unit.tx, unit.council, undo.import_id).await?;
+            let import = import.ok_or(ServiceError::NotFound)?;
+            unit.audit_as(import.subject(), &undo, Some(undo.reason.clone()))?;
+            Ok(true)
+        })
+        .await
     }
 }
 

@@ -10,7 +10,7 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::care_events::history::EventDraft;
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::facts::record::ListedFacts;
-use permanence_cases::imported::Imported;
+use permanence_cases::imported::details_of;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_core::care::{Coverage, Teller};
 use permanence_returns::report::{Action, Rule};
@@ -26,9 +26,6 @@ use super::standing::is_in_care;
 use super::stored::{SOURCES, Stored};
 use crate::report::{Line, of_rule};
 
-/// The reason for closing a case whose import was undone.
-pub const IMPORT_UNDONE: &str = "import_undone";
-
 /// Context shared by all children of an import.
 #[derive(Debug, Clone)]
 pub(crate) struct Context {
@@ -40,7 +37,6 @@ pub(crate) struct Context {
     pub(crate) dry_run: bool,
 }
 
-/// Number of changes.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct Counts {
@@ -95,7 +91,6 @@ pub(super) struct Update<'a> {
 }
 
 impl Changes {
-    /// Whether there is nothing to write.
     pub(crate) fn is_empty(&self) -> bool {
         self.history.is_empty() && self.lines.is_empty()
     }
@@ -118,7 +113,7 @@ impl Changes {
             records: Vec::new(),
             changes: self,
         };
-        update.identify(*may_rename);
+        update.identify(*may_rename)?;
         update.compare()?;
         let is_first_import = context.refresh.earlier == Coverage::default();
         if is_new && !is_first_import && update.case.status == CaseStatus::Open {
@@ -160,8 +155,8 @@ impl Changes {
 
 impl Update<'_> {
     fn compare(&mut self) -> Result<(), ServiceError> {
-        let mut imported = Imported::of(&self.case);
-        let behind = std::mem::take(&mut imported.known_to);
+        let mut details = details_of(&self.case)?;
+        let behind = std::mem::take(&mut details.imported.known_to);
         let mut merging = self.context.refresh.child(self.child, &behind);
         let lists = self.listed(&mut merging)?;
         let mut lasts = Vec::new();
@@ -183,11 +178,11 @@ impl Update<'_> {
             lasts.iter().map(|(source, last)| self.by_episode(*source, last, &behind));
         let by_lists = lists.iter().filter_map(|list| self.by_list(list, &behind));
         let standings: Vec<_> = by_episodes.chain(by_lists).collect();
-        imported.known_to = behind;
+        details.imported.known_to = behind;
         let latest = lasts.iter().filter_map(|(_, last)| last.source.years.last().copied()).max();
         self.person(latest, is_in_care(&standings));
-        self.allocate(&allocations, latest, &mut imported);
-        imported.write(&mut self.case);
+        self.allocate(&allocations, latest, &mut details.imported);
+        details.write(&mut self.case.details);
         if Teller::ALL.into_iter().any(|source| self.child.is_in(source))
             || !self.records.is_empty()
         {

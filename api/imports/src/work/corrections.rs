@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use permanence_cases::care_events::origin::SOURCE;
 use permanence_cases::care_events::record::CareEvent;
 use permanence_store::StoreError;
 use permanence_store::audit::imports::{CORRECTED_KINDS, IMPORTED};
@@ -54,7 +55,6 @@ impl Corrections {
         self.0.is_empty()
     }
 
-    /// The corrections of a record, if it has any.
     pub(super) fn of_record(&self, id: AnyId) -> Option<&Corrected> {
         self.0.get(&id).filter(|corrected| !corrected.is_empty())
     }
@@ -91,7 +91,7 @@ fn members(record: &Value) -> Corrected {
     let own = record.as_object().into_iter().flatten();
     let own = own.filter(|(name, _)| MEMBERS.contains(&name.as_str()));
     let details = record.get("details").and_then(Value::as_object).into_iter().flatten();
-    let all = own.chain(details.filter(|(name, _)| *name != "source"));
+    let all = own.chain(details.filter(|(name, _)| *name != SOURCE));
     all.map(|(name, value)| (name.clone(), value.clone())).collect()
 }
 

@@ -11,7 +11,6 @@ pub(crate) enum Ended {
     Reordered,
     /// The process ended during each attempt, so there is no other one.
     Repeatedly,
-    /// An error.
     Failed(ServiceError),
 }
 

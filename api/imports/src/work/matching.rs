@@ -7,7 +7,7 @@ use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 use chrono::NaiveDate;
-use permanence_cases::imported::Imported;
+use permanence_cases::imported::details_of;
 use permanence_cases::record::Case;
 use permanence_cases::store::{case_list_by_index_keys, index_key};
 use permanence_core::CouncilCode;
@@ -61,7 +61,7 @@ impl<'a> Matcher<'a> {
         loop {
             for case in next_cases(services, &council, &mut after).await? {
                 known.push((case.reference.clone(), case.date_of_birth));
-                let imported = Imported::of(&case);
+                let imported = details_of(&case)?.imported;
                 if let Some(id) = &imported.other_reference {
                     other_ids.insert(reference_key(id), case.reference.clone());
                 }

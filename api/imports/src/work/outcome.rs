@@ -6,7 +6,6 @@ use permanence_returns::report::Section;
 use crate::progress::Progress;
 use crate::service::ImportResult;
 
-/// Computes the totals.
 pub(crate) fn result_of(
     sections: &[Section],
     read: &Coverage,

@@ -21,7 +21,6 @@ impl Pace {
         Self { size: most.min(MIN_SIZE), most }
     }
 
-    /// Number of items in the next transaction.
     pub(crate) fn size(&self) -> usize {
         self.size
     }

@@ -2,21 +2,24 @@
 //! the difference.
 
 use chrono::NaiveDate;
-use permanence_cases::imported::{Allocated, Imported, is_imported};
+use permanence_cases::imported::{IMPORT_UNDONE};
+use permanence_cases::imported::{Allocated, Imported, details_of, is_imported};
 use permanence_core::care::{ADULT_AGE, CollectionYear, Teller};
 use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule};
 use permanence_returns::{Allocation, Behind};
+use permanence_store::StoreError;
 
-use super::changes::{IMPORT_UNDONE, Update};
+use super::changes::{Update};
 
 impl Update<'_> {
     /// Remembers the child's other id in an SSD extract, and makes it the reference once another source uses it.
-    pub(super) fn identify(&mut self, may_rename: bool) {
+    pub(super) fn identify(&mut self, may_rename: bool) -> Result<(), StoreError> {
         if Teller::of(&self.case.source) != Teller::Ssd {
-            return;
+            return Ok(());
         }
-        let (child, mut imported) = (self.child, Imported::of(&self.case));
+        let (child, mut details) = (self.child, details_of(&self.case)?);
+        let imported = &mut details.imported;
         let is_elsewhere = [Teller::Ssda903, Teller::AnnexA].into_iter().any(|it| child.is_in(it));
         if may_rename && is_elsewhere && imported.former_references.is_empty() {
             let former = std::mem::replace(&mut self.case.reference, child.reference.clone());
@@ -25,7 +28,8 @@ impl Update<'_> {
         } else if imported.other_reference.is_none() {
             imported.other_reference.clone_from(&child.other_reference);
         }
-        imported.write(&mut self.case);
+        details.write(&mut self.case.details);
+        Ok(())
     }
 
     /// Updates the date of birth and the sex. `latest` is the latest year whose return has the child.

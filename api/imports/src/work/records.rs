@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 
 use permanence_cases::care_events::history::{EPISODE, EventDraft, drafts, history};
+use permanence_cases::care_events::origin::SOURCE;
 use permanence_cases::care_events::record::CareEvent;
 use permanence_core::care::{CareHistory, Coverage, Episode, EpisodeStart, Teller};
 use permanence_returns::report::{Action, Rule};
@@ -89,11 +90,7 @@ impl Update<'_> {
         let is_changed = content(event) != content(&new);
         self.changes.counts.events_changed += u32::from(is_changed);
         // The years of a record show whether the latest return still has it, so they are stored without being counted.
-        let [years, new_years] = [event, &new].map(|it| it.details.pointer("/source/years"));
-        let [day, new_day] =
-            [event, &new].map(|it| it.details.pointer("/source/knownOn")?.as_str());
-        let is_moved = years != new_years || new_day < day || event.source_key != new.source_key;
-        if is_changed || is_moved || !event.has_same_uncorrected(&new) {
+        if is_changed || new.has_moved_from(event) || !event.has_same_uncorrected(&new) {
             self.write(new.clone())?;
         }
         Ok(new)
@@ -147,6 +144,6 @@ fn is_twin(event: &CareEvent, draft: &EventDraft) -> bool {
 /// An event without the place from which it was read.
 fn content(event: &CareEvent) -> ([Option<chrono::NaiveDate>; 3], BTreeMap<&String, &Value>) {
     let details = event.details.as_object().into_iter().flatten();
-    let details = details.filter(|(name, _)| *name != "source").collect();
+    let details = details.filter(|(name, _)| *name != SOURCE).collect();
     ([event.started_on, event.ended_on, event.withdrawn_on], details)
 }

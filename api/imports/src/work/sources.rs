@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use permanence_cases::imported::{SOURCE_FACTS};
 use permanence_cases::facts::record::ListedFacts;
 use permanence_returns::Merging;
 use permanence_service::ServiceError;
@@ -13,9 +14,6 @@ use serde::Serialize;
 use sha2::{Digest as _, Sha256};
 
 use super::changes::Update;
-
-/// Record type of a list's facts in the history.
-pub const SOURCE_FACTS: &str = "source_facts";
 
 impl Update<'_> {
     /// Compares a child's facts from lists with the stored ones, and returns the facts stored afterwards.

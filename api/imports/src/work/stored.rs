@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::collections::HashMap;
 
+use permanence_cases::imported::{IMPORT_UNDONE};
 use permanence_cases::care_events::history::{EPISODE, history};
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::store::care_event_list_of_source;
@@ -20,7 +21,6 @@ use permanence_store::ids::CaseId;
 use permanence_store::{CaseScope, Conn, StoreError};
 use serde_json::Value;
 
-use super::changes::IMPORT_UNDONE;
 use super::corrections::Corrections;
 use crate::undo::service::by_case;
 

@@ -1,6 +1,6 @@
 //! Reads all children of an import once without writing, to find the tables that must wait for a confirmation.
 
-use permanence_cases::imported::Imported;
+use permanence_cases::imported::details_of;
 use permanence_cases::record::CaseStatus;
 use permanence_core::care::Coverage;
 use permanence_returns::{Holds, Reader, Trial};
@@ -44,7 +44,8 @@ pub(super) async fn holds(
 }
 
 fn add(trial: &mut Trial, Matched { child, case, stored, .. }: &Matched, earlier: &Coverage) {
-    let behind = case.as_ref().map(Imported::of).unwrap_or_default().known_to;
+    let details = case.as_ref().and_then(|case| details_of(case).ok());
+    let behind = details.unwrap_or_default().imported.known_to;
     let is_open = case.as_ref().is_some_and(|case| case.status == CaseStatus::Open);
     for source in SOURCES.into_iter().filter(|source| child.is_in(*source)) {
         let history = stored.history(source);

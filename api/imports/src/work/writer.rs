@@ -9,9 +9,9 @@ use permanence_cases::facts::store_sources::source_facts_replace_in_txn;
 use permanence_cases::store::{case_create_all_in_txn, case_update_all_in_txn};
 use permanence_core::CouncilCode;
 use permanence_service::{Caller, ServiceError, Services};
+use permanence_store::Tx;
 use permanence_store::audit::audit_record_changes_in_txn;
 use permanence_store::audit::record::Actor;
-use permanence_store::{CaseScope, Tx};
 
 use super::changes::Changes;
 use super::children::{Compared, Step};
@@ -56,14 +56,8 @@ impl<'a> Writer<'a> {
     }
 
     pub(crate) fn caller(&self) -> Caller {
-        Caller {
-            council: self.council.clone(),
-            actor: Actor { id: self.import.created_by.clone(), role: None },
-            scope: CaseScope::all(),
-            rights: permanence_service::rights::Rights::default(),
-            request_id: None,
-            operation: "finishImport",
-        }
+        let actor = Actor { id: self.import.created_by.clone(), role: None };
+        Caller { actor, operation: "finishImport", ..Caller::of_jobs(&self.council) }
     }
 
     /// Writes a step. If records were changed in the meantime, the step keeps the children, so that they can be compared again.
@@ -173,21 +167,16 @@ impl<'a> Writer<'a> {
 
     /// Stores the final state of the import.
     pub(crate) async fn close(&self, mut import: Import) -> Result<(), Ended> {
-        let (caller, now) = (self.caller(), self.services.now());
+        let work = self.services.work(&self.caller());
         import.progress = self.progress.finished(import.status == ImportStatus::Succeeded);
         import.updated_at = permanence_store::clock::Clock::System.now();
-        import.finished_at = Some(now);
-        let closed = self
-            .services
-            .store
-            .write(async move |tx: &mut Tx| {
-                let Some(import) = import_update_in_txn(tx, &caller.council, import).await? else {
-                    return Ok::<_, ServiceError>(false);
-                };
-                caller.record(tx, now, &import, None)?;
-                Ok(true)
-            })
-            .await?;
-        if closed { Ok(()) } else { Err(Ended::Lost) }
+        import.finished_at = Some(work.now);
+        let closed = work.write(async move |unit| {
+            let kept = import_update_in_txn(unit.tx, unit.council, import).await?;
+            let Some(import) = kept else { return Ok(false) };
+            unit.audit(&import, None)?;
+            Ok(true)
+        });
+        if closed.await? { Ok(()) } else { Err(Ended::Lost) }
     }
 }

@@ -1,24 +1,22 @@
 //! A corrected attendance list can change whether the panel was quorate for a decision that is already recorded.
 
-use chrono::{DateTime, Utc};
 use permanence_core::contract::Quorum;
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::{Answer, Code};
 use permanence_service::codes::postpones;
-use permanence_service::{Caller, CouncilContext, ServiceError};
-use permanence_store::{CaseScope, Conn, StoreError, Tx};
+use permanence_service::{CouncilContext, ServiceError, Unit};
+use permanence_store::{CaseScope, StoreError};
 use serde_json::Map;
 
 use super::quorum::{quorum, quorum_of_items};
 use super::record::Attendance;
 use crate::bookings::store::booking_list_of_sitting;
 use crate::decisions::record::{Decision, DecisionFilter, DecisionPage};
-use crate::decisions::store::decision_update_in_txn;
 use crate::decisions::store_list::decision_list;
 use crate::follow_ups::cancellation::cancel_in_txn;
 use crate::follow_ups::record::FollowUpKind;
-use crate::follow_ups::service::{Draft, Origin};
-use crate::follow_ups::store::{follow_up_create_in_txn, follow_up_list_of_decision};
+use crate::follow_ups::service::{Draft, Origin, create_in_txn};
+use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::sittings::record::Sitting;
 
 /// Code of the action to confirm or withdraw a decision that was made without a quorum.
@@ -42,15 +40,18 @@ pub(super) async fn corrected(
     sitting: &Sitting,
     attendance: &[Attendance],
 ) -> Result<Vec<Corrected>, ServiceError> {
-    let (council, id) = (context.caller.council.clone(), sitting.id);
-    let read = async move |conn: &mut Conn| {
-        let filter = DecisionFilter { sitting_id: Some(id), ..DecisionFilter::default() };
-        let page = DecisionPage { descending: false, after: None, limit: MAX_DECISIONS };
-        let decisions = decision_list(conn, &council, &CaseScope::all(), &filter, page).await?;
-        let bookings = booking_list_of_sitting(conn, &council, id).await?;
-        Ok::<_, StoreError>((decisions, bookings))
-    };
-    let (decisions, bookings) = context.services.store.list(read).await?;
+    let id = sitting.id;
+    let (decisions, bookings) = context
+        .work()
+        .list(async move |conn, caller| {
+            let filter = DecisionFilter { sitting_id: Some(id), ..DecisionFilter::default() };
+            let page = DecisionPage { descending: false, after: None, limit: MAX_DECISIONS };
+            let decisions =
+                decision_list(conn, &caller.council, &CaseScope::all(), &filter, page).await?;
+            let bookings = booking_list_of_sitting(conn, &caller.council, id).await?;
+            Ok::<_, StoreError>((decisions, bookings))
+        })
+        .await?;
     if decisions.is_empty() {
         return Ok(Vec::new());
     }
@@ -73,21 +74,16 @@ pub(super) async fn corrected(
 
 /// Stores the corrected quorum of a decision. If the panel was not quorate, its chair has to confirm or withdraw the decision.
 pub(super) async fn correct_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
+    unit: &mut Unit<'_>,
     one: Corrected,
     why: Option<String>,
-    now: DateTime<Utc>,
 ) -> Result<(), ServiceError> {
     let Corrected { mut decision, answer, is_void } = one;
     decision.quorum = serde_json::to_value(&answer).map_err(StoreError::from)?;
-    decision.updated_at = now;
-    let decision =
-        decision_update_in_txn(tx, &caller.council, decision).await?.ok_or(ServiceError::Stale)?;
-    caller.record(tx, now, &decision, why)?;
-    let known = follow_up_list_of_decision(tx, &caller.council, decision.id).await?;
+    let decision = unit.update(decision, why).await?;
+    let known = follow_up_list_of_decision(unit.tx, unit.council, decision.id).await?;
     let to_confirm = known.into_iter().filter(|one| one.code == *CONFIRM);
-    cancel_in_txn(tx, caller, to_confirm, "attendance_corrected", now).await?;
+    cancel_in_txn(unit, to_confirm, "attendance_corrected").await?;
     if !is_void {
         return Ok(());
     }
@@ -106,7 +102,5 @@ pub(super) async fn correct_in_txn(
         sitting_id: decision.sitting_id,
         decision_id: Some(decision.id),
     };
-    let action = draft.into_follow_up(origin, now);
-    follow_up_create_in_txn(tx, &caller.council, std::slice::from_ref(&action)).await?;
-    caller.record(tx, now, &action, None)
+    create_in_txn(unit, origin, vec![draft]).await.map(drop)
 }

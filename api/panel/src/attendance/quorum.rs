@@ -7,7 +7,6 @@ use permanence_core::facts::FactValue;
 use permanence_core::{Answer, Capability, Code};
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::Conn;
 use permanence_store::ids::{AttendanceId, BookingId, PanelMemberId};
 
 use super::record::Attendance;
@@ -17,14 +16,10 @@ use crate::members::store::panel_member_get;
 use crate::people::names::Names;
 use crate::sittings::record::Sitting;
 
-/// The quorum for one item.
 #[derive(Debug, Clone)]
 pub struct ItemQuorum {
-    /// Id of the booking.
     pub booking_id: BookingId,
-    /// Session that hears it.
     pub session: Option<Code>,
-    /// The policy's answer.
     pub answer: Answer,
     /// Whether the panel is quorate for the session, but not for this item.
     pub is_lost: bool,
@@ -105,23 +100,24 @@ pub(crate) async fn names(
     context: &CouncilContext,
     attendance: &[Attendance],
 ) -> Result<HashMap<AttendanceId, String>, ServiceError> {
-    let references = attendance.iter().filter_map(|entry| entry.person().map(str::to_owned));
+    let references = attendance.iter().filter_map(Attendance::person);
     let people = Names::load(context, [], [], references).await?;
-    let council = context.caller.council.clone();
     let members: Vec<(AttendanceId, PanelMemberId)> =
         attendance.iter().filter_map(|entry| Some((entry.id, entry.member_id()?))).collect();
-    let work = async move |conn: &mut Conn| {
-        let mut names = HashMap::new();
-        for (entry, member) in members {
-            if let Some(member) = panel_member_get(conn, &council, member).await? {
-                names.insert(entry, member.name);
+    let mut names = context
+        .work()
+        .list(async move |conn, caller| {
+            let mut names = HashMap::new();
+            for (entry, member) in members {
+                if let Some(member) = panel_member_get(conn, &caller.council, member).await? {
+                    names.insert(entry, member.name);
+                }
             }
-        }
-        Ok::<_, ServiceError>(names)
-    };
-    let mut names = context.services.store.list(work).await?;
+            Ok::<_, ServiceError>(names)
+        })
+        .await?;
     for entry in attendance {
-        let name = entry.person().and_then(|person| people.by_reference(person));
+        let name = entry.person().and_then(|person| people.by_reference(&person));
         if let Some(name) = name {
             names.entry(entry.id).or_insert_with(|| name.to_owned());
         }

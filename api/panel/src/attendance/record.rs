@@ -6,5 +6,4 @@ use permanence_service::records::RecordIds;
 
 pub use permanence_service::records::Attendance;
 
-/// An interest that a person declared in an item.
 pub type Interest = panel::Interest<RecordIds>;

@@ -13,7 +13,6 @@ use super::{record as stored, service};
 use crate::sittings::routes::SittingPath;
 use crate::sittings::views::SittingDetail;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(record_attendance);
 }
@@ -176,17 +175,19 @@ pub struct AttendanceView {
 
 impl AttendanceView {
     pub(crate) fn new(entry: &stored::Attendance, name: Option<&String>) -> Self {
+        let grades = entry.read_details().map(|details| (details.grade, details.member_grade));
+        let (grade, member_grade) = grades.unwrap_or_default();
         Self {
             id: entry.id.into(),
             role: entry.role.to_string(),
             capacity: entry.capacity,
             mode: entry.mode.as_ref().map(ToString::to_string),
-            person_ref: entry.person().map(str::to_owned),
+            person_ref: entry.person(),
             absent: entry.is_absent().then_some(true),
             member_id: entry.member_id().map(Uuid::from),
             substitute_for: entry.substitute_for.as_ref().map(ToString::to_string),
-            grade: text(entry, "grade"),
-            member_grade: text(entry, "memberGrade"),
+            grade,
+            member_grade,
             booking_id: entry.booking_id.map(Uuid::from),
             name: name.cloned(),
             interests: entry.interests().into_iter().map(InterestRecord::from).collect(),
@@ -208,11 +209,6 @@ impl From<stored::Apology> for ApologyRecord {
     fn from(one: stored::Apology) -> Self {
         Self { role: one.role.to_string(), person_ref: one.person_ref, reason: one.reason }
     }
-}
-
-fn text(entry: &stored::Attendance, name: &str) -> Option<String> {
-    let value = entry.details.get(name)?;
-    value.as_str().map(str::to_owned)
 }
 
 impl From<InterestRecord> for stored::Interest {

@@ -3,11 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use permanence_cases::store::case_get;
-use permanence_http::openapi::set;
+use permanence_core::panel::Absence;
 use permanence_service::Caller;
 use permanence_store::ids::{AttendanceId, BookingId, CaseId};
 use permanence_store::{Conn, StoreError};
-use serde_json::json;
 
 use super::record::{Attendance, Capacity, Interest};
 use crate::bookings::record::Booking;
@@ -52,7 +51,11 @@ impl Visible {
     }
 
     /// Adds to a new list what the caller could not see in the stored one.
-    pub(super) fn keep_hidden(&self, stored: &[Attendance], list: &mut Vec<Attendance>) {
+    pub(super) fn keep_hidden(
+        &self,
+        stored: &[Attendance],
+        list: &mut Vec<Attendance>,
+    ) -> Result<(), StoreError> {
         let is_hidden =
             |old: &&Attendance| !old.is_absent() && old.booking_id.is_some_and(|id| !self.has(id));
         let (hidden, others): (Vec<&Attendance>, Vec<&Attendance>) =
@@ -62,11 +65,16 @@ impl Visible {
             let mut interests = old.interests();
             interests.retain(|interest| !self.has(interest.booking_id));
             match place.and_then(|place| list.get_mut(place)) {
-                Some(new) => new.set_interests(&[new.interests(), interests].concat()),
-                None => kept.extend(interests.into_iter().map(|interest| absent(old, interest))),
+                Some(new) => new.edit_details(|details| details.interests.extend(interests))?,
+                None => {
+                    for interest in interests {
+                        kept.push(absent(old, interest)?);
+                    }
+                }
             }
         }
         list.extend(kept.into_iter().map(|old| Attendance { id: AttendanceId::generate(), ..old }));
+        Ok(())
     }
 }
 
@@ -98,7 +106,7 @@ fn is_same_person(one: &Attendance, other: &Attendance) -> Option<bool> {
 }
 
 /// Keeps the interest of someone who was taken off the list. Without `person_ref` the entry gives no access.
-fn absent(old: &Attendance, interest: Interest) -> Attendance {
+fn absent(old: &Attendance, interest: Interest) -> Result<Attendance, StoreError> {
     let mut entry = Attendance {
         booking_id: Some(interest.booking_id),
         capacity: Capacity::Observer,
@@ -106,7 +114,9 @@ fn absent(old: &Attendance, interest: Interest) -> Attendance {
         substitute_for: None,
         ..old.clone()
     };
-    set(&mut entry.details, "absent", json!({ "personRef": old.person() }));
-    entry.set_interests(&[interest]);
-    entry
+    entry.edit_details(|details| {
+        details.absent = Some(Absence { person_ref: old.person() });
+        details.interests = vec![interest];
+    })?;
+    Ok(entry)
 }

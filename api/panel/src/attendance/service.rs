@@ -3,12 +3,14 @@
 use std::collections::HashMap;
 
 use permanence_core::contract::{Quorum, fact};
+use permanence_core::panel::AttendanceDetails;
 use permanence_core::{Answer, Capability, Code, Facts};
 use permanence_service::ask::refuse_blocked;
 use permanence_service::codes::known_code;
+use permanence_service::records::RecordIds;
 use permanence_service::{Admits, CouncilContext, Fault, ServiceError, Subject};
 use permanence_store::ids::{AttendanceId, BookingId, PanelMemberId, SittingId};
-use permanence_store::{Conn, Tx};
+use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value, json};
 
 use super::correction::{correct_in_txn, corrected};
@@ -16,66 +18,49 @@ use super::quorum::{ItemQuorum, names, quorum, quorum_facts, quorum_of_items};
 use super::record::{Apology, Attendance, Capacity, Interest};
 use super::scope::Visible;
 use super::store::{attendance_list_of_sitting, attendance_replace_in_txn};
-use crate::bookings::record::{Booking, BookingFilter};
-use crate::bookings::settle::{Work, settle};
+use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_sitting;
+use crate::due_work::{About, Extent, catch_up};
 use crate::members::store::panel_member_get;
 use crate::sittings::record::{Sitting, SittingStatus};
 use crate::sittings::service::get as sitting;
-use crate::sittings::store::{sitting_lock_in_txn, sitting_update_in_txn};
+use crate::sittings::store::sitting_lock_in_txn;
 
-/// A person at a sitting.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Present {
-    /// Role of the person.
     pub role: Code,
-    /// Capacity.
     pub capacity: Capacity,
-    /// How the person takes part.
     pub mode: Option<Code>,
-    /// The council's id for the person.
     pub person_ref: Option<String>,
-    /// Id of the panel member.
     pub member_id: Option<PanelMemberId>,
-    /// Role that the person substitutes for.
     pub substitute_for: Option<Code>,
-    /// Grade of the substitute.
     pub grade: Option<String>,
-    /// Grade of the member who is substituted.
     pub member_grade: Option<String>,
     /// Id of the only booking that the person attends for; `None` for all.
     pub booking_id: Option<BookingId>,
-    /// Interests that the person declares.
     pub interests: Vec<Interest>,
 }
 
 /// The complete attendance list of a sitting.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct AttendanceList {
-    /// Everyone who attends.
     pub present: Vec<Present>,
-    /// Role that chairs the sitting.
     pub chair: Option<Code>,
     /// Roles that chair single sessions, where they differ from the chair of the sitting.
     pub session_chairs: Vec<(Code, Code)>,
-    /// People who sent their apologies.
     pub apologies: Vec<Apology>,
-    /// Reason for a correction.
     pub reason: Option<String>,
 }
 
 /// A sitting with its attendance and the policy's answers on the quorum.
 #[derive(Debug, Clone)]
 pub struct Attended {
-    /// The sitting.
     pub sitting: Sitting,
-    /// Everyone who attends.
     pub attendance: Vec<Attendance>,
     /// The answers on the quorum: one per session with bookings, or a single one if there are no sessions.
     pub quorum: Vec<(Option<Code>, Answer)>,
     /// The answer for each item that is heard.
     pub items: Vec<ItemQuorum>,
-    /// Names of the people who attend.
     pub names: HashMap<AttendanceId, String>,
     /// The bookings whose parts the caller may see.
     pub visible: Visible,
@@ -119,12 +104,18 @@ pub async fn record(
         return Err(ServiceError::Conflict("The sitting is cancelled or skipped.".into()));
     }
     check(context, &before, &list)?;
-    let (now, today) = (context.services.now(), context.services.today());
-    settle(context, &on_sitting(id), today, Work::Status).await?;
+    let (work, today) = (context.work(), context.services.today());
+    catch_up(context, About::Sitting(id), Extent::Status).await?;
     let mut attendance: Vec<Attendance> =
-        list.present.iter().map(|one| entry(one, id, now)).collect();
+        list.present.iter().map(|one| entry(one, id, work.now)).collect();
     let mut after = before.clone();
-    after.details = details(after.details, &list);
+    after
+        .edit_details(|details| {
+            details.chair.clone_from(&list.chair);
+            details.chairs = list.session_chairs.iter().cloned().collect();
+            details.apologies.clone_from(&list.apologies);
+        })
+        .map_err(StoreError::from)?;
     // Rejects substitutes whom the policy does not allow.
     let there: Vec<&Attendance> = attendance.iter().collect();
     let asked = quorum_facts(&after, None, &there).into_facts();
@@ -133,7 +124,6 @@ pub async fn record(
     let policy = context.policy(as_of)?;
     answer.findings.retain(|finding| Quorum::forbids_attendance(policy, finding));
     refuse_blocked([&answer], "/present")?;
-    after.updated_at = now;
     if after.held_on <= today {
         after.status = SittingStatus::Held;
     }
@@ -146,36 +136,37 @@ pub async fn record(
         bookings.retain(|booking| visible.has(booking.id));
         let mut faults = strange_bookings(&attendance, &bookings);
         faults.extend(members(conn, council, &before, &mut attendance).await?);
-        visible.keep_hidden(&stored, &mut attendance);
+        visible.keep_hidden(&stored, &mut attendance)?;
         if faults.is_empty() { Ok(()) } else { Err(ServiceError::Invalid(faults)) }
     };
     context.services.store.read(complete).await?;
     let decisions = corrected(context, &after, &attendance).await?;
-    let (caller, why) = (context.caller.clone(), list.reason);
-    let work = async move |tx: &mut Tx| {
-        sitting_lock_in_txn(tx, &caller.council, id).await?;
-        let bookings = booking_list_of_sitting(tx, &caller.council, id).await?;
-        let changed =
-            sitting_update_in_txn(tx, &caller.council, after).await?.ok_or(ServiceError::Stale)?;
-        attendance_replace_in_txn(tx, &caller.council, id, &attendance).await?;
-        caller.record(tx, now, &changed, why.clone())?;
-        let named: Vec<BookingId> = attendance.iter().flat_map(Attendance::bookings).collect();
-        for booking in bookings.iter().filter(|one| one.holds_place() || named.contains(&one.id)) {
-            let document = of_booking(booking, &attendance);
-            let subject = Subject {
-                kind: "attendance",
-                id: booking.id.untyped(),
-                version: changed.version,
-                case_id: Some(booking.case_id),
-            };
-            caller.record_as(tx, now, subject, &document, why.clone())?;
-        }
-        for decision in decisions {
-            correct_in_txn(tx, &caller, decision, why.clone(), now).await?;
-        }
-        Ok::<_, ServiceError>((changed, attendance, bookings))
-    };
-    let (sitting, attendance, bookings) = context.services.store.write(work).await?;
+    let why = list.reason;
+    let (sitting, attendance, bookings) = work
+        .write(async move |unit| {
+            sitting_lock_in_txn(unit.tx, unit.council, id).await?;
+            let bookings = booking_list_of_sitting(unit.tx, unit.council, id).await?;
+            let changed = unit.update(after, why.clone()).await?;
+            attendance_replace_in_txn(unit.tx, unit.council, id, &attendance).await?;
+            let named: Vec<BookingId> = attendance.iter().flat_map(Attendance::bookings).collect();
+            for booking in
+                bookings.iter().filter(|one| one.holds_place() || named.contains(&one.id))
+            {
+                let document = of_booking(booking, &attendance);
+                let subject = Subject {
+                    kind: "attendance",
+                    id: booking.id.untyped(),
+                    version: changed.version,
+                    case_id: Some(booking.case_id),
+                };
+                unit.audit_as(subject, &document, why.clone())?;
+            }
+            for decision in decisions {
+                correct_in_txn(unit, decision, why.clone()).await?;
+            }
+            Ok((changed, attendance, bookings))
+        })
+        .await?;
     Attended::new(context, sitting, attendance, &bookings).await
 }
 
@@ -232,10 +223,6 @@ async fn members(
     Ok(faults)
 }
 
-fn on_sitting(id: SittingId) -> BookingFilter {
-    BookingFilter { sitting_id: Some(id), ..BookingFilter::default() }
-}
-
 fn check(
     context: &CouncilContext,
     sitting: &Sitting,
@@ -286,6 +273,14 @@ fn check(
 }
 
 fn entry(one: &Present, sitting_id: SittingId, now: chrono::DateTime<chrono::Utc>) -> Attendance {
+    let details = AttendanceDetails::<RecordIds> {
+        grade: one.grade.clone(),
+        member_grade: one.member_grade.clone(),
+        member_id: one.member_id,
+        interests: one.interests.clone(),
+        absent: None,
+        other: Map::new(),
+    };
     Attendance {
         id: AttendanceId::generate(),
         sitting_id,
@@ -295,41 +290,17 @@ fn entry(one: &Present, sitting_id: SittingId, now: chrono::DateTime<chrono::Utc
         capacity: one.capacity,
         person_ref: one.person_ref.clone(),
         substitute_for: one.substitute_for.clone(),
-        details: json!({
-            "grade": one.grade,
-            "memberGrade": one.member_grade,
-            "memberId": one.member_id,
-            "interests": one.interests,
-        }),
+        details: json!(details),
         version: 1,
         created_at: now,
         updated_at: now,
     }
 }
 
-fn details(before: Value, list: &AttendanceList) -> Value {
-    let mut members = match before {
-        Value::Object(members) => members,
-        _ => Map::new(),
-    };
-    let chairs: Map<String, Value> = list
-        .session_chairs
-        .iter()
-        .map(|(session, chair)| (session.to_string(), chair.to_string().into()))
-        .collect();
-    members.insert("chair".into(), json!(list.chair));
-    members.insert("chairs".into(), Value::Object(chairs));
-    members.insert("apologies".into(), json!(list.apologies));
-    Value::Object(members)
-}
-
 /// Returns a sitting with its attendance.
-///
-/// # Errors
-/// [`ServiceError::NotFound`], or any error of the policy.
 pub async fn of_sitting(context: &CouncilContext, id: SittingId) -> Result<Attended, ServiceError> {
     let sitting = sitting(context, id).await?;
-    settle(context, &on_sitting(id), context.services.today(), Work::Status).await?;
+    catch_up(context, About::Sitting(id), Extent::Status).await?;
     let council = &context.caller.council;
     let (attendance, bookings) = context
         .services

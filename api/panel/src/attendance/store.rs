@@ -2,10 +2,7 @@
 //!
 //! Table `attendance`. The list of a sitting is always replaced as a whole; previous lists are in the audit log.
 
-use diesel::{
-    BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _,
-    SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_service::access::store::AttendanceRow;
 use permanence_store::ids::SittingId;
@@ -30,7 +27,11 @@ pub async fn attendance_list_of_sitting(
                 .select(AttendanceRow::as_select())
         )
     )?;
-    Ok(AttendanceRow::records(rows))
+    let list = AttendanceRow::records(rows);
+    for entry in &list {
+        entry.read_details()?;
+    }
+    Ok(list)
 }
 
 /// The sittings that a person attends as a whole.

@@ -1,13 +1,11 @@
 //! Booking a case again after the panel has postponed it. The new booking takes over the papers and the legal advice of the
 //! earlier one, and refers to it.
 
-use chrono::{DateTime, Utc};
 use permanence_service::codes::postpones;
 use permanence_service::external::record::set_refs;
-use permanence_service::{Caller, CouncilContext, ServiceError};
-use permanence_store::Tx;
+use permanence_service::{CouncilContext, ServiceError, Unit};
+use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, LegalAdviceId, PaperworkId};
-use serde_json::{Value, json};
 
 use super::item::Item;
 use super::record::{Booking, BookingStatus};
@@ -15,7 +13,6 @@ use super::service::load_as_stored;
 use crate::legal_advice::record::LegalAdvice;
 use crate::legal_advice::store::legal_advice_create_in_txn;
 use crate::papers::record::Paper;
-use crate::papers::store::paper_create_in_txn;
 
 /// What a booking takes over from an earlier one.
 #[derive(Debug, Clone, Default)]
@@ -53,22 +50,19 @@ pub(super) async fn carried_over(
             "The panel has not postponed this booking. Use moveBooking for one without a decision.";
         return Err(ServiceError::conflict_at(pointer, "not_postponed", message));
     }
-    let again = |paper: Paper| {
-        let mut details = paper.details;
+    let again = |mut paper: Paper| -> Result<Paper, StoreError> {
+        let earlier = paper.id;
         // An id belongs to one paper, and the earlier one keeps it.
-        set_refs(&mut details, Vec::new());
-        if let Value::Object(details) = &mut details {
-            details.insert("carriedFrom".into(), json!(paper.id));
-        }
-        Paper {
+        set_refs(&mut paper.details, Vec::new());
+        paper.edit_details(|details| details.carried_from = Some(earlier))?;
+        Ok(Paper {
             id: PaperworkId::generate(),
             booking_id: booking.id,
-            details,
             version: 1,
             created_at: booking.created_at,
             updated_at: booking.created_at,
             ..paper
-        }
+        })
     };
     let advised = |advice: LegalAdvice| LegalAdvice {
         id: LegalAdviceId::generate(),
@@ -79,26 +73,23 @@ pub(super) async fn carried_over(
         ..advice
     };
     Ok(Carried {
-        papers: item.papers.into_iter().map(again).collect(),
+        papers: item.papers.into_iter().map(again).collect::<Result<_, _>>()?,
         advice: item.advice.into_iter().map(advised).collect(),
     })
 }
 
 /// Stores what a new booking takes over.
 pub(super) async fn carry_over_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
+    unit: &mut Unit<'_>,
     item: &Item,
-    now: DateTime<Utc>,
 ) -> Result<(), ServiceError> {
     for paper in &item.papers {
-        paper_create_in_txn(tx, &caller.council, paper).await?;
-        caller.record(tx, now, paper, None)?;
+        unit.create(paper, None).await?;
     }
     for advice in &item.advice {
-        legal_advice_create_in_txn(tx, &caller.council, advice).await?;
+        legal_advice_create_in_txn(unit.tx, unit.council, advice).await?;
         // The readers of the audit log may not have access to privileged text.
-        caller.record(tx, now, &LegalAdvice { advice: None, ..advice.clone() }, None)?;
+        unit.audit(&LegalAdvice { advice: None, ..advice.clone() }, None)?;
     }
     Ok(())
 }

@@ -4,13 +4,13 @@ use chrono::NaiveDate;
 use permanence_cases::child::{Child, child_load};
 use permanence_core::contract::{code, fact};
 use permanence_core::facts::FactValue;
+use permanence_core::panel::Target;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};
-use permanence_service::ServiceError;
 use permanence_service::fact_sheet::{FactSheet, code_list, local, record};
-use permanence_store::ids::{BookingId, DecisionId, SittingId};
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::{BookingId, DecisionId};
 use permanence_store::{CaseScope, Conn, StoreError};
-use serde_json::{Value, json};
 
 use super::lists::decisions_of;
 use super::record::{Booking, BookingStatus};
@@ -26,22 +26,14 @@ use crate::papers::store::paper_list_of_booking;
 use crate::sittings::record::{Sitting, SittingSession, SittingStatus};
 use crate::sittings::store::sitting_get;
 
-/// A booking with its related records.
 #[derive(Debug, Clone)]
 pub struct Item {
-    /// The booking.
     pub booking: Booking,
-    /// Id of the decision, if there is one.
     pub decision_id: Option<DecisionId>,
-    /// The sitting on which the case is booked.
     pub sitting: Sitting,
-    /// The child.
     pub child: Child,
-    /// Papers received.
     pub papers: Vec<Paper>,
-    /// Legal advice.
     pub advice: Vec<LegalAdvice>,
-    /// Attendance at the sitting.
     pub attendance: Vec<Attendance>,
     /// The other bookings of the sitting.
     pub others: Vec<Booking>,
@@ -95,23 +87,29 @@ async fn follow_target(
     council: &CouncilCode,
     booking: &mut Booking,
 ) -> Result<(), StoreError> {
-    let Some(target) = booking.details.get_mut("target") else { return Ok(()) };
-    let id = target.get("sittingId").cloned().map(serde_json::from_value::<SittingId>);
-    let Some(Ok(id)) = id else { return Ok(()) };
+    let target = booking.read_details()?.target.flatten();
+    let Some(id) = target.and_then(|target| target.sitting_id) else { return Ok(()) };
     let sitting = sitting_get(conn, council, id).await?;
-    *target = match sitting.filter(|sitting| sitting.status != SittingStatus::Cancelled) {
-        Some(sitting) => json!({ "on": sitting.held_on, "sittingId": id }),
-        None => Value::Null,
-    };
-    Ok(())
+    let sitting = sitting.filter(|sitting| sitting.status != SittingStatus::Cancelled);
+    let target = sitting.map(|sitting| Target { on: sitting.held_on, sitting_id: Some(id) });
+    Ok(booking.edit_details(|details| details.target = Some(target))?)
 }
 
 impl Item {
-    /// The session that hears the item.
+    /// Loads an item as it is stored, without its due work.
+    pub(crate) async fn load(
+        context: &CouncilContext,
+        scope: &CaseScope,
+        id: BookingId,
+    ) -> Result<Self, ServiceError> {
+        let council = &context.caller.council;
+        let read = async |conn: &mut Conn| item_load(conn, council, scope, id).await;
+        context.services.store.read(read).await?.ok_or(ServiceError::NotFound)
+    }
+
     #[must_use]
     pub fn session(&self) -> Option<&SittingSession> {
-        let code = self.booking.session.as_ref()?;
-        self.sitting.sessions.iter().find(|session| session.session == *code)
+        self.sitting.session(self.booking.session.as_ref())
     }
 
     /// The role that is to chair the item.
@@ -134,9 +132,6 @@ impl Item {
     }
 
     /// Returns the facts about the item as of a day.
-    ///
-    /// # Errors
-    /// Any error of [`Child::facts`].
     pub fn facts(&self, policy: &Policy, as_of: NaiveDate) -> Result<FactSheet, ServiceError> {
         let (booking, sitting) = (&self.booking, &self.sitting);
         let mut sheet = FactSheet::from(self.child.facts(policy.dictionary(), as_of)?);
@@ -220,10 +215,8 @@ fn document(paper: &Paper) -> FactValue {
 /// The attendance record of a person as a fact.
 #[must_use]
 pub fn present(entry: &Attendance) -> FactValue {
-    let grade = |name: &str| {
-        let grade = entry.details.get(name).and_then(Value::as_str);
-        grade.map(|grade| FactValue::Text(grade.to_owned()))
-    };
+    let grades = entry.read_details().map(|details| (details.grade, details.member_grade));
+    let (grade, member_grade) = grades.unwrap_or_default();
     // The policy counts each person once, even if they hold several roles, so the fact identifies the person.
     let member = entry.member_id().map(|id| id.to_string());
     let person = member.or_else(|| entry.person_ref.clone());
@@ -233,7 +226,7 @@ pub fn present(entry: &Attendance) -> FactValue {
         (fact::ATTENDANCE_TYPE, Code::new(entry.capacity.as_str()).ok().map(FactValue::Code)),
         (fact::SUBSTITUTE_FOR, entry.substitute_for.clone().map(FactValue::Code)),
         (fact::MODE, entry.mode.clone().map(FactValue::Code)),
-        (fact::GRADE, grade("grade")),
-        (fact::MEMBER_GRADE, grade("memberGrade")),
+        (fact::GRADE, grade.map(FactValue::Text)),
+        (fact::MEMBER_GRADE, member_grade.map(FactValue::Text)),
     ])
 }

@@ -11,51 +11,38 @@ use super::item::Item;
 /// The policy's assessment of an item as of a day.
 #[derive(Debug, Clone)]
 pub struct Judgement {
-    /// Date of the assessment.
     pub as_of: NaiveDate,
-    /// Edition of the policy that was applied.
     pub edition: String,
-    /// Each paper with its status.
     pub checklist: Vec<ChecklistEntry>,
-    /// Whether all required papers were received.
     pub papers_complete: bool,
     /// The required papers that have not arrived, if the policy says so.
     pub missing_papers: Option<Vec<Code>>,
     /// The last day on which papers are in time.
     pub papers_due_on: Option<NaiveDate>,
-    /// All dates of the item.
     pub dates: Vec<NamedDay>,
     /// Status according to the policy, if it gives one.
     pub item_status: Option<Code>,
     /// The notices that the policy requires, each on its due date.
     pub notices: Vec<FollowUp>,
-    /// Answer of the paperwork rules.
     pub paperwork: Answer,
-    /// Answer of the booking rules.
     pub booking: Answer,
-    /// All findings.
     pub findings: Vec<Finding>,
     /// Topics that the policy does not cover.
     pub silent: Vec<String>,
 }
 
-/// A paper on the checklist.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ChecklistEntry {
     /// Code of the paper; alternatives are joined by `|`.
     pub document: Code,
-    /// Whether the paper is required.
     pub required: bool,
-    /// Time of receipt.
     pub received_at: Option<DateTime<Utc>>,
     /// Whether the paper was received after the deadline.
     pub late: bool,
-    /// Roles that approved the paper.
     pub approvals: Vec<Code>,
 }
 
 impl Item {
-    /// Assesses the item as of a day.
     pub async fn judge(
         &self,
         context: &CouncilContext,

@@ -12,23 +12,20 @@ use permanence_store::ids::{BookingId, DecisionId, SittingId};
 use permanence_store::{Conn, StoreError};
 
 use super::record::{Booking, BookingFilter, BookingStatus};
-use super::settle::{Work, settle};
 use super::store::{booking_list, booking_list_of_sitting};
 use crate::attendance::quorum::names;
 use crate::attendance::record::{Attendance, Capacity};
 use crate::attendance::store::attendance_list_of_sitting;
 use crate::decisions::store_list::decision_ids_of_bookings;
+use crate::due_work::{About, Extent, catch_up};
 use crate::papers::store::paper_list_of_booking;
 use crate::people::names::Names;
 use crate::sittings::record::{Sitting, SittingSession};
 use crate::sittings::store::sitting_get;
 
-/// A booking in a list.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Listed {
-    /// The booking.
     pub booking: Booking,
-    /// Id of the decision, if there is one.
     pub decision_id: Option<DecisionId>,
 }
 
@@ -39,23 +36,17 @@ pub async fn list(
     after: Option<BookingId>,
     limit: u16,
 ) -> Result<(Vec<Listed>, Option<BookingId>), ServiceError> {
-    settle(context, &filter, context.services.today(), Work::Status).await?;
-    let (council, scope) = (context.caller.council.clone(), context.caller.scope.clone());
-    let (bookings, next) = context
-        .services
-        .store
-        .list(async move |conn: &mut Conn| {
-            let rows = one_more(limit);
-            let bookings = booking_list(conn, &council, &scope, &filter, after, rows).await?;
-            let (bookings, next) = page(bookings, limit, |booking| booking.id);
-            let listed = listed(conn, &council, bookings).await?;
-            Ok::<_, StoreError>((listed, next))
-        })
-        .await?;
-    Ok((bookings, next))
+    catch_up(context, About::Bookings(&filter), Extent::Status).await?;
+    let work = context.work();
+    work.list(async move |conn, caller| {
+        let (council, scope) = (&caller.council, &caller.scope);
+        let bookings = booking_list(conn, council, scope, &filter, after, one_more(limit)).await?;
+        let (bookings, next) = page(bookings, limit, |booking| booking.id);
+        Ok::<_, StoreError>((listed(conn, council, bookings).await?, next))
+    })
+    .await
 }
 
-/// Adds the decisions to bookings.
 async fn listed(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -67,50 +58,40 @@ async fn listed(
     Ok(bookings.into_iter().map(with_decision).collect())
 }
 
-/// An item on the agenda of a sitting.
 #[derive(Debug, Clone, PartialEq)]
 pub struct AgendaItem {
-    /// The booking, with its decision.
     pub listed: Listed,
-    /// The child's case.
     pub case: Case,
-    /// The papers that were received.
     pub papers: Vec<Code>,
     /// Role and name of each person who presents the case.
     pub presenters: Vec<(Code, Option<String>)>,
-    /// Name of the child's social worker.
     pub social_worker_name: Option<String>,
 }
 
 /// Returns the agenda of a sitting in the order of sessions and slots. Cases outside the caller's scope are left out.
-///
-/// # Errors
-/// [`ServiceError::NotFound`] if the sitting does not exist.
 pub async fn agenda(
     context: &CouncilContext,
     id: SittingId,
 ) -> Result<(Sitting, Vec<AgendaItem>), ServiceError> {
-    let on_sitting = BookingFilter { sitting_id: Some(id), ..BookingFilter::default() };
-    settle(context, &on_sitting, context.services.today(), Work::Status).await?;
-    let (council, scope) = (context.caller.council.clone(), context.caller.scope.clone());
+    catch_up(context, About::Sitting(id), Extent::Status).await?;
     let (sitting, mut entries, attendance) = context
-        .services
-        .store
-        .list(async move |conn: &mut Conn| {
-            let sitting = sitting_get(conn, &council, id).await?.ok_or(ServiceError::NotFound)?;
+        .work()
+        .list(async move |conn, caller| {
+            let (council, scope) = (&caller.council, &caller.scope);
+            let sitting = sitting_get(conn, council, id).await?.ok_or(ServiceError::NotFound)?;
             let mut entries = Vec::new();
-            let bookings = booking_list_of_sitting(conn, &council, id).await?;
-            for listed in listed(conn, &council, bookings).await? {
+            let bookings = booking_list_of_sitting(conn, council, id).await?;
+            for listed in listed(conn, council, bookings).await? {
                 let case_id = listed.booking.case_id;
-                if let Some(case) = case_get(conn, &council, &scope, case_id).await? {
-                    let papers = paper_list_of_booking(conn, &council, listed.booking.id).await?;
+                if let Some(case) = case_get(conn, council, scope, case_id).await? {
+                    let papers = paper_list_of_booking(conn, council, listed.booking.id).await?;
                     let papers = papers.into_iter().map(|paper| paper.document).collect();
                     let (presenters, social_worker_name) = (Vec::new(), None);
                     let item = AgendaItem { listed, case, papers, presenters, social_worker_name };
                     entries.push(item);
                 }
             }
-            let mut attendance = attendance_list_of_sitting(conn, &council, id).await?;
+            let mut attendance = attendance_list_of_sitting(conn, council, id).await?;
             attendance.retain(|entry| entry.capacity == Capacity::Presenter);
             Ok::<_, ServiceError>((sitting, entries, attendance))
         })

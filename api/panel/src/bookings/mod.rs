@@ -3,7 +3,6 @@
 pub(crate) mod additions;
 pub mod adjournment;
 pub(crate) mod continuation;
-pub(crate) mod due;
 pub mod external;
 pub mod item;
 pub mod judgement;
@@ -13,6 +12,5 @@ pub mod record;
 pub mod routes;
 pub mod routes_external;
 pub mod service;
-pub mod settle;
 pub mod store;
 pub mod views;

@@ -6,20 +6,21 @@ use chrono::NaiveDate;
 use permanence_core::contract::{Output, fact};
 use permanence_core::facts::FactValue;
 use permanence_core::life_cycle::BookingMove;
+use permanence_core::panel;
 use permanence_core::panel::places::place;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Capability};
+use permanence_service::records::RecordIds;
 use permanence_service::{Admits, CouncilContext, ServiceError};
-use permanence_store::Tx;
-use permanence_store::ids::{BookingId, ItemId, SittingId};
-use serde_json::{Value, json};
+use permanence_store::StoreError;
+use permanence_store::ids::{BookingId, ItemId};
 
+use super::additions::unchanged_in_txn;
 use super::continuation::Carried;
 use super::item::Item;
-use super::record::{Booking, BookingFilter, BookingStatus};
+use super::record::{Booking, BookingStatus};
 use super::service::{Judged, admit, judged, load};
-use super::settle::{Work, settle};
-use super::store::{booking_get, booking_update_in_txn};
+use crate::due_work::{About, Extent, catch_up};
 use crate::follow_ups::cancellation::cancel_notices_in_txn;
 use crate::sittings::free::{Wanted, rooms_after};
 use crate::sittings::places::{
@@ -31,13 +32,7 @@ use crate::sittings::store::sitting_lock_in_txn;
 use crate::sittings::waiting::fill_places_in_txn;
 
 /// The sitting to which a deferred booking should move.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Target {
-    /// Date.
-    pub on: NaiveDate,
-    /// The sitting on that day, if it exists.
-    pub sitting_id: Option<SittingId>,
-}
+pub type Target = panel::Target<RecordIds>;
 
 /// Withdraws a booking.
 ///
@@ -75,11 +70,10 @@ pub async fn defer(
 ) -> Result<(Judged, Option<Target>), ServiceError> {
     let item = load(context, id).await?;
     let target = target(context, &item).await?;
-    let noted =
-        target.as_ref().map(|target| json!({ "on": target.on, "sittingId": target.sitting_id }));
+    let noted = target.clone();
     let item = change(context, item, admits, reason, move |booking| {
         booking.status = booking.after(BookingMove::Defer)?;
-        booking.note("target", json!(noted));
+        booking.edit_details(|details| details.target = Some(noted)).map_err(StoreError::from)?;
         Ok(())
     })
     .await?;
@@ -116,12 +110,9 @@ pub(crate) async fn target(
     let said = said_of_deferral(policy, &answers).filter(|day| *day > item.sitting.held_on);
     let fits = |sitting: &Sitting| said.is_none_or(|day| sitting.held_on == day);
     let free = rooms.iter().find(|(sitting, free)| *free && fits(sitting));
-    Ok(match (free, said) {
-        (Some((sitting, _)), _) => {
-            Some(Target { on: sitting.held_on, sitting_id: Some(sitting.id) })
-        }
-        (None, Some(on)) => Some(Target { on, sitting_id: None }),
-        (None, None) => None,
+    Ok(match free {
+        Some((sitting, _)) => Some(Target { on: sitting.held_on, sitting_id: Some(sitting.id) }),
+        None => said.map(|on| Target { on, sitting_id: None }),
     })
 }
 
@@ -166,8 +157,7 @@ async fn move_once(
         return Err(ServiceError::Stale);
     }
     let status = item.booking.after(BookingMove::Relocate)?;
-    let on_sitting = BookingFilter { sitting_id: Some(to.sitting_id), ..BookingFilter::default() };
-    settle(context, &on_sitting, context.services.today(), Work::Status).await?;
+    catch_up(context, About::Sitting(to.sitting_id), Extent::Status).await?;
     let (child, sitting, mut others) = places(context, item.booking.case_id, to.sitting_id).await?;
     let with = to.with;
     others.retain(|other| other.id != id);
@@ -179,7 +169,7 @@ async fn move_once(
     moved.status = status;
     // The chair keeps a case on the list of one sitting; another slot of that sitting changes nothing.
     moved.maintained_by_chair &= before.sitting_id == sitting.id;
-    moved.note("target", Value::Null);
+    moved.edit_details(|details| details.target = Some(None)).map_err(StoreError::from)?;
     place(
         &mut moved,
         &to,
@@ -190,32 +180,27 @@ async fn move_once(
     )?;
     let carried = Carried { papers: item.papers, advice: item.advice };
     let admitted = admit(context, moved, (child, sitting, others), carried).await?;
-    let (goal, seen) = (admitted.item.booking.clone(), admitted.item.sitting.clone());
-    let (now, today) = (context.services.now(), context.services.today());
-    let caller = context.caller.clone();
-    let why = reason.clone();
-    let work = async move |tx: &mut Tx| {
+    let Item { booking: mut goal, sitting: seen, .. } = admitted.item;
+    goal.status_reason = Some(reason.clone());
+    let today = context.services.today();
+    let work = context.work();
+    work.write(async move |unit| {
         // Always in the same order, or two moves in opposite directions would wait for each other.
         for sitting in BTreeSet::from([before.sitting_id, goal.sitting_id]) {
-            sitting_lock_in_txn(tx, &caller.council, sitting).await?;
+            sitting_lock_in_txn(unit.tx, unit.council, sitting).await?;
         }
-        join_in_txn(tx, &caller, &goal, with, now).await?;
-        check_place_in_txn(tx, &caller.council, &goal, &seen, today).await?;
-        let mut changed = goal;
-        changed.status_reason = Some(reason);
-        changed.updated_at = now;
-        let changed = booking_update_in_txn(tx, &caller.council, changed).await.map_err(taken)?;
-        let changed = changed.ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &changed, Some(why))?;
+        join_in_txn(unit, &goal, with).await?;
+        check_place_in_txn(unit.tx, unit.council, &goal, &seen, today).await?;
+        let changed = unit.update(goal, Some(reason)).await.map_err(taken)?;
         if before.sitting_id != changed.sitting_id {
-            cancel_notices_in_txn(tx, &caller, &before, "booking_moved", now).await?;
+            cancel_notices_in_txn(unit, &before, "booking_moved").await?;
         }
         if before.status == BookingStatus::Listed {
-            fill_places_in_txn(tx, &caller, before.sitting_id, now).await?;
+            fill_places_in_txn(unit, before.sitting_id).await?;
         }
-        Ok::<_, ServiceError>(())
-    };
-    context.services.store.write(work).await?;
+        Ok(())
+    })
+    .await?;
     judged(context, load(context, id).await?, None).await
 }
 
@@ -230,35 +215,27 @@ pub(crate) async fn change(
     if !admits(item.booking.version) {
         return Err(ServiceError::Stale);
     }
-    let now = context.services.now();
-    let caller = context.caller.clone();
-    let (id, sitting, version) = (item.booking.id, item.booking.sitting_id, item.booking.version);
-    let work = async move |tx: &mut Tx| {
-        sitting_lock_in_txn(tx, &caller.council, sitting).await?;
-        let mut booking =
-            booking_get(tx, &caller.council, id).await?.ok_or(ServiceError::NotFound)?;
-        if booking.version != version {
-            return Err(ServiceError::Stale);
-        }
-        let was = booking.status;
-        change(&mut booking)?;
-        if booking.status == BookingStatus::Listed && was != BookingStatus::Listed {
-            check_return_in_txn(tx, &caller.council, &booking).await?;
-        }
-        booking.status_reason = Some(why.clone());
-        booking.updated_at = now;
-        let changed = booking_update_in_txn(tx, &caller.council, booking).await.map_err(taken)?;
-        let changed = changed.ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &changed, Some(why))?;
-        if !changed.is_active() {
-            let because = format!("booking_{}", changed.status.as_str());
-            cancel_notices_in_txn(tx, &caller, &changed, &because, now).await?;
-        }
-        if was == BookingStatus::Listed {
-            fill_places_in_txn(tx, &caller, sitting, now).await?;
-        }
-        Ok(changed)
-    };
-    let booking = context.services.store.write(work).await?;
+    let seen = item.booking.clone();
+    let booking = context
+        .work()
+        .write(async move |unit| {
+            let mut booking = unchanged_in_txn(unit, &seen).await?;
+            let was = booking.status;
+            change(&mut booking)?;
+            if booking.status == BookingStatus::Listed && was != BookingStatus::Listed {
+                check_return_in_txn(unit.tx, unit.council, &booking).await?;
+            }
+            booking.status_reason = Some(why.clone());
+            let changed = unit.update(booking, Some(why)).await.map_err(taken)?;
+            if !changed.is_active() {
+                let because = format!("booking_{}", changed.status.as_str());
+                cancel_notices_in_txn(unit, &changed, &because).await?;
+            }
+            if was == BookingStatus::Listed {
+                fill_places_in_txn(unit, seen.sitting_id).await?;
+            }
+            Ok(changed)
+        })
+        .await?;
     Ok(Item { booking, ..item })
 }

@@ -9,9 +9,7 @@ pub use permanence_service::records::Booking;
 /// Filter for a list of bookings; an empty member does not restrict the list.
 #[derive(Debug, Clone, Default)]
 pub struct BookingFilter {
-    /// Bookings of this case.
     pub case_id: Option<CaseId>,
-    /// Bookings on this sitting.
     pub sitting_id: Option<SittingId>,
     /// Matches any of these values.
     pub status: Vec<BookingStatus>,

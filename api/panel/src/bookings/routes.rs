@@ -23,7 +23,6 @@ use super::{adjournment, lists, moves, service};
 use crate::people::names::Names;
 use crate::sittings::places::Place;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes
         .add(list_bookings)
@@ -203,7 +202,6 @@ async fn create_booking(
     created(made, answer)
 }
 
-/// Converts a request.
 pub(super) fn new_booking(body: BookingCreate) -> Reply<NewBooking> {
     Ok(NewBooking {
         case_id: body.case_id.into(),

@@ -9,7 +9,6 @@ use super::external;
 use super::routes::{BookingCreate, new_booking};
 use super::views::BookingView;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(get_external_booking).add(put_external_booking);
 }

@@ -1,6 +1,6 @@
 //! Creating and reading bookings.
 
-use chrono::NaiveDate;
+use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::child::Child;
 use permanence_core::contract::Output;
 use permanence_core::panel::Due;
@@ -12,53 +12,39 @@ use permanence_service::codes::known_code;
 use permanence_service::external::record::{ExternalRef, ReferredKind, refs_in, set_refs};
 use permanence_service::external::service::claim_in_txn;
 use permanence_service::fact_sheet::read_sent;
-use permanence_service::{Audited, CouncilContext, Creation, Fault, Idempotent, ServiceError};
+use permanence_service::{CouncilContext, Creation, Fault, Idempotent, ServiceError};
 use permanence_store::ids::{BookingId, CaseId, ItemId};
-use permanence_store::{Conn, Tx};
 use serde_json::{Map, Value, json};
 
 use super::continuation::{Carried, carried_over, carry_over_in_txn};
-use super::due::{complete_in_txn, due};
-use super::item::{Item, item_load};
+use super::item::Item;
 use super::judgement::Judgement;
-use super::record::{Booking, BookingFilter, BookingStatus};
-use super::settle::{Work, settle, settled};
-use super::store::booking_create_in_txn;
+use super::record::{Booking, BookingStatus};
+use crate::due_work::item::{complete_in_txn, due};
+use crate::due_work::{About, Extent, catch_up, settled_item, settled_item_with_notices};
 use crate::follow_ups::creation::asked_for;
-use crate::follow_ups::overdue::notify_of_booking;
-use crate::follow_ups::record::FollowUp;
-use crate::follow_ups::service::Origin;
-use crate::follow_ups::store::follow_up_create_in_txn;
+use crate::follow_ups::service::{Origin, create_in_txn};
 use crate::sittings::places::{
     MAX_TRIES, Place, check_place_in_txn, join_in_txn, lost_slot, places, taken,
 };
 use crate::sittings::record::Sitting;
 
-/// A new booking.
 #[derive(Debug, Clone, PartialEq)]
 pub struct NewBooking {
-    /// Id of the case.
     pub case_id: CaseId,
-    /// Sitting, session and slot.
     pub place: Place,
-    /// Type of request to the panel.
     pub request_type: Code,
-    /// Role that requests the booking.
     pub requested_by: Code,
     /// Facts about the booking, by their API names.
     pub facts: Map<String, Value>,
     /// The earlier booking that it continues; its papers and legal advice are taken over.
     pub continues: Option<BookingId>,
-    /// Ids in other systems.
     pub external_refs: Vec<ExternalRef>,
 }
 
-/// An item with the policy's assessment.
 #[derive(Debug, Clone)]
 pub struct Judged {
-    /// The item.
     pub item: Item,
-    /// The policy's assessment.
     pub judgement: Judgement,
 }
 
@@ -97,49 +83,38 @@ async fn create_once(
     new: NewBooking,
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
-    let (now, today) = (context.services.now(), context.services.today());
+    let (work, today) = (context.work(), context.services.today());
     // Errors are returned only after the idempotency check: a repeated request must get its first response, even if the
     // slot has been taken since.
     let with = new.place.with;
-    let planned = plan(context, new).await;
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        once.run_in_txn(tx, now, async |tx| {
-            let (mut judged, due) = planned?;
-            let drafts = asked_for(&judged.judgement.booking);
-            let booking = &judged.item.booking;
-            let sitting = &judged.item.sitting;
-            join_in_txn(tx, &caller, booking, with, now).await?;
-            check_place_in_txn(tx, &caller.council, booking, sitting, today).await?;
-            booking_create_in_txn(tx, &caller.council, booking).await.map_err(taken)?;
-            caller.record(tx, now, booking, None)?;
-            let refs = refs_in(&booking.details);
-            if !refs.is_empty() {
-                let of = (ReferredKind::Booking, booking.id.untyped());
-                claim_in_txn(tx, &caller, of, &refs).await?;
-            }
-            carry_over_in_txn(tx, &caller, &judged.item, now).await?;
-            let origin = Origin::from(booking);
-            let arisen: Vec<FollowUp> =
-                drafts.into_iter().map(|draft| draft.into_follow_up(origin, now)).collect();
-            follow_up_create_in_txn(tx, &caller.council, &arisen).await?;
-            for one in &arisen {
-                caller.record(tx, now, one, None)?;
-            }
-            complete_in_txn(tx, &caller, &mut judged.item, due, now).await?;
-            Ok(judged)
-        })
-        .await
-    };
-    context.services.store.write(work).await
+    let planned = plan(context, new, work.now).await;
+    work.create(once, async move |unit| {
+        let (mut judged, due) = planned?;
+        let booking = &judged.item.booking;
+        join_in_txn(unit, booking, with).await?;
+        check_place_in_txn(unit.tx, unit.council, booking, &judged.item.sitting, today).await?;
+        unit.create(booking, None).await.map_err(taken)?;
+        let refs = refs_in(&booking.details);
+        if !refs.is_empty() {
+            let of = (ReferredKind::Booking, booking.id.untyped());
+            claim_in_txn(unit.tx, unit.caller, of, &refs).await?;
+        }
+        carry_over_in_txn(unit, &judged.item).await?;
+        create_in_txn(unit, Origin::from(booking), asked_for(&judged.judgement.booking)).await?;
+        complete_in_txn(unit, &mut judged.item, due).await?;
+        Ok(judged)
+    })
+    .await
 }
 
 /// Returns the new item, and what is due for it at once because it is booked late.
-async fn plan(context: &CouncilContext, new: NewBooking) -> Result<(Judged, Due), ServiceError> {
-    let (today, now) = (context.services.today(), context.services.now());
-    let on_sitting =
-        BookingFilter { sitting_id: Some(new.place.sitting_id), ..BookingFilter::default() };
-    settle(context, &on_sitting, today, Work::Status).await?;
+async fn plan(
+    context: &CouncilContext,
+    new: NewBooking,
+    now: DateTime<Utc>,
+) -> Result<(Judged, Due), ServiceError> {
+    let today = context.services.today();
+    catch_up(context, About::Sitting(new.place.sitting_id), Extent::Status).await?;
     let (child, sitting, mut others) = places(context, new.case_id, new.place.sitting_id).await?;
     let policy = context.policy(today)?;
     known_code(policy, "request_types", "/requestType", &new.request_type)?;
@@ -233,16 +208,12 @@ fn panel_takes(
 }
 
 /// Returns an item with the policy's assessment as of a day; `None` means today.
-///
-/// # Errors
-/// [`ServiceError::NotFound`], or any error of the policy.
 pub async fn get(
     context: &CouncilContext,
     id: BookingId,
     as_of: Option<NaiveDate>,
 ) -> Result<Judged, ServiceError> {
-    notify_of_booking(context, id).await?;
-    let (item, judgement) = settled(context, load_as_stored(context, id).await?).await?;
+    let (item, judgement) = settled_item_with_notices(context, id).await?;
     let today = context.services.today();
     match judgement.filter(|_| as_of.is_none_or(|day| day == today)) {
         Some(judgement) => Ok(Judged { item, judgement }),
@@ -252,8 +223,7 @@ pub async fn get(
 
 /// Loads an item within the caller's scope, and does its due work first.
 pub(crate) async fn load(context: &CouncilContext, id: BookingId) -> Result<Item, ServiceError> {
-    let (item, _) = settled(context, load_as_stored(context, id).await?).await?;
-    Ok(item)
+    Ok(settled_item(context, id).await?.0)
 }
 
 /// Loads an item within the caller's scope, without its due work.
@@ -261,16 +231,9 @@ pub(crate) async fn load_as_stored(
     context: &CouncilContext,
     id: BookingId,
 ) -> Result<Item, ServiceError> {
-    let (council, scope) = (&context.caller.council, &context.caller.scope);
-    let found = context
-        .services
-        .store
-        .read(async |conn: &mut Conn| item_load(conn, council, scope, id).await)
-        .await?;
-    found.ok_or(ServiceError::NotFound)
+    Item::load(context, &context.caller.scope, id).await
 }
 
-/// Adds the policy's assessment to an item.
 pub(crate) async fn judged(
     context: &CouncilContext,
     item: Item,

@@ -271,15 +271,10 @@ impl From<&ChecklistEntry> for ChecklistEntryView {
 impl From<&Judged> for BookingView {
     fn from(judged: &Judged) -> Self {
         let (item, judgement) = (&judged.item, &judged.judgement);
-        let target = item.booking.details.get("target");
-        let target = target.and_then(|target| {
-            Some(TargetSitting {
-                on: target.get("on")?.as_str()?.parse().ok()?,
-                sitting_id: target
-                    .get("sittingId")
-                    .and_then(Value::as_str)
-                    .and_then(|id| id.parse().ok()),
-            })
+        let target = item.booking.read_details().ok().and_then(|details| details.target.flatten());
+        let target = target.map(|target| TargetSitting {
+            on: target.on,
+            sitting_id: target.sitting_id.map(Uuid::from),
         });
         let today = judgement.as_of;
         Self {

@@ -10,7 +10,7 @@ use permanence_http::values::{code, codes, optional_code};
 use permanence_http::{About, Idempotency, IfMatch, Json, Reply, Routes};
 use permanence_service::CouncilContext;
 use permanence_service::external::record::ExternalRef;
-use serde_json::{Map, json};
+use serde_json::json;
 use uuid::Uuid;
 
 use super::views::BulkResults;
@@ -19,11 +19,11 @@ use crate::attendance::service as attendance;
 use crate::bookings::service::Judged;
 use crate::bookings::views::BookingView;
 use crate::follow_ups::completion::{Completion, complete_action};
+use crate::follow_ups::record::FollowUpDetails;
 use crate::follow_ups::routes_completion::Evidence;
 use crate::papers::service as papers;
 use crate::papers::service::NewPaper;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(submit_papers).add(record_attendance_lists).add(complete_actions);
 }
@@ -153,7 +153,6 @@ async fn submit(context: &CouncilContext, key: &Idempotency, paper: BookingPaper
     created(made, answer).map(drop)
 }
 
-/// Converts a request.
 pub(crate) fn new_paper(paper: BookingPaper) -> Reply<NewPaper> {
     Ok(NewPaper {
         document: code("/document", &paper.document)?,
@@ -202,10 +201,8 @@ async fn complete_actions(
     let mut results = Vec::with_capacity(body.actions.len());
     for entry in body.0.actions {
         let id = entry.action_id;
-        let mut details = Map::new();
-        if !entry.evidence.is_empty() {
-            details.insert("evidence".into(), json!(entry.evidence));
-        }
+        let evidence = (!entry.evidence.is_empty()).then(|| json!(entry.evidence));
+        let details = FollowUpDetails::members(|details| details.evidence = evidence);
         let done = Completion { on: entry.completed_on, note: entry.note, details };
         let completed =
             complete_action(&context, id.into(), admits(IfMatch::of(&entry.etag)), done).await;

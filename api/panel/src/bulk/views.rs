@@ -54,7 +54,6 @@ impl From<Problem> for BulkProblem {
 }
 
 impl BulkResults {
-    /// Collects the results.
     pub(crate) fn of<T>(done: Vec<(Uuid, Reply<T>)>) -> About<Json<Self>> {
         let result = |(id, done): (Uuid, Reply<T>)| BulkResult {
             id,

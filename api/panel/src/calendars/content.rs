@@ -18,7 +18,7 @@ use permanence_store::{CaseScope, Conn, StoreError};
 use super::record::CalendarOf;
 use crate::bookings::record::{Booking, BookingFilter, BookingStatus};
 use crate::bookings::store::booking_list;
-use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
+use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpStanding, TASKS};
 use crate::follow_ups::store::follow_up_list;
 use crate::members::record::{MemberFilter, PanelMember};
 use crate::members::store::panel_member_list;
@@ -32,10 +32,6 @@ const MAX_ENTRIES: i64 = 1_000;
 
 /// How often programs should read the calendar again.
 const REFRESH: TimeDelta = TimeDelta::hours(1);
-
-/// Kinds of follow-up that a person has to do.
-const TASKS: [FollowUpKind; 4] =
-    [FollowUpKind::Action, FollowUpKind::Letter, FollowUpKind::Record, FollowUpKind::Distribution];
 
 /// Writes a calendar.
 pub(super) async fn write(
@@ -79,12 +75,12 @@ async fn sittings(
 ) -> Result<Vec<Sitting>, ServiceError> {
     let from = context.services.today().checked_sub_months(Months::new(12));
     let filter = SittingFilter { from, panel, ..SittingFilter::default() };
-    let council = context.caller.council.clone();
-    let read = async move |conn: &mut Conn| {
+    let work = context.work();
+    work.list(async move |conn, caller| {
         let page = SittingPage { descending: false, after: None, limit: MAX_ENTRIES };
-        sitting_list(conn, &council, &filter, page).await
-    };
-    Ok(context.services.store.list(read).await?)
+        sitting_list(conn, &caller.council, &filter, page).await
+    })
+    .await
 }
 
 /// An entry with the members that every entry has.
@@ -170,19 +166,19 @@ async fn of_person(
     context: &CouncilContext,
     id: PersonId,
 ) -> Result<(String, Vec<Event>), ServiceError> {
-    let (council, today) = (context.caller.council.clone(), context.services.today());
-    let own = council.clone();
-    let read = async |conn: &mut Conn| person_get(conn, &own, id).await;
+    let (council, today) = (&context.caller.council, context.services.today());
+    let read = async |conn: &mut Conn| person_get(conn, council, id).await;
     let found = context.services.store.read::<_, StoreError, _>(read).await?;
     let person = found.filter(|person| !person.has_left(today)).ok_or(ServiceError::NotFound)?;
     let reference = person.reference.clone().unwrap_or_default();
     // The creator of the calendar knows its address, so it has only what both may see.
-    let mut hidden = hidden_cases(&context.services, &council, &reference).await?;
-    hidden.extend(hidden_cases(&context.services, &council, &context.caller.actor.id).await?);
+    let mut hidden = hidden_cases(&context.services, council, &reference).await?;
+    hidden.extend(hidden_cases(&context.services, council, &context.caller.actor.id).await?);
     let scope = CaseScope { all: true, hidden, ..CaseScope::default() };
-    let of = person.clone();
-    let read = async move |conn: &mut Conn| gather(conn, &council, &of, &scope, today).await;
-    let (terms, bookings, places, tasks) = context.services.store.list(read).await?;
+    let (work, of) = (context.work(), person.clone());
+    let (terms, bookings, places, tasks) = work
+        .list(async move |conn, caller| gather(conn, &caller.council, &of, &scope, today).await)
+        .await?;
     let mut events: Vec<Event> = Vec::new();
     for sitting in sittings(context, None).await? {
         let sits = |term: &PanelMember| {
@@ -213,11 +209,12 @@ async fn of_tasks(
     person: &Person,
     tasks: &[FollowUp],
 ) -> Result<Vec<Event>, ServiceError> {
-    let council = context.caller.council.clone();
     let ids =
         cases_of(tasks.iter().filter(|task| task.due_on.is_some()).filter_map(|task| task.case_id));
-    let read = async move |conn: &mut Conn| case_list_by_ids(conn, &council, &ids).await;
-    let mut cases = context.services.store.list(read).await?;
+    let work = context.work();
+    let mut cases = work
+        .list(async move |conn, caller| case_list_by_ids(conn, &caller.council, &ids).await)
+        .await?;
     cases.retain(|case| case.social_worker.is_some() && case.social_worker == person.reference);
     let own: BTreeSet<CaseId> = cases.iter().map(|case| case.id).collect();
     context.services.record_read(&context.caller, own.iter().copied())?;

@@ -19,7 +19,6 @@ pub enum CalendarOf {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct CalendarFeed {
-    /// Unique id.
     pub id: CalendarFeedId,
     /// Hash of the key in the address. The key itself is not stored.
     #[serde(skip)]
@@ -32,10 +31,7 @@ pub struct CalendarFeed {
     pub created_by: String,
     /// Time from which the address no longer works.
     pub revoked_at: Option<DateTime<Utc>>,
-    /// Version, starting at 1; each change increments it.
     pub version: i64,
-    /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Time of the last change.
     pub updated_at: DateTime<Utc>,
 }

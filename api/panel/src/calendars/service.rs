@@ -7,22 +7,19 @@ use permanence_service::pages::{one_more, page};
 use permanence_service::rights::{Right, Rights};
 use permanence_service::{
     Admits, Audited, Caller, CouncilContext, Creation, Idempotent, ServiceError, Services, Subject,
+    current,
 };
 use permanence_store::audit::record::Actor;
 use permanence_store::ids::CalendarFeedId;
-use permanence_store::{CaseScope, Conn, StoreError, Tx};
+use permanence_store::{CaseScope, Conn, StoreError};
 use sha2::{Digest as _, Sha256};
 
 use super::content;
 use super::record::{CalendarFeed, CalendarOf};
-use super::store::{
-    calendar_feed_create_in_txn, calendar_feed_find, calendar_feed_get, calendar_feed_list,
-    calendar_feed_update_in_txn,
-};
+use super::store::{calendar_feed_find, calendar_feed_get, calendar_feed_list};
 use crate::people::service::{Named, find};
 use crate::people::store::person_list_known;
 
-/// A new calendar feed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewFeed {
     /// The panel whose sittings it has.
@@ -36,9 +33,7 @@ pub struct NewFeed {
 /// A feed with the key in its address, which only its creation returns.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WithKey {
-    /// The feed.
     pub feed: CalendarFeed,
-    /// The key.
     pub key: String,
 }
 
@@ -52,33 +47,28 @@ pub async fn create(
     new: NewFeed,
     once: Idempotent<WithKey>,
 ) -> Result<Creation<WithKey>, ServiceError> {
-    let now = context.services.now();
     let mut random = [0; 24];
     aws_lc_rs::rand::fill(&mut random)
         .map_err(|_| StoreError::unavailable("the system has no random numbers"))?;
     let key = URL_SAFE_NO_PAD.encode(random);
     let of = whose(context, &new).await;
-    let (caller, description) = (context.caller.clone(), new.description);
-    let work = async move |tx: &mut Tx| {
-        once.run_in_txn(tx, now, async |tx| {
-            let feed = CalendarFeed {
-                id: CalendarFeedId::generate(),
-                key_hash: hash(&key),
-                of: of?,
-                description,
-                created_by: caller.actor.id.clone(),
-                revoked_at: None,
-                version: 1,
-                created_at: now,
-                updated_at: now,
-            };
-            calendar_feed_create_in_txn(tx, &caller.council, &feed).await?;
-            caller.record(tx, now, &feed, None)?;
-            Ok(WithKey { feed, key })
-        })
-        .await
-    };
-    context.services.store.write(work).await
+    let (work, description) = (context.work(), new.description);
+    work.create(once, async move |unit| {
+        let feed = CalendarFeed {
+            id: CalendarFeedId::generate(),
+            key_hash: hash(&key),
+            of: of?,
+            description,
+            created_by: unit.caller.actor.id.clone(),
+            revoked_at: None,
+            version: 1,
+            created_at: unit.now,
+            updated_at: unit.now,
+        };
+        unit.create(&feed, None).await?;
+        Ok(WithKey { feed, key })
+    })
+    .await
 }
 
 async fn whose(context: &CouncilContext, new: &NewFeed) -> Result<CalendarOf, ServiceError> {
@@ -111,12 +101,14 @@ pub async fn list(
     after: Option<CalendarFeedId>,
     limit: u16,
 ) -> Result<(Vec<CalendarFeed>, Option<CalendarFeedId>), ServiceError> {
-    let caller = context.caller.clone();
-    let work = async move |conn: &mut Conn| {
-        let own = (!caller.rights.has(Right::PanelManage)).then_some(caller.actor.id.as_str());
-        calendar_feed_list(conn, &caller.council, own, after, one_more(limit)).await
-    };
-    Ok(page(context.services.store.list(work).await?, limit, |feed| feed.id))
+    let work = context.work();
+    let feeds = work
+        .list(async move |conn, caller| {
+            let own = (!caller.rights.has(Right::PanelManage)).then_some(caller.actor.id.as_str());
+            calendar_feed_list(conn, &caller.council, own, after, one_more(limit)).await
+        })
+        .await?;
+    Ok(page(feeds, limit, |feed| feed.id))
 }
 
 /// Ends the address of a calendar.
@@ -128,26 +120,19 @@ pub async fn revoke(
     id: CalendarFeedId,
     admits: Admits,
 ) -> Result<CalendarFeed, ServiceError> {
-    let (now, caller) = (context.services.now(), context.caller.clone());
-    let work = async move |tx: &mut Tx| {
-        let found = calendar_feed_get(tx, &caller.council, id).await?;
-        let is_own = |feed: &CalendarFeed| feed.created_by == caller.actor.id;
-        let feed = found
-            .filter(|feed| is_own(feed) || caller.rights.has(Right::PanelManage))
-            .ok_or(ServiceError::NotFound)?;
-        if !admits(feed.version) {
-            return Err(ServiceError::Stale);
-        }
+    let work = context.work();
+    work.write(async move |unit| {
+        let found = calendar_feed_get(unit.tx, unit.council, id).await?;
+        let manages = unit.caller.rights.has(Right::PanelManage);
+        let found = found.filter(|feed| manages || feed.created_by == unit.caller.actor.id);
+        let mut feed = current(found, &admits)?;
         if feed.revoked_at.is_some() {
             return Err(ServiceError::Conflict("The address no longer works.".into()));
         }
-        let feed = CalendarFeed { revoked_at: Some(now), updated_at: now, ..feed };
-        let kept = calendar_feed_update_in_txn(tx, &caller.council, feed).await?;
-        let feed = kept.ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &feed, None)?;
-        Ok(feed)
-    };
-    context.services.store.write(work).await
+        feed.revoked_at = Some(unit.now);
+        unit.update(feed, None).await
+    })
+    .await
 }
 
 /// Writes the calendar with this key in its address.
@@ -177,9 +162,7 @@ pub async fn read(
         request_id: None,
         operation: "getCalendar",
     };
-    let council = services.council(&caller)?.clone();
-    let context = CouncilContext { services: services.clone(), caller, council };
-    content::write(&context, &feed.of).await
+    content::write(&services.context(caller)?, &feed.of).await
 }
 
 impl Audited for CalendarFeed {

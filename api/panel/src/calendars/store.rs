@@ -2,9 +2,7 @@
 //!
 //! Table `calendar_feeds`. It contains a hash of the key in the address, so the table gives no access to a calendar.
 
-use diesel::{
-    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::columns::code;
 use permanence_store::ids::{AnyId, CalendarFeedId, PersonId};

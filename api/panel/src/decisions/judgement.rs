@@ -12,12 +12,12 @@ use permanence_service::ask::fault;
 use permanence_service::codes::{known_code, postpones};
 use permanence_service::fact_sheet::{FactSheet, read_sent, record};
 use permanence_service::{CouncilContext, Fault, ServiceError};
-use permanence_store::ids::DecisionId;
+use permanence_store::ids::{CaseId, DecisionId};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Value, json};
 use sha2::{Digest as _, Sha256};
 
-use super::recommendation::RECOMMENDATION;
+use super::recommendation::recommendation_of;
 use super::record::{Decision, DecisionKind};
 use super::recorder::recorder;
 use super::service::{NewAction, NewDecision};
@@ -87,11 +87,8 @@ pub(super) fn check(
 ) -> Result<(), ServiceError> {
     not_ahead(decided_on, today)?;
     if new.rationale.trim().is_empty() {
-        return Err(ServiceError::invalid(
-            "/rationale",
-            "rationale_missing",
-            "The reasons for the decision are required.",
-        ));
+        let message = "The reasons for the decision are required.";
+        return Err(ServiceError::invalid("/rationale", "rationale_missing", message));
     }
     let policy = context.policy(decided_on)?;
     known_code(policy, "outcomes", "/outcome", &new.outcome)?;
@@ -143,11 +140,8 @@ pub(crate) fn not_ahead(decided_on: NaiveDate, today: NaiveDate) -> Result<(), S
     if decided_on <= today {
         return Ok(());
     }
-    Err(ServiceError::invalid(
-        "/decidedOn",
-        "in_the_future",
-        "The date of the decision must not be in the future.",
-    ))
+    let message = "The date of the decision must not be in the future.";
+    Err(ServiceError::invalid("/decidedOn", "in_the_future", message))
 }
 
 pub(super) async fn quorum(
@@ -269,14 +263,16 @@ async fn prepare(
     decision.sitting_id = Some(item.sitting.id);
     decision.findings = findings;
     decision.quorum = serde_json::to_value(&quorum).map_err(StoreError::from)?;
-    decision.details = json!({
-        "chair": item.chaired_by(),
-        "results": judged.answer.results,
-        "recordedBy": recorder(context).await?,
-        "onBehalfOf": new.on_behalf_of,
-        "reviewOn": new.review_on,
-        "previousDecisionId": previous(context, item).await?,
-        "recommendationId": item.booking.details.get(RECOMMENDATION),
+    let recorded_by = recorder(context).await?;
+    let previous = previous(context, item).await?;
+    decision.note(|details| {
+        details.chair = Some(item.chaired_by());
+        details.results = Some(judged.answer.results);
+        details.recorded_by = Some(recorded_by);
+        details.on_behalf_of = Some(new.on_behalf_of.clone());
+        details.review_on = Some(new.review_on);
+        details.previous_decision_id = Some(previous);
+        details.recommendation_id = Some(recommendation_of(&item.booking));
     });
     Ok((decision, drafts))
 }
@@ -314,7 +310,7 @@ fn is_chair(policy: &Policy, item: &Item, role: &str) -> bool {
 /// Builds the decision record, including the edition and the plugin that assessed it.
 pub(crate) fn decision(
     context: &CouncilContext,
-    case_id: permanence_store::ids::CaseId,
+    case_id: CaseId,
     kind: DecisionKind,
     new: &NewDecision,
     decided_on: NaiveDate,

@@ -4,88 +4,45 @@
 //! The case is booked on a sitting as usual. The panel's decision on that booking follows the same rules as any other;
 //! it ratifies or refuses the urgent decision. A decision that only defers the booking leaves the ratification open.
 
-use chrono::{DateTime, NaiveDate, Utc};
-use permanence_cases::store::case_get;
+use chrono::NaiveDate;
+use permanence_core::Answer;
 use permanence_core::contract::code::is_favourable;
 use permanence_core::life_cycle::{DecisionMove, FollowUpMove};
-use permanence_core::{Answer, ClauseId};
 use permanence_service::codes::postpones;
-use permanence_service::{Admits, Caller, CouncilContext, Creation, Idempotent, ServiceError};
+use permanence_service::records::RecordIds;
+use permanence_service::{
+    Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit, current,
+};
 use permanence_store::ids::{BookingId, DecisionId};
-use permanence_store::{Conn, Tx};
-use serde::{Deserialize, Serialize};
-use serde_json::{Map, Value, json};
+use serde_json::Map;
 
 use super::judgement::{Planned, judge_item};
 use super::record::{Decision, DecisionKind};
-use super::service::{Decided, NewDecision, write_in_txn};
-use super::store::{decision_get, decision_update_in_txn};
+use super::service::{Decided, NewDecision, get, write_in_txn};
 use super::withdrawal::alone;
 use crate::bookings::service::load;
 use crate::follow_ups::service::Draft;
-use crate::follow_ups::store::{follow_up_list_of_decision, follow_up_update_in_txn};
+use crate::follow_ups::store::follow_up_list_of_decision;
 pub use permanence_core::contract::code::RATIFY;
-
-/// Member of a decision's details that stores its ratification.
-const PLACE: &str = "ratification";
-
-/// Status of a ratification.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum RatificationState {
-    /// The panel has not decided yet.
-    Awaited,
-    /// Ratified by the panel.
-    Ratified,
-    /// Refused by the panel.
-    Refused,
-}
+pub use permanence_core::panel::RatificationState;
 
 /// The required ratification of a decision made outside panel.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Ratification {
-    /// Status.
-    pub state: RatificationState,
-    /// Date of the sitting at which the policy requires ratification, if it gives one.
-    pub due_on: Option<NaiveDate>,
-    /// Clauses that require ratification.
-    pub clauses: Vec<ClauseId>,
-    /// Id of the panel's decision that ratified or refused it.
-    pub decision_id: Option<DecisionId>,
-}
+pub type Ratification = permanence_core::panel::Ratification<RecordIds>;
 
-impl Ratification {
-    /// Returns the ratification that the policy requires, with the action for it, if any.
-    pub(crate) fn asked_for<'a>(
-        answers: impl IntoIterator<Item = &'a Answer>,
-    ) -> Option<(Self, Draft)> {
-        let all = answers.into_iter().flat_map(|answer| &answer.follow_ups);
-        let mut asked = all.filter(|one| one.code == *RATIFY).map(Draft::from);
-        let mut action = asked.next()?;
-        asked.for_each(|other| action.add(other));
-        action.details = Map::new();
-        let ratification = Self {
-            state: RatificationState::Awaited,
-            due_on: action.due_on,
-            clauses: action.clauses.clone(),
-            decision_id: None,
-        };
-        Some((ratification, action))
-    }
-
-    /// Returns the ratification of a decision, if one is required.
-    #[must_use]
-    pub fn of(decision: &Decision) -> Option<Self> {
-        serde_json::from_value(decision.details.get(PLACE)?.clone()).ok()
-    }
-
-    /// Stores the ratification in the details of a decision.
-    pub(crate) fn note_on(&self, decision: &mut Decision) {
-        if let Value::Object(details) = &mut decision.details {
-            details.insert(PLACE.to_owned(), json!(self));
-        }
-    }
+/// Returns the ratification that the policy requires, with the action for it, if any.
+pub(super) fn asked_for(answers: [&Answer; 2]) -> Option<(Ratification, Draft)> {
+    let all = answers.into_iter().flat_map(|answer| &answer.follow_ups);
+    let mut asked = all.filter(|one| one.code == *RATIFY).map(Draft::from);
+    let mut action = asked.next()?;
+    asked.for_each(|other| action.add(other));
+    action.details = Map::new();
+    let ratification = Ratification {
+        state: RatificationState::Awaited,
+        due_on: action.due_on,
+        clauses: action.clauses.clone(),
+        decision_id: None,
+    };
+    Some((ratification, action))
 }
 
 /// Records the panel's decision on the booking for an urgent decision, and updates the urgent decision accordingly.
@@ -101,20 +58,16 @@ pub async fn ratify(
     new: NewDecision,
     once: Idempotent<Decided>,
 ) -> Result<Creation<Decided>, ServiceError> {
-    let now = context.services.now();
     // Errors are returned only after the idempotency check: a repeated request must get its first response, although
     // the ratification is no longer open.
     let planned = plan(context, id, &admits, booking_id, &new).await;
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        once.run_in_txn(tx, now, async |tx| {
-            let (urgent, planned) = planned?;
-            settle_in_txn(tx, &caller, urgent, &planned.1).await?;
-            write_in_txn(tx, &caller, planned).await
-        })
-        .await
-    };
-    context.services.store.write(work).await
+    let work = context.work();
+    work.create(once, async move |unit| {
+        let (urgent, planned) = planned?;
+        settle_in_txn(unit, urgent, &planned.1).await?;
+        write_in_txn(unit, planned).await
+    })
+    .await
 }
 
 /// Returns the updated urgent decision, and the panel's decision to store.
@@ -125,13 +78,14 @@ async fn plan(
     booking_id: BookingId,
     new: &NewDecision,
 ) -> Result<(Decision, Planned), ServiceError> {
-    let mut urgent = load_urgent(context, id).await?;
-    if !admits(urgent.version) {
-        return Err(ServiceError::Stale);
+    let urgent = get(context, id).await?.decision;
+    if urgent.kind != DecisionKind::Urgent {
+        let reason = "Only decisions made outside panel can be ratified.";
+        return Err(ServiceError::Conflict(reason.into()));
     }
+    let mut urgent = current(Some(urgent), admits)?;
     let awaited = Ratification::of(&urgent)
-        .filter(|ratification| ratification.state == RatificationState::Awaited)
-        .filter(|_| urgent.allows(DecisionMove::Ratify));
+        .filter(|it| !it.is_settled() && urgent.allows(DecisionMove::Ratify));
     let Some(mut ratification) = awaited else {
         return Err(ServiceError::Conflict("This decision is not awaiting ratification.".into()));
     };
@@ -142,8 +96,9 @@ async fn plan(
         }
         other => other,
     })?;
-    let asked = urgent.details.get("requestType").and_then(Value::as_str);
-    if item.booking.case_id != urgent.case_id || asked != Some(item.booking.request_type.as_str()) {
+    let asked = urgent.details().request_type;
+    if item.booking.case_id != urgent.case_id || asked.as_ref() != Some(&item.booking.request_type)
+    {
         return Err(other_item(
             "The booking must have the same case and type of request as the urgent decision.",
         ));
@@ -157,9 +112,7 @@ async fn plan(
             "The date must not be before the date of the urgent decision.",
         ));
     }
-    if let Value::Object(details) = &mut decision.details {
-        details.insert("ratifies".into(), json!(urgent.id));
-    }
+    decision.note(|details| details.ratifies = Some(id));
     let policy = context.policy(decision.decided_on)?;
     if !postpones(policy, &decision.outcome) {
         if is_favourable(policy.dictionary(), &decision.outcome) {
@@ -179,67 +132,24 @@ fn other_item(message: &str) -> ServiceError {
     ServiceError::invalid("/bookingId", "not_found", message)
 }
 
-/// Loads the urgent decision if its case is within the caller's scope.
-async fn load_urgent(context: &CouncilContext, id: DecisionId) -> Result<Decision, ServiceError> {
-    let (council, scope) = (&context.caller.council, &context.caller.scope);
-    let urgent = context
-        .services
-        .store
-        .read(async |conn: &mut Conn| {
-            let found = decision_get(conn, council, id).await?;
-            let decision = found.ok_or(ServiceError::NotFound)?;
-            let seen = case_get(conn, council, scope, decision.case_id).await?;
-            seen.map(|_| decision).ok_or(ServiceError::NotFound)
-        })
-        .await?;
-    if urgent.kind == DecisionKind::Urgent {
-        Ok(urgent)
-    } else {
-        Err(ServiceError::Conflict("Only decisions made outside panel can be ratified.".into()))
-    }
-}
-
 /// Stores the updated urgent decision, and completes its ratification action unless the ratification is still open.
 async fn settle_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
+    unit: &mut Unit<'_>,
     urgent: Decision,
     panels: &Decision,
 ) -> Result<(), ServiceError> {
-    let now = panels.created_at;
-    let settled = Ratification::of(&urgent)
-        .is_some_and(|ratification| ratification.state != RatificationState::Awaited);
-    let urgent = Decision { updated_at: now, ..urgent };
-    let kept =
-        decision_update_in_txn(tx, &caller.council, urgent).await?.ok_or(ServiceError::Stale)?;
-    caller.record(tx, now, &kept, None)?;
-    if !settled {
+    let kept = unit.update(urgent, None).await?;
+    if Ratification::of(&kept).is_none_or(|it| !it.is_settled()) {
         return Ok(());
     }
-    let all = follow_up_list_of_decision(tx, &caller.council, kept.id).await?;
-    for mut action in all.into_iter().filter(|one| one.code == *RATIFY) {
-        let Some(status) = action.status.after(FollowUpMove::Complete) else {
-            continue;
-        };
-        action.status = status;
-        action.completed_on = Some(panels.decided_on);
-        action.completed_by = Some(caller.actor.id.clone());
-        action.updated_at = now;
-        let action = follow_up_update_in_txn(tx, &caller.council, action)
-            .await?
-            .ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &action, None)?;
-    }
-    Ok(())
+    move_action(unit, kept.id, FollowUpMove::Complete, Some(panels.decided_on)).await
 }
 
 /// Opens the ratification of an urgent decision again, because the panel's decision on it was withdrawn.
 pub(crate) async fn await_again_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
+    unit: &mut Unit<'_>,
     mut urgent: Decision,
     withdrawn: DecisionId,
-    now: DateTime<Utc>,
 ) -> Result<(), ServiceError> {
     let by_this = |ratification: &Ratification| ratification.decision_id == Some(withdrawn);
     // A decision that only deferred the booking left the ratification open.
@@ -251,23 +161,24 @@ pub(crate) async fn await_again_in_txn(
     ratification.note_on(&mut urgent);
     urgent.ratified_on = None;
     urgent.ratified_by = None;
-    urgent.updated_at = now;
-    let urgent =
-        decision_update_in_txn(tx, &caller.council, urgent).await?.ok_or(ServiceError::Stale)?;
-    caller.record(tx, now, &urgent, None)?;
-    let all = follow_up_list_of_decision(tx, &caller.council, urgent.id).await?;
+    let urgent = unit.update(urgent, None).await?;
+    move_action(unit, urgent.id, FollowUpMove::Reopen, None).await
+}
+
+/// Completes the action to ratify a decision, or opens it again, if its status allows that.
+async fn move_action(
+    unit: &mut Unit<'_>,
+    urgent: DecisionId,
+    wanted: FollowUpMove,
+    completed_on: Option<NaiveDate>,
+) -> Result<(), ServiceError> {
+    let all = follow_up_list_of_decision(unit.tx, unit.council, urgent).await?;
     for mut action in all.into_iter().filter(|one| one.code == *RATIFY) {
-        let Some(status) = action.status.after(FollowUpMove::Reopen) else {
-            continue;
-        };
+        let Some(status) = action.status.after(wanted) else { continue };
         action.status = status;
-        action.completed_on = None;
-        action.completed_by = None;
-        action.updated_at = now;
-        let action = follow_up_update_in_txn(tx, &caller.council, action)
-            .await?
-            .ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &action, None)?;
+        action.completed_on = completed_on;
+        action.completed_by = completed_on.map(|_| unit.caller.actor.id.clone());
+        unit.update(action, None).await?;
     }
     Ok(())
 }

@@ -3,25 +3,17 @@
 
 use permanence_core::life_cycle::BookingMove;
 use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceError};
+use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, DecisionId};
-use permanence_store::{StoreError, Tx};
-use serde_json::{Value, json};
 
 use super::judgement::{check, decision, not_before_sitting, quorum, refuse_without_quorum};
-use super::record::DecisionKind;
+use super::record::{Decision, DecisionKind};
 use super::recorder::recorder;
-use super::service::{Decided, NewDecision, decided_by_whom, held_in_txn, keep};
-use super::store::decision_create_in_txn;
-use crate::bookings::additions::touched_in_txn;
+use super::service::{Decided, NewDecision, create_in_txn, decided_by_whom, held_in_txn, keep};
+use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::item::Item;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::service::load;
-use crate::bookings::store::booking_get;
-use crate::follow_ups::service::Origin;
-use crate::sittings::store::sitting_lock_in_txn;
-
-/// Member of a booking's details that refers to its recommendation.
-pub(super) const RECOMMENDATION: &str = "recommendationId";
 
 /// Records what the panel recommends. The council's rules for decisions apply only to the decision that follows.
 ///
@@ -35,37 +27,19 @@ pub async fn recommend(
     new: NewDecision,
     once: Idempotent<Decided>,
 ) -> Result<Creation<Decided>, ServiceError> {
-    let now = context.services.now();
     // Errors are returned only after the idempotency check: a repeated request must get its first response.
     let planned = plan(context, id, &admits, &new).await;
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        once.run_in_txn(tx, now, async |tx| {
-            let (item, recommendation) = planned?;
-            let (sitting_id, version) = (item.sitting.id, item.booking.version);
-            sitting_lock_in_txn(tx, &caller.council, sitting_id).await?;
-            let found = booking_get(tx, &caller.council, id).await?;
-            let mut booking = found.ok_or(ServiceError::NotFound)?;
-            if booking.version != version {
-                return Err(ServiceError::Stale);
-            }
-            let stored = decision_create_in_txn(tx, &caller.council, &recommendation).await;
-            stored.map_err(|error| match error {
-                StoreError::Duplicate(_) => {
-                    ServiceError::Conflict("The booking already has a recommendation.".into())
-                }
-                other => other.into(),
-            })?;
-            caller.record(tx, now, &recommendation, None)?;
-            booking.note(RECOMMENDATION, json!(recommendation.id));
-            let booking = touched_in_txn(tx, &caller, booking, now).await?;
-            held_in_txn(tx, &caller, sitting_id, now).await?;
-            let origin = Origin { decision_id: Some(recommendation.id), ..Origin::from(&booking) };
-            keep(tx, &caller, origin, (recommendation, item.child.case), Vec::new()).await
-        })
-        .await
-    };
-    context.services.store.write(work).await
+    let work = context.work();
+    work.create(once, async move |unit| {
+        let (item, recommendation) = planned?;
+        let mut booking = unchanged_in_txn(unit, &item.booking).await?;
+        let recommendation = create_in_txn(unit, recommendation, None).await?;
+        refer(&mut booking, Some(recommendation.id))?;
+        unit.update(booking, None).await?;
+        held_in_txn(unit, item.sitting.id).await?;
+        keep(unit, recommendation, item.child.case, Vec::new()).await
+    })
+    .await
 }
 
 async fn plan(
@@ -73,7 +47,7 @@ async fn plan(
     id: BookingId,
     admits: &Admits,
     new: &NewDecision,
-) -> Result<(Item, super::record::Decision), ServiceError> {
+) -> Result<(Item, Decision), ServiceError> {
     let item = load(context, id).await?;
     if !admits(item.booking.version) {
         return Err(ServiceError::Stale);
@@ -94,10 +68,11 @@ async fn plan(
     made.operation = permanence_core::Capability::Quorum.as_str().to_owned();
     made.findings = serde_json::to_value(&judged.answer.findings).map_err(StoreError::from)?;
     made.quorum = serde_json::to_value(&judged.answer).map_err(StoreError::from)?;
-    made.details = json!({
-        "chair": item.chaired_by(),
-        "recordedBy": recorder(context).await?,
-        "onBehalfOf": new.on_behalf_of,
+    let recorded_by = recorder(context).await?;
+    made.note(|details| {
+        details.chair = Some(item.chaired_by());
+        details.recorded_by = Some(recorded_by);
+        details.on_behalf_of = Some(new.on_behalf_of.clone());
     });
     Ok((item, made))
 }
@@ -111,12 +86,15 @@ pub(super) fn forget(booking: &mut Booking) -> Result<(), ServiceError> {
         let reason = "A decision followed this recommendation. Withdraw the decision first.";
         return Err(ServiceError::Conflict(reason.into()));
     }
-    booking.note(RECOMMENDATION, Value::Null);
-    Ok(())
+    Ok(refer(booking, None)?)
+}
+
+fn refer(booking: &mut Booking, recommendation: Option<DecisionId>) -> Result<(), StoreError> {
+    Ok(booking.edit_details(|details| details.recommendation_id = Some(recommendation))?)
 }
 
 /// The id of the recommendation on a booking.
 #[must_use]
 pub fn recommendation_of(booking: &Booking) -> Option<DecisionId> {
-    booking.details.get(RECOMMENDATION)?.as_str()?.parse().ok()
+    booking.read_details().ok()?.recommendation_id.flatten()
 }

@@ -13,15 +13,12 @@ pub type DecisionCursor = (NaiveDate, DecisionId);
 /// Filter for a list of decisions; an empty member does not restrict the list.
 #[derive(Debug, Clone, Default)]
 pub struct DecisionFilter {
-    /// Decisions on this case.
     pub case_id: Option<CaseId>,
-    /// Decisions at this sitting.
     pub sitting_id: Option<SittingId>,
     /// First date.
     pub from: Option<NaiveDate>,
     /// Last date.
     pub to: Option<NaiveDate>,
-    /// Matches any of these values.
     pub outcome: Vec<Code>,
     /// Matches any of these values; if empty, all but recommendations.
     pub kind: Vec<DecisionKind>,
@@ -29,13 +26,11 @@ pub struct DecisionFilter {
     pub status: Vec<DecisionStatus>,
 }
 
-/// Request for a page of decisions.
 #[derive(Debug, Clone, Copy)]
 pub struct DecisionPage<'a> {
     /// Latest first.
     pub descending: bool,
     /// Position of the last decision of the previous page.
     pub after: Option<&'a DecisionCursor>,
-    /// Maximum number of entries.
     pub limit: i64,
 }

@@ -1,7 +1,7 @@
 //! Recording the decisions of a panel: checked against the council's policy, and stored in one transaction with their
 //! follow-ups.
 
-use chrono::{DateTime, NaiveDate, Utc};
+use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_cases::store::case_get;
 use permanence_core::Code;
@@ -9,41 +9,37 @@ use permanence_core::life_cycle::BookingMove;
 use permanence_service::pages::page_of_cases;
 use permanence_service::rights::Right;
 use permanence_service::{
-    Admits, Audited, Caller, CouncilContext, Creation, Fault, Idempotent, ServiceError,
+    Admits, Caller, CouncilContext, Creation, Fault, Idempotent, ServiceError, Unit,
 };
 use permanence_store::ids::{BookingId, DecisionId, SittingId};
-use permanence_store::{Conn, StoreError, Tx};
+use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value};
 
 use super::judgement::{Planned, judge_item};
-use super::record::{Decision, DecisionCursor, DecisionFilter, DecisionPage, MemberView};
+use super::record::{
+    Decision, DecisionCursor, DecisionFilter, DecisionKind, DecisionPage, MemberView,
+};
 use super::store::{decision_create_in_txn, decision_get};
 use super::store_list::decision_list;
 use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
+use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::record::Booking;
 use crate::bookings::service::load;
-use crate::bookings::store::{booking_get, booking_update_in_txn};
 use crate::follow_ups::record::FollowUp;
-use crate::follow_ups::service::{Draft, Origin};
-use crate::follow_ups::store::{follow_up_create_in_txn, follow_up_list_of_decision};
+use crate::follow_ups::service::{self as follow_ups, Draft, Origin};
+use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::sittings::record::SittingStatus;
-use crate::sittings::store::{sitting_get, sitting_lock_in_txn, sitting_update_in_txn};
+use crate::sittings::store::sitting_get;
 
-/// A new decision.
 #[derive(Debug, Clone, PartialEq)]
 pub struct NewDecision {
-    /// Outcome.
     pub outcome: Code,
-    /// Reasons for the decision.
     pub rationale: String,
-    /// Conditions of the decision.
     pub conditions: Vec<String>,
-    /// Timescale, as text.
     pub timescale: Option<String>,
     /// Whether the members agreed.
     pub consensus: Option<bool>,
-    /// Views of the members.
     pub member_views: Vec<MemberView>,
     /// Decision of the chair, if the members did not agree.
     pub chair_decision: Option<Code>,
@@ -66,26 +62,20 @@ pub struct NewDecision {
 /// An action set by the panel, in addition to those required by the policy.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewAction {
-    /// Action, a code.
     pub action: Code,
-    /// Description, as text.
     pub description: Option<String>,
     /// Role responsible for the action. Default: as in the policy.
     pub responsible_role: Option<Code>,
     /// Role that carries out the action, if different.
     pub assigned_to: Option<Code>,
-    /// Due date.
     pub due_on: Option<NaiveDate>,
 }
 
 /// A decision with its follow-ups.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Decided {
-    /// The decision.
     pub decision: Decision,
-    /// Follow-ups of the decision.
     pub follow_ups: Vec<FollowUp>,
-    /// The child's case.
     pub case: Case,
 }
 
@@ -105,76 +95,63 @@ pub async fn record_decision(
     new: NewDecision,
     once: Idempotent<Decided>,
 ) -> Result<Creation<Decided>, ServiceError> {
-    let now = context.services.now();
     // Errors are returned only after the idempotency check: a repeated request must get its first response, although
     // the item is already decided.
     let planned = plan(context, id, &admits, &new).await;
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        once.run_in_txn(tx, now, async |tx| {
-            let (own, siblings) = planned?;
-            let decided = write_in_txn(tx, &caller, own).await?;
-            for sibling in siblings {
-                write_in_txn(tx, &caller, sibling).await?;
-            }
-            Ok(decided)
-        })
-        .await
-    };
-    context.services.store.write(work).await
+    let work = context.work();
+    work.create(once, async move |unit| {
+        let (own, siblings) = planned?;
+        let decided = write_in_txn(unit, own).await?;
+        for sibling in siblings {
+            write_in_txn(unit, sibling).await?;
+        }
+        Ok(decided)
+    })
+    .await
 }
 
 /// Stores a decision and its follow-ups if the item has not changed since it was assessed.
 pub(crate) async fn write_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
+    unit: &mut Unit<'_>,
     (item, decision, drafts): Planned,
 ) -> Result<Decided, ServiceError> {
-    let (id, now) = (item.booking.id, decision.created_at);
-    let (sitting_id, case) = (item.sitting.id, item.child.case);
-    sitting_lock_in_txn(tx, &caller.council, sitting_id).await?;
-    let mut booking = booking_get(tx, &caller.council, id).await?.ok_or(ServiceError::NotFound)?;
-    if booking.version != item.booking.version {
-        return Err(ServiceError::Stale);
-    }
-    same_people(
-        &item.attendance,
-        &attendance_list_of_sitting(tx, &caller.council, sitting_id).await?,
-    )?;
-    decision_create_in_txn(tx, &caller.council, &decision).await.map_err(decided_already)?;
+    let mut booking = unchanged_in_txn(unit, &item.booking).await?;
+    let attendance = attendance_list_of_sitting(unit.tx, unit.council, item.sitting.id).await?;
+    same_people(&item.attendance, &attendance)?;
+    let decision = create_in_txn(unit, decision, None).await?;
     booking.status = booking.after(BookingMove::Decide)?;
     booking.status_reason = Some(decision.outcome.to_string());
-    booking.updated_at = now;
-    let booking =
-        booking_update_in_txn(tx, &caller.council, booking).await?.ok_or(ServiceError::Stale)?;
-    caller.record(tx, now, &decision, None)?;
-    caller.record(tx, now, &booking, None)?;
-    held_in_txn(tx, caller, sitting_id, now).await?;
-    let origin = Origin {
-        case_id: Some(decision.case_id),
-        booking_id: Some(id),
-        sitting_id: Some(sitting_id),
-        decision_id: Some(decision.id),
+    unit.update(booking, None).await?;
+    held_in_txn(unit, item.sitting.id).await?;
+    keep(unit, decision, item.child.case, drafts).await
+}
+
+/// Inserts a decision with the time of its audit event.
+pub(super) async fn create_in_txn(
+    unit: &mut Unit<'_>,
+    mut decision: Decision,
+    why: Option<String>,
+) -> Result<Decision, ServiceError> {
+    (decision.created_at, decision.updated_at) = (unit.now, unit.now);
+    let already = match decision.kind {
+        DecisionKind::Recommendation => "The booking already has a recommendation.",
+        _ => "The booking is already decided.",
     };
-    keep(tx, caller, origin, (decision, case), drafts).await
+    match decision_create_in_txn(unit.tx, unit.council, &decision).await {
+        Err(StoreError::Duplicate(_)) => return Err(ServiceError::Conflict(already.into())),
+        stored => stored?,
+    }
+    unit.audit(&decision, why)?;
+    Ok(decision)
 }
 
 /// Marks a sitting as held, because the panel decided or recommended something.
-pub(super) async fn held_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
-    id: SittingId,
-    now: DateTime<Utc>,
-) -> Result<(), ServiceError> {
-    let found = sitting_get(tx, &caller.council, id).await?;
+pub(super) async fn held_in_txn(unit: &mut Unit<'_>, id: SittingId) -> Result<(), ServiceError> {
+    let found = sitting_get(unit.tx, unit.council, id).await?;
     let mut sitting = found.ok_or(ServiceError::NotFound)?;
     if sitting.status == SittingStatus::Scheduled {
         sitting.status = SittingStatus::Held;
-        sitting.updated_at = now;
-        let sitting = sitting_update_in_txn(tx, &caller.council, sitting)
-            .await?
-            .ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &sitting, None)?;
+        unit.update(sitting, None).await?;
     }
     Ok(())
 }
@@ -244,30 +221,20 @@ fn about_sibling(error: ServiceError, id: BookingId) -> ServiceError {
 }
 
 /// Stores the follow-ups of a decision.
-pub(crate) async fn keep(
-    tx: &mut Tx,
-    caller: &Caller,
-    origin: Origin,
-    (decision, case): (Decision, Case),
+pub(super) async fn keep(
+    unit: &mut Unit<'_>,
+    decision: Decision,
+    case: Case,
     drafts: Vec<Draft>,
 ) -> Result<Decided, ServiceError> {
-    let now = decision.created_at;
-    let follow_ups: Vec<FollowUp> =
-        drafts.into_iter().map(|draft| draft.into_follow_up(origin, now)).collect();
-    follow_up_create_in_txn(tx, &caller.council, &follow_ups).await?;
-    for follow_up in &follow_ups {
-        caller.record(tx, now, follow_up, None)?;
-    }
+    let origin = Origin {
+        case_id: Some(decision.case_id),
+        booking_id: decision.booking_id,
+        sitting_id: decision.sitting_id,
+        decision_id: Some(decision.id),
+    };
+    let follow_ups = follow_ups::create_in_txn(unit, origin, drafts).await?;
     Ok(Decided { decision, follow_ups, case })
-}
-
-fn decided_already(fault: StoreError) -> ServiceError {
-    match fault {
-        StoreError::Duplicate(_) => {
-            ServiceError::Conflict("The booking is already decided.".into())
-        }
-        other => other.into(),
-    }
 }
 
 /// Rejects the decision if the attendance has changed since the policy assessed it.
@@ -284,24 +251,16 @@ fn same_people(judged: &[Attendance], now: &[Attendance]) -> Result<(), ServiceE
 }
 
 /// Returns a decision with its follow-ups.
-///
-/// # Errors
-/// [`ServiceError::NotFound`] if the decision does not exist or its case is outside the caller's scope.
 pub async fn get(context: &CouncilContext, id: DecisionId) -> Result<Decided, ServiceError> {
     let (council, scope) = (&context.caller.council, &context.caller.scope);
-    let found = context
-        .services
-        .store
-        .read(async |conn: &mut Conn| {
-            let Some(decision) = decision_get(conn, council, id).await? else {
-                return Ok(None);
-            };
-            let case = case_get(conn, council, scope, decision.case_id).await?;
-            let follow_ups = follow_up_list_of_decision(conn, council, id).await?;
-            Ok::<_, ServiceError>(case.map(|case| Decided { decision, follow_ups, case }))
-        })
-        .await?;
-    found.ok_or(ServiceError::NotFound)
+    let read = async |conn: &mut Conn| {
+        let decision = decision_get(conn, council, id).await?.ok_or(ServiceError::NotFound)?;
+        let case = case_get(conn, council, scope, decision.case_id).await?;
+        let case = case.ok_or(ServiceError::NotFound)?;
+        let follow_ups = follow_up_list_of_decision(conn, council, id).await?;
+        Ok::<_, ServiceError>(Decided { decision, follow_ups, case })
+    };
+    context.services.store.read(read).await
 }
 
 /// Lists decisions in date order. Also returns the cursor of the next page, if there is one.

@@ -3,12 +3,13 @@
 //! Table `decisions`. Unique indexes prevent a second decision and a second recommendation on the same booking, unless the
 //! first was withdrawn.
 
-use diesel::{
-    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
-};
+*;
+use permanence_core::panel::DecisionDetails;
+use permanence_core::panel::details::readable;
+use permanence_service::records::RecordIds;
 use permanence_store::ids::DecisionId;
 use permanence_store::schema::decisions;
-use permanence_store::{StoreError, row};
+use permanence_store::{Document, StoreError, row};
 
 use super::record::{Decision, DecisionKind};
 
@@ -18,14 +19,18 @@ row! {
         fields {
             case_id, booking_id, sitting_id, outcome, rationale, conditions, timescale, dissent,
             consensus, decided_by, decided_on, ratified_on, ratified_by, facts, findings, quorum,
-            details, edition, plugin_id, plugin_version, plugin_digest, operation, request_hash,
-            version, created_at, updated_at, withdrawn_on,
+            edition, plugin_id, plugin_version, plugin_digest, operation, request_hash, version,
+            created_at, updated_at, withdrawn_on,
         }
         write |decision| {
             kind: stored_kind(decision.kind).as_str().to_owned(),
             recommends: decision.kind == DecisionKind::Recommendation,
+            details: Document(decision.details.clone()),
         }
-        read { kind: kind_of(&kind, recommends)? }
+        read {
+            kind: kind_of(&kind, recommends)?,
+            details: readable::<DecisionDetails<RecordIds>>(details.0)?,
+        }
     }
     create decision_create_in_txn;
     get decision_get(DecisionId);

@@ -2,10 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use diesel::{
-    BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _,
-    SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::{Code, CouncilCode};
 use permanence_store::ids::{BookingId, DecisionId};
 use permanence_store::keyset::{after, before};

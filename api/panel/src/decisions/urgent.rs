@@ -13,26 +13,22 @@ use permanence_service::codes::known_code;
 use permanence_service::fact_sheet::{FactSheet, read_sent};
 use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError};
 use permanence_store::ids::CaseId;
-use permanence_store::{Conn, StoreError, Tx};
-use serde_json::{Value, json};
+use permanence_store::{Conn, StoreError};
 
 use super::judgement::{MEMBERS, add_decision, ask, decision, not_ahead};
-use super::ratification::Ratification;
+use super::ratification::asked_for;
 use super::record::{Decision, DecisionKind};
 use super::recorder::recorder;
-use super::service::{Decided, NewDecision, keep};
-use super::store::decision_create_in_txn;
+use super::service::{Decided, NewDecision, create_in_txn, keep};
 use crate::follow_ups::creation::arising;
-use crate::follow_ups::service::{Draft, Origin};
+use crate::follow_ups::service::Draft;
 use crate::refusal::refuse;
 use crate::sittings::service::days_after;
 
 /// A new decision outside panel.
 #[derive(Debug, Clone, PartialEq)]
 pub struct NewUrgentDecision {
-    /// Id of the case.
     pub case_id: CaseId,
-    /// Type of request.
     pub request_type: Code,
     /// Role that decided.
     pub decided_by: Code,
@@ -51,26 +47,15 @@ pub async fn record(
     new: NewUrgentDecision,
     once: Idempotent<Decided>,
 ) -> Result<Creation<Decided>, ServiceError> {
-    let now = context.services.now();
-    let case_id = new.case_id;
     let why = new.reason.clone();
     let planned = plan(context, new).await;
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        once.run_in_txn(tx, now, async |tx| {
-            let (decided, case, drafts) = planned?;
-            decision_create_in_txn(tx, &caller.council, &decided).await?;
-            caller.record(tx, now, &decided, why)?;
-            let origin = Origin {
-                case_id: Some(case_id),
-                decision_id: Some(decided.id),
-                ..Origin::default()
-            };
-            keep(tx, &caller, origin, (decided, case), drafts).await
-        })
-        .await
-    };
-    context.services.store.write(work).await
+    let work = context.work();
+    work.create(once, async move |unit| {
+        let (decided, case, drafts) = planned?;
+        let decided = create_in_txn(unit, decided, why).await?;
+        keep(unit, decided, case, drafts).await
+    })
+    .await
 }
 
 async fn plan(
@@ -80,18 +65,11 @@ async fn plan(
     let today = context.services.today();
     let (council, scope) = (&context.caller.council, &context.caller.scope);
     let case_id = new.case_id;
-    let child = context
-        .services
-        .store
-        .read(async |conn: &mut Conn| child_load(conn, council, scope, case_id).await)
-        .await?
-        .ok_or_else(|| {
-            ServiceError::invalid(
-                "/caseId",
-                "not_found",
-                "The case does not exist or is outside your scope.",
-            )
-        })?;
+    let read = async |conn: &mut Conn| child_load(conn, council, scope, case_id).await;
+    let Some(child) = context.services.store.read(read).await? else {
+        let message = "The case does not exist or is outside your scope.";
+        return Err(ServiceError::invalid("/caseId", "not_found", message));
+    };
     let decided_on: NaiveDate = new.decision.decided_on.unwrap_or(today);
     not_ahead(decided_on, today)?;
     refuse_after_closure(&child.case, "/decidedOn", Some(decided_on))?;
@@ -116,7 +94,7 @@ async fn plan(
     members.extend([(fact::REQUEST_TYPE, "/requestType"), (fact::REASON, "/reason")]);
     refuse(policy, &[&judged.answer, &outcomes], &members, "/outcome")?;
     let actions = &new.decision.actions;
-    let ratification = Ratification::asked_for([&judged.answer, &outcomes]);
+    let ratification = asked_for([&judged.answer, &outcomes]);
     let (ratification, action) = ratification.unzip();
     let mut drafts = arising(context, decided_on, without.into_facts(), with, actions).await?;
     drafts.extend(action);
@@ -133,17 +111,15 @@ async fn plan(
     decided.operation = Capability::UrgentDecision.as_str().to_owned();
     let findings: Vec<_> = judged.answer.findings.iter().chain(&outcomes.findings).collect();
     decided.findings = serde_json::to_value(findings).map_err(StoreError::from)?;
-    decided.quorum = Value::Null;
-    decided.details = json!({
-        "requestType": new.request_type,
-        "reason": new.reason,
-        "results": judged.answer.results,
-        "silent": judged.answer.silent,
-        "recordedBy": recorder(context).await?,
+    let recorded_by = recorder(context).await?;
+    decided.note(|details| {
+        details.request_type = Some(new.request_type);
+        details.reason = Some(new.reason);
+        details.results = Some(judged.answer.results);
+        details.silent = Some(judged.answer.silent);
+        details.recorded_by = Some(recorded_by);
+        details.ratification = ratification;
     });
-    if let Some(ratification) = ratification {
-        ratification.note_on(&mut decided);
-    }
     Ok((decided, child.case, drafts))
 }
 

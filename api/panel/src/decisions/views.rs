@@ -14,10 +14,8 @@ use uuid::Uuid;
 
 use super::ratification::{Ratification, RatificationState};
 use super::record::{Decision, DecisionKind, DecisionStatus, MemberView};
-use super::recorder::{Recorder, on_behalf_of};
 use super::service::Decided;
 use super::views_status::{RatificationStatus, RatificationView, RecorderView, WithdrawalView};
-use super::withdrawal::corrects;
 use crate::follow_ups::views::FollowUpView;
 use crate::views::QuorumState;
 
@@ -251,30 +249,22 @@ impl DecisionSummary {
 fn operations(decision: &Decision) -> Operations {
     let in_force = decision.allows(DecisionMove::Withdraw);
     let is_panels = matches!(decision.kind, DecisionKind::Panel | DecisionKind::Chair);
-    let state = Ratification::of(decision).map(|it| it.state);
+    let details = decision.details();
+    let state = details.ratification.map(|it| it.state);
     let is_awaited = state == Some(RatificationState::Awaited);
     let is_settled = state.is_some() && !is_awaited;
     let decide = Right::PanelDecide;
     Operations::of([
         ("withdrawDecision", decide, in_force && !is_settled),
-        ("correctDecision", decide, in_force && is_panels && link(decision, "ratifies").is_none()),
+        ("correctDecision", decide, in_force && is_panels && details.ratifies.is_none()),
         ("ratifyUrgentDecision", decide, in_force && is_awaited),
     ])
 }
 
-fn day(text: &str) -> Option<NaiveDate> {
-    text.parse().ok()
-}
-
-/// The id of another decision to which the details refer.
-fn link(decision: &Decision, name: &str) -> Option<Uuid> {
-    decision.details.get(name)?.as_str()?.parse().ok()
-}
-
 impl DecisionView {
     pub(crate) fn new(decided: &Decided, today: NaiveDate) -> Self {
-        let Decision { dissent, .. } = &decided.decision;
         let decision = &decided.decision;
+        let details = decision.details();
         Self {
             id: decision.id.into(),
             case_id: decision.case_id.into(),
@@ -290,7 +280,7 @@ impl DecisionView {
                 Some(false) => Consensus::NotReached,
                 None => Consensus::NotRecorded,
             },
-            member_views: dissent.iter().map(MemberViewRecord::from).collect(),
+            member_views: decision.dissent.iter().map(MemberViewRecord::from).collect(),
             decided_by: decision.decided_by.clone(),
             decided_on: decision.decided_on,
             quorum: match &decision.quorum {
@@ -307,15 +297,15 @@ impl DecisionView {
                 request_hash: decision.request_hash.clone(),
             },
             ratification: RatificationView::of(decision),
-            ratifies: link(decision, "ratifies"),
+            ratifies: details.ratifies.map(Uuid::from),
             status: decision.status(),
             withdrawal: WithdrawalView::of(decision),
-            corrects: corrects(decision).map(Uuid::from),
-            previous_decision_id: link(decision, "previousDecisionId"),
-            recommendation_id: link(decision, "recommendationId"),
-            review_on: decision.details.get("reviewOn").and_then(Value::as_str).and_then(day),
-            recorded_by: Recorder::of(decision).map(RecorderView::from),
-            on_behalf_of: on_behalf_of(decision),
+            corrects: details.corrects.map(Uuid::from),
+            previous_decision_id: details.previous_decision_id.flatten().map(Uuid::from),
+            recommendation_id: details.recommendation_id.flatten().map(Uuid::from),
+            review_on: details.review_on.flatten(),
+            recorded_by: details.recorded_by.map(RecorderView::from),
+            on_behalf_of: details.on_behalf_of.flatten(),
             child: ChildName::from(&decided.case),
             operations: operations(decision),
             follow_ups: decided

@@ -1,22 +1,17 @@
 //! The chair's approval of minutes. The council's policy may allow their distribution only then, and may require that they
 //! are filed afterwards.
 
-use chrono::{DateTime, NaiveDate, Utc};
+use chrono::NaiveDate;
 use permanence_core::Capability;
 use permanence_core::contract::code::MINUTES;
 use permanence_core::contract::fact;
-use permanence_core::evaluation::FollowUp as Asked;
 use permanence_core::facts::FactValue;
-use permanence_service::{Admits, Caller, CouncilContext, ServiceError};
-use permanence_store::Tx;
+use permanence_service::{Admits, CouncilContext, ServiceError, Unit, current};
 use permanence_store::ids::FollowUpId;
-use serde_json::{Map, json};
 
-use super::completion::add_details;
-use super::judgement::{APPROVED_ON, Known, insert, is_approved, known, load};
+use super::judgement::{Known, insert, is_approved, known, load};
 use super::record::{FollowUp, FollowUpKind, FollowUpState};
-use super::service::{Draft, Origin};
-use super::store::{follow_up_create_in_txn, follow_up_get, follow_up_update_in_txn};
+use super::service::{Draft, Origin, create_in_txn};
 
 /// Records the chair's approval of minutes, and creates the follow-ups that the policy requires after it.
 ///
@@ -29,16 +24,11 @@ pub async fn approve(
     admits: Admits,
     on: Option<NaiveDate>,
 ) -> Result<FollowUp, ServiceError> {
-    let minutes = load(context, (FollowUpKind::Record, id)).await?;
-    if !admits(minutes.version) {
-        return Err(ServiceError::Stale);
-    }
+    let minutes = current(Some(load(context, (FollowUpKind::Record, id)).await?), &admits)?;
     approvable(&minutes)?;
     let on = on.unwrap_or_else(|| context.services.today());
     let approval = Approval::of(context, minutes, on).await?;
-    let (now, caller) = (context.services.now(), context.caller.clone());
-    let work = async move |tx: &mut Tx| approval.store_in_txn(tx, &caller, now).await;
-    context.services.store.write(work).await
+    context.work().write(async move |unit| approval.store_in_txn(unit).await).await
 }
 
 /// The approval of one record, with the follow-ups that the policy requires after it.
@@ -62,26 +52,13 @@ impl Approval {
 
     /// Stores the approval if the record has not changed since.
     pub(crate) async fn store_in_txn(
-        self,
-        tx: &mut Tx,
-        caller: &Caller,
-        now: DateTime<Utc>,
+        mut self,
+        unit: &mut Unit<'_>,
     ) -> Result<FollowUp, ServiceError> {
-        let origin = Origin::from(&self.minutes);
-        let found = follow_up_get(tx, &caller.council, self.minutes.id).await?;
-        let found = found.filter(|found| found.version == self.minutes.version);
-        let mut minutes = found.ok_or(ServiceError::Stale)?;
-        add_details(&mut minutes, Map::from_iter([(APPROVED_ON.to_owned(), json!(self.on))]));
-        minutes.updated_at = now;
-        let kept = follow_up_update_in_txn(tx, &caller.council, minutes).await?;
-        let minutes = kept.ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &minutes, None)?;
-        let new = self.new.into_iter().map(|draft| draft.into_follow_up(origin, now));
-        let new: Vec<FollowUp> = new.collect();
-        follow_up_create_in_txn(tx, &caller.council, &new).await?;
-        for one in &new {
-            caller.record(tx, now, one, None)?;
-        }
+        let on = self.on;
+        self.minutes.set_details(|details| details.approved_by_chair_on = Some(on));
+        let minutes = unit.update(self.minutes, None).await?;
+        create_in_txn(unit, Origin::from(&minutes), self.new).await?;
         Ok(minutes)
     }
 }
@@ -123,12 +100,9 @@ async fn arising(
         return Err(ServiceError::PluginFailed("an answer is missing".into()));
     };
     let new = with.follow_ups.iter().filter(|one| {
-        let is_same = |other: &&Asked| other.kind == one.kind && other.code == one.code;
-        let is_known = |known: &&FollowUp| {
-            known.kind == FollowUpKind::from(one.kind) && known.code == one.code
-        };
-        without.follow_ups.iter().find(is_same).is_none()
-            && follow_ups.iter().find(is_known).is_none()
+        let kind = FollowUpKind::from(one.kind);
+        !without.follow_ups.iter().any(|other| other.kind == one.kind && other.code == one.code)
+            && !follow_ups.iter().any(|known| known.kind == kind && known.code == one.code)
     });
     Ok(new.map(Draft::from).collect())
 }

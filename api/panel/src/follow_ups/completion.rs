@@ -2,27 +2,23 @@
 //!
 //! Each follow-up is completed once. Completion after the due date is accepted and counts as late.
 
-use chrono::{DateTime, NaiveDate, Utc};
+use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_service::codes::known_code;
-use permanence_service::{Admits, Caller, CouncilContext, ServiceError};
-use permanence_store::Tx;
+use permanence_service::{Admits, CouncilContext, ServiceError, Unit, current};
 use permanence_store::ids::FollowUpId;
-use serde_json::{Map, Value, json};
+use serde_json::{Map, Value};
 
 use super::cancellation::cancel_overdue_in_txn;
 use super::judgement::{load, refuse_forbidden};
-use super::record::{FollowUp, FollowUpKind, FollowUpState};
+use super::record::{FollowUp, FollowUpDetails, FollowUpKind, FollowUpState};
 use super::service::visible;
-use super::store::{follow_up_get, follow_up_update_in_txn};
 
-/// The completion of a follow-up.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Completion {
     /// Date of completion. Default: today.
     pub on: Option<NaiveDate>,
-    /// Free-text note.
     pub note: Option<String>,
     /// Further details, by their API names.
     pub details: Map<String, Value>,
@@ -42,7 +38,7 @@ impl Completion {
         for (index, role) in roles.iter().enumerate() {
             known_code(policy, "roles", &format!("/sentTo/{index}"), role)?;
         }
-        self.details.insert("sentTo".into(), json!(roles));
+        self.details.extend(FollowUpDetails::members(|it| it.sent_to = Some(roles.to_vec())));
         Ok(())
     }
 
@@ -50,7 +46,7 @@ impl Completion {
     ///
     /// # Errors
     /// [`ServiceError::Invalid`] for a date in the future.
-    pub(crate) fn note_on(
+    fn note_on(
         self,
         follow_up: &mut FollowUp,
         caller: &str,
@@ -58,24 +54,28 @@ impl Completion {
     ) -> Result<(), ServiceError> {
         let on = self.on.unwrap_or(today);
         if on > today {
-            return Err(ServiceError::invalid(
-                "/completedOn",
-                "in_the_future",
-                "The date of completion must not be in the future.",
-            ));
+            let message = "The date of completion must not be in the future.";
+            return Err(ServiceError::invalid("/completedOn", "in_the_future", message));
         }
         follow_up.completed_on = Some(on);
         follow_up.completed_by = Some(caller.to_owned());
         follow_up.note = self.note;
-        add_details(follow_up, self.details);
+        follow_up.add_details(self.details);
         Ok(())
+    }
+
+    pub(crate) async fn store_in_txn(
+        self,
+        unit: &mut Unit<'_>,
+        follow_up: FollowUp,
+        today: NaiveDate,
+    ) -> Result<FollowUp, ServiceError> {
+        let caller = unit.caller;
+        let edit = |one: &mut FollowUp| self.note_on(one, &caller.actor.id, today);
+        change_in_txn(unit, follow_up, FollowUpMove::Complete, None, edit).await
     }
 }
 
-/// Completes an action.
-///
-/// # Errors
-/// Any error of [`complete`].
 pub async fn complete_action(
     context: &CouncilContext,
     id: FollowUpId,
@@ -86,9 +86,6 @@ pub async fn complete_action(
 }
 
 /// Marks a record as created in the case management system, with its reference there.
-///
-/// # Errors
-/// Any error of [`complete`].
 pub async fn complete_record(
     context: &CouncilContext,
     id: FollowUpId,
@@ -96,9 +93,7 @@ pub async fn complete_record(
     mut done: Completion,
     reference: Option<String>,
 ) -> Result<FollowUp, ServiceError> {
-    if let Some(reference) = reference {
-        done.details.insert("reference".into(), reference.into());
-    }
+    done.details.extend(FollowUpDetails::members(|it| it.reference = reference));
     complete_allowed(context, (FollowUpKind::Record, id), admits, done).await
 }
 
@@ -176,18 +171,6 @@ pub(crate) async fn complete(
     .await
 }
 
-/// Adds further details to a follow-up.
-pub(crate) fn add_details(follow_up: &mut FollowUp, more: Map<String, Value>) {
-    if !more.is_empty() {
-        let mut details = match std::mem::take(&mut follow_up.details) {
-            Value::Object(members) => members,
-            _ => Map::new(),
-        };
-        details.extend(more);
-        follow_up.details = Value::Object(details);
-    }
-}
-
 /// Changes a follow-up of one kind within the caller's scope by a move of its life cycle, and records the audit event.
 pub(crate) async fn change(
     context: &CouncilContext,
@@ -196,33 +179,25 @@ pub(crate) async fn change(
     wanted: FollowUpMove,
     edit: impl FnOnce(&mut FollowUp, &str) -> Result<(), ServiceError> + Clone + Send + 'static,
 ) -> Result<FollowUp, ServiceError> {
-    let now = context.services.now();
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        let follow_up = load_in_txn(tx, &caller, id, &admits).await?;
+    let work = context.work();
+    work.write(async move |unit| {
+        let follow_up = load_in_txn(unit, id, &admits).await?;
         if follow_up.kind != kind {
             return Err(ServiceError::NotFound);
         }
-        change_in_txn(tx, &caller, follow_up, wanted, None, now, |one| edit(one, &caller.actor.id))
-            .await
-    };
-    context.services.store.write(work).await
+        let caller = unit.caller;
+        change_in_txn(unit, follow_up, wanted, None, |one| edit(one, &caller.actor.id)).await
+    })
+    .await
 }
 
 /// Loads a follow-up of any kind within the caller's scope.
-///
-/// # Errors
-/// [`ServiceError::NotFound`]; [`ServiceError::Stale`].
 pub(crate) async fn load_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
+    unit: &mut Unit<'_>,
     id: FollowUpId,
     admits: &Admits,
 ) -> Result<FollowUp, ServiceError> {
-    let found = follow_up_get(tx, &caller.council, id).await?;
-    let follow_up = found.ok_or(ServiceError::NotFound)?;
-    visible(tx, &caller.council, &caller.scope, &follow_up).await?;
-    if admits(follow_up.version) { Ok(follow_up) } else { Err(ServiceError::Stale) }
+    current(Some(visible(unit.tx, unit.caller, id).await?), admits)
 }
 
 /// Changes a follow-up by a move of its life cycle, and records the audit event.
@@ -230,12 +205,10 @@ pub(crate) async fn load_in_txn(
 /// # Errors
 /// [`ServiceError::Conflict`] if the move is not possible, and any error of `edit`.
 pub(crate) async fn change_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
+    unit: &mut Unit<'_>,
     mut follow_up: FollowUp,
     wanted: FollowUpMove,
     why: Option<String>,
-    now: DateTime<Utc>,
     edit: impl FnOnce(&mut FollowUp) -> Result<(), ServiceError>,
 ) -> Result<FollowUp, ServiceError> {
     let Some(status) = follow_up.status.after(wanted) else {
@@ -247,12 +220,9 @@ pub(crate) async fn change_in_txn(
     };
     edit(&mut follow_up)?;
     follow_up.status = status;
-    follow_up.updated_at = now;
-    let kept = follow_up_update_in_txn(tx, &caller.council, follow_up).await?;
-    let follow_up = kept.ok_or(ServiceError::Stale)?;
-    caller.record(tx, now, &follow_up, why)?;
+    let follow_up = unit.update(follow_up, why).await?;
     if follow_up.status != FollowUpState::Open {
-        cancel_overdue_in_txn(tx, caller, &follow_up, now).await?;
+        cancel_overdue_in_txn(unit, &follow_up).await?;
     }
     Ok(follow_up)
 }

@@ -2,15 +2,15 @@
 
 use chrono::NaiveDate;
 use permanence_core::contract::code::RATIFY;
-use permanence_core::contract::{Output, Reading, fact};
+use permanence_core::contract::{Output, Reading};
 use permanence_core::evaluation::{FollowUp, FollowUpKind as PolicyKind};
-use permanence_core::facts::FactValue;
 use permanence_core::rulebook::Policy;
-use permanence_core::{Answer, Capability, Effect, FactName, Facts};
+use permanence_core::{Answer, Capability, Effect, Facts};
 use permanence_service::{CouncilContext, ServiceError};
-use serde_json::{Map, Value, json};
+use serde_json::Value;
 
-use super::record::FollowUpKind;
+use super::judgement::add_decided;
+use super::record::{FollowUpDetails, FollowUpKind};
 use super::service::{Draft, notices};
 use crate::decisions::service::NewAction;
 
@@ -20,20 +20,10 @@ pub async fn arising(
     context: &CouncilContext,
     as_of: NaiveDate,
     without: Facts,
-    with: Facts,
+    mut with: Facts,
     set: &[NewAction],
 ) -> Result<Vec<Draft>, ServiceError> {
-    let mut with = with;
-    // The decision always requires a letter, and the chair has not approved the minutes yet.
-    for (name, value) in [
-        (fact::LETTER_REQUESTED, FactValue::Boolean(true)),
-        (fact::DECISION_DATE, FactValue::Date(as_of)),
-        (fact::APPROVED_BY_CHAIR_ON, FactValue::None),
-    ] {
-        if let Ok(name) = FactName::new(name) {
-            with.insert(name, value);
-        }
-    }
+    add_decided(&mut with, as_of, None);
     let mut answers =
         context.ask_each(Capability::FollowUp, as_of, vec![without, with]).await?.into_iter();
     let (Some(without), Some(with)) = (answers.next(), answers.next()) else {
@@ -49,10 +39,11 @@ pub async fn arising(
 fn set_by_panel(action: &NewAction, policy: &Policy, answer: &Answer) -> Draft {
     let said = Output::Responsible.code(policy, answer).known();
     let clauses = said.iter().flat_map(|_| Output::Responsible.clauses(policy, answer)).collect();
-    let mut details = Map::new();
-    details.insert("setByPanel".into(), Value::Bool(true));
-    details.insert("description".into(), json!(action.description));
-    details.insert("assignedTo".into(), json!(action.assigned_to));
+    let mut details = FollowUpDetails::members(|details| {
+        details.set_by_panel = Some(true);
+        details.description = Some(action.description.clone());
+        details.assigned_to = Some(action.assigned_to.clone());
+    });
     for output in [Output::ReportedTo, Output::ReportedAt] {
         let value = match output.value(policy, answer) {
             Reading::Known(value) => value,

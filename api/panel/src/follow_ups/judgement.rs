@@ -10,16 +10,12 @@ use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::FollowUpId;
 use permanence_store::{Conn, StoreError};
-use serde_json::Value;
 
 use super::record::{FollowUp, FollowUpKind};
 use super::service::visible;
-use super::store::{follow_up_get, follow_up_list_of_decision};
+use super::store::follow_up_list_of_decision;
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_get;
-
-/// Member of a record's details that stores the date on which the chair approved it.
-pub(crate) const APPROVED_ON: &str = "approvedByChairOn";
 
 /// The decision that requires a follow-up, with what is known about it.
 pub(crate) struct Known {
@@ -30,22 +26,21 @@ pub(crate) struct Known {
     pub(crate) facts: Facts,
 }
 
-/// Loads a follow-up of one kind within the caller's scope.
+/// Loads a follow-up of any kind within the caller's scope.
+pub(super) async fn load_any(
+    context: &CouncilContext,
+    id: FollowUpId,
+) -> Result<FollowUp, ServiceError> {
+    let read = async |conn: &mut Conn| visible(conn, &context.caller, id).await;
+    context.services.store.read(read).await
+}
+
 pub(crate) async fn load(
     context: &CouncilContext,
     (kind, id): (FollowUpKind, FollowUpId),
 ) -> Result<FollowUp, ServiceError> {
-    let (council, scope) = (&context.caller.council, &context.caller.scope);
-    context
-        .services
-        .store
-        .read(async |conn: &mut Conn| {
-            let found = follow_up_get(conn, council, id).await?;
-            let found = found.filter(|found| found.kind == kind).ok_or(ServiceError::NotFound)?;
-            visible(conn, council, scope, &found).await?;
-            Ok::<_, ServiceError>(found)
-        })
-        .await
+    let found = load_any(context, id).await?;
+    if found.kind == kind { Ok(found) } else { Err(ServiceError::NotFound) }
 }
 
 /// Returns what is known about the decision that requires a follow-up; `None` if it belongs to no decision.
@@ -57,30 +52,27 @@ pub(crate) async fn known(
         return Ok(None);
     };
     let council = &context.caller.council;
-    let (decision, follow_ups) = context
-        .services
-        .store
-        .read(async |conn: &mut Conn| {
-            let decision = decision_get(conn, council, decision_id).await?;
-            let follow_ups = follow_up_list_of_decision(conn, council, decision_id).await?;
-            Ok::<_, ServiceError>((decision, follow_ups))
-        })
-        .await?;
+    let read = async |conn: &mut Conn| {
+        let decision = decision_get(conn, council, decision_id).await?;
+        let follow_ups = follow_up_list_of_decision(conn, council, decision_id).await?;
+        Ok::<_, ServiceError>((decision, follow_ups))
+    };
+    let (decision, follow_ups) = context.services.store.read(read).await?;
     let decision = decision.ok_or(StoreError::Corrupt("a follow-up without its decision"))?;
     let dictionary = context.policy(decision.decided_on)?.dictionary();
     let members = decision.facts.as_object().cloned().unwrap_or_default();
     // The decision also stores what the server knows and this council's rules do not read.
     let mut facts = FactSheet::default().read(&members, dictionary).clone().into_facts();
-    let approved = follow_ups.iter().find_map(|one| one.details.get(APPROVED_ON)?.as_str());
-    let approved = approved.and_then(|day| day.parse().ok());
-    insert(&mut facts, fact::LETTER_REQUESTED, FactValue::Boolean(true));
-    insert(&mut facts, fact::DECISION_DATE, FactValue::Date(decision.decided_on));
-    insert(
-        &mut facts,
-        fact::APPROVED_BY_CHAIR_ON,
-        approved.map_or(FactValue::None, FactValue::Date),
-    );
+    let approved = follow_ups.iter().find_map(|one| one.details().approved_by_chair_on);
+    add_decided(&mut facts, decision.decided_on, approved);
     Ok(Some(Known { decision, follow_ups, facts }))
+}
+
+/// Adds the facts that follow from any decision: it requires a letter, and its minutes await or have the chair's approval.
+pub(super) fn add_decided(facts: &mut Facts, on: NaiveDate, approved_on: Option<NaiveDate>) {
+    insert(facts, fact::LETTER_REQUESTED, FactValue::Boolean(true));
+    insert(facts, fact::DECISION_DATE, FactValue::Date(on));
+    insert(facts, fact::APPROVED_BY_CHAIR_ON, approved_on.map_or(FactValue::None, FactValue::Date));
 }
 
 pub(crate) fn insert(facts: &mut Facts, name: &str, value: FactValue) {
@@ -114,5 +106,5 @@ pub(crate) async fn refuse_forbidden(
 
 /// Whether the chair has approved a record.
 pub(crate) fn is_approved(record: &FollowUp) -> bool {
-    record.details.get(APPROVED_ON).is_some_and(Value::is_string)
+    record.details().approved_by_chair_on.is_some()
 }

@@ -4,32 +4,27 @@
 
 use permanence_core::contract::Output;
 use permanence_core::life_cycle::FollowUpMove;
+use permanence_core::panel::DraftedLetter;
 use permanence_core::{Answer, Capability, Code};
 use permanence_service::ask::refuse_blocked;
 use permanence_service::fact_sheet::read_sent;
 use permanence_service::{Admits, CouncilContext, ServiceError};
-use permanence_store::Tx;
 use permanence_store::ids::{FollowUpId, IssuedLetterId};
-use serde_json::{Map, Value, json};
+use serde_json::{Map, Value};
 
-use super::completion::{Completion, add_details, change, change_in_txn, load_in_txn};
+use super::completion::{Completion, change, load_in_txn};
 use super::judgement::{Known, known, load, only_about};
 use super::record::{FollowUp, FollowUpKind};
 use crate::letters::record::IssuedLetter;
 use crate::letters::store::issued_letter_create_in_txn;
 use crate::letters::text;
 
-/// Draft of a letter.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct LetterDraft {
     /// Facts stated in the letter, by their API names.
     pub facts: Map<String, Value>,
-    /// Text of the letter.
     pub text: Option<String>,
 }
-
-/// Member of a letter's details that stores its draft.
-const DRAFT: &str = "draft";
 
 /// Stores the draft of a letter with the content that the policy still requires. Replaces any earlier draft.
 ///
@@ -45,16 +40,16 @@ pub async fn draft(
     let letter = load(context, (FollowUpKind::Letter, id)).await?;
     let answer = ask(context, &letter, &draft.facts).await?;
     let missing = answer.as_ref().map(|answer| missing(context, &letter, answer)).transpose()?;
-    let kept = json!({
-        "facts": draft.facts,
-        "text": draft.text,
-        "draftedOn": context.services.today(),
-        "draftedBy": context.caller.actor.id,
-        "missing": missing.unwrap_or_default(),
-    });
+    let kept = DraftedLetter {
+        facts: draft.facts,
+        text: draft.text,
+        drafted_on: context.services.today(),
+        drafted_by: context.caller.actor.id.clone(),
+        missing: missing.unwrap_or_default(),
+    };
     let letter = (FollowUpKind::Letter, id);
     change(context, letter, admits, FollowUpMove::Edit, move |letter, _| {
-        add_details(letter, Map::from_iter([(DRAFT.to_owned(), kept)]));
+        letter.set_details(|details| details.draft = Some(kept));
         Ok(())
     })
     .await
@@ -74,29 +69,25 @@ pub async fn issue(
 ) -> Result<FollowUp, ServiceError> {
     let letter = load(context, (FollowUpKind::Letter, id)).await?;
     done.sent_to(context, &sent_to)?;
-    let drafted = letter.details.get(DRAFT).and_then(|draft| draft.get("facts"));
-    let facts = drafted.and_then(Value::as_object).cloned().unwrap_or_default();
+    let facts = letter.details().draft.unwrap_or_default().facts;
     if let Some(answer) = ask(context, &letter, &facts).await? {
         refuse_blocked([&answer], "")?;
     }
     let content = text::letter(context, &letter).await?;
-    let (now, today, caller) =
-        (context.services.now(), context.services.today(), context.caller.clone());
-    let work = async move |tx: &mut Tx| {
-        let letter = load_in_txn(tx, &caller, id, &admits).await?;
-        let edit = |one: &mut FollowUp| done.note_on(one, &caller.actor.id, today);
-        let letter =
-            change_in_txn(tx, &caller, letter, FollowUpMove::Complete, None, now, edit).await?;
+    let (work, today) = (context.work(), context.services.today());
+    work.write(async move |unit| {
+        let letter = load_in_txn(unit, id, &admits).await?;
+        let letter = done.store_in_txn(unit, letter, today).await?;
         let issued = IssuedLetter {
             id: IssuedLetterId::generate(),
             follow_up_id: id,
             content,
-            issued_at: now,
+            issued_at: unit.now,
         };
-        issued_letter_create_in_txn(tx, &caller.council, &issued).await?;
+        issued_letter_create_in_txn(unit.tx, unit.council, &issued).await?;
         Ok(letter)
-    };
-    context.services.store.write(work).await
+    })
+    .await
 }
 
 /// Asks the policy about a letter with these facts. Returns `None` if the letter does not belong to a decision.

@@ -4,25 +4,20 @@ use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_core::contract::code::RATIFY;
 use permanence_core::life_cycle::FollowUpMove;
+use permanence_core::panel::Escalation;
 use permanence_service::codes::known_code;
 use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::ids::FollowUpId;
-use permanence_store::{Conn, Tx};
-use serde_json::{Map, Value, json};
 
-use super::cancellation::cancelled_because;
-use super::completion::{add_details, change_in_txn, load_in_txn};
-use super::judgement::load;
+use super::completion::{change_in_txn, load_in_txn};
+use super::judgement::load_any;
 use super::record::{FollowUp, FollowUpKind};
-use super::service::{Origin, notice};
-use super::store::{NO_DAY, follow_up_create_in_txn, follow_up_get};
+use super::service::{Origin, create_in_txn, notice_about};
+use super::store::NO_DAY;
 use crate::people::service::{Named, find};
 
 /// Code of the notice about an escalated follow-up.
 pub(crate) const ESCALATED: &str = "escalated";
-
-/// Member of a follow-up's details that lists its escalations.
-const ESCALATIONS: &str = "escalations";
 
 /// Changes to an open follow-up: `None` keeps a member, `Some(None)` clears it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -64,12 +59,12 @@ pub async fn update(
         Some(None) => Some(None),
         None => None,
     };
-    let (now, caller) = (context.services.now(), context.caller.clone());
     let (remind_on, due_on) = (changes.remind_on, changes.due_on);
-    let work = async move |tx: &mut Tx| {
-        let follow_up = load_in_txn(tx, &caller, id, &admits).await?;
+    let work = context.work();
+    work.write(async move |unit| {
+        let follow_up = load_in_txn(unit, id, &admits).await?;
         let edit = |one: &mut FollowUp| {
-            let by_panel = one.details.get("setByPanel") == Some(&Value::Bool(true));
+            let by_panel = one.details().set_by_panel == Some(true);
             if due_on.is_some_and(|due_on| due_on != one.due_on) && !by_panel {
                 let message = "The council's policy sets the due date of this follow-up.";
                 return Err(ServiceError::invalid("/dueOn", "set_by_policy", message));
@@ -80,9 +75,9 @@ pub async fn update(
             one.due_key = one.due_on.unwrap_or(NO_DAY);
             Ok(())
         };
-        change_in_txn(tx, &caller, follow_up, FollowUpMove::Edit, None, now, edit).await
-    };
-    context.services.store.write(work).await
+        change_in_txn(unit, follow_up, FollowUpMove::Edit, None, edit).await
+    })
+    .await
 }
 
 /// Cancels an action or a notice that is no longer needed.
@@ -96,21 +91,21 @@ pub async fn cancel(
     admits: Admits,
     reason: String,
 ) -> Result<FollowUp, ServiceError> {
-    let (now, caller) = (context.services.now(), context.caller.clone());
-    let work = async move |tx: &mut Tx| {
-        let follow_up = load_in_txn(tx, &caller, id, &admits).await?;
+    let work = context.work();
+    work.write(async move |unit| {
+        let follow_up = load_in_txn(unit, id, &admits).await?;
         if !is_cancellable(&follow_up) {
             let reason = "The decision requires this. Withdraw the decision instead.";
             return Err(ServiceError::Conflict(reason.into()));
         }
         let why = Some(reason.clone());
         let edit = |one: &mut FollowUp| {
-            add_details(one, cancelled_because(&reason));
+            one.set_details(|details| details.cancelled_because = Some(reason));
             Ok(())
         };
-        change_in_txn(tx, &caller, follow_up, FollowUpMove::Cancel, why, now, edit).await
-    };
-    context.services.store.write(work).await
+        change_in_txn(unit, follow_up, FollowUpMove::Cancel, why, edit).await
+    })
+    .await
 }
 
 /// Escalates an open follow-up: a notice asks a role to see to it. The default is the role to which the policy reports it.
@@ -125,55 +120,40 @@ pub async fn escalate(
     to: Option<Code>,
     reason: String,
 ) -> Result<FollowUp, ServiceError> {
-    let (now, today, caller) =
-        (context.services.now(), context.services.today(), context.caller.clone());
-    let council = &caller.council;
-    let read = async |conn: &mut Conn| follow_up_get(conn, council, id).await;
-    let found = context.services.store.read(read).await?.ok_or(ServiceError::NotFound)?;
-    let found = load(context, (found.kind, id)).await?;
-    let to = match to.or_else(|| reported_to(&found)) {
-        Some(role) => role,
-        None => {
-            let message = "The policy names no role for this, so the request must name one.";
-            return Err(ServiceError::invalid("/to", "required", message));
-        }
+    let today = context.services.today();
+    let found = load_any(context, id).await?;
+    let Some(to) = to.or_else(|| reported_to(&found)) else {
+        let message = "The policy names no role for this, so the request must name one.";
+        return Err(ServiceError::invalid("/to", "required", message));
     };
     known_code(context.policy(today)?, "roles", "/to", &to)?;
     let code = Code::new(ESCALATED).map_err(|_| ServiceError::NotFound)?;
-    let work = async move |tx: &mut Tx| {
-        let follow_up = load_in_txn(tx, &caller, id, &admits).await?;
+    let work = context.work();
+    work.write(async move |unit| {
+        let follow_up = load_in_txn(unit, id, &admits).await?;
         if follow_up.kind == FollowUpKind::Notice {
             return Err(ServiceError::Conflict("A notice cannot be escalated.".into()));
         }
-        let entry = json!({ "on": today, "to": to, "by": caller.actor.id, "reason": reason });
+        let by = unit.caller.actor.id.clone();
+        let entry = Escalation { on: today, to: to.clone(), by, reason: reason.clone() };
         let edit = |one: &mut FollowUp| {
-            let mut all = match one.details.get(ESCALATIONS) {
-                Some(Value::Array(all)) => all.clone(),
-                _ => Vec::new(),
-            };
+            let mut all = one.details().escalations.unwrap_or_default();
             all.push(entry);
-            add_details(one, Map::from_iter([(ESCALATIONS.to_owned(), Value::Array(all))]));
+            one.set_details(|details| details.escalations = Some(all));
             Ok(())
         };
         let why = Some(reason.clone());
-        let follow_up =
-            change_in_txn(tx, &caller, follow_up, FollowUpMove::Edit, why, now, edit).await?;
-        let about = json!({
-            "followUpId": follow_up.id, "kind": follow_up.kind, "code": follow_up.code,
-            "dueOn": follow_up.due_on, "reason": reason,
-        });
-        let draft = notice(code, Some(to), Some(today), follow_up.clauses.clone(), about);
-        let notice = draft.into_follow_up(Origin::from(&follow_up), now);
-        follow_up_create_in_txn(tx, &caller.council, std::slice::from_ref(&notice)).await?;
-        caller.record(tx, now, &notice, None)?;
+        let follow_up = change_in_txn(unit, follow_up, FollowUpMove::Edit, why, edit).await?;
+        let notice = notice_about(&follow_up, code, Some(to), Some(today), Some(reason));
+        create_in_txn(unit, Origin::from(&follow_up), vec![notice]).await?;
         Ok(follow_up)
-    };
-    context.services.store.write(work).await
+    })
+    .await
 }
 
 /// The role to which the policy reports a follow-up.
 fn reported_to(follow_up: &FollowUp) -> Option<Code> {
-    let said = follow_up.details.get("reportedTo")?;
+    let said = follow_up.details().reported_to?;
     let text = said.as_str().or_else(|| said.as_array()?.first()?.as_str())?;
     Code::new(text).ok()
 }

@@ -4,9 +4,16 @@ use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_core::Code;
 pub use permanence_core::panel::{FollowUpKind, FollowUpState};
+use permanence_service::records::RecordIds;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, PersonId, SittingId};
 
 pub use permanence_service::records::FollowUp;
+
+pub(crate) type FollowUpDetails = permanence_core::panel::FollowUpDetails<RecordIds>;
+
+/// The kinds of follow-up that somebody has to do, and that can be overdue.
+pub(crate) const TASKS: [FollowUpKind; 4] =
+    [FollowUpKind::Action, FollowUpKind::Letter, FollowUpKind::Record, FollowUpKind::Distribution];
 
 /// Status by which a list of follow-ups is filtered. It has the statuses of the responses, and `completed` for both kinds of
 /// completion.
@@ -38,15 +45,10 @@ pub struct Whose {
 /// Filter for a list of follow-ups; an empty member does not restrict the list.
 #[derive(Debug, Clone, Default)]
 pub struct FollowUpFilter {
-    /// Follow-ups of this case.
     pub case_id: Option<CaseId>,
-    /// Follow-ups of this booking.
     pub booking_id: Option<BookingId>,
-    /// Follow-ups of this sitting.
     pub sitting_id: Option<SittingId>,
-    /// Follow-ups of this decision.
     pub decision_id: Option<DecisionId>,
-    /// Matches any of these values.
     pub status: Vec<FollowUpStanding>,
     /// Date as of which the status applies.
     pub today: NaiveDate,
@@ -54,9 +56,7 @@ pub struct FollowUpFilter {
     pub assignee: Option<PersonId>,
     /// Follow-ups for a person, by assignment or by role.
     pub whose: Option<Whose>,
-    /// Matches any of these values.
     pub role: Vec<Code>,
-    /// Matches any of these codes.
     pub code: Vec<Code>,
     /// Open follow-ups due before this date.
     pub overdue_on: Option<NaiveDate>,

@@ -15,7 +15,7 @@ use super::completion::{
     Completion, complete_action as complete_one, complete_distribution as hand_round,
 };
 use super::letters::LetterDraft as Draft;
-use super::record::FollowUp;
+use super::record::{FollowUp, FollowUpDetails};
 use super::routes::names;
 use super::views::FollowUpView;
 use super::{completion, letters};
@@ -162,10 +162,8 @@ async fn complete_action(
     body: Json<ActionCompletion>,
 ) -> Reply<Tagged<FollowUpView>> {
     let context = who.context()?;
-    let mut details = Map::new();
-    if !body.evidence.is_empty() {
-        details.insert("evidence".into(), json!(body.evidence));
-    }
+    let evidence = (!body.evidence.is_empty()).then(|| json!(body.evidence));
+    let details = FollowUpDetails::members(|details| details.evidence = evidence);
     let done = Completion { on: body.completed_on, note: body.0.note, details };
     let id = path.action_id.into();
     shown(&context, &complete_one(&context, id, admits(version), done).await?).await

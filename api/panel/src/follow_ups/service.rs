@@ -5,27 +5,22 @@ use permanence_cases::store::case_get;
 use permanence_core::panel::Notice;
 use permanence_core::{ClauseId, Code, evaluation};
 use permanence_service::pages::{one_more, page};
-use permanence_service::{CouncilContext, ServiceError};
+use permanence_service::{Caller, CouncilContext, ServiceError, Unit};
+use permanence_store::Conn;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId};
-use permanence_store::{CaseScope, Conn};
 use serde_json::{Map, Value, json};
 
-use super::overdue::notify;
-use super::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpState};
-use super::store::{NO_DAY, follow_up_list};
-use crate::bookings::record::{Booking, BookingFilter};
-use crate::bookings::settle::{Work, settle};
+use super::record::{FollowUp, FollowUpDetails, FollowUpFilter, FollowUpKind, FollowUpState};
+use super::store::{NO_DAY, follow_up_create_in_txn, follow_up_get, follow_up_list};
+use crate::bookings::record::Booking;
+use crate::due_work::{About, Extent, catch_up};
 
 /// The records to which a follow-up belongs.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Origin {
-    /// Id of the case.
     pub case_id: Option<CaseId>,
-    /// Id of the booking.
     pub booking_id: Option<BookingId>,
-    /// Id of the sitting.
     pub sitting_id: Option<SittingId>,
-    /// Id of the decision.
     pub decision_id: Option<DecisionId>,
 }
 
@@ -54,13 +49,10 @@ impl From<&Booking> for Origin {
 /// A follow-up that is not stored yet.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Draft {
-    /// Kind of follow-up.
     pub kind: FollowUpKind,
     /// What is required, a code.
     pub code: Code,
-    /// Role responsible for it.
     pub responsible_role: Option<Code>,
-    /// Due date.
     pub due_on: Option<NaiveDate>,
     /// Clauses that require it.
     pub clauses: Vec<ClauseId>,
@@ -69,7 +61,6 @@ pub struct Draft {
 }
 
 impl Draft {
-    /// Builds the follow-up record.
     #[must_use]
     pub fn into_follow_up(self, origin: Origin, now: chrono::DateTime<chrono::Utc>) -> FollowUp {
         FollowUp {
@@ -98,6 +89,20 @@ impl Draft {
     }
 }
 
+/// Stores drafts as follow-ups, with their audit events.
+pub(crate) async fn create_in_txn(
+    unit: &mut Unit<'_>,
+    origin: Origin,
+    drafts: Vec<Draft>,
+) -> Result<Vec<FollowUp>, ServiceError> {
+    let new: Vec<_> = drafts.into_iter().map(|one| one.into_follow_up(origin, unit.now)).collect();
+    follow_up_create_in_txn(unit.tx, unit.council, &new).await?;
+    for one in &new {
+        unit.audit(one, None)?;
+    }
+    Ok(new)
+}
+
 /// Lists follow-ups of one kind, earliest due date first. Also returns the cursor of the next page, if there is one.
 ///
 /// Notices that have become due are created first.
@@ -109,47 +114,30 @@ pub async fn list(
     limit: u16,
 ) -> Result<(Vec<FollowUp>, Option<(NaiveDate, FollowUpId)>), ServiceError> {
     if kind == FollowUpKind::Notice {
-        create_due(context, &filter).await?;
+        catch_up(context, About::FollowUps(&filter), Extent::All).await?;
     }
-    let (council, scope) = (context.caller.council.clone(), context.caller.scope.clone());
-    let follow_ups = context
-        .services
-        .store
-        .list(async move |conn: &mut Conn| {
+    let work = context.work();
+    let follow_ups = work
+        .list(async move |conn, caller| {
             let page = (after.as_ref(), one_more(limit));
-            follow_up_list(conn, &council, &scope, kind, &filter, page).await
+            follow_up_list(conn, &caller.council, &caller.scope, kind, &filter, page).await
         })
         .await?;
     Ok(page(follow_ups, limit, |last| (last.due_key, last.id)))
 }
 
-/// Creates the notices to which a filter applies and that are due today.
-pub(crate) async fn create_due(
-    context: &CouncilContext,
-    filter: &FollowUpFilter,
-) -> Result<(), ServiceError> {
-    let today = context.services.today();
-    let bookings = BookingFilter {
-        case_id: filter.case_id,
-        sitting_id: filter.sitting_id,
-        ..BookingFilter::default()
-    };
-    settle(context, &bookings, today, Work::All).await?;
-    notify(context, filter, today).await.map(drop)
-}
-
-/// Returns [`ServiceError::NotFound`] if the follow-up's case is outside the scope.
-pub(crate) async fn visible(
+/// Loads a follow-up if its case is within the caller's scope. One without a case requires the whole council.
+pub(super) async fn visible(
     conn: &mut Conn,
-    council: &permanence_core::CouncilCode,
-    scope: &CaseScope,
-    follow_up: &FollowUp,
-) -> Result<(), ServiceError> {
-    let seen = match follow_up.case_id {
-        Some(case_id) => case_get(conn, council, scope, case_id).await?.is_some(),
-        None => scope.all,
+    caller: &Caller,
+    id: FollowUpId,
+) -> Result<FollowUp, ServiceError> {
+    let found = follow_up_get(conn, &caller.council, id).await?.ok_or(ServiceError::NotFound)?;
+    let seen = match found.case_id {
+        Some(case_id) => case_get(conn, &caller.council, &caller.scope, case_id).await?.is_some(),
+        None => caller.scope.all,
     };
-    if seen { Ok(()) } else { Err(ServiceError::NotFound) }
+    if seen { Ok(found) } else { Err(ServiceError::NotFound) }
 }
 
 /// The status of a follow-up as of a day.
@@ -184,4 +172,22 @@ pub fn notice(
         other => Map::from_iter([("about".to_owned(), json!(other))]),
     };
     Draft { kind: FollowUpKind::Notice, code, responsible_role: to, due_on, clauses, details }
+}
+
+/// Builds a notice about another follow-up.
+pub(crate) fn notice_about(
+    one: &FollowUp,
+    code: Code,
+    to: Option<Code>,
+    due_on: Option<NaiveDate>,
+    reason: Option<String>,
+) -> Draft {
+    let about = FollowUpDetails::members(|about| {
+        about.follow_up_id = Some(one.id);
+        about.kind = Some(one.kind);
+        about.code = Some(one.code.clone());
+        about.due_on = Some(one.due_on);
+        about.reason = reason;
+    });
+    notice(code, to, due_on, one.clauses.clone(), Value::Object(about))
 }

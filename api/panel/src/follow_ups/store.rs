@@ -3,10 +3,7 @@
 //! Table `follow_ups`. Lists are sorted by due date; follow-ups without one come last.
 
 use chrono::NaiveDate;
-use diesel::{
-    BoolExpressionMethods as _, ExpressionMethods as _, NullableExpressionMethods as _,
-    OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::{Code, CouncilCode};
 use permanence_store::ids::{BookingId, DecisionId, FollowUpId};
 use permanence_store::keyset::after;
@@ -36,7 +33,6 @@ row! {
     update follow_up_update_in_txn;
 }
 
-/// Inserts new follow-ups.
 pub async fn follow_up_create_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

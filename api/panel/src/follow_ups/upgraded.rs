@@ -4,7 +4,7 @@
 
 use chrono::{DateTime, Utc};
 use permanence_core::contract::code::REMOVED_FROM_LIST;
-use permanence_service::{Caller, ServiceError};
+use permanence_service::{Caller, ServiceError, Unit};
 use permanence_store::audit::audit_councils;
 use permanence_store::{Conn, Store, StoreError, Tx};
 
@@ -44,8 +44,9 @@ pub async fn record_all(store: &Store, now: DateTime<Utc>) -> Result<usize, Serv
             count += notices.len();
             let caller = Caller { operation: "migrateDatabase", ..Caller::of_jobs(&council) };
             let work = async move |tx: &mut Tx| {
+                let mut unit = Unit::new(tx, &caller, now);
                 for notice in notices {
-                    record_in_txn(tx, &caller, notice, now).await?;
+                    record_in_txn(&mut unit, notice).await?;
                 }
                 Ok::<_, ServiceError>(())
             };
@@ -55,23 +56,18 @@ pub async fn record_all(store: &Store, now: DateTime<Utc>) -> Result<usize, Serv
     Ok(count)
 }
 
-async fn record_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
-    notice: FollowUp,
-    now: DateTime<Utc>,
-) -> Result<(), ServiceError> {
-    let notice = FollowUp { updated_at: now, ..notice };
+async fn record_in_txn(unit: &mut Unit<'_>, mut notice: FollowUp) -> Result<(), ServiceError> {
+    notice.updated_at = unit.now;
     // Another process may have been faster.
-    let Some(notice) = follow_up_update_in_txn(tx, &caller.council, notice).await? else {
+    let Some(notice) = follow_up_update_in_txn(unit.tx, unit.council, notice).await? else {
         return Ok(());
     };
-    caller.record(tx, now, &notice, Some(NOTE.to_owned()))?;
+    unit.audit(&notice, Some(NOTE.to_owned()))?;
     let is_removal = notice.code == *REMOVED_FROM_LIST && notice.status == FollowUpState::Open;
     if let Some(id) = notice.booking_id.filter(|_| is_removal)
-        && booking_get(tx, &caller.council, id).await?.is_some_and(|booking| booking.is_listed())
+        && booking_get(unit.tx, unit.council, id).await?.is_some_and(|booking| booking.is_listed())
     {
-        cancel_in_txn(tx, caller, [notice], "back_on_list", now).await?;
+        cancel_in_txn(unit, [notice], "back_on_list").await?;
     }
     Ok(())
 }

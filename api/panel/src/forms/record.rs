@@ -11,13 +11,10 @@ use serde_json::{Map, Value};
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct FormSubmission {
-    /// Id.
     pub id: FormSubmissionId,
-    /// Code of the form.
     pub form: Code,
     /// The related case; `None` for a form about the council.
     pub case_id: Option<CaseId>,
-    /// The related booking.
     pub booking_id: Option<BookingId>,
     /// Content, with the member names of the form's schema.
     pub content: Map<String, Value>,
@@ -26,28 +23,22 @@ pub struct FormSubmission {
     /// The edition and plugin that assessed it.
     #[serde(flatten)]
     pub judged_by: JudgedBy,
-    /// Version, starting at 1.
     pub version: i64,
-    /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Time of the last change.
     pub updated_at: DateTime<Utc>,
 }
 
 /// Selects submitted forms by subject.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum FormsAbout {
-    /// Forms about this case.
     Case(CaseId),
     /// Forms about the council; if a caller is given, only those that this caller submitted.
     Council(Option<String>),
 }
 
-/// Filters for submitted forms.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct FormFilter {
     /// Only forms with these codes; all if empty.
     pub forms: Vec<Code>,
-    /// Only forms of this booking.
     pub booking_id: Option<BookingId>,
 }

@@ -8,8 +8,7 @@ use permanence_http::filters::edition;
 use permanence_http::problem::Problem;
 use permanence_http::values::texts;
 use permanence_http::{ETag, Listing, Page, Path, Query, Reply, Routes, Tagged};
-use permanence_policy::clauses::routes::InEdition;
-use permanence_policy::evaluations::service as evaluations;
+use permanence_http::filters::InEdition;
 use serde_json::Value;
 
 /// Registers the routes of this module.
@@ -106,7 +105,7 @@ async fn list_forms(
     listing: Listing,
 ) -> Reply<Page<FormSummary>> {
     let after: Option<String> = listing.after(&query.0)?;
-    let council = evaluations::council(&who.services().councils, who.council())?;
+    let council = &who.context()?.council;
     let policy = edition(council, query.edition.as_deref(), who.services().today())?;
     let mut forms: Vec<FormSummary> = policy
         .rulebook
@@ -129,7 +128,7 @@ async fn get_form(
     path: Path<FormPath>,
     query: Query<InEdition>,
 ) -> Reply<Tagged<FormView>> {
-    let council = evaluations::council(&who.services().councils, who.council())?;
+    let council = &who.context()?.council;
     let policy = edition(council, query.edition.as_deref(), who.services().today())?;
     let mut forms = policy.rulebook.forms.iter();
     let form = forms.find(|form| form.code == *path.form).ok_or_else(Problem::not_found)?;

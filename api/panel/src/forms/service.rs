@@ -1,6 +1,9 @@
 //! Submitted forms and their check against the council's policy.
 
+use chrono::{DateTime, Utc};
+use permanence_cases::care_events::service::case_of;
 use permanence_cases::child::{Child, child_load};
+use permanence_cases::store::case_get;
 use permanence_core::Code;
 use permanence_core::calendar::london;
 use permanence_core::rulebook::{About, Form, Policy};
@@ -9,35 +12,27 @@ use permanence_service::merge_patch::merged;
 use permanence_service::pages::{one_more, page};
 use permanence_service::schema_check::fits;
 use permanence_service::{
-    Admits, Audited, Caller, CouncilContext, Creation, Idempotent, ServiceError, Subject,
+    Admits, Audited, Caller, CouncilContext, Creation, Idempotent, ServiceError, Subject, current,
 };
+use permanence_store::Conn;
 use permanence_store::ids::{BookingId, CaseId, FormSubmissionId};
-use permanence_store::{Conn, Tx};
 use serde_json::{Map, Value};
 
 use super::check::{FormCheck, check};
 use super::record::{FormFilter, FormSubmission, FormsAbout};
-use super::store::{
-    form_submission_create_in_txn, form_submission_get, form_submission_list,
-    form_submission_update_in_txn,
-};
+use super::store::{form_submission_get, form_submission_list};
 use crate::bookings::record::Booking;
 use crate::bookings::store::booking_get;
 
-/// A form to submit.
 #[derive(Debug, Clone, PartialEq)]
 pub struct NewForm {
-    /// Code of the form.
     pub form: Code,
     /// The related case; `None` for a form about the council.
     pub case_id: Option<CaseId>,
-    /// The related booking.
     pub booking_id: Option<BookingId>,
-    /// Content of the form.
     pub content: Map<String, Value>,
 }
 
-/// A change to a submitted form.
 #[derive(Debug, Clone, PartialEq)]
 pub struct FormChange {
     /// Changes to the content, as a merge patch.
@@ -51,7 +46,6 @@ pub struct FormChange {
 /// A submitted form with the result of its policy check.
 #[derive(Debug, Clone, PartialEq)]
 pub struct CheckedForm {
-    /// The form.
     pub submission: FormSubmission,
     /// Result of the policy check on the day of the last change.
     pub check: FormCheck,
@@ -68,26 +62,23 @@ pub async fn submit(
     new: NewForm,
     once: Idempotent<CheckedForm>,
 ) -> Result<Creation<CheckedForm>, ServiceError> {
-    let now = context.services.now();
-    let planned = plan(context, new).await;
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        once.run_in_txn(tx, now, async |tx| {
-            let checked = planned?;
-            let submission = &checked.submission;
-            form_submission_create_in_txn(tx, &caller.council, submission).await?;
-            caller.record(tx, now, submission, None)?;
-            Ok(checked)
-        })
-        .await
-    };
-    context.services.store.write(work).await
+    let work = context.work();
+    let planned = plan(context, new, work.now).await;
+    work.create(once, async move |unit| {
+        let checked = planned?;
+        unit.create(&checked.submission, None).await?;
+        Ok(checked)
+    })
+    .await
 }
 
-async fn plan(context: &CouncilContext, new: NewForm) -> Result<CheckedForm, ServiceError> {
-    let (now, today) = (context.services.now(), context.services.today());
+async fn plan(
+    context: &CouncilContext,
+    new: NewForm,
+    now: DateTime<Utc>,
+) -> Result<CheckedForm, ServiceError> {
     let (child, booking) = around(context, new.case_id, new.booking_id).await?;
-    let policy = context.policy(today)?;
+    let policy = context.policy(context.services.today())?;
     let form = form_of(policy, &new.form).ok_or_else(|| {
         let message = "The council's policy has no form with this code.";
         ServiceError::invalid("/form", "unknown_code", message)
@@ -120,11 +111,6 @@ async fn plan(context: &CouncilContext, new: NewForm) -> Result<CheckedForm, Ser
     judged(context, submission, child.as_ref(), booking.as_ref()).await
 }
 
-/// Returns a submitted form.
-///
-/// # Errors
-///
-/// [`ServiceError::NotFound`] if the form or its case is outside the caller's scope.
 pub async fn get(
     context: &CouncilContext,
     id: FormSubmissionId,
@@ -135,10 +121,6 @@ pub async fn get(
 }
 
 /// Lists submitted forms. The second value is the position of the next page, if there is one.
-///
-/// # Errors
-///
-/// [`ServiceError::NotFound`] if the case is outside the caller's scope.
 pub async fn list(
     context: &CouncilContext,
     case_id: Option<CaseId>,
@@ -146,19 +128,18 @@ pub async fn list(
     after: Option<FormSubmissionId>,
     limit: u16,
 ) -> Result<(Vec<FormSubmission>, Option<FormSubmissionId>), ServiceError> {
-    let asking = context.caller.clone();
+    let asking = &context.caller;
     let about = match case_id {
         Some(case_id) => FormsAbout::Case(case_id),
         None => FormsAbout::Council((!asking.scope.all).then(|| asking.actor.id.clone())),
     };
-    let found = context
-        .services
-        .store
-        .list(async move |conn: &mut Conn| {
+    let work = context.work();
+    let found = work
+        .list(async move |conn, caller| {
             if let Some(case_id) = case_id {
-                permanence_cases::care_events::service::case_of(conn, &asking, case_id).await?;
+                case_of(conn, caller, case_id).await?;
             }
-            let (council, rows) = (&asking.council, one_more(limit));
+            let (council, rows) = (&caller.council, one_more(limit));
             let found = form_submission_list(conn, council, &about, &filter, after, rows).await?;
             Ok::<_, ServiceError>(found)
         })
@@ -178,11 +159,8 @@ pub async fn update(
     admits: Admits,
     change: FormChange,
 ) -> Result<CheckedForm, ServiceError> {
-    let before = find(context, id).await?;
-    if !admits(before.version) {
-        return Err(ServiceError::Stale);
-    }
-    let now = context.services.now();
+    let before = current(Some(find(context, id).await?), &admits)?;
+    let work = context.work();
     let policy = context.policy(context.services.today())?;
     let form = form_of(policy, &before.form).ok_or_else(|| {
         ServiceError::Conflict("The council's current policy no longer has this form.".into())
@@ -198,58 +176,34 @@ pub async fn update(
         return judged(context, before, child.as_ref(), booking.as_ref()).await;
     }
     after.judged_by = context.judged_by(policy);
-    after.updated_at = now;
-    let checked = judged(context, after, child.as_ref(), booking.as_ref()).await?;
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        let submission =
-            form_submission_update_in_txn(tx, &caller.council, checked.submission.clone())
-                .await?
-                .ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &submission, change.why)?;
-        Ok::<_, ServiceError>(CheckedForm { submission, ..checked })
-    };
-    context.services.store.write(work).await
+    after.updated_at = work.now;
+    let CheckedForm { submission, check } =
+        judged(context, after, child.as_ref(), booking.as_ref()).await?;
+    let why = change.why;
+    let submission = work.write(async move |unit| unit.update(submission, why).await).await?;
+    Ok(CheckedForm { submission, check })
 }
 
 fn form_of<'a>(policy: &'a Policy, code: &Code) -> Option<&'a Form> {
     policy.rulebook.forms.iter().find(|form| form.code == *code)
 }
 
+/// A form about a case is visible to callers who can see the case; a form about the council to callers who can see all cases, and
+/// to its author.
 async fn find(
     context: &CouncilContext,
     id: FormSubmissionId,
 ) -> Result<FormSubmission, ServiceError> {
-    let caller = &context.caller;
-    let found = context
-        .services
-        .store
-        .read(async |conn: &mut Conn| {
-            let Some(submission) = form_submission_get(conn, &caller.council, id).await? else {
-                return Ok(None);
-            };
-            Ok::<_, ServiceError>(visible(conn, caller, &submission).await?.then_some(submission))
-        })
-        .await?;
-    found.ok_or(ServiceError::NotFound)
-}
-
-/// A form about a case is visible to callers who can see the case; a form about the council to callers who can see all cases, and
-/// to its author.
-async fn visible(
-    conn: &mut Conn,
-    caller: &Caller,
-    submission: &FormSubmission,
-) -> Result<bool, ServiceError> {
-    match submission.case_id {
-        Some(case_id) => {
-            let case =
-                permanence_cases::store::case_get(conn, &caller.council, &caller.scope, case_id)
-                    .await?;
-            Ok(case.is_some())
-        }
-        None => Ok(caller.scope.all || submission.submitted_by == caller.actor.id),
-    }
+    let Caller { council, scope, actor, .. } = &context.caller;
+    let read = async |conn: &mut Conn| {
+        let found = form_submission_get(conn, council, id).await?.ok_or(ServiceError::NotFound)?;
+        let seen = match found.case_id {
+            Some(case_id) => case_get(conn, council, scope, case_id).await?.is_some(),
+            None => scope.all || found.submitted_by == actor.id,
+        };
+        if seen { Ok(found) } else { Err(ServiceError::NotFound) }
+    };
+    context.services.store.read(read).await
 }
 
 /// Loads the child and the booking of a form.
@@ -259,21 +213,18 @@ async fn around(
     booking_id: Option<BookingId>,
 ) -> Result<(Option<Child>, Option<Booking>), ServiceError> {
     let caller = &context.caller;
-    let (child, booking) = context
-        .services
-        .store
-        .read(async |conn: &mut Conn| {
-            let child = match case_id {
-                Some(id) => child_load(conn, &caller.council, &caller.scope, id).await?,
-                None => None,
-            };
-            let booking = match booking_id {
-                Some(id) => booking_get(conn, &caller.council, id).await?,
-                None => None,
-            };
-            Ok::<_, ServiceError>((child, booking))
-        })
-        .await?;
+    let read = async |conn: &mut Conn| {
+        let child = match case_id {
+            Some(id) => child_load(conn, &caller.council, &caller.scope, id).await?,
+            None => None,
+        };
+        let booking = match booking_id {
+            Some(id) => booking_get(conn, &caller.council, id).await?,
+            None => None,
+        };
+        Ok::<_, ServiceError>((child, booking))
+    };
+    let (child, booking) = context.services.store.read(read).await?;
     if case_id.is_some() && child.is_none() {
         return Err(ServiceError::NotFound);
     }

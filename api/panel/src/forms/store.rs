@@ -2,9 +2,7 @@
 //!
 //! Table `form_submissions`. Earlier versions of a form are in the audit trail.
 
-use diesel::{
-    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::{Code, CouncilCode};
 use permanence_service::judged_by::JudgedBy;
 use permanence_store::ids::FormSubmissionId;

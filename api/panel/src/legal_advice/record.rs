@@ -21,24 +21,17 @@ pub struct LegalAdviceDetails {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct LegalAdvice {
-    /// Unique id.
     pub id: LegalAdviceId,
-    /// Id of the case.
     pub case_id: CaseId,
-    /// Id of the booking.
     pub booking_id: Option<BookingId>,
     /// Role that gave the advice.
     pub given_by: Code,
-    /// Date of the advice.
     pub given_on: NaiveDate,
     /// Text of the advice; legally privileged.
     pub advice: Option<String>,
     /// How it was given.
     pub details: LegalAdviceDetails,
-    /// Version, starting at 1; each change increments it.
     pub version: i64,
-    /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Time of the last change.
     pub updated_at: DateTime<Utc>,
 }

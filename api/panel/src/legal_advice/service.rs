@@ -1,22 +1,20 @@
 //! Legal advice on an item. Its text is legally privileged and is never written to the audit log.
 
-use chrono::NaiveDate;
+use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::store::case_get;
 use permanence_core::Code;
 use permanence_service::codes::known_code;
 use permanence_service::pages::{one_more, page};
 use permanence_service::{Audited, CouncilContext, Creation, Idempotent, ServiceError, Subject};
 use permanence_store::ids::{BookingId, CaseId, LegalAdviceId};
-use permanence_store::{Conn, Tx};
 
 use super::record::{LegalAdvice, LegalAdviceDetails};
 use super::store::{legal_advice_create_in_txn, legal_advice_page_of_booking};
-use crate::bookings::additions::{added_in_txn, current_in_txn};
+use crate::bookings::additions::current_in_txn;
 use crate::bookings::record::BookingStatus;
 use crate::bookings::service::{Judged, load};
 use crate::bookings::store::booking_get;
 
-/// New legal advice on an item.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewAdvice {
     /// Role that gave the advice.
@@ -39,31 +37,25 @@ pub async fn record(
     new: NewAdvice,
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
-    let now = context.services.now();
-    let planned = plan(context, id, new).await;
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        once.run_in_txn(tx, now, async |tx| {
-            let (advice, judged) = planned?;
-            let current = current_in_txn(tx, &caller, id).await?;
-            if current.status == BookingStatus::Withdrawn {
-                return Err(ServiceError::Conflict("The booking is withdrawn.".into()));
-            }
-            legal_advice_create_in_txn(tx, &caller.council, &advice).await?;
-            // The readers of the audit log may not have access to privileged text.
-            let shown = LegalAdvice { advice: None, ..advice };
-            Ok(judged.with(added_in_txn(tx, &caller, current, &shown, now).await?))
-        })
-        .await
-    };
-    context.services.store.write(work).await
+    let work = context.work();
+    let planned = plan(context, id, new, work.now).await;
+    work.create(once, async move |unit| {
+        let (advice, judged) = planned?;
+        let current = current_in_txn(unit, id).await?;
+        if current.status == BookingStatus::Withdrawn {
+            return Err(ServiceError::Conflict("The booking is withdrawn.".into()));
+        }
+        legal_advice_create_in_txn(unit.tx, unit.council, &advice).await?;
+        // The readers of the audit log may not have access to privileged text.
+        let shown = LegalAdvice { advice: None, ..advice };
+        unit.audit(&shown, None)?;
+        Ok(judged.with(unit.update(current, None).await?))
+    })
+    .await
 }
 
 /// Lists the legal advice on an item, with its privileged text. Also returns the cursor of the next page, if there is
 /// one.
-///
-/// # Errors
-/// [`ServiceError::NotFound`] if the item does not exist or its case is outside the caller's scope.
 pub async fn list(
     context: &CouncilContext,
     id: BookingId,
@@ -81,17 +73,14 @@ pub(crate) async fn list_with_case(
     after: Option<LegalAdviceId>,
     limit: u16,
 ) -> Result<(CaseId, Vec<LegalAdvice>, Option<LegalAdviceId>), ServiceError> {
-    let (council, scope) = (context.caller.council.clone(), context.caller.scope.clone());
-    let (case_id, found) = context
-        .services
-        .store
-        .list(async move |conn: &mut Conn| {
-            let booking = booking_get(conn, &council, id).await?.ok_or(ServiceError::NotFound)?;
-            case_get(conn, &council, &scope, booking.case_id)
-                .await?
-                .ok_or(ServiceError::NotFound)?;
+    let work = context.work();
+    let (case_id, found) = work
+        .list(async move |conn, caller| {
+            let (council, scope) = (&caller.council, &caller.scope);
+            let booking = booking_get(conn, council, id).await?.ok_or(ServiceError::NotFound)?;
+            case_get(conn, council, scope, booking.case_id).await?.ok_or(ServiceError::NotFound)?;
             let rows = one_more(limit);
-            let found = legal_advice_page_of_booking(conn, &council, id, after, rows).await?;
+            let found = legal_advice_page_of_booking(conn, council, id, after, rows).await?;
             Ok::<_, ServiceError>((booking.case_id, found))
         })
         .await?;
@@ -103,9 +92,10 @@ async fn plan(
     context: &CouncilContext,
     id: BookingId,
     new: NewAdvice,
+    now: DateTime<Utc>,
 ) -> Result<(LegalAdvice, Judged), ServiceError> {
     let mut item = load(context, id).await?;
-    let (now, today) = (context.services.now(), context.services.today());
+    let today = context.services.today();
     let policy = context.policy(today)?;
     known_code(policy, "roles", "/givenBy", &new.given_by)?;
     if let Some(kind) = &new.details.kind {
@@ -113,11 +103,8 @@ async fn plan(
     }
     let given_on = new.given_on.unwrap_or(today);
     if given_on > today {
-        return Err(ServiceError::invalid(
-            "/givenOn",
-            "in_the_future",
-            "The date of the advice must not be in the future.",
-        ));
+        let message = "The date of the advice must not be in the future.";
+        return Err(ServiceError::invalid("/givenOn", "in_the_future", message));
     }
     let advice = LegalAdvice {
         id: LegalAdviceId::generate(),

@@ -10,29 +10,22 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct LetterTemplate {
-    /// Unique id.
     pub id: TemplateId,
-    /// Code of the letter.
     pub code: Code,
     /// Text, in Markdown with placeholders.
     pub text: String,
     /// Version, starting at 1; each change increments it. 0 for the template that applies without one of the council's own.
     pub version: i64,
-    /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Time of the last change.
     pub updated_at: DateTime<Utc>,
 }
 
 /// A letter as it was issued; it is never changed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct IssuedLetter {
-    /// Unique id.
     pub id: IssuedLetterId,
     /// Id of the letter.
     pub follow_up_id: FollowUpId,
-    /// Content.
     pub content: Document,
-    /// Time of issue.
     pub issued_at: DateTime<Utc>,
 }

@@ -5,7 +5,7 @@ use permanence_core::rulebook::Policy;
 use permanence_pages::Document;
 use permanence_service::{Admits, Audited, CouncilContext, ServiceError, Subject};
 use permanence_store::ids::{CaseId, FollowUpId, TemplateId};
-use permanence_store::{Conn, StoreError, Tx};
+use permanence_store::{Conn, StoreError};
 
 use super::record::LetterTemplate;
 use super::store::{
@@ -80,19 +80,19 @@ pub async fn put(
         None if before.version > 0 => return Err(ServiceError::VersionNeeded),
         _ => {}
     }
-    let now = context.services.now();
-    let template = LetterTemplate { text, version: before.version + 1, updated_at: now, ..before };
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        match letter_template_put_in_txn(tx, &caller.council, &template).await {
+    let work = context.work();
+    let template =
+        LetterTemplate { text, version: before.version + 1, updated_at: work.now, ..before };
+    work.write(async move |unit| {
+        match letter_template_put_in_txn(unit.tx, unit.council, &template).await {
             Ok(true) => {}
             Ok(false) | Err(StoreError::Duplicate(_)) => return Err(ServiceError::Stale),
             Err(other) => return Err(other.into()),
         }
-        caller.record(tx, now, &template, None)?;
+        unit.audit(&template, None)?;
         Ok(template)
-    };
-    context.services.store.write(work).await
+    })
+    .await
 }
 
 /// The template of a letter filled with invented values.

@@ -3,9 +3,7 @@
 //! Tables `letter_templates`, with one row for each letter, and `issued_letters`, whose rows are never changed. The content of an
 //! issued letter is a text column, because its bytes must not change.
 
-use diesel::{
-    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::{Code, CouncilCode};
 use permanence_store::ids::FollowUpId;
 use permanence_store::schema::{issued_letters, letter_templates};

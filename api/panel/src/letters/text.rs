@@ -7,7 +7,7 @@ use permanence_core::rulebook::Policy;
 use permanence_pages::{Document, TemplateError, fill};
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::{CaseScope, Conn, StoreError};
+use permanence_store::{CaseScope, StoreError};
 use serde_json::{Map, Value, json};
 
 use super::record::LetterTemplate;
@@ -81,43 +81,43 @@ fn said(error: &TemplateError) -> String {
 }
 
 async fn about(context: &CouncilContext, letter: &FollowUp) -> Result<About, ServiceError> {
-    let council = context.caller.council.clone();
     let (id, case_id, code) = (letter.decision_id, letter.case_id, letter.code.clone());
-    let work = async move |conn: &mut Conn| {
+    let work = context.work();
+    work.list(async move |conn, caller| {
+        let council = &caller.council;
         let decision = match id {
-            Some(id) => decision_get(conn, &council, id).await?,
+            Some(id) => decision_get(conn, council, id).await?,
             None => None,
         };
         let sitting = match decision.as_ref().and_then(|decision| decision.sitting_id) {
-            Some(id) => sitting_get(conn, &council, id).await?,
+            Some(id) => sitting_get(conn, council, id).await?,
             None => None,
         };
         let booking = match decision.as_ref().and_then(|decision| decision.booking_id) {
-            Some(id) => booking_get(conn, &council, id).await?,
+            Some(id) => booking_get(conn, council, id).await?,
             None => None,
         };
         let case = match case_id {
-            Some(id) => case_get(conn, &council, &CaseScope::all(), id).await?,
+            Some(id) => case_get(conn, council, &CaseScope::all(), id).await?,
             None => None,
         };
-        let asked = decision.as_ref().and_then(|decision| decision.details.get("requestType"));
-        let asked = asked.and_then(Value::as_str).and_then(|text| Code::new(text).ok());
-        let template = letter_template_get(conn, &council, &code).await?;
+        let asked = decision.as_ref().and_then(|decision| decision.details().request_type);
+        let template = letter_template_get(conn, council, &code).await?;
         let request_type = booking.map(|booking| booking.request_type).or(asked);
         Ok::<_, StoreError>(About { decision, case, sitting, request_type, template })
-    };
-    Ok(context.services.store.list(work).await?)
+    })
+    .await
 }
 
 fn values(context: &CouncilContext, policy: &Policy, letter: &FollowUp, about: &About) -> Value {
     let text = |code: &str| label(policy, code);
-    let drafted = |name: &str| letter.details.get("draft").and_then(|draft| draft.get(name));
+    let draft = letter.details().draft.unwrap_or_default();
     let mut facts = no_facts(policy);
-    facts.extend(drafted("facts").and_then(Value::as_object).cloned().unwrap_or_default());
+    facts.extend(draft.facts);
     let decision = about.decision.as_ref();
     let panel = about.sitting.as_ref().map(|sitting| text(sitting.panel.as_str()));
     let chair = decision.and_then(|decision| {
-        let role = decision.details.get("chair").and_then(Value::as_str).map(text);
+        let role = decision.details().chair.flatten().map(|role| text(role.as_str()));
         on_behalf_of(decision).or(role).or_else(|| Some(text(&decision.decided_by)))
     });
     json!({
@@ -139,10 +139,10 @@ fn values(context: &CouncilContext, policy: &Policy, letter: &FollowUp, about: &
             "rationale": decision.map(|decision| decision.rationale.clone()),
             "conditions": decision.map(|it| it.conditions.clone()).unwrap_or_default(),
             "timescale": decision.and_then(|decision| decision.timescale.clone()),
-            "reviewOn": decision.and_then(|decision| decision.details.get("reviewOn").cloned()),
+            "reviewOn": decision.and_then(|decision| decision.details().review_on),
             "chair": chair,
         },
-        "letter": { "text": drafted("text"), "facts": facts },
+        "letter": { "text": draft.text, "facts": facts },
     })
 }
 

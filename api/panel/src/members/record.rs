@@ -9,13 +9,10 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct PanelMember {
-    /// Unique id.
     pub id: PanelMemberId,
-    /// Panel.
     pub panel: Code,
     /// Post, a role code.
     pub role: Code,
-    /// Name of the person.
     pub name: String,
     /// The council's id for the person.
     pub person_ref: Option<String>,
@@ -25,22 +22,16 @@ pub struct PanelMember {
     pub from_on: NaiveDate,
     /// Last day of the term; `None` if it is open-ended.
     pub to_on: Option<NaiveDate>,
-    /// Free-text note.
     pub note: Option<String>,
-    /// Version, starting at 1; each change increments it.
     pub version: i64,
-    /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Time of the last change.
     pub updated_at: DateTime<Utc>,
 }
 
 /// Filter for a list of members; an empty member does not restrict the list.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct MemberFilter {
-    /// Members of this panel.
     pub panel: Option<Code>,
-    /// Members in any of these posts.
     pub roles: Vec<Code>,
     /// Members in office on this date.
     pub on: Option<NaiveDate>,

@@ -1,28 +1,24 @@
 //! Panel members: who holds which post, and for which term.
 
-use chrono::NaiveDate;
+use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::Code;
 use permanence_core::rulebook::Panel;
 use permanence_service::pages::{one_more, page};
 use permanence_service::{
-    Admits, Audited, CouncilContext, Creation, Fault, Idempotent, ServiceError, Subject,
+    Admits, Audited, CouncilContext, Creation, Fault, Idempotent, ServiceError, Subject, current,
 };
+use permanence_store::Conn;
 use permanence_store::ids::PanelMemberId;
-use permanence_store::{Conn, Tx};
 
 use super::record::{MemberFilter, PanelMember};
-use super::store::{
-    panel_member_create_in_txn, panel_member_get, panel_member_list, panel_member_update_in_txn,
-};
+use super::store::{panel_member_get, panel_member_list};
 
-/// A new appointment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Appointment {
     /// Panel. Default: the council's first panel.
     pub panel: Option<Code>,
     /// Post, a role code.
     pub role: Code,
-    /// Name of the person.
     pub name: String,
     /// The council's id for the person.
     pub person_ref: Option<String>,
@@ -32,14 +28,11 @@ pub struct Appointment {
     pub from_on: Option<NaiveDate>,
     /// Last day of the term.
     pub to_on: Option<NaiveDate>,
-    /// Free-text note.
     pub note: Option<String>,
 }
 
-/// Changes to a term of office.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct MemberChange {
-    /// Name of the person.
     pub name: Option<String>,
     /// The council's id for the person.
     pub person_ref: Option<Option<String>>,
@@ -47,7 +40,6 @@ pub struct MemberChange {
     pub from_on: Option<NaiveDate>,
     /// Last day of the term.
     pub to_on: Option<Option<NaiveDate>>,
-    /// Free-text note.
     pub note: Option<Option<String>>,
 }
 
@@ -61,24 +53,22 @@ pub async fn appoint(
     new: Appointment,
     once: Idempotent<PanelMember>,
 ) -> Result<Creation<PanelMember>, ServiceError> {
-    let now = context.services.now();
-    let planned = plan(context, new);
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        once.run_in_txn(tx, now, async |tx| {
-            let member = planned?;
-            panel_member_create_in_txn(tx, &caller.council, &member).await?;
-            caller.record(tx, now, &member, None)?;
-            Ok(member)
-        })
-        .await
-    };
-    context.services.store.write(work).await
+    let work = context.work();
+    let planned = plan(context, new, work.now);
+    work.create(once, async move |unit| {
+        let member = planned?;
+        unit.create(&member, None).await?;
+        Ok(member)
+    })
+    .await
 }
 
-fn plan(context: &CouncilContext, new: Appointment) -> Result<PanelMember, ServiceError> {
-    let (now, today) = (context.services.now(), context.services.today());
-    let from_on = new.from_on.unwrap_or(today);
+fn plan(
+    context: &CouncilContext,
+    new: Appointment,
+    now: DateTime<Utc>,
+) -> Result<PanelMember, ServiceError> {
+    let from_on = new.from_on.unwrap_or_else(|| context.services.today());
     // The posts are those of the policy on the first day of the term.
     let panel = context.panel(from_on, new.panel.as_ref().map(Code::as_str))?;
     let mut faults = Vec::new();
@@ -118,18 +108,10 @@ fn ends_early(from_on: NaiveDate, to_on: Option<NaiveDate>) -> Option<Fault> {
     })
 }
 
-/// Reads a member.
-///
-/// # Errors
-/// [`ServiceError::NotFound`].
 pub async fn get(context: &CouncilContext, id: PanelMemberId) -> Result<PanelMember, ServiceError> {
     let council = &context.caller.council;
-    let found = context
-        .services
-        .store
-        .read(async |conn: &mut Conn| panel_member_get(conn, council, id).await)
-        .await?;
-    found.ok_or(ServiceError::NotFound)
+    let read = async |conn: &mut Conn| panel_member_get(conn, council, id).await;
+    context.services.store.read(read).await?.ok_or(ServiceError::NotFound)
 }
 
 /// Lists members. Also returns the cursor of the next page, if there is one.
@@ -139,12 +121,10 @@ pub async fn list(
     after: Option<PanelMemberId>,
     limit: u16,
 ) -> Result<(Vec<PanelMember>, Option<PanelMemberId>), ServiceError> {
-    let council = context.caller.council.clone();
     let members = context
-        .services
-        .store
-        .list(async move |conn: &mut Conn| {
-            panel_member_list(conn, &council, &filter, after, one_more(limit)).await
+        .work()
+        .list(async move |conn, caller| {
+            panel_member_list(conn, &caller.council, &filter, after, one_more(limit)).await
         })
         .await?;
     Ok(page(members, limit, |member| member.id))
@@ -160,13 +140,9 @@ pub async fn update(
     admits: Admits,
     change: MemberChange,
 ) -> Result<PanelMember, ServiceError> {
-    let (now, caller) = (context.services.now(), context.caller.clone());
-    let work = async move |tx: &mut Tx| {
-        let before =
-            panel_member_get(tx, &caller.council, id).await?.ok_or(ServiceError::NotFound)?;
-        if !admits(before.version) {
-            return Err(ServiceError::Stale);
-        }
+    let work = context.work();
+    work.write(async move |unit| {
+        let before = current(panel_member_get(unit.tx, unit.council, id).await?, &admits)?;
         let after = changed(before.clone(), change);
         if let Some(fault) = ends_early(after.from_on, after.to_on) {
             return Err(ServiceError::Invalid(vec![fault]));
@@ -174,14 +150,9 @@ pub async fn update(
         if after == before {
             return Ok(before);
         }
-        let after = PanelMember { updated_at: now, ..after };
-        let after = panel_member_update_in_txn(tx, &caller.council, after)
-            .await?
-            .ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &after, None)?;
-        Ok(after)
-    };
-    context.services.store.write(work).await
+        unit.update(after, None).await
+    })
+    .await
 }
 
 fn changed(member: PanelMember, change: MemberChange) -> PanelMember {

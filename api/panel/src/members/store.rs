@@ -2,10 +2,7 @@
 //!
 //! Table `panel_members`. Past terms are kept; earlier versions of a term are in the audit log.
 
-use diesel::{
-    BoolExpressionMethods as _, ExpressionMethods as _, OptionalExtension as _, QueryDsl as _,
-    SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::{Code, CouncilCode};
 use permanence_store::ids::PanelMemberId;
 use permanence_store::schema::panel_members;

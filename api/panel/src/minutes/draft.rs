@@ -7,9 +7,8 @@ use permanence_cases::store_list::case_list_by_ids;
 use permanence_core::rulebook::Policy;
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::StoreError;
 use permanence_store::ids::{CaseId, SittingId};
-use permanence_store::{Conn, StoreError};
-use serde_json::Value;
 
 use super::record::{MinutesAction, MinutesContent, MinutesDecision, MinutesItem, MinutesPerson};
 use crate::attendance::service::{Attended, of_sitting};
@@ -29,9 +28,6 @@ use crate::sittings::record::Sitting;
 type Heard = (Booking, Option<(Decision, Vec<FollowUp>)>);
 
 /// Returns a sitting with the content of its minutes. Typed text of an earlier draft is kept.
-///
-/// # Errors
-/// [`ServiceError::NotFound`], or any error of the store or the policy.
 pub(super) async fn drafted(
     context: &CouncilContext,
     id: SittingId,
@@ -80,9 +76,10 @@ async fn heard(
     context: &CouncilContext,
     id: SittingId,
 ) -> Result<(Vec<Heard>, HashMap<CaseId, Case>), ServiceError> {
-    let council = context.caller.council.clone();
-    let work = async move |conn: &mut Conn| {
-        let mut bookings = booking_list_of_sitting(conn, &council, id).await?;
+    let work = context.work();
+    work.list(async move |conn, caller| {
+        let council = &caller.council;
+        let mut bookings = booking_list_of_sitting(conn, council, id).await?;
         bookings.retain(|booking| {
             matches!(
                 booking.status,
@@ -90,15 +87,15 @@ async fn heard(
             )
         });
         let ids: Vec<CaseId> = bookings.iter().map(|booking| booking.case_id).collect();
-        let cases = case_list_by_ids(conn, &council, &ids).await?;
-        let decisions = decisions_of(conn, &council, &bookings).await?;
+        let cases = case_list_by_ids(conn, council, &ids).await?;
+        let decisions = decisions_of(conn, council, &bookings).await?;
         let mut heard: Vec<Heard> = Vec::with_capacity(bookings.len());
         for booking in bookings {
             let made = decisions.get(&booking.id).copied().or_else(|| recommendation_of(&booking));
             let decided = match made {
                 Some(id) => {
-                    let follow_ups = follow_up_list_of_decision(conn, &council, id).await?;
-                    decision_get(conn, &council, id).await?.map(|decision| (decision, follow_ups))
+                    let follow_ups = follow_up_list_of_decision(conn, council, id).await?;
+                    decision_get(conn, council, id).await?.map(|decision| (decision, follow_ups))
                 }
                 None => None,
             };
@@ -106,8 +103,8 @@ async fn heard(
         }
         let cases: HashMap<CaseId, Case> = cases.into_iter().map(|case| (case.id, case)).collect();
         Ok::<_, StoreError>((heard, cases))
-    };
-    Ok(context.services.store.list(work).await?)
+    })
+    .await
 }
 
 fn item(
@@ -157,7 +154,7 @@ fn made(decision: Decision, follow_ups: &[FollowUp]) -> MinutesDecision {
     };
     let action = |one: &FollowUp| MinutesAction {
         action: one.code.clone(),
-        description: one.details.get("description").and_then(Value::as_str).map(str::to_owned),
+        description: one.details().description.flatten(),
         responsible_role: one.responsible_role.clone(),
         due_on: one.due_on,
     };

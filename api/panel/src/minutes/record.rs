@@ -45,15 +45,11 @@ impl MinutesStatus {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Minutes {
-    /// Unique id.
     pub id: MinutesId,
-    /// Id of the sitting.
     pub sitting_id: SittingId,
     /// Number of the revision, starting at 1.
     pub revision: i64,
-    /// Status.
     pub status: MinutesStatus,
-    /// Content.
     pub content: MinutesContent,
     /// Date on which the chair approved them.
     pub approved_on: Option<NaiveDate>,
@@ -61,17 +57,12 @@ pub struct Minutes {
     pub approved_by: Option<String>,
     /// Date on which they were sent.
     pub distributed_on: Option<NaiveDate>,
-    /// Further details.
     pub details: MinutesDetails,
-    /// Version, starting at 1; each change increments it.
     pub version: i64,
-    /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Time of the last change.
     pub updated_at: DateTime<Utc>,
 }
 
-/// Further details of minutes.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct MinutesDetails {
@@ -99,11 +90,9 @@ pub struct MinutesContent {
     pub closing: Option<String>,
 }
 
-/// A person in minutes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MinutesPerson {
-    /// Role.
     pub role: Code,
     /// Name, if it is on record.
     pub name: Option<String>,
@@ -112,19 +101,14 @@ pub struct MinutesPerson {
     pub booking_id: Option<BookingId>,
 }
 
-/// A case in minutes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MinutesItem {
-    /// Id of the booking.
     pub booking_id: BookingId,
-    /// Id of the case.
     pub case_id: CaseId,
     /// The council's reference for the case.
     pub reference: String,
-    /// Name of the child.
     pub child_name: String,
-    /// Type of request.
     pub request_type: Code,
     /// Start of the slot.
     pub starts_at: Option<NaiveTime>,
@@ -144,33 +128,22 @@ pub struct MinutesItem {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MinutesDecision {
-    /// Type.
     pub kind: DecisionKind,
-    /// Outcome.
     pub outcome: Code,
-    /// Reasons.
     pub rationale: String,
-    /// Conditions.
     pub conditions: Vec<String>,
-    /// Timescale.
     pub timescale: Option<String>,
-    /// Views of the members.
     pub member_views: Vec<MemberView>,
-    /// Actions that follow.
     pub actions: Vec<MinutesAction>,
 }
 
-/// An action in minutes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MinutesAction {
     /// What is to be done, a code.
     pub action: Code,
-    /// Description.
     pub description: Option<String>,
-    /// Role responsible for it.
     pub responsible_role: Option<Code>,
-    /// Due date.
     pub due_on: Option<NaiveDate>,
 }
 

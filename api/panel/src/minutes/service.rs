@@ -2,11 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use chrono::{DateTime, Utc};
 use permanence_cases::store::{case_get, case_is_visible};
 use permanence_core::life_cycle::MinutesMove;
 use permanence_service::replay::{case_of, require_all};
 use permanence_service::{
-    Admits, Audited, Caller, CouncilContext, Creation, Idempotent, ServiceError, Subject,
+    Admits, Audited, Caller, CouncilContext, Creation, Idempotent, ServiceError, Subject, Unit,
+    current,
 };
 use permanence_store::idempotency::FirstAnswer;
 use permanence_store::ids::{BookingId, CaseId, MinutesId, SittingId};
@@ -40,7 +42,6 @@ pub struct MinutesChanges {
     pub opening: Option<Option<String>>,
     /// What was said after the last case.
     pub closing: Option<Option<String>>,
-    /// Changes to cases.
     pub items: Vec<ItemChanges>,
     /// Whether to copy the records again.
     pub refresh: bool,
@@ -49,7 +50,6 @@ pub struct MinutesChanges {
 /// Changes to the text on one case.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ItemChanges {
-    /// Id of the booking.
     pub booking_id: BookingId,
     /// What was said.
     pub discussion: Option<Option<String>>,
@@ -69,40 +69,38 @@ pub async fn draft(
     privileged: Option<CaseScope>,
     once: Idempotent<Shown>,
 ) -> Result<Creation<Shown>, ServiceError> {
-    let now = context.services.now();
+    let work = context.work();
     // Errors are returned only after the idempotency check: a repeated request must get its first response.
-    let planned = plan(context, id, reason).await;
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        let made = once.run_in_txn(tx, now, async |tx| {
-            let minutes = planned?;
-            sitting_lock_in_txn(tx, &caller.council, id).await?;
-            let stored = minutes_create_in_txn(tx, &caller.council, &minutes).await;
-            stored.map_err(|error| match error {
-                StoreError::Duplicate(_) => already_drafted(),
-                other => other.into(),
-            })?;
-            let reason = minutes.details.reason.clone();
-            caller.record(tx, now, &minutes.clone().without_privileged(), reason)?;
-            Ok(shown(tx, &caller, privileged.as_ref(), minutes).await?)
-        });
-        let made = made.await?;
+    let planned = plan(context, id, reason, work.now).await;
+    work.write(async move |unit| {
+        let (caller, now) = (unit.caller, unit.now);
+        let first_time = async |tx: &mut Tx| {
+            let (minutes, mut unit) = (planned?, Unit::new(tx, caller, now));
+            sitting_lock_in_txn(unit.tx, unit.council, id).await?;
+            match minutes_create_in_txn(unit.tx, unit.council, &minutes).await {
+                Err(StoreError::Duplicate(_)) => return Err(already_drafted()),
+                stored => stored?,
+            }
+            unit.audit(&minutes.clone().without_privileged(), minutes.details.reason.clone())?;
+            Ok(shown(unit.tx, caller, privileged.as_ref(), minutes).await?)
+        };
+        let made = once.run_in_txn(unit.tx, now, first_time).await?;
         if let Creation::Again(first) = &made {
             let scope = privileged.clone().unwrap_or_default();
-            require_all(tx, &caller.council, &scope, with_privileged_text(first)?).await?;
+            require_all(unit.tx, unit.council, &scope, with_privileged_text(first)?).await?;
         }
         Ok(made)
-    };
-    context.services.store.write(work).await
+    })
+    .await
 }
 
 async fn plan(
     context: &CouncilContext,
     id: SittingId,
     reason: Option<String>,
+    now: DateTime<Utc>,
 ) -> Result<Minutes, ServiceError> {
-    let (now, today) = (context.services.now(), context.services.today());
-    if sitting(context, id).await?.held_on > today {
+    if sitting(context, id).await?.held_on > context.services.today() {
         return Err(ServiceError::Conflict("The sitting has not taken place yet.".into()));
     }
     let council = &context.caller.council;
@@ -185,9 +183,6 @@ pub(super) async fn shown(
 }
 
 /// Returns minutes as the caller may see them.
-///
-/// # Errors
-/// [`ServiceError::NotFound`].
 pub async fn get(
     context: &CouncilContext,
     id: MinutesId,
@@ -204,9 +199,6 @@ pub async fn get(
 }
 
 /// Lists the revisions of a sitting's minutes, the first one first.
-///
-/// # Errors
-/// [`ServiceError::NotFound`] if the sitting does not exist.
 pub async fn list(context: &CouncilContext, id: SittingId) -> Result<Vec<Minutes>, ServiceError> {
     sitting(context, id).await?;
     let council = &context.caller.council;
@@ -229,13 +221,7 @@ pub async fn update(
     changes: MinutesChanges,
     privileged: Option<CaseScope>,
 ) -> Result<Shown, ServiceError> {
-    let council = &context.caller.council;
-    let read = async |conn: &mut Conn| minutes_get(conn, council, id).await;
-    let found = context.services.store.read(read).await?;
-    let mut minutes = found.ok_or(ServiceError::NotFound)?;
-    if !admits(minutes.version) {
-        return Err(ServiceError::Stale);
-    }
+    let mut minutes = load(context, id, &admits).await?;
     if minutes.status.after(MinutesMove::Edit).is_none() {
         let reason = "These minutes are approved. Draft a corrected revision instead.";
         return Err(ServiceError::Conflict(reason.into()));
@@ -244,12 +230,11 @@ pub async fn update(
     if changes.refresh {
         (_, minutes.content) = drafted(context, minutes.sitting_id, Some(&minutes.content)).await?;
     }
-    let now = context.services.now();
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
+    let work = context.work();
+    work.write(async move |unit| {
         // A refresh drops the items that have left the sitting, but not text that the caller cannot read.
-        let seen =
-            shown(tx, &caller, privileged.as_ref(), stored.clone()).await?.minutes.content.items;
+        let seen = shown(unit.tx, unit.caller, privileged.as_ref(), stored.clone()).await?;
+        let seen = seen.minutes.content.items;
         for item in stored.content.items.into_iter().filter(|item| !seen.contains(item)) {
             let has_text = item.discussion.is_some() || item.privileged.is_some();
             let items = &mut minutes.content.items;
@@ -257,7 +242,7 @@ pub async fn update(
                 items.push(item);
             }
         }
-        let may = shown(tx, &caller, privileged.as_ref(), minutes.clone()).await?;
+        let may = shown(unit.tx, unit.caller, privileged.as_ref(), minutes.clone()).await?;
         let content = &mut minutes.content;
         content.opening = changes.opening.unwrap_or_else(|| content.opening.take());
         content.closing = changes.closing.unwrap_or_else(|| content.closing.take());
@@ -273,7 +258,7 @@ pub async fn update(
             };
             if let Some(text) = change.privileged {
                 let scope = privileged.clone().unwrap_or_default();
-                if case_get(tx, &caller.council, &scope, item.case_id).await?.is_none() {
+                if case_get(unit.tx, unit.council, &scope, item.case_id).await?.is_none() {
                     let pointer = format!("/entries/{index}/privileged");
                     let message =
                         "You may not read privileged text on this case, so you cannot change it.";
@@ -283,13 +268,31 @@ pub async fn update(
             }
             item.discussion = change.discussion.unwrap_or_else(|| item.discussion.take());
         }
-        minutes.updated_at = now;
-        let kept = minutes_update_in_txn(tx, &caller.council, minutes).await?;
-        let minutes = kept.ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &minutes.clone().without_privileged(), None)?;
-        Ok(shown(tx, &caller, privileged.as_ref(), minutes).await?)
-    };
-    context.services.store.write(work).await
+        let minutes = update_in_txn(unit, minutes).await?;
+        Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?)
+    })
+    .await
+}
+
+pub(super) async fn load(
+    context: &CouncilContext,
+    id: MinutesId,
+    admits: &Admits,
+) -> Result<Minutes, ServiceError> {
+    let read = async |conn: &mut Conn| minutes_get(conn, &context.caller.council, id).await;
+    current(context.services.store.read(read).await?, admits)
+}
+
+/// Stores changed minutes. Their audit event has no privileged text.
+pub(super) async fn update_in_txn(
+    unit: &mut Unit<'_>,
+    mut minutes: Minutes,
+) -> Result<Minutes, ServiceError> {
+    minutes.updated_at = unit.now;
+    let kept = minutes_update_in_txn(unit.tx, unit.council, minutes).await?;
+    let minutes = kept.ok_or(ServiceError::Stale)?;
+    unit.audit(&minutes.clone().without_privileged(), None)?;
+    Ok(minutes)
 }
 
 /// Minutes of earlier versions do not say who attended for one booking only. They have the order of the attendance list.

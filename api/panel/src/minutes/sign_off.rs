@@ -4,17 +4,17 @@
 use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_core::contract::code::MINUTES;
-use permanence_core::life_cycle::{FollowUpMove, MinutesMove};
+use permanence_core::life_cycle::MinutesMove;
 use permanence_service::rights::Right;
 use permanence_service::{Admits, CouncilContext, ServiceError};
+use permanence_store::CaseScope;
 use permanence_store::ids::{MinutesId, SittingId};
-use permanence_store::{CaseScope, Conn, Tx};
 
 use super::record::{Minutes, MinutesStatus};
-use super::service::{Shown, shown};
-use super::store::{minutes_get, minutes_list_of_sitting, minutes_update_in_txn};
+use super::service::{Shown, load, shown, update_in_txn};
+use super::store::minutes_list_of_sitting;
 use crate::follow_ups::approval::Approval;
-use crate::follow_ups::completion::{Completion, change_in_txn};
+use crate::follow_ups::completion::Completion;
 use crate::follow_ups::judgement::{is_approved, refuse_forbidden};
 use crate::follow_ups::record::{
     FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState,
@@ -63,26 +63,21 @@ pub async fn approve(
     for record in records.into_iter().filter(open) {
         approvals.push(Approval::of(context, record, on).await?);
     }
-    let (now, caller) = (context.services.now(), context.caller.clone());
-    let work = async move |tx: &mut Tx| {
-        let earlier = minutes_list_of_sitting(tx, &caller.council, minutes.sitting_id).await?;
+    let work = context.work();
+    work.write(async move |unit| {
+        let earlier = minutes_list_of_sitting(unit.tx, unit.council, minutes.sitting_id).await?;
         for mut other in earlier.into_iter().filter(|other| other.id != id) {
             let Some(status) = other.status.after(MinutesMove::Supersede) else { continue };
-            (other.status, other.updated_at) = (status, now);
-            let kept = minutes_update_in_txn(tx, &caller.council, other).await?;
-            let other = kept.ok_or(ServiceError::Stale)?;
-            caller.record(tx, now, &other.without_privileged(), None)?;
+            other.status = status;
+            update_in_txn(unit, other).await?;
         }
-        minutes.updated_at = now;
-        let kept = minutes_update_in_txn(tx, &caller.council, minutes).await?;
-        let minutes = kept.ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &minutes.clone().without_privileged(), None)?;
+        let minutes = update_in_txn(unit, minutes).await?;
         for approval in approvals {
-            approval.store_in_txn(tx, &caller, now).await?;
+            approval.store_in_txn(unit).await?;
         }
-        Ok::<_, ServiceError>(shown(tx, &caller, privileged.as_ref(), minutes).await?)
-    };
-    context.services.store.write(work).await
+        Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?)
+    })
+    .await
 }
 
 /// Records to whom approved minutes were sent.
@@ -117,31 +112,16 @@ pub async fn distribute(
     }
     minutes.distributed_on = Some(on);
     minutes.details.sent_to = sent_to;
-    let (now, today, caller) =
-        (context.services.now(), context.services.today(), context.caller.clone());
-    let work = async move |tx: &mut Tx| {
-        minutes.updated_at = now;
-        let kept = minutes_update_in_txn(tx, &caller.council, minutes).await?;
-        let minutes = kept.ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &minutes.clone().without_privileged(), None)?;
+    let today = context.services.today();
+    let work = context.work();
+    work.write(async move |unit| {
+        let minutes = update_in_txn(unit, minutes).await?;
         for one in open {
-            let edit = |one: &mut FollowUp| done.clone().note_on(one, &caller.actor.id, today);
-            change_in_txn(tx, &caller, one, FollowUpMove::Complete, None, now, edit).await?;
+            done.clone().store_in_txn(unit, one, today).await?;
         }
-        Ok::<_, ServiceError>(shown(tx, &caller, privileged.as_ref(), minutes).await?)
-    };
-    context.services.store.write(work).await
-}
-
-async fn load(
-    context: &CouncilContext,
-    id: MinutesId,
-    admits: &Admits,
-) -> Result<Minutes, ServiceError> {
-    let council = &context.caller.council;
-    let read = async |conn: &mut Conn| minutes_get(conn, council, id).await;
-    let minutes = context.services.store.read(read).await?.ok_or(ServiceError::NotFound)?;
-    if admits(minutes.version) { Ok(minutes) } else { Err(ServiceError::Stale) }
+        Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?)
+    })
+    .await
 }
 
 /// The given day, or today; not in the future and not before the sitting.
@@ -169,16 +149,16 @@ async fn of_sitting(
     id: SittingId,
     kind: FollowUpKind,
 ) -> Result<Vec<FollowUp>, ServiceError> {
-    let council = context.caller.council.clone();
     let filter = FollowUpFilter {
         sitting_id: Some(id),
         code: Code::new(MINUTES).into_iter().collect(),
         status: vec![FollowUpStanding::Open, FollowUpStanding::Completed],
         ..FollowUpFilter::default()
     };
-    let work = async move |conn: &mut Conn| {
-        follow_up_list(conn, &council, &CaseScope::all(), kind, &filter, (None, MAX_FOLLOW_UPS))
-            .await
-    };
-    Ok(context.services.store.list(work).await?)
+    let work = context.work();
+    work.list(async move |conn, caller| {
+        let (all, page) = (CaseScope::all(), (None, MAX_FOLLOW_UPS));
+        follow_up_list(conn, &caller.council, &all, kind, &filter, page).await
+    })
+    .await
 }

@@ -2,9 +2,7 @@
 //!
 //! Table `minutes`. A unique index prevents two revisions with the same number.
 
-use diesel::{
-    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::{MinutesId, SittingId};
 use permanence_store::schema::minutes;

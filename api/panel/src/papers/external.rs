@@ -6,15 +6,12 @@ use permanence_service::external::record::{
 use permanence_service::external::service::{claim_in_txn, find};
 use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceError};
 use permanence_store::ids::{BookingId, PaperworkId};
-use permanence_store::{Conn, Tx};
+use permanence_store::{Conn, StoreError};
 
 use super::record::Paper;
-use super::service::{NewPaper, check, open, submit};
-use super::store::{paper_get, paper_update_in_txn};
-use crate::bookings::additions::{added_in_txn, current_in_txn};
-use crate::bookings::due::{assess, complete_in_txn};
+use super::service::{Changed, NewPaper, check, not_after, open, submit};
+use super::store::paper_get;
 use crate::bookings::service::{Judged, get, load_as_stored};
-use crate::sittings::store::sitting_lock_in_txn;
 
 /// Returns the booking to which the paper with this id in another system belongs.
 ///
@@ -72,12 +69,8 @@ async fn update(
     let mut item = load_as_stored(context, before.booking_id).await?;
     open(&item.booking)?;
     check(context, &new)?;
-    let (now, today) = (context.services.now(), context.services.today());
-    let received_at = new.received_at.unwrap_or(before.received_at);
-    if received_at > now {
-        let message = "The time of receipt must not be in the future.";
-        return Err(ServiceError::invalid("/receivedAt", "in_the_future", message));
-    }
+    let work = context.work();
+    let received_at = not_after(work.now, new.received_at.unwrap_or(before.received_at))?;
     let mut paper = Paper {
         document: new.document,
         received_at,
@@ -86,8 +79,10 @@ async fn update(
         contents: new.contents,
         ..before.clone()
     };
-    if let (Some(reference), Some(details)) = (new.reference, paper.details.as_object_mut()) {
-        details.insert("reference".to_owned(), reference.into());
+    if new.reference.is_some() {
+        paper
+            .edit_details(|details| details.reference = new.reference)
+            .map_err(StoreError::from)?;
     }
     let refs = match new.external_refs.is_empty() {
         true => refs_in(&paper.details),
@@ -97,25 +92,17 @@ async fn update(
     if paper == before {
         return get(context, before.booking_id, None).await;
     }
-    paper.updated_at = now;
     item.papers.retain(|one| one.id != paper.id);
-    item.papers.push(paper.clone());
+    item.papers.push(Paper { version: paper.version + 1, updated_at: work.now, ..paper.clone() });
     item.papers.sort_by_key(|one| one.id);
-    let (judgement, due) = assess(context, &item, today).await?;
-    let judged = Judged { item, judgement };
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        sitting_lock_in_txn(tx, &caller.council, judged.item.sitting.id).await?;
-        let current = current_in_txn(tx, &caller, paper.booking_id).await?;
-        open(&current)?;
-        let kept = paper_update_in_txn(tx, &caller.council, paper).await?;
-        let paper = kept.ok_or(ServiceError::Stale)?;
+    let changed = Changed::assess(context, item).await?;
+    work.write(async move |unit| {
+        let booking = changed.lock_in_txn(unit).await?;
+        open(&booking)?;
+        let paper = unit.update(paper, None).await?;
         let of = (ReferredKind::Paper, paper.id.untyped());
-        claim_in_txn(tx, &caller, of, &refs_in(&paper.details)).await?;
-        let booking = added_in_txn(tx, &caller, current, &paper, now).await?;
-        let mut judged = judged.with(booking);
-        complete_in_txn(tx, &caller, &mut judged.item, due, now).await?;
-        Ok::<_, ServiceError>(judged)
-    };
-    context.services.store.write(work).await
+        claim_in_txn(unit.tx, unit.caller, of, &refs_in(&paper.details)).await?;
+        changed.finish_in_txn(unit, booking).await
+    })
+    .await
 }

@@ -16,7 +16,6 @@ use crate::bookings::routes::BookingPath;
 use crate::bookings::service::Judged;
 use crate::bookings::views::BookingView;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(submit_paperwork).add(withdraw_paper).add(override_paperwork_removal);
 }
@@ -116,7 +115,6 @@ async fn submit_paperwork(
     created(made, answer)
 }
 
-/// Converts a request.
 fn new_paper(body: PaperSubmission) -> Reply<NewPaper> {
     Ok(NewPaper {
         document: code("/document", &body.document)?,

@@ -9,7 +9,6 @@ use super::external;
 use crate::bookings::views::BookingView;
 use crate::bulk::routes::{BookingPaper, new_paper};
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(get_external_paper).add(put_external_paper);
 }

@@ -4,25 +4,25 @@
 use chrono::{DateTime, Utc};
 use permanence_core::contract::fact;
 use permanence_core::life_cycle::BookingMove;
-use permanence_core::panel::Due;
+use permanence_core::panel::{Due, Maintained};
 use permanence_core::{Capability, Code};
 use permanence_service::codes::known_code;
 use permanence_service::external::record::{ExternalRef, ReferredKind, refs_in, set_refs};
 use permanence_service::external::service::claim_in_txn;
 use permanence_service::{
-    Admits, Audited, Caller, CouncilContext, Creation, Idempotent, ServiceError, Subject,
+    Admits, Audited, CouncilContext, Creation, Idempotent, ServiceError, Subject, Unit,
 };
-use permanence_store::Tx;
+use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, PaperworkId};
 use serde_json::json;
 
-use super::record::Paper;
-use super::store::paper_create_in_txn;
-use crate::bookings::additions::{added_in_txn, current_in_txn};
-use crate::bookings::due::{assess, complete_in_txn};
+use super::record::{Paper, PaperDetails};
+use crate::bookings::additions::current_in_txn;
+use crate::bookings::item::Item;
 use crate::bookings::moves::change;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::service::{Judged, judged, load, load_as_stored};
+use crate::due_work::item::{assess, complete_in_txn};
 use crate::refusal::{Member, refuse};
 use crate::sittings::store::sitting_lock_in_txn;
 
@@ -33,33 +33,25 @@ const MEMBERS: [Member; 3] = [
     (fact::REASON, "/reason"),
 ];
 
-/// A submitted paper.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewPaper {
-    /// Type of document, a code.
     pub document: Code,
     /// Time of receipt. Default: now.
     pub received_at: Option<DateTime<Utc>>,
-    /// Role that submits the paper.
     pub submitted_by: Option<Code>,
-    /// Roles that approved the paper.
     pub approvals: Vec<Code>,
     /// Contents that the policy asks for, as codes.
     pub contents: Vec<Code>,
     /// Reference of the document in the council's own system.
     pub reference: Option<String>,
-    /// Ids of the document in other systems.
     pub external_refs: Vec<ExternalRef>,
 }
 
 /// Request to keep an item on the agenda, and its approval.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Keeping {
-    /// Role that requests it.
     pub requested_by: Code,
-    /// Role that approves it.
     pub decided_by: Code,
-    /// Reason.
     pub reason: String,
 }
 
@@ -74,58 +66,71 @@ pub async fn submit(
     new: NewPaper,
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
-    let now = context.services.now();
-    let planned = plan(context, id, new).await;
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        once.run_in_txn(tx, now, async |tx| store_in_txn(tx, &caller, planned?, now).await).await
-    };
-    context.services.store.write(work).await
+    let work = context.work();
+    let planned = plan(context, id, new, work.now).await;
+    work.create(once, async move |unit| store_in_txn(unit, planned?).await).await
 }
 
-/// A paper with the item to which it belongs, and what is due for that item.
-pub(super) type Planned = (Paper, Judged, Due);
+/// An item as it is after a change of its papers, and what is then due for it.
+#[derive(Clone)]
+pub(super) struct Changed {
+    judged: Judged,
+    due: Due,
+}
+
+impl Changed {
+    pub(super) async fn assess(context: &CouncilContext, item: Item) -> Result<Self, ServiceError> {
+        let (judgement, due) = assess(context, &item, context.services.today()).await?;
+        Ok(Self { judged: Judged { item, judgement }, due })
+    }
+
+    /// Locks the sitting, and returns the booking as it is stored.
+    pub(super) async fn lock_in_txn(&self, unit: &mut Unit<'_>) -> Result<Booking, ServiceError> {
+        let item = &self.judged.item;
+        sitting_lock_in_txn(unit.tx, unit.council, item.sitting.id).await?;
+        current_in_txn(unit, item.booking.id).await
+    }
+
+    /// Increments the version of the booking, and does its due work.
+    pub(super) async fn finish_in_txn(
+        self,
+        unit: &mut Unit<'_>,
+        booking: Booking,
+    ) -> Result<Judged, ServiceError> {
+        let mut judged = self.judged.with(unit.update(booking, None).await?);
+        complete_in_txn(unit, &mut judged.item, self.due).await?;
+        Ok(judged)
+    }
+}
 
 /// Stores a new paper, and does the due work of its item.
 pub(super) async fn store_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
-    (paper, judged, due): Planned,
-    now: DateTime<Utc>,
+    unit: &mut Unit<'_>,
+    (paper, changed): (Paper, Changed),
 ) -> Result<Judged, ServiceError> {
-    sitting_lock_in_txn(tx, &caller.council, judged.item.sitting.id).await?;
-    let current = current_in_txn(tx, caller, paper.booking_id).await?;
-    open(&current)?;
-    paper_create_in_txn(tx, &caller.council, &paper).await?;
+    let booking = changed.lock_in_txn(unit).await?;
+    open(&booking)?;
+    unit.create(&paper, None).await?;
     let refs = refs_in(&paper.details);
     if !refs.is_empty() {
-        claim_in_txn(tx, caller, (ReferredKind::Paper, paper.id.untyped()), &refs).await?;
+        claim_in_txn(unit.tx, unit.caller, (ReferredKind::Paper, paper.id.untyped()), &refs)
+            .await?;
     }
-    let booking = added_in_txn(tx, caller, current, &paper, now).await?;
-    let mut judged = judged.with(booking);
-    complete_in_txn(tx, caller, &mut judged.item, due, now).await?;
-    Ok(judged)
+    changed.finish_in_txn(unit, booking).await
 }
 
 pub(super) async fn plan(
     context: &CouncilContext,
     id: BookingId,
     new: NewPaper,
-) -> Result<Planned, ServiceError> {
+    now: DateTime<Utc>,
+) -> Result<(Paper, Changed), ServiceError> {
     // What is due depends on the new paper, which may have been received in time.
     let mut item = load_as_stored(context, id).await?;
-    let (now, today) = (context.services.now(), context.services.today());
     open(&item.booking)?;
     check(context, &new)?;
-    let received_at = new.received_at.unwrap_or(now);
-    if received_at > now {
-        return Err(ServiceError::invalid(
-            "/receivedAt",
-            "in_the_future",
-            "The time of receipt must not be in the future.",
-        ));
-    }
-    let mut details = json!({ "reference": new.reference });
+    let received_at = not_after(now, new.received_at.unwrap_or(now))?;
+    let mut details = json!(PaperDetails { reference: new.reference, ..PaperDetails::default() });
     set_refs(&mut details, new.external_refs);
     let paper = Paper {
         id: PaperworkId::generate(),
@@ -143,8 +148,18 @@ pub(super) async fn plan(
         withdrawn_on: None,
     };
     item.papers.push(paper.clone());
-    let (judgement, due) = assess(context, &item, today).await?;
-    Ok((paper, Judged { item, judgement }, due))
+    Ok((paper, Changed::assess(context, item).await?))
+}
+
+pub(super) fn not_after(
+    now: DateTime<Utc>,
+    received_at: DateTime<Utc>,
+) -> Result<DateTime<Utc>, ServiceError> {
+    if received_at > now {
+        let message = "The time of receipt must not be in the future.";
+        return Err(ServiceError::invalid("/receivedAt", "in_the_future", message));
+    }
+    Ok(received_at)
 }
 
 pub(super) fn open(booking: &Booking) -> Result<(), ServiceError> {
@@ -196,16 +211,14 @@ pub async fn keep_on_list(
         .text(fact::REASON, Some(&keeping.reason));
     let answer = context.ask(Capability::Paperwork, today, facts.into_facts()).await?;
     refuse(policy, &[&answer], &MEMBERS, "/decidedBy")?;
-    let maintained = json!({
-        "requestedBy": keeping.requested_by,
-        "decidedBy": keeping.decided_by,
-        "on": today,
-        "edition": answer.edition,
-    });
-    let item = change(context, item, admits, keeping.reason, move |booking| {
+    let Keeping { requested_by, decided_by, reason } = keeping;
+    let maintained = Maintained { requested_by, decided_by, on: today, edition: answer.edition };
+    let item = change(context, item, admits, reason, move |booking| {
         booking.status = booking.after(BookingMove::Keep)?;
         booking.maintained_by_chair = true;
-        booking.note("maintained", maintained);
+        booking
+            .edit_details(|details| details.maintained = Some(maintained))
+            .map_err(StoreError::from)?;
         Ok(())
     })
     .await?;

@@ -2,23 +2,24 @@
 //!
 //! Table `paperwork`: type, time of receipt and approvals. The documents themselves stay in the council's own system.
 
-use diesel::{
-    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::CouncilCode;
+use permanence_core::panel::details::readable;
 use permanence_store::ids::{BookingId, PaperworkId};
 use permanence_store::schema::paperwork;
-use permanence_store::{Conn, StoreError, on, row};
+use permanence_store::{Conn, Document, StoreError, on, row};
 
-use super::record::Paper;
+use super::record::{Paper, PaperDetails};
 
 row! {
     Paper in paperwork {
         key { id }
         fields {
-            booking_id, case_id, document, received_at, submitted_by, approvals, contents, details,
+            booking_id, case_id, document, received_at, submitted_by, approvals, contents,
             version, created_at, updated_at, withdrawn_on,
         }
+        write |paper| { details: Document(paper.details.clone()) }
+        read { details: readable::<PaperDetails>(details.0)? }
     }
     create paper_create_in_txn;
     get paper_get(PaperworkId);

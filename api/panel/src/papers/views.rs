@@ -7,7 +7,6 @@ use permanence_http::values::texts;
 use permanence_http::{ETag, Operations};
 use permanence_service::external::record::{ExternalRef, refs_in};
 use permanence_service::rights::Right;
-use serde_json::Value;
 use uuid::Uuid;
 
 use super::record::Paper;
@@ -54,7 +53,6 @@ pub struct PaperView {
 
 impl From<&Paper> for PaperView {
     fn from(paper: &Paper) -> Self {
-        let reference = paper.details.get("reference").and_then(Value::as_str);
         let can_withdraw = paper.allows(PaperMove::Withdraw);
         Self {
             id: paper.id.into(),
@@ -63,7 +61,7 @@ impl From<&Paper> for PaperView {
             submitted_by: paper.submitted_by.clone(),
             approvals: texts(&paper.approvals),
             contents: texts(&paper.contents),
-            reference: reference.map(str::to_owned),
+            reference: paper.read_details().ok().and_then(|details| details.reference),
             external_refs: refs_in(&paper.details),
             etag: ETag::version(paper.version).as_str().to_owned(),
             operations: Operations::of([("withdrawPaper", Right::PanelBook, can_withdraw)]),

@@ -13,9 +13,6 @@ use super::service::{NewPerson, PersonChanges, create, update};
 use super::store::person_list_known;
 
 /// Reads a person by their id in another system.
-///
-/// # Errors
-/// [`ServiceError::NotFound`].
 pub async fn get(context: &CouncilContext, key: &ExternalRef) -> Result<Person, ServiceError> {
     let id = find(&context.services, &context.caller, ReferredKind::Person, key).await?;
     let id = id.ok_or(ServiceError::NotFound)?;

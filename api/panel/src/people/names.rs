@@ -6,8 +6,8 @@ use permanence_cases::record::Case;
 use permanence_cases::store_list::case_list_by_ids;
 use permanence_service::pages::cases_of;
 use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::StoreError;
 use permanence_store::ids::{CaseId, PersonId};
-use permanence_store::{Conn, StoreError};
 
 use super::record::Person;
 use super::store::person_list_known;
@@ -30,16 +30,17 @@ impl Names {
     ) -> Result<Self, ServiceError> {
         let (cases, people) = (cases_of(cases), people.into_iter().collect::<Vec<_>>());
         let references: Vec<String> = references.into_iter().collect();
-        let council = context.caller.council.clone();
-        let work = async move |conn: &mut Conn| {
-            let cases = match cases.is_empty() {
-                true => Vec::new(),
-                false => case_list_by_ids(conn, &council, &cases).await?,
-            };
-            let people = person_list_known(conn, &council, &people, &references).await?;
-            Ok::<_, StoreError>((cases, people))
-        };
-        let (cases, people) = context.services.store.list(work).await?;
+        let work = context.work();
+        let (cases, people) = work
+            .list(async move |conn, caller| {
+                let cases = match cases.is_empty() {
+                    true => Vec::new(),
+                    false => case_list_by_ids(conn, &caller.council, &cases).await?,
+                };
+                let people = person_list_known(conn, &caller.council, &people, &references).await?;
+                Ok::<_, StoreError>((cases, people))
+            })
+            .await?;
         let by_reference =
             |person: &Person| Some((person.reference.clone()?, (person.id, person.name.clone())));
         Ok(Self {
@@ -49,25 +50,21 @@ impl Names {
         })
     }
 
-    /// The case with this id.
     #[must_use]
     pub fn case(&self, id: CaseId) -> Option<&Case> {
         self.cases.get(&id)
     }
 
-    /// The name of the person with this id.
     #[must_use]
     pub fn person(&self, id: PersonId) -> Option<&str> {
         self.people.get(&id).map(String::as_str)
     }
 
-    /// The name of the person with this reference.
     #[must_use]
     pub fn by_reference(&self, reference: &str) -> Option<&str> {
         self.references.get(reference).map(|(_, name)| name.as_str())
     }
 
-    /// The id of the person with this reference.
     #[must_use]
     pub fn id_of(&self, reference: &str) -> Option<PersonId> {
         self.references.get(reference).map(|(id, _)| *id)

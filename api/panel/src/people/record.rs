@@ -22,33 +22,22 @@ pub enum PersonKind {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Person {
-    /// Unique id.
     pub id: PersonId,
     /// Id of the person in the council's own systems; for a user, the `sub` claim of their tokens.
     pub reference: Option<String>,
-    /// Name.
     pub name: String,
-    /// Kind.
     pub kind: PersonKind,
     /// Roles, as codes of the council.
     pub roles: Vec<Code>,
-    /// Team.
     pub team: Option<String>,
-    /// Email address.
     pub email: Option<String>,
-    /// Telephone number.
     pub phone: Option<String>,
-    /// Free-text note.
     pub note: Option<String>,
     /// Last day in the role; `None` while the person is active.
     pub left_on: Option<NaiveDate>,
-    /// Version, starting at 1; each change increments it.
     pub version: i64,
-    /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Time of the last change.
     pub updated_at: DateTime<Utc>,
-    /// Ids in other systems.
     #[serde(default)]
     pub external_refs: Vec<ExternalRef>,
 }
@@ -63,11 +52,8 @@ impl Person {
 /// Filter for a list of people; an empty member does not restrict the list.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct PersonFilter {
-    /// Exactly this reference.
     pub reference: Option<String>,
-    /// Any of these kinds.
     pub kind: Vec<PersonKind>,
-    /// Any of these teams.
     pub team: Vec<String>,
     /// People who have not left before this day.
     pub active_on: Option<NaiveDate>,

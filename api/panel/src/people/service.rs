@@ -8,36 +8,25 @@ use permanence_service::external::record::{ExternalRef, ReferredKind, distinct, 
 use permanence_service::external::service::claim_in_txn;
 use permanence_service::pages::{one_more, page};
 use permanence_service::{
-    Admits, Audited, CouncilContext, Creation, Idempotent, ServiceError, Subject,
+    Admits, Audited, CouncilContext, Creation, Idempotent, ServiceError, Subject, current,
 };
+use permanence_store::Conn;
 use permanence_store::ids::{AnyId, PersonId};
-use permanence_store::{Conn, Tx};
 
 use super::record::{Person, PersonCursor, PersonFilter, PersonKind};
-use super::store::{
-    person_create_in_txn, person_get, person_list, person_list_known, person_update_in_txn,
-};
+use super::store::{person_get, person_list, person_list_known};
 
-/// A new person.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewPerson {
     /// Id of the person in the council's own systems.
     pub reference: Option<String>,
-    /// Name.
     pub name: String,
-    /// Kind.
     pub kind: PersonKind,
-    /// Roles.
     pub roles: Vec<Code>,
-    /// Team.
     pub team: Option<String>,
-    /// Email address.
     pub email: Option<String>,
-    /// Telephone number.
     pub phone: Option<String>,
-    /// Free-text note.
     pub note: Option<String>,
-    /// Ids in other systems.
     pub external_refs: Vec<ExternalRef>,
 }
 
@@ -46,17 +35,11 @@ pub struct NewPerson {
 pub struct PersonChanges {
     /// Id of the person in the council's own systems.
     pub reference: Option<Option<String>>,
-    /// Name.
     pub name: Option<String>,
-    /// Roles.
     pub roles: Option<Vec<Code>>,
-    /// Team.
     pub team: Option<Option<String>>,
-    /// Email address.
     pub email: Option<Option<String>>,
-    /// Telephone number.
     pub phone: Option<Option<String>>,
-    /// Free-text note.
     pub note: Option<Option<String>>,
     /// Last day in the role.
     pub left_on: Option<Option<NaiveDate>>,
@@ -69,9 +52,7 @@ pub struct PersonChanges {
 /// A person in a request: by id, or by the id in the council's own systems.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Named {
-    /// By id.
     Id(PersonId),
-    /// By reference.
     Reference(String),
 }
 
@@ -85,7 +66,7 @@ pub async fn create(
     new: NewPerson,
     once: Idempotent<Person>,
 ) -> Result<Creation<Person>, ServiceError> {
-    let now = context.services.now();
+    let work = context.work();
     let checked = check_roles(context, &new.roles);
     let person = Person {
         id: PersonId::generate(),
@@ -99,24 +80,19 @@ pub async fn create(
         note: new.note,
         left_on: None,
         version: 1,
-        created_at: now,
-        updated_at: now,
+        created_at: work.now,
+        updated_at: work.now,
         external_refs: distinct(new.external_refs),
     };
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        once.run_in_txn(tx, now, async |tx| {
-            checked?;
-            person_create_in_txn(tx, &caller.council, &person).await?;
-            if !person.external_refs.is_empty() {
-                claim_in_txn(tx, &caller, referred(&person), &person.external_refs).await?;
-            }
-            caller.record(tx, now, &person, None)?;
-            Ok(person)
-        })
-        .await
-    };
-    context.services.store.write(work).await
+    work.create(once, async move |unit| {
+        checked?;
+        unit.create(&person, None).await?;
+        if !person.external_refs.is_empty() {
+            claim_in_txn(unit.tx, unit.caller, referred(&person), &person.external_refs).await?;
+        }
+        Ok(person)
+    })
+    .await
 }
 
 fn check_roles(context: &CouncilContext, roles: &[Code]) -> Result<(), ServiceError> {
@@ -127,10 +103,6 @@ fn check_roles(context: &CouncilContext, roles: &[Code]) -> Result<(), ServiceEr
     Ok(())
 }
 
-/// Reads a person.
-///
-/// # Errors
-/// [`ServiceError::NotFound`].
 pub async fn get(context: &CouncilContext, id: PersonId) -> Result<Person, ServiceError> {
     let council = &context.caller.council;
     let read = async |conn: &mut Conn| person_get(conn, council, id).await;
@@ -178,11 +150,12 @@ pub async fn list(
             return Ok((Vec::new(), None));
         }
     }
-    let council = context.caller.council.clone();
-    let work = async move |conn: &mut Conn| {
-        person_list(conn, &council, &filter, after.as_ref(), one_more(limit)).await
-    };
-    let people = context.services.store.list(work).await?;
+    let people = context
+        .work()
+        .list(async move |conn, caller| {
+            person_list(conn, &caller.council, &filter, after.as_ref(), one_more(limit)).await
+        })
+        .await?;
     Ok(page(people, limit, |person| (folded(Some(&person.name)), person.id)))
 }
 
@@ -198,27 +171,20 @@ pub async fn update(
     changes: PersonChanges,
 ) -> Result<Person, ServiceError> {
     check_roles(context, changes.roles.as_deref().unwrap_or_default())?;
-    let (now, caller) = (context.services.now(), context.caller.clone());
-    let work = async move |tx: &mut Tx| {
-        let found = person_get(tx, &caller.council, id).await?;
-        let before = found.ok_or(ServiceError::NotFound)?;
-        if !admits(before.version) {
-            return Err(ServiceError::Stale);
-        }
+    let work = context.work();
+    work.write(async move |unit| {
+        let before = current(person_get(unit.tx, unit.council, id).await?, &admits)?;
         let person = changes.applied_to(before.clone());
         if person == before {
             return Ok(before);
         }
-        let person = Person { updated_at: now, ..person };
-        let kept = person_update_in_txn(tx, &caller.council, person).await?;
-        let person = kept.ok_or(ServiceError::Stale)?;
+        let person = unit.update(person, None).await?;
         if person.external_refs != before.external_refs {
-            claim_in_txn(tx, &caller, referred(&person), &person.external_refs).await?;
+            claim_in_txn(unit.tx, unit.caller, referred(&person), &person.external_refs).await?;
         }
-        caller.record(tx, now, &person, None)?;
         Ok(person)
-    };
-    context.services.store.write(work).await
+    })
+    .await
 }
 
 impl PersonChanges {

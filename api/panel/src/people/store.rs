@@ -2,10 +2,7 @@
 //!
 //! Table `people`. The reference is unique within the council. Names are stored twice: as written, and folded for sorting.
 
-use diesel::{
-    BoolExpressionMethods as _, ExpressionMethods as _, OptionalExtension as _, QueryDsl as _,
-    SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_cases::store::folded;
 use permanence_core::CouncilCode;
 use permanence_store::ids::PersonId;

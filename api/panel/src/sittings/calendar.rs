@@ -12,7 +12,6 @@ use super::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use super::store::{sitting_get, sitting_list};
 use super::store_days::{sitting_day_list, sitting_days_lock_in_txn};
 
-/// Maximum number of sittings of a panel on one day.
 const MAX_PER_DAY: i64 = 20;
 
 /// Returns what became of the sittings that were planned for these days. A day without an entry never had one.

@@ -5,8 +5,8 @@ use permanence_core::Code;
 use permanence_core::panel::SessionSettings;
 use permanence_service::codes::known_code;
 use permanence_service::{Admits, CouncilContext, ServiceError};
+use permanence_store::StoreError;
 use permanence_store::ids::SittingId;
-use permanence_store::{StoreError, Tx};
 
 use super::calendar::{Unknown, clash_in_txn};
 use super::deadlines::{Draft, is_off_pattern, judge};
@@ -17,18 +17,15 @@ use super::ratifications::follow_calendar_in_txn;
 use super::record::{Sitting, SittingStatus};
 use super::reinstatement::defer_in_txn;
 use super::service::get;
-use super::store::{sitting_lock_in_txn, sitting_update_in_txn};
+use super::store::sitting_lock_in_txn;
 use super::store_days::sitting_day_add_in_txn;
 use super::waiting::fill_places_in_txn;
 
 /// Changes to a sitting: `None` keeps a member, `Some(None)` clears it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct SittingChanges {
-    /// Date.
     pub held_on: Option<NaiveDate>,
-    /// Start time.
     pub starts_at: Option<Option<NaiveTime>>,
-    /// End time.
     pub ends_at: Option<Option<NaiveTime>>,
     /// Maximum number of cases.
     pub capacity: Option<Option<u16>>,
@@ -36,13 +33,9 @@ pub struct SittingChanges {
     pub slot_minutes: Option<Option<u16>>,
     /// Sessions with new settings; the others keep theirs.
     pub sessions: Vec<SessionSettings>,
-    /// Role that chairs.
     pub chair_role: Option<Option<Code>>,
-    /// Venue.
     pub location: Option<Option<String>>,
-    /// Cancels the sitting.
     pub cancelled: bool,
-    /// Reason.
     pub reason: Option<String>,
 }
 
@@ -70,7 +63,6 @@ pub async fn update(
             "The sitting is over or cancelled and cannot be changed.".into(),
         ));
     }
-    let now = context.services.now();
     let mut after = before.clone();
     changes.clone().apply(&mut after);
     let policy = context.policy(after.held_on)?;
@@ -90,44 +82,41 @@ pub async fn update(
             judge(context, panel, std::slice::from_ref(&draft)).await?.pop().unwrap_or_default();
         after.deadlines = serde_json::to_value(said).map_err(StoreError::from)?;
     }
-    after.updated_at = now;
     let cancelled = after.status == SittingStatus::Cancelled;
     let moved = after.held_on != before.held_on;
     let due = match moved && !cancelled {
         true => due_days(context, &after).await?,
         false => Vec::new(),
     };
-    let caller = context.caller.clone();
-    let why = changes.reason.clone();
-    let work = async move |tx: &mut Tx| {
+    let why = changes.reason;
+    let work = context.work();
+    work.write(async move |unit| {
         if !cancelled && (moved || timed) {
             let unknown = if moved { Unknown::Overlaps } else { Unknown::Fits };
-            if clash_in_txn(tx, &caller.council, &after, unknown).await?.is_some() {
+            if clash_in_txn(unit.tx, unit.council, &after, unknown).await?.is_some() {
                 return Err(day_taken(moved));
             }
         }
-        sitting_lock_in_txn(tx, &caller.council, id).await?;
-        let changed =
-            sitting_update_in_txn(tx, &caller.council, after).await?.ok_or(ServiceError::Stale)?;
-        sitting_day_add_in_txn(tx, &caller.council, &changed).await?;
-        caller.record(tx, now, &changed, why.clone())?;
+        sitting_lock_in_txn(unit.tx, unit.council, id).await?;
+        let changed = unit.update(after, why.clone()).await?;
+        sitting_day_add_in_txn(unit.tx, unit.council, &changed).await?;
         if cancelled || moved {
-            follow_calendar_in_txn(tx, &caller, (&before, &changed), why.clone()).await?;
+            follow_calendar_in_txn(unit, (&before, &changed), why.clone()).await?;
         }
         if cancelled {
-            defer_in_txn(tx, &caller, &changed, why).await?;
+            defer_in_txn(unit, &changed, why).await?;
         } else if moved || timed {
-            shift_slots_in_txn(tx, &caller, (&before, &changed), why.clone()).await?;
-            keep_due_days_in_txn(tx, &caller, due, now, why).await?;
+            shift_slots_in_txn(unit, (&before, &changed), why.clone()).await?;
+            keep_due_days_in_txn(unit, due, why).await?;
         }
         if moved && !cancelled {
-            cancel_old_notices_in_txn(tx, &caller, &changed).await?;
+            cancel_old_notices_in_txn(unit, &changed).await?;
         }
         // More time or a larger capacity has room for those who wait.
-        fill_places_in_txn(tx, &caller, id, now).await?;
+        fill_places_in_txn(unit, id).await?;
         Ok(changed)
-    };
-    context.services.store.write(work).await
+    })
+    .await
 }
 
 fn day_taken(moved: bool) -> ServiceError {

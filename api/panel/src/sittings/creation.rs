@@ -1,6 +1,6 @@
 //! Creating sittings: a single one, or all dates of a panel's pattern in a period.
 
-use chrono::{NaiveDate, NaiveTime};
+use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
 use permanence_core::calendar::{Pattern, Period};
 use permanence_core::contract::fact;
 use permanence_core::panel::{SessionSettings, sessions_of};
@@ -10,14 +10,13 @@ use permanence_service::ask::refuse_blocked;
 use permanence_service::codes::known_code;
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, Creation, Fault, Idempotent, ServiceError};
+use permanence_store::StoreError;
 use permanence_store::ids::SittingId;
-use permanence_store::{StoreError, Tx};
 use serde_json::json;
 
 use super::calendar::{Unknown, clash_in_txn, known_days};
 use super::deadlines::{Draft, is_off_pattern, judge};
 use super::record::{Sitting, SittingStatus};
-use super::store::sitting_create_in_txn;
 use super::store_days::{sitting_day_add_in_txn, sitting_days_lock_in_txn};
 
 /// Maximum number of sittings that one request creates.
@@ -28,38 +27,30 @@ const MAX_SITTINGS: usize = 120;
 pub struct NewSittings {
     /// Panel. Default: the council's first panel.
     pub panel: Option<Code>,
-    /// Dates.
     pub days: Days,
     /// Date of one sitting, from which a pattern with a fixed interval in days is counted.
     pub anchor: Option<NaiveDate>,
-    /// Start time.
     pub starts_at: Option<NaiveTime>,
-    /// End time.
     pub ends_at: Option<NaiveTime>,
     /// Maximum number of cases.
     pub capacity: Option<u16>,
     /// Length of a slot in minutes where the session has none of its own.
     pub slot_minutes: Option<u16>,
-    /// Settings of single sessions.
     pub sessions: Vec<SessionSettings>,
     /// Role that chairs. Default: as in the policy.
     pub chair_role: Option<Code>,
-    /// Venue.
     pub location: Option<String>,
     /// Reason for the date.
     pub reason: Option<String>,
 }
 
-/// The dates of new sittings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Days {
     /// All dates of the panel's pattern in a period.
     ByPattern(Period),
-    /// A single date.
     ByHand(NaiveDate),
 }
 
-/// Result of a request to create sittings.
 #[derive(Debug, Clone, PartialEq)]
 pub struct SittingsMade {
     /// Created sittings, in date order.
@@ -83,50 +74,45 @@ pub async fn create(
     new: NewSittings,
     once: Idempotent<SittingsMade>,
 ) -> Result<Creation<SittingsMade>, ServiceError> {
-    let now = context.services.now();
-    let planned = plan(context, &new).await;
+    let work = context.work();
+    let planned = plan(context, &new, work.now).await;
     let by_hand = matches!(new.days, Days::ByHand(_));
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        once.run_in_txn(tx, now, async |tx| {
-            let (panel, planned, skipped) = planned?;
-            sitting_days_lock_in_txn(tx, &caller.council, &panel).await?;
-            let mut known = Default::default();
-            if !by_hand {
-                let days: Vec<NaiveDate> = planned.iter().map(|sitting| sitting.held_on).collect();
-                known = known_days(tx, &caller.council, &panel, &days).await?;
+    work.create(once, async move |unit| {
+        let (panel, planned, skipped) = planned?;
+        sitting_days_lock_in_txn(unit.tx, unit.council, &panel).await?;
+        let mut known = Default::default();
+        if !by_hand {
+            let days: Vec<NaiveDate> = planned.iter().map(|sitting| sitting.held_on).collect();
+            known = known_days(unit.tx, unit.council, &panel, &days).await?;
+        }
+        let mut outcome = SittingsMade { made: Vec::new(), known: Vec::new(), skipped };
+        for sitting in planned {
+            if let Some(there) = known.remove(&sitting.held_on) {
+                outcome.known.push((sitting.held_on, there));
+                continue;
             }
-            let mut outcome = SittingsMade { made: Vec::new(), known: Vec::new(), skipped };
-            for sitting in planned {
-                if let Some(there) = known.remove(&sitting.held_on) {
-                    outcome.known.push((sitting.held_on, there));
-                    continue;
-                }
-                if let Some(there) =
-                    clash_in_txn(tx, &caller.council, &sitting, Unknown::Overlaps).await?
-                {
-                    return Err(ServiceError::AlreadyExists(Some(there.untyped())));
-                }
-                sitting_create_in_txn(tx, &caller.council, &sitting).await?;
-                sitting_day_add_in_txn(tx, &caller.council, &sitting).await?;
-                caller.record(tx, now, &sitting, None)?;
-                outcome.made.push(sitting);
+            if let Some(there) =
+                clash_in_txn(unit.tx, unit.council, &sitting, Unknown::Overlaps).await?
+            {
+                return Err(ServiceError::AlreadyExists(Some(there.untyped())));
             }
-            Ok(outcome)
-        })
-        .await
-    };
-    context.services.store.write(work).await
+            unit.create(&sitting, None).await?;
+            sitting_day_add_in_txn(unit.tx, unit.council, &sitting).await?;
+            outcome.made.push(sitting);
+        }
+        Ok(outcome)
+    })
+    .await
 }
 
 /// Returns the panel, the sittings to create, and the dates left out because of a bank holiday.
 async fn plan(
     context: &CouncilContext,
     new: &NewSittings,
+    now: DateTime<Utc>,
 ) -> Result<(Code, Vec<Sitting>, Vec<NaiveDate>), ServiceError> {
     let today = context.services.today();
     let (panel, drafts, skipped) = drafts(context, new, today)?;
-    let panel = panel.clone();
     if let (Days::ByPattern(period), Some(anchor)) = (new.days, new.anchor) {
         let mut sheet = FactSheet::default();
         sheet
@@ -138,10 +124,9 @@ async fn plan(
         refuse_blocked([&answer], "/anchorOn")?;
     }
     if drafts.is_empty() && skipped.is_empty() {
-        return Err(ServiceError::Refused(vec![no_sitting(&panel)]));
+        return Err(ServiceError::Refused(vec![no_sitting(panel)]));
     }
-    let deadlines = judge(context, &panel, &drafts).await?;
-    let now = context.services.now();
+    let deadlines = judge(context, panel, &drafts).await?;
     let mut planned = Vec::new();
     for (draft, said) in drafts.iter().zip(deadlines) {
         let mut sitting = Sitting {
@@ -150,13 +135,13 @@ async fn plan(
             held_on: draft.held_on,
             starts_at: draft.starts_at,
             ends_at: new.ends_at,
-            sessions: sessions_of(&panel),
+            sessions: sessions_of(panel),
             capacity: new.capacity,
             slot_minutes: new.slot_minutes,
             chair_role: new.chair_role.clone().or_else(|| panel.chair.first().cloned()),
             location: new.location.clone(),
             status: SittingStatus::Scheduled,
-            off_pattern: is_off_pattern(&panel, draft),
+            off_pattern: is_off_pattern(panel, draft),
             off_pattern_reason: new.reason.clone(),
             moved_from: None,
             deadlines: serde_json::to_value(said).map_err(StoreError::from)?,
@@ -165,10 +150,10 @@ async fn plan(
             created_at: now,
             updated_at: now,
         };
-        sitting.set_sessions(&new.sessions, Some(&panel))?;
+        sitting.set_sessions(&new.sessions, Some(panel))?;
         planned.push(sitting);
     }
-    Ok((panel.code, planned, skipped))
+    Ok((panel.code.clone(), planned, skipped))
 }
 
 /// The error for a period in which the panel's pattern has no date. Without it the request would succeed and create

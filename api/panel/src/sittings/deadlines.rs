@@ -11,7 +11,6 @@ use permanence_store::StoreError;
 use serde::Serialize;
 use serde_json::Value;
 
-/// Deadlines and findings for a sitting.
 #[derive(Debug, Clone, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct Deadlines {

@@ -1,20 +1,18 @@
 //! What moves with a sitting: the due dates of open follow-ups, and the slots of its bookings.
 
-use chrono::{DateTime, NaiveDate, Utc};
+use chrono::NaiveDate;
 use permanence_core::panel::Hours;
-use permanence_service::{Caller, CouncilContext, ServiceError};
+use permanence_service::{CouncilContext, ServiceError, Unit};
+use permanence_store::CaseScope;
 use permanence_store::ids::FollowUpId;
-use permanence_store::{CaseScope, Conn, Tx};
 
 use super::record::Sitting;
 use crate::bookings::item::item_load;
-use crate::bookings::store::{booking_list_of_sitting, booking_update_in_txn};
+use crate::bookings::store::booking_list_of_sitting;
 use crate::follow_ups::cancellation::cancel_notices_in_txn;
 use crate::follow_ups::creation::asked_for;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
-use crate::follow_ups::store::{
-    NO_DAY, follow_up_get, follow_up_list_of_booking, follow_up_update_in_txn,
-};
+use crate::follow_ups::store::{NO_DAY, follow_up_get, follow_up_list_of_booking};
 
 /// A follow-up with its new due date.
 pub(crate) type DueDay = (FollowUpId, Option<NaiveDate>);
@@ -24,21 +22,21 @@ pub(crate) async fn due_days(
     context: &CouncilContext,
     moved: &Sitting,
 ) -> Result<Vec<DueDay>, ServiceError> {
-    let (council, id) = (context.caller.council.clone(), moved.id);
+    let id = moved.id;
     // The date of a sitting concerns all its cases, also those that the caller may not see.
     let scope = CaseScope::all();
     let waiting = context
-        .services
-        .store
-        .list(async move |conn: &mut Conn| {
+        .work()
+        .list(async move |conn, caller| {
+            let council = &caller.council;
             let mut waiting = Vec::new();
-            for booking in booking_list_of_sitting(conn, &council, id).await? {
-                let mut open = follow_up_list_of_booking(conn, &council, booking.id).await?;
+            for booking in booking_list_of_sitting(conn, council, id).await? {
+                let mut open = follow_up_list_of_booking(conn, council, booking.id).await?;
                 open.retain(is_open_since_booking);
                 if !booking.is_active() || open.is_empty() {
                     continue;
                 }
-                if let Some(item) = item_load(conn, &council, &scope, booking.id).await? {
+                if let Some(item) = item_load(conn, council, &scope, booking.id).await? {
                     waiting.push((item, open));
                 }
             }
@@ -62,34 +60,28 @@ pub(crate) async fn due_days(
 
 /// Stores new due dates of follow-ups that are still open.
 pub(crate) async fn keep_due_days_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
+    unit: &mut Unit<'_>,
     due: Vec<DueDay>,
-    now: DateTime<Utc>,
     why: Option<String>,
 ) -> Result<(), ServiceError> {
     for (id, due_on) in due {
-        let found = follow_up_get(tx, &caller.council, id).await?.filter(is_open_since_booking);
+        let found = follow_up_get(unit.tx, unit.council, id).await?.filter(is_open_since_booking);
         let Some(mut follow_up) = found else { continue };
         follow_up.due_on = due_on;
         follow_up.due_key = due_on.unwrap_or(NO_DAY);
-        follow_up.updated_at = now;
-        let kept = follow_up_update_in_txn(tx, &caller.council, follow_up).await?;
-        caller.record(tx, now, &kept.ok_or(ServiceError::Stale)?, why.clone())?;
+        unit.update(follow_up, why.clone()).await?;
     }
     Ok(())
 }
 
 /// Cancels the open notices about the bookings of a sitting that moved. The due work creates those of its new date.
 pub(crate) async fn cancel_old_notices_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
+    unit: &mut Unit<'_>,
     moved: &Sitting,
 ) -> Result<(), ServiceError> {
-    for booking in booking_list_of_sitting(tx, &caller.council, moved.id).await? {
+    for booking in booking_list_of_sitting(unit.tx, unit.council, moved.id).await? {
         if booking.is_active() {
-            let (because, now) = ("sitting_moved", moved.updated_at);
-            cancel_notices_in_txn(tx, caller, &booking, because, now).await?;
+            cancel_notices_in_txn(unit, &booking, "sitting_moved").await?;
         }
     }
     Ok(())
@@ -100,15 +92,13 @@ pub(crate) async fn cancel_old_notices_in_txn(
 /// # Errors
 /// [`ServiceError::Invalid`] if a slot would then be outside the sitting.
 pub(crate) async fn shift_slots_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
+    unit: &mut Unit<'_>,
     (before, after): (&Sitting, &Sitting),
     why: Option<String>,
 ) -> Result<(), ServiceError> {
-    let now = after.updated_at;
     let mut shifted = Vec::new();
     let mut outside = 0;
-    for mut booking in booking_list_of_sitting(tx, &caller.council, after.id).await? {
+    for mut booking in booking_list_of_sitting(unit.tx, unit.council, after.id).await? {
         let Some(start) = booking.slot_starts_at.filter(|_| booking.is_active()) else {
             continue;
         };
@@ -138,10 +128,8 @@ pub(crate) async fn shift_slots_in_txn(
         let from_noon = booking.slot_starts_at.map(|start| start - chrono::NaiveTime::MIN);
         from_noon.map(|since| if *later > chrono::TimeDelta::zero() { -since } else { since })
     });
-    for (mut booking, _) in shifted {
-        booking.updated_at = now;
-        let kept = booking_update_in_txn(tx, &caller.council, booking).await?;
-        caller.record(tx, now, &kept.ok_or(ServiceError::Stale)?, why.clone())?;
+    for (booking, _) in shifted {
+        unit.update(booking, why.clone()).await?;
     }
     Ok(())
 }

@@ -6,7 +6,7 @@ use permanence_core::panel::Hours;
 use permanence_core::panel::places::{free_slots, places_left};
 use permanence_core::rulebook::{Panel, Policy};
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::{Conn, StoreError};
+use permanence_store::StoreError;
 
 use super::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use super::store::sitting_list;
@@ -19,26 +19,21 @@ const MAX_SITTINGS: i64 = 120;
 /// How many sittings ahead a deferred item can be put.
 const MAX_AHEAD: i64 = 50;
 
-/// Maximum number of slots that are listed.
 const MAX_SLOTS: usize = 100;
 
 /// What is to be booked.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Wanted {
-    /// Type of request to the panel.
     pub request_type: Code,
     /// Service of the case, if sessions are divided by service.
     pub service: Option<String>,
     /// Panel. Default: all panels that hear this type of request.
     pub panel: Option<Code>,
-    /// First date.
     pub from: NaiveDate,
 }
 
-/// A sitting with room for a booking.
 #[derive(Debug, Clone, PartialEq)]
 pub struct FreeSitting {
-    /// The sitting.
     pub sitting: Sitting,
     /// The session that hears this type of request.
     pub session: Option<Code>,
@@ -86,26 +81,21 @@ pub(crate) async fn rooms_after(
     wanted: Wanted,
     day: NaiveDate,
 ) -> Result<Vec<(Sitting, bool)>, ServiceError> {
-    let council = context.caller.council.clone();
     let owner = context.council.clone();
-    let work = async move |conn: &mut Conn| {
-        let filter = SittingFilter {
-            from: day.succ_opt(),
-            to: None,
-            panel: wanted.panel.clone(),
-            status: vec![SittingStatus::Scheduled],
-        };
+    let work = context.work();
+    work.list(async move |conn, caller| {
+        let filter = SittingFilter::scheduled_after(day, wanted.panel.clone());
         let page = SittingPage { descending: false, after: None, limit: MAX_AHEAD };
         let mut rooms = Vec::new();
-        for sitting in sitting_list(conn, &council, &filter, page).await? {
-            let bookings = booking_list_of_sitting(conn, &council, sitting.id).await?;
+        for sitting in sitting_list(conn, &caller.council, &filter, page).await? {
+            let bookings = booking_list_of_sitting(conn, &caller.council, sitting.id).await?;
             let policy = owner.policy().on(wanted.from);
             let room = policy.and_then(|policy| wanted.room(sitting.clone(), &bookings, policy));
             rooms.push((sitting, room.is_some()));
         }
         Ok::<_, StoreError>(rooms)
-    };
-    Ok(context.services.store.list(work).await?)
+    })
+    .await
 }
 
 /// Returns the next scheduled sitting with room for a booking; `None` if there is none.
@@ -113,9 +103,9 @@ pub async fn next_free(
     context: &CouncilContext,
     wanted: Wanted,
 ) -> Result<Option<FreeSitting>, ServiceError> {
-    let council = context.caller.council.clone();
     let owner = context.council.clone();
-    let work = async move |conn: &mut Conn| {
+    let work = context.work();
+    work.list(async move |conn, caller| {
         let Some(policy) = owner.policy().on(wanted.from) else { return Ok(None) };
         let filter = SittingFilter {
             from: Some(wanted.from),
@@ -123,16 +113,16 @@ pub async fn next_free(
             ..SittingFilter::default()
         };
         let page = SittingPage { descending: false, after: None, limit: MAX_SITTINGS };
-        for sitting in sitting_list(conn, &council, &filter, page).await? {
+        for sitting in sitting_list(conn, &caller.council, &filter, page).await? {
             if wanted.panels(policy).all(|panel| panel.code != sitting.panel) {
                 continue;
             }
-            let bookings = booking_list_of_sitting(conn, &council, sitting.id).await?;
+            let bookings = booking_list_of_sitting(conn, &caller.council, sitting.id).await?;
             if let Some(free) = wanted.room(sitting, &bookings, policy) {
                 return Ok(Some(free));
             }
         }
         Ok::<_, StoreError>(None)
-    };
-    Ok(context.services.store.list(work).await?)
+    })
+    .await
 }

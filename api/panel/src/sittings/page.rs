@@ -50,10 +50,6 @@ pub(crate) fn opened(
     document
 }
 
-/// The agenda of a sitting.
-///
-/// # Errors
-/// If the council has no policy for the day of the sitting.
 pub(crate) fn agenda(
     context: &CouncilContext,
     sitting: &Sitting,

@@ -1,6 +1,6 @@
 //! Loads and locks a sitting, so that `core` can give a booking its place there.
 
-use chrono::{DateTime, NaiveDate, Utc};
+use chrono::NaiveDate;
 use permanence_cases::child::{Child, child_load};
 use permanence_cases::closure::{refuse_closed, refuse_closed_in_txn};
 use permanence_core::CouncilCode;
@@ -9,19 +9,18 @@ use permanence_core::panel::places::{
     SITTING_FULL, SLOT_TAKEN, check_free, check_place, slot_taken,
 };
 use permanence_service::records::RecordIds;
-use permanence_service::{Caller, CouncilContext, Fault, ServiceError};
+use permanence_service::{CouncilContext, Fault, ServiceError, Unit};
 use permanence_store::ids::{BookingId, CaseId, SittingId};
-use permanence_store::{Conn, StoreError, Tx};
+use permanence_store::{Conn, Tx};
 
 use super::record::Sitting;
 use super::store::{sitting_get, sitting_lock_in_txn};
 use crate::bookings::record::Booking;
-use crate::bookings::store::{booking_get, booking_list_of_sitting, booking_update_in_txn};
+use crate::bookings::store::{booking_get, booking_list_of_sitting};
 
 /// How often the choice of a place is repeated because other callers were faster.
 pub(crate) const MAX_TRIES: usize = 50;
 
-/// A place on a sitting.
 pub type Place = places::Place<RecordIds>;
 
 /// Loads the child, if the case is within the caller's scope, and the sitting with its bookings.
@@ -43,11 +42,8 @@ pub(crate) async fn places(
         .await?;
     let mut faults = Vec::new();
     if child.is_none() {
-        faults.push(Fault::new(
-            "/caseId",
-            "not_found",
-            "The case does not exist or is outside your scope.",
-        ));
+        let message = "The case does not exist or is outside your scope.";
+        faults.push(Fault::new("/caseId", "not_found", message));
     }
     if sitting.is_none() {
         faults.push(Fault::new("/sittingId", "not_found", "The sitting does not exist."));
@@ -65,15 +61,13 @@ pub(crate) async fn places(
 
 /// Marks the booking of a sibling as part of the same item, if it still has the place that the new booking shares.
 pub(crate) async fn join_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
+    unit: &mut Unit<'_>,
     booking: &Booking,
     with: Option<BookingId>,
-    now: DateTime<Utc>,
 ) -> Result<(), ServiceError> {
     let Some(with) = with else { return Ok(()) };
-    sitting_lock_in_txn(tx, &caller.council, booking.sitting_id).await?;
-    let found = booking_get(tx, &caller.council, with).await?;
+    sitting_lock_in_txn(unit.tx, unit.council, booking.sitting_id).await?;
+    let found = booking_get(unit.tx, unit.council, with).await?;
     let shares = |other: &Booking| {
         other.is_listed()
             && (other.sitting_id, &other.session) == (booking.sitting_id, &booking.session)
@@ -85,9 +79,7 @@ pub(crate) async fn join_in_txn(
     };
     if sibling.item_id.is_none() {
         sibling.item_id = booking.item_id;
-        sibling.updated_at = now;
-        let kept = booking_update_in_txn(tx, &caller.council, sibling).await?;
-        caller.record(tx, now, &kept.ok_or(ServiceError::Stale)?, None)?;
+        unit.update(sibling, None).await?;
     }
     Ok(())
 }
@@ -99,10 +91,11 @@ pub(crate) fn lost_slot<T>(place: &Place, outcome: &Result<T, ServiceError>) -> 
         || (place.or_wait && fault.code == SITTING_FULL)
 }
 
-pub(crate) fn taken(fault: StoreError) -> ServiceError {
-    match fault {
-        StoreError::Duplicate(_) => slot_taken().into(),
-        other => other.into(),
+/// The unique index on slots refuses a second booking.
+pub(crate) fn taken(error: ServiceError) -> ServiceError {
+    match error {
+        ServiceError::AlreadyExists(_) => slot_taken().into(),
+        other => other,
     }
 }
 

@@ -11,29 +11,29 @@ pub use permanence_service::records::Sitting;
 /// Filter for a list of sittings; an empty member does not restrict the list.
 #[derive(Debug, Clone, Default)]
 pub struct SittingFilter {
-    /// First date.
     pub from: Option<NaiveDate>,
-    /// Last date.
     pub to: Option<NaiveDate>,
-    /// Sittings of this panel.
     pub panel: Option<Code>,
     /// Matches any of these values.
     pub status: Vec<SittingStatus>,
 }
 
-/// The people who sent their apologies for a sitting.
+impl SittingFilter {
+    pub(crate) fn scheduled_after(day: NaiveDate, panel: Option<Code>) -> Self {
+        Self { from: day.succ_opt(), to: None, panel, status: vec![SittingStatus::Scheduled] }
+    }
+}
+
 #[must_use]
 pub fn apologies(sitting: &Sitting) -> Vec<Apology> {
     sitting.apologies()
 }
 
-/// Request for a page of sittings.
 #[derive(Debug, Clone, Copy)]
 pub struct SittingPage<'a> {
     /// Latest first.
     pub descending: bool,
     /// Position of the last sitting of the previous page.
     pub after: Option<&'a (NaiveDate, SittingId)>,
-    /// Maximum number of entries.
     pub limit: i64,
 }

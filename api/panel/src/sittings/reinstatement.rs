@@ -3,18 +3,18 @@
 use permanence_cases::record::CaseStatus;
 use permanence_cases::store::case_get;
 use permanence_core::life_cycle::BookingMove;
-use permanence_service::{Admits, Caller, CouncilContext, ServiceError};
+use permanence_service::{Admits, CouncilContext, ServiceError, Unit};
+use permanence_store::CaseScope;
 use permanence_store::ids::SittingId;
-use permanence_store::{CaseScope, Tx};
 
 use super::calendar::{Unknown, clash_in_txn};
 use super::ratifications::follow_calendar_in_txn;
 use super::record::{Sitting, SittingStatus};
 use super::service::get;
-use super::store::{sitting_lock_in_txn, sitting_update_in_txn};
+use super::store::sitting_lock_in_txn;
 use super::waiting::fill_places_in_txn;
 use crate::bookings::record::{Booking, BookingFilter, BookingStatus};
-use crate::bookings::store::{booking_list, booking_list_of_sitting, booking_update_in_txn};
+use crate::bookings::store::{booking_list, booking_list_of_sitting};
 use crate::follow_ups::cancellation::cancel_notices_in_txn;
 
 /// Reason for the status of bookings that were deferred with their sitting.
@@ -39,78 +39,67 @@ pub async fn reinstate(
     if before.status != SittingStatus::Cancelled {
         return Err(ServiceError::Conflict("The sitting is not cancelled.".into()));
     }
-    let now = context.services.now();
-    let caller = context.caller.clone();
-    let work = async move |tx: &mut Tx| {
-        if clash_in_txn(tx, &caller.council, &before, Unknown::Overlaps).await?.is_some() {
+    let why = Some(reason);
+    let after = Sitting {
+        status: SittingStatus::Scheduled,
+        off_pattern_reason: why.clone(),
+        ..before.clone()
+    };
+    let work = context.work();
+    work.write(async move |unit| {
+        if clash_in_txn(unit.tx, unit.council, &before, Unknown::Overlaps).await?.is_some() {
             return Err(ServiceError::Conflict(
                 "The panel has another sitting at this time. Move or cancel that one first.".into(),
             ));
         }
-        sitting_lock_in_txn(tx, &caller.council, id).await?;
-        let after = Sitting {
-            status: SittingStatus::Scheduled,
-            off_pattern_reason: Some(reason.clone()),
-            updated_at: now,
-            ..before.clone()
-        };
-        let after =
-            sitting_update_in_txn(tx, &caller.council, after).await?.ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &after, Some(reason.clone()))?;
-        follow_calendar_in_txn(tx, &caller, (&before, &after), Some(reason.clone())).await?;
-        for booking in booking_list_of_sitting(tx, &caller.council, id).await? {
-            if let Some(booking) = put_back(tx, &caller, booking).await? {
-                let booking = Booking { updated_at: now, ..booking };
-                let kept = booking_update_in_txn(tx, &caller.council, booking).await?;
-                caller.record(tx, now, &kept.ok_or(ServiceError::Stale)?, Some(reason.clone()))?;
+        sitting_lock_in_txn(unit.tx, unit.council, id).await?;
+        let after = unit.update(after, why.clone()).await?;
+        follow_calendar_in_txn(unit, (&before, &after), why.clone()).await?;
+        for booking in booking_list_of_sitting(unit.tx, unit.council, id).await? {
+            if let Some(booking) = put_back(unit, booking).await? {
+                unit.update(booking, why.clone()).await?;
             }
         }
-        fill_places_in_txn(tx, &caller, id, now).await?;
+        fill_places_in_txn(unit, id).await?;
         Ok(after)
-    };
-    context.services.store.write(work).await
+    })
+    .await
 }
 
 /// Defers the bookings of a cancelled sitting, each with its own audit event.
 pub(crate) async fn defer_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
+    unit: &mut Unit<'_>,
     cancelled: &Sitting,
     why: Option<String>,
 ) -> Result<(), ServiceError> {
-    let now = cancelled.updated_at;
-    let bookings = booking_list_of_sitting(tx, &caller.council, cancelled.id).await?;
+    let bookings = booking_list_of_sitting(unit.tx, unit.council, cancelled.id).await?;
     for mut booking in bookings.into_iter().filter(Booking::is_active) {
         booking.status = booking.after(BookingMove::Defer)?;
         booking.status_reason = Some(CANCELLED.into());
-        booking.updated_at = now;
-        let kept = booking_update_in_txn(tx, &caller.council, booking).await?;
-        let kept = kept.ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &kept, why.clone())?;
-        cancel_notices_in_txn(tx, caller, &kept, CANCELLED, now).await?;
+        let kept = unit.update(booking, why.clone()).await?;
+        cancel_notices_in_txn(unit, &kept, CANCELLED).await?;
     }
     Ok(())
 }
 
 /// The booking as it was before its sitting was cancelled; `None` if it no longer belongs there.
 async fn put_back(
-    tx: &mut Tx,
-    caller: &Caller,
+    unit: &mut Unit<'_>,
     mut booking: Booking,
 ) -> Result<Option<Booking>, ServiceError> {
     let deferred = booking.status == BookingStatus::Deferred;
     if !deferred || booking.status_reason.as_deref() != Some(CANCELLED) {
         return Ok(None);
     }
-    let (council, all) = (&caller.council, CaseScope::all());
-    let case = case_get(tx, council, &all, booking.case_id).await?;
+    let (council, all) = (unit.council, CaseScope::all());
+    let case = case_get(unit.tx, council, &all, booking.case_id).await?;
     let again = BookingFilter {
         case_id: Some(booking.case_id),
         status: vec![BookingStatus::Listed, BookingStatus::RemovedFromList],
         request_type: vec![booking.request_type.clone()],
         ..BookingFilter::default()
     };
-    let again = booking_list(tx, council, &all, &again, None, 1).await?;
+    let again = booking_list(unit.tx, council, &all, &again, None, 1).await?;
     if case.is_none_or(|case| case.status == CaseStatus::Closed) || !again.is_empty() {
         return Ok(None);
     }

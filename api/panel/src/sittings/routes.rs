@@ -25,7 +25,6 @@ use super::{creation, page, service};
 use crate::attendance::service as attendance;
 use crate::bookings::lists;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes
         .add(list_sittings)
@@ -152,7 +151,7 @@ fn period(from: NaiveDate, to: NaiveDate) -> Reply<Period> {
             let message = "The last day of the period is before its first day.";
             FieldError::body("/to", "out_of_order", message)
         } else {
-            let most = Period::LONGEST_DAYS;
+            let most = Period::MAX_DAYS;
             let message = format!(
                 "The last day of the period must be at most {most} days after its first day."
             );

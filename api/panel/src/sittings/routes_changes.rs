@@ -13,7 +13,6 @@ use super::views::SittingView;
 use super::views_sessions::{SessionInput, settings};
 use super::{changes, reinstatement};
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(update_sitting).add(reinstate_sitting);
 }

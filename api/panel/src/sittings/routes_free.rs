@@ -11,7 +11,6 @@ use super::free::{FreeSitting, Wanted, next_free};
 use super::texts::SittingTexts;
 use super::views::SittingView;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(get_next_free_sitting);
 }

@@ -3,27 +3,19 @@
 use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_service::pages::{one_more, page};
-use permanence_service::{Audited, CouncilContext, ServiceError};
+use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::Conn;
 use permanence_store::ids::SittingId;
 
-use super::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
+use super::record::{Sitting, SittingFilter, SittingPage};
 use super::store::{sitting_get, sitting_list};
 
 pub use permanence_service::Admits;
 
-/// Reads a sitting.
-///
-/// # Errors
-/// [`ServiceError::NotFound`].
 pub async fn get(context: &CouncilContext, id: SittingId) -> Result<Sitting, ServiceError> {
     let council = &context.caller.council;
-    let found = context
-        .services
-        .store
-        .read(async |conn: &mut Conn| sitting_get(conn, council, id).await)
-        .await?;
-    found.ok_or(ServiceError::NotFound)
+    let read = async |conn: &mut Conn| sitting_get(conn, council, id).await;
+    context.services.store.read(read).await?.ok_or(ServiceError::NotFound)
 }
 
 /// Lists sittings in date order. Also returns the cursor of the next page, if there is one.
@@ -34,13 +26,11 @@ pub async fn list(
     after: Option<(NaiveDate, SittingId)>,
     limit: u16,
 ) -> Result<(Vec<Sitting>, Option<(NaiveDate, SittingId)>), ServiceError> {
-    let council = context.caller.council.clone();
     let sittings = context
-        .services
-        .store
-        .list(async move |conn: &mut Conn| {
+        .work()
+        .list(async move |conn, caller| {
             let page = SittingPage { descending, after: after.as_ref(), limit: one_more(limit) };
-            sitting_list(conn, &council, &filter, page).await
+            sitting_list(conn, &caller.council, &filter, page).await
         })
         .await?;
     Ok(page(sittings, limit, |last| (last.held_on, last.id)))
@@ -52,24 +42,10 @@ pub async fn days_after(
     panel: &Code,
     day: NaiveDate,
 ) -> Result<Vec<NaiveDate>, ServiceError> {
-    let sittings = scheduled_after(context, panel, day).await?;
+    let filter = SittingFilter::scheduled_after(day, Some(panel.clone()));
+    let (sittings, _) = list(context, filter, false, None, 50).await?;
     let mut days: Vec<NaiveDate> = sittings.iter().map(|sitting| sitting.held_on).collect();
     // A panel can sit twice on one day.
     days.dedup();
     Ok(days)
-}
-
-async fn scheduled_after(
-    context: &CouncilContext,
-    panel: &Code,
-    day: NaiveDate,
-) -> Result<Vec<Sitting>, ServiceError> {
-    let filter = SittingFilter {
-        from: day.succ_opt(),
-        to: None,
-        panel: Some(panel.clone()),
-        status: vec![SittingStatus::Scheduled],
-    };
-    let (sittings, _) = list(context, filter, false, None, 50).await?;
-    Ok(sittings)
 }

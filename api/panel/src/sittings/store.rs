@@ -2,14 +2,14 @@
 //!
 //! Table `sittings`. A sitting keeps its id when it is moved, and is kept when it is cancelled.
 
-use diesel::{
-    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::CouncilCode;
+use permanence_core::panel::SittingDetails;
+use permanence_core::panel::details::readable;
 use permanence_store::ids::SittingId;
 use permanence_store::keyset::{after, before};
 use permanence_store::schema::sittings;
-use permanence_store::{Conn, Prepared, Row as _, StoreError, Tx, on, row};
+use permanence_store::{Conn, Document, Prepared, Row as _, StoreError, Tx, on, row};
 
 use super::record::{Sitting, SittingFilter, SittingPage};
 
@@ -18,9 +18,11 @@ row! {
         key { id }
         fields {
             panel, held_on, starts_at, ends_at, sessions, chair_role, location, status, off_pattern,
-            off_pattern_reason, moved_from, deadlines, details, version, created_at, updated_at,
+            off_pattern_reason, moved_from, deadlines, version, created_at, updated_at,
             capacity, slot_minutes,
         }
+        write |sitting| { details: Document(sitting.details.clone()) }
+        read { details: readable::<SittingDetails>(details.0)? }
     }
     create sitting_create_in_txn;
     get sitting_get(SittingId);

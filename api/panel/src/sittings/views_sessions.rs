@@ -69,7 +69,6 @@ pub struct SessionInput {
     pub slot_minutes: Option<u16>,
 }
 
-/// Reads the settings of sessions.
 pub(crate) fn settings(sessions: &[SessionInput]) -> Reply<Vec<SessionSettings>> {
     let read = |(index, one): (usize, &SessionInput)| {
         let at = |member: &str| format!("/sessions/{index}/{member}");

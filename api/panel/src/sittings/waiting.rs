@@ -3,21 +3,19 @@
 //! A waiting booking is deferred and has no slot. Its papers can already be submitted, and if no place becomes free it can be
 //! moved to another sitting like any deferred booking.
 
-use chrono::{DateTime, Utc};
 use permanence_cases::closure::refuse_closed_in_txn;
 use permanence_core::CouncilCode;
 use permanence_core::panel::places::from_waiting_list;
-use permanence_service::{Caller, ServiceError};
+use permanence_service::{ServiceError, Unit};
 use permanence_store::Tx;
 use permanence_store::ids::SittingId;
 
 use super::record::SittingStatus;
 use super::store::{sitting_get, sitting_lock_in_txn};
 use crate::bookings::record::Booking;
-use crate::bookings::store::{booking_list_of_sitting, booking_update_in_txn};
+use crate::bookings::store::booking_list_of_sitting;
 pub use permanence_core::panel::WAITING;
 
-/// Whether a booking is on the waiting list of its sitting.
 #[must_use]
 pub fn is_waiting(booking: &Booking) -> bool {
     booking.is_waiting()
@@ -25,27 +23,22 @@ pub fn is_waiting(booking: &Booking) -> bool {
 
 /// Gives the free places of a sitting to the bookings on its waiting list.
 pub(crate) async fn fill_places_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
+    unit: &mut Unit<'_>,
     id: SittingId,
-    now: DateTime<Utc>,
 ) -> Result<(), ServiceError> {
-    sitting_lock_in_txn(tx, &caller.council, id).await?;
-    let sitting = sitting_get(tx, &caller.council, id).await?;
+    sitting_lock_in_txn(unit.tx, unit.council, id).await?;
+    let sitting = sitting_get(unit.tx, unit.council, id).await?;
     let Some(sitting) = sitting.filter(|sitting| sitting.status == SittingStatus::Scheduled) else {
         return Ok(());
     };
-    let mut bookings = booking_list_of_sitting(tx, &caller.council, id).await?;
+    let mut bookings = booking_list_of_sitting(unit.tx, unit.council, id).await?;
     for index in 0..bookings.len() {
         let Some(waiting) = bookings.get(index).filter(|one| one.is_waiting()) else { continue };
         let Some(listed) = from_waiting_list(waiting, &sitting, &bookings) else { continue };
-        if !is_open(tx, &caller.council, &listed).await? {
+        if !is_open(unit.tx, unit.council, &listed).await? {
             continue;
         }
-        let listed = Booking { updated_at: now, ..listed };
-        let kept = booking_update_in_txn(tx, &caller.council, listed).await?;
-        let kept = kept.ok_or(ServiceError::Stale)?;
-        caller.record(tx, now, &kept, None)?;
+        let kept = unit.update(listed, None).await?;
         if let Some(place) = bookings.get_mut(index) {
             *place = kept;
         }

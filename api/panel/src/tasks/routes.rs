@@ -15,7 +15,6 @@ use crate::follow_ups::routes::names;
 use crate::follow_ups::views::{FollowUpView, completed_by};
 use crate::people::names::Names;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_tasks);
 }

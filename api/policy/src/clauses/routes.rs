@@ -5,6 +5,7 @@ use permanence_api_macros::{dto, op};
 use permanence_core::coverage::{By, Link};
 use permanence_core::rulebook::{Clause, Policy};
 use permanence_core::{Capability, ClauseId, Request, coverage, rulebook};
+use permanence_http::filters::InEdition;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::filters::edition;
 use permanence_http::problem::Problem;
@@ -13,7 +14,6 @@ use serde_json::{Map, Value};
 
 use crate::evaluations::service as evaluations;
 
-/// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_clauses).add(get_clause);
 }
@@ -43,15 +43,6 @@ pub struct ListClauses {
     pub topic: Option<String>,
     /// Only clauses of this capability.
     pub capability: Option<Capability>,
-}
-
-/// Selects an edition.
-#[dto(query)]
-pub struct InEdition {
-    /// Edition id; defaults to the edition in force today.
-    #[rule(len(1, 80))]
-    #[schema(example = "1")]
-    pub edition: Option<String>,
 }
 
 /// How the service implements a clause.
@@ -163,15 +154,9 @@ async fn list_clauses(
     listing: Listing,
 ) -> Reply<Page<ClauseView>> {
     let after: Option<String> = listing.after(&query.0)?;
-    let council = evaluations::council(&who.services().councils, who.council())?;
-    let policy = edition(council, query.edition.as_deref(), who.services().today())?;
-    let mut clauses: Vec<&Clause> =
-        policy.rulebook.clauses.iter().filter(|clause| query.admits(clause)).collect();
-    clauses.sort_by(|one, other| one.id.cmp(&other.id));
-    let rest = clauses
-        .into_iter()
-        .filter(|clause| after.as_deref().is_none_or(|after| clause.id.as_str() > after));
-    listing.keyed(rest.map(ClauseView::from), query.limit, |view| view.id.clone())
+    let policy = policy_of(&who, query.edition.as_deref())?;
+    let clauses = policy.rulebook.clauses.iter().filter(|clause| query.admits(clause));
+    listing.sorted(clauses.map(ClauseView::from), after, query.limit, |view| view.id.clone())
 }
 
 /// Get a clause
@@ -190,6 +175,17 @@ async fn get_clause(
     let clause = policy.clause(&id).ok_or_else(Problem::not_found)?;
     let etag = ETag::named(&format!("{}-{}", council.plugin().digest, policy.rulebook.edition.id));
     Ok(Tagged::with_tag(ClauseDetail::of(policy, clause), etag))
+}
+
+/// An edition of the caller's policy, by default the one in force today.
+pub fn policy_of<'a>(who: &'a Authz<scope::PolicyRead>, id: Option<&str>) -> Reply<&'a Policy> {
+    let council = evaluations::council(&who.services().councils, who.council())?;
+    edition(council, id, who.services().today())
+}
+
+/// The values of a clause, with names in camel case.
+pub fn values_of(clause: &Clause) -> Map<String, Value> {
+    clause.values.iter().map(|(name, value)| (name.camel(), value.clone())).collect()
 }
 
 impl ListClauses {
@@ -220,11 +216,7 @@ impl From<&Clause> for ClauseView {
             says: clause.says.clone(),
             reading: clause.reading.clone(),
             capability: clause.capability(),
-            values: clause
-                .values
-                .iter()
-                .map(|(name, value)| (name.camel(), value.clone()))
-                .collect(),
+            values: values_of(clause),
         }
     }
 }

@@ -10,13 +10,13 @@ use permanence_core::{Code, rulebook};
 use permanence_host::plugins::Council;
 use permanence_http::app::State;
 use permanence_http::auth::{Authz, Permitted, scope};
-use permanence_http::filters::edition;
+use permanence_http::values::texts;
 use permanence_http::{ETag, Listing, Page, Query, Reply, Routes, Tagged};
 
 use super::views_page::CouncilPage;
+use crate::clauses::routes::policy_of;
 use crate::evaluations::service as evaluations;
 
-/// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_councils).add(get_council).add(list_codes);
 }
@@ -250,8 +250,7 @@ async fn list_codes(
     listing: Listing,
 ) -> Reply<Page<CodeListView>> {
     let after: Option<String> = listing.after(&query.0)?;
-    let council = evaluations::council(&who.services().councils, who.council())?;
-    let policy = edition(council, query.edition.as_deref(), who.services().today())?;
+    let policy = policy_of(&who, query.edition.as_deref())?;
     let lists = policy.dictionary().vocabulary().lists().iter();
     let rest = lists.filter(|(name, _)| after.as_deref().is_none_or(|after| name.as_str() > after));
     let mentioned = policy.rulebook.mentioned_codes();
@@ -277,24 +276,16 @@ impl CouncilSummary {
 impl CouncilView {
     fn of(council: &Council, policy: &Policy) -> Self {
         let plugin = council.plugin();
+        let editions = council.policy().editions().iter();
+        let panels = policy.rulebook.panels.iter();
         let label = |code: &Code| policy.dictionary().vocabulary().label(code);
         Self {
             code: policy.council.code.to_string(),
             name: policy.council.name.clone(),
             gss: policy.council.gss.clone(),
             current_edition: policy.rulebook.edition.id.clone(),
-            editions: council
-                .policy()
-                .editions()
-                .iter()
-                .map(|policy| (&policy.rulebook.edition).into())
-                .collect(),
-            panels: policy
-                .rulebook
-                .panels
-                .iter()
-                .map(|panel| PanelView::of(panel, label(&panel.code)))
-                .collect(),
+            editions: editions.map(|policy| EditionView::from(&policy.rulebook.edition)).collect(),
+            panels: panels.map(|panel| PanelView::of(panel, label(&panel.code))).collect(),
             silent: policy.rulebook.silent.iter().map(|silence| silence.topic.clone()).collect(),
             plugin: PluginView {
                 name: plugin.id.clone(),
@@ -355,8 +346,4 @@ impl CodeListView {
             codes: codes.collect(),
         }
     }
-}
-
-fn texts(names: &[impl ToString]) -> Vec<String> {
-    names.iter().map(ToString::to_string).collect()
 }

@@ -10,7 +10,6 @@ use utoipa::openapi::schema::{ArrayBuilder, ObjectBuilder, Schema, SchemaType, T
 
 use super::routes::CouncilSummary;
 
-/// A page of councils.
 pub(crate) struct CouncilPage(Page<CouncilSummary>);
 
 impl CouncilPage {

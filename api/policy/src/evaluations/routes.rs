@@ -3,7 +3,6 @@
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_core::{Answer, Capability, ClauseId, Request};
-use permanence_http::app::State;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::Problem;
 use permanence_http::{Json, Path, Reply, Routes};
@@ -12,7 +11,6 @@ use serde_json::{Map, Value};
 use super::service;
 use crate::clauses::routes::ClausePath;
 
-/// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
     routes
         .add(evaluate_clause)
@@ -56,16 +54,13 @@ impl From<EvaluationRequest> for Request {
     }
 }
 
-type Asking = Authz<scope::PolicyRead>;
-
 async fn evaluate(
-    state: &State,
-    who: &Asking,
+    who: &Authz<scope::PolicyRead>,
     capability: Capability,
     body: Json<EvaluationRequest>,
 ) -> Reply<Json<Answer>> {
-    let council = service::council(&state.councils, who.council())?;
-    let today = state.clock.today();
+    let council = service::council(&who.services().councils, who.council())?;
+    let today = who.services().today();
     Ok(Json(service::evaluate(council, capability, &body.0.into(), today).await?))
 }
 
@@ -97,9 +92,8 @@ async fn evaluate_clause(
 async fn evaluate_sittings(
     who: Authz<scope::PolicyRead>,
     body: Json<EvaluationRequest>,
-    state: State,
 ) -> Reply<Json<Answer>> {
-    evaluate(&state, &who, Capability::Sittings, body).await
+    evaluate(&who, Capability::Sittings, body).await
 }
 
 /// Evaluate the quorum
@@ -115,9 +109,8 @@ async fn evaluate_sittings(
 async fn evaluate_quorum(
     who: Authz<scope::PolicyRead>,
     body: Json<EvaluationRequest>,
-    state: State,
 ) -> Reply<Json<Answer>> {
-    evaluate(&state, &who, Capability::Quorum, body).await
+    evaluate(&who, Capability::Quorum, body).await
 }
 
 /// Evaluate a booking
@@ -133,9 +126,8 @@ async fn evaluate_quorum(
 async fn evaluate_booking(
     who: Authz<scope::PolicyRead>,
     body: Json<EvaluationRequest>,
-    state: State,
 ) -> Reply<Json<Answer>> {
-    evaluate(&state, &who, Capability::Booking, body).await
+    evaluate(&who, Capability::Booking, body).await
 }
 
 /// Evaluate paperwork
@@ -152,9 +144,8 @@ async fn evaluate_booking(
 async fn evaluate_paperwork(
     who: Authz<scope::PolicyRead>,
     body: Json<EvaluationRequest>,
-    state: State,
 ) -> Reply<Json<Answer>> {
-    evaluate(&state, &who, Capability::Paperwork, body).await
+    evaluate(&who, Capability::Paperwork, body).await
 }
 
 /// Evaluate a decision
@@ -170,9 +161,8 @@ async fn evaluate_paperwork(
 async fn evaluate_decision(
     who: Authz<scope::PolicyRead>,
     body: Json<EvaluationRequest>,
-    state: State,
 ) -> Reply<Json<Answer>> {
-    evaluate(&state, &who, Capability::Decision, body).await
+    evaluate(&who, Capability::Decision, body).await
 }
 
 /// Evaluate the follow-up of a decision
@@ -188,9 +178,8 @@ async fn evaluate_decision(
 async fn evaluate_follow_up(
     who: Authz<scope::PolicyRead>,
     body: Json<EvaluationRequest>,
-    state: State,
 ) -> Reply<Json<Answer>> {
-    evaluate(&state, &who, Capability::FollowUp, body).await
+    evaluate(&who, Capability::FollowUp, body).await
 }
 
 /// Evaluate an urgent decision
@@ -206,9 +195,8 @@ async fn evaluate_follow_up(
 async fn evaluate_urgent_decision(
     who: Authz<scope::PolicyRead>,
     body: Json<EvaluationRequest>,
-    state: State,
 ) -> Reply<Json<Answer>> {
-    evaluate(&state, &who, Capability::UrgentDecision, body).await
+    evaluate(&who, Capability::UrgentDecision, body).await
 }
 
 /// Evaluate checkpoints
@@ -224,9 +212,8 @@ async fn evaluate_urgent_decision(
 async fn evaluate_checkpoints(
     who: Authz<scope::PolicyRead>,
     body: Json<EvaluationRequest>,
-    state: State,
 ) -> Reply<Json<Answer>> {
-    evaluate(&state, &who, Capability::Checkpoints, body).await
+    evaluate(&who, Capability::Checkpoints, body).await
 }
 
 /// Evaluate exceptions
@@ -243,9 +230,8 @@ async fn evaluate_checkpoints(
 async fn evaluate_exceptions(
     who: Authz<scope::PolicyRead>,
     body: Json<EvaluationRequest>,
-    state: State,
 ) -> Reply<Json<Answer>> {
-    evaluate(&state, &who, Capability::Exceptions, body).await
+    evaluate(&who, Capability::Exceptions, body).await
 }
 
 /// Evaluate routing
@@ -263,9 +249,8 @@ async fn evaluate_exceptions(
 async fn evaluate_routing(
     who: Authz<scope::PolicyRead>,
     body: Json<EvaluationRequest>,
-    state: State,
 ) -> Reply<Json<Answer>> {
-    evaluate(&state, &who, Capability::Routing, body).await
+    evaluate(&who, Capability::Routing, body).await
 }
 
 /// Evaluate trackers
@@ -282,9 +267,8 @@ async fn evaluate_routing(
 async fn evaluate_tracking(
     who: Authz<scope::PolicyRead>,
     body: Json<EvaluationRequest>,
-    state: State,
 ) -> Reply<Json<Answer>> {
-    evaluate(&state, &who, Capability::Tracking, body).await
+    evaluate(&who, Capability::Tracking, body).await
 }
 
 /// Evaluate a plan
@@ -303,9 +287,8 @@ async fn evaluate_tracking(
 async fn evaluate_plan(
     who: Authz<scope::PolicyRead>,
     body: Json<EvaluationRequest>,
-    state: State,
 ) -> Reply<Json<Answer>> {
-    evaluate(&state, &who, Capability::PlanCheck, body).await
+    evaluate(&who, Capability::PlanCheck, body).await
 }
 
 /// Evaluate reports
@@ -320,7 +303,6 @@ async fn evaluate_plan(
 async fn evaluate_reports(
     who: Authz<scope::PolicyRead>,
     body: Json<EvaluationRequest>,
-    state: State,
 ) -> Reply<Json<Answer>> {
-    evaluate(&state, &who, Capability::Reports, body).await
+    evaluate(&who, Capability::Reports, body).await
 }

@@ -1,11 +1,12 @@
 //! Stateless policy questions: evaluates a council's rules on facts from the request.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_core::rulebook::Policy;
 use permanence_core::{
-    Answer, Capability, ClauseId, Code, CouncilCode, Effect, Finding, Request, unused,
+    Answer, Capability, ClauseId, Code, CouncilCode, Effect, FactError, Finding, Request, unused,
 };
 use permanence_host::plugins::{Asked, Council, Councils, EvaluateError, QuestionError};
 use permanence_service::fact_sheet::sentence;
@@ -14,11 +15,6 @@ use serde_json::Map;
 
 pub use permanence_service::codes::edition;
 
-/// The council with this code.
-///
-/// # Errors
-///
-/// [`ServiceError::NotFound`] if it is not loaded.
 pub fn council<'a>(
     councils: &'a Councils,
     code: &CouncilCode,
@@ -27,10 +23,6 @@ pub fn council<'a>(
 }
 
 /// The statutory rules in force on a day, which apply to every council.
-///
-/// # Errors
-///
-/// [`ServiceError::NotFound`] if there are none.
 pub fn law(day: NaiveDate) -> Result<&'static Policy, ServiceError> {
     permanence_core::statute::on(day).ok_or(ServiceError::NotFound)
 }
@@ -95,19 +87,15 @@ fn read(council: &Council, request: &Request, today: NaiveDate) -> Result<Asked,
             "unknown_edition",
             "The council has no edition with this id.",
         ),
-        QuestionError::Facts(errors) => ServiceError::Invalid(
-            errors
-                .into_iter()
-                .map(|error| {
-                    Fault::new(
-                        format!("/facts{}", error.pointer),
-                        error.code,
-                        sentence(&error.message),
-                    )
-                })
-                .collect(),
-        ),
+        QuestionError::Facts(errors) => {
+            ServiceError::Invalid(errors.iter().map(fault_of).collect())
+        }
     })
+}
+
+/// An error in the `facts` of a request.
+pub fn fault_of(error: &FactError) -> Fault {
+    Fault::new(format!("/facts{}", error.pointer), error.code, sentence(&error.message))
 }
 
 /// Returns a refusal by a rule as a blocking finding: the question changes nothing, so there is nothing to refuse.
@@ -134,10 +122,10 @@ fn answer(
                 edition: asked.edition,
                 as_of: asked.question.as_of,
                 results: Map::new(),
-                because: std::collections::BTreeMap::new(),
+                because: BTreeMap::new(),
                 findings: vec![finding],
                 silent: Vec::new(),
-                statute: std::collections::BTreeMap::new(),
+                statute: BTreeMap::new(),
                 unused_facts: Vec::new(),
                 follow_ups: Vec::new(),
             })

@@ -5,15 +5,13 @@
 use permanence_api_macros::{dto, op};
 use permanence_core::rulebook::{Clause, ClauseKind};
 use permanence_http::auth::{Authz, scope};
-use permanence_http::filters::edition;
 use permanence_http::{Listing, Page, Query, Reply, Routes};
 use serde_json::{Map, Value};
 
 use super::service;
 use super::service::Shape;
-use crate::evaluations::service as evaluations;
+use crate::clauses::routes::{policy_of, values_of};
 
-/// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_guidance);
 }
@@ -96,19 +94,10 @@ async fn list_guidance(
     listing: Listing,
 ) -> Reply<Page<GuidanceView>> {
     let after: Option<(String, String)> = listing.after(&query.0)?;
-    let council = evaluations::council(&who.services().councils, who.council())?;
-    let policy = edition(council, query.edition.as_deref(), who.services().today())?;
-    let mut shown: Vec<GuidanceView> = policy
-        .rulebook
-        .clauses
-        .iter()
-        .filter(|clause| clause.kind == ClauseKind::Text && query.admits(clause))
-        .map(GuidanceView::from)
-        .collect();
-    shown.sort_by_key(GuidanceView::key);
-    let rest =
-        shown.into_iter().filter(|view| after.as_ref().is_none_or(|after| view.key() > *after));
-    listing.keyed(rest, query.limit, GuidanceView::key)
+    let policy = policy_of(&who, query.edition.as_deref())?;
+    let texts = policy.rulebook.clauses.iter().filter(|clause| clause.kind == ClauseKind::Text);
+    let views = texts.filter(|clause| query.admits(clause)).map(GuidanceView::from);
+    listing.sorted(views, after, query.limit, |view| (view.topic.clone(), view.clause.clone()))
 }
 
 impl ListGuidance {
@@ -117,12 +106,6 @@ impl ListGuidance {
         (self.topic.is_empty() || self.topic.iter().any(|topic| clause.topic == *topic.as_str()))
             && (self.shape.is_empty() || self.shape.contains(&service::shape(clause).into()))
             && self.about.as_ref().is_none_or(about)
-    }
-}
-
-impl GuidanceView {
-    fn key(&self) -> (String, String) {
-        (self.topic.clone(), self.clause.clone())
     }
 }
 
@@ -140,7 +123,6 @@ impl From<Shape> for GuidanceShape {
 
 impl From<&Clause> for GuidanceView {
     fn from(clause: &Clause) -> Self {
-        let values = clause.values.iter();
         Self {
             clause: clause.id.to_string(),
             topic: clause.topic.to_string(),
@@ -148,7 +130,7 @@ impl From<&Clause> for GuidanceView {
             at: clause.at.clone(),
             says: clause.says.clone(),
             reading: clause.reading.clone(),
-            values: values.map(|(name, value)| (name.camel(), value.clone())).collect(),
+            values: values_of(clause),
         }
     }
 }

@@ -3,7 +3,6 @@
 use permanence_core::rulebook::Clause;
 use serde_json::Value;
 
-/// Shape of a piece of guidance.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Shape {
     /// A point to consider.

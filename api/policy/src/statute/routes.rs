@@ -5,13 +5,12 @@ use permanence_core::Capability;
 use permanence_core::rulebook::{Clause, Policy, Rule};
 use permanence_http::app::State;
 use permanence_http::auth::{Permitted, scope};
-use permanence_http::problem::Problem;
 use permanence_http::{Listing, Page, Query, Reply, Routes};
 use serde_json::{Map, Value};
 
+use crate::clauses::routes::values_of;
 use crate::evaluations::service::law;
 
-/// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_statutory_rules);
 }
@@ -73,29 +72,22 @@ async fn list_statutory_rules(
     state: State,
 ) -> Reply<Page<StatutoryRule>> {
     let after: Option<String> = listing.after(&query.0)?;
-    let law = law(state.clock.today()).map_err(Problem::from)?;
-    let mut clauses: Vec<&Clause> = law.rulebook.clauses.iter().collect();
-    clauses.sort_by(|one, other| one.id.cmp(&other.id));
-    let rest = clauses
-        .into_iter()
-        .filter(|clause| after.as_deref().is_none_or(|after| clause.id.as_str() > after));
-    listing.keyed(rest.map(|clause| StatutoryRule::of(law, clause)), query.limit, |rule| {
-        rule.id.clone()
-    })
+    let law = law(state.clock.today())?;
+    let rules = law.rulebook.clauses.iter().map(|clause| StatutoryRule::of(law, clause));
+    listing.sorted(rules, after, query.limit, |rule| rule.id.clone())
 }
 
 impl StatutoryRule {
     fn of(law: &Policy, clause: &Clause) -> Self {
         let rule: Option<&Rule> = law.rules_of(&clause.id).next();
         let also = rule.into_iter().flat_map(|rule| rule.also.iter().copied());
-        let values = clause.values.iter();
         let returns = law.returns_of(&clause.id);
         Self {
             id: clause.id.to_string(),
             citation: clause.at.clone(),
             says: clause.says.clone(),
             reading: clause.reading.clone(),
-            values: values.map(|(name, value)| (name.camel(), value.clone())).collect(),
+            values: values_of(clause),
             capabilities: clause.capability().into_iter().chain(also).collect(),
             message: rule.and_then(|rule| rule.message.clone()),
             returns: returns.iter().map(|name| name.camel()).collect(),

@@ -21,7 +21,6 @@ use super::service;
 use super::service::{Side, Two};
 use super::views::PolicyComparison;
 
-/// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
     routes.add(compare_councils);
 }

@@ -14,7 +14,6 @@ use permanence_core::{Answer, Capability, Code, FactError, Facts, Finding, compa
 use permanence_drift::exceptions::service::caseload;
 use permanence_host::plugins::{Asked, Council, EvaluateError};
 use permanence_policy::evaluations::service as evaluations;
-use permanence_service::fact_sheet::sentence;
 use permanence_service::{Caller, Fault, ServiceError, Services};
 use permanence_store::ids::CaseId;
 use serde_json::{Map, Value};
@@ -22,9 +21,7 @@ use serde_json::{Map, Value};
 /// One of the two policies.
 #[derive(Clone)]
 pub struct Side {
-    /// The council.
     pub council: Arc<Council>,
-    /// The edition.
     pub edition: String,
 }
 
@@ -33,22 +30,17 @@ pub struct Side {
 pub struct Two {
     /// The caller's council.
     pub own: Side,
-    /// The other policy.
     pub other: Side,
-    /// Date of the evaluation.
     pub as_of: NaiveDate,
-    /// Capabilities to evaluate.
     pub capabilities: Vec<Capability>,
 }
 
 /// A date result that differs between the policies.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DayDiffers {
-    /// Name of the result.
     pub name: String,
     /// Date under the caller's policy; `None` if it returns none.
     pub own: Option<NamedDay>,
-    /// Date under the other policy.
     pub other: Option<NamedDay>,
 }
 
@@ -58,33 +50,23 @@ pub type Unread = BTreeMap<String, String>;
 /// Result of comparing two policies on the same facts.
 #[derive(Debug, Clone)]
 pub struct FactsCompared {
-    /// The findings.
     pub findings: Comparison,
-    /// Dates that differ.
     pub days: Vec<DayDiffers>,
-    /// Facts that the caller's policy could not read.
     pub unread_by_own: Unread,
-    /// Facts that the other policy could not read.
     pub unread_by_other: Unread,
 }
 
-/// A case whose findings differ.
 #[derive(Debug, Clone)]
 pub struct CaseCompared {
-    /// Id of the case.
     pub case_id: CaseId,
-    /// The council's own reference for the case.
     pub reference: String,
-    /// The findings.
     pub findings: Comparison,
 }
 
 /// Result of comparing two policies on part of a caseload.
 #[derive(Debug, Clone, Default)]
 pub struct CaseloadCompared {
-    /// Number of cases evaluated.
     pub cases: usize,
-    /// Cases whose findings differ.
     pub differing: Vec<CaseCompared>,
     /// Number of findings by code and kind of change; `None` counts the unchanged ones.
     pub counts: BTreeMap<Code, BTreeMap<Option<Change>, usize>>,
@@ -126,10 +108,6 @@ impl Side {
 /// Compares two policies on facts from the request.
 ///
 /// A fact that only one policy can read is ignored by the other and reported; a fact that neither can read is an error.
-///
-/// # Errors
-///
-/// [`ServiceError::Invalid`], and errors of the councils' plugins.
 pub async fn facts(two: &Two, members: &Map<String, Value>) -> Result<FactsCompared, ServiceError> {
     let (own, own_faults) = read_each(members, two.own.policy()?);
     let (other, other_faults) = read_each(members, two.other.policy()?);
@@ -142,13 +120,7 @@ pub async fn facts(two: &Two, members: &Map<String, Value>) -> Result<FactsCompa
         Ok(facts.period_fault(members, dictionary, two.as_of))
     };
     let too_long = period_of(&two.own, &own)?.or(period_of(&two.other, &other)?);
-    let refused: Vec<Fault> = read_by_none
-        .chain(&too_long)
-        .map(|error| {
-            let pointer = format!("/facts{}", error.pointer);
-            Fault::new(pointer, error.code, sentence(&error.message))
-        })
-        .collect();
+    let refused: Vec<Fault> = read_by_none.chain(&too_long).map(evaluations::fault_of).collect();
     if !refused.is_empty() {
         return Err(ServiceError::Invalid(refused));
     }
@@ -304,17 +276,11 @@ fn days(own: &DaysByName, other: &DaysByName) -> Vec<DayDiffers> {
         if told(mine) == told(theirs) {
             continue;
         }
-        let (mut mine, mut theirs) = (mine.iter(), theirs.iter());
-        loop {
-            match (mine.next(), theirs.next()) {
-                (None, None) => break,
-                (own, other) => differing.push(DayDiffers {
-                    name: name.clone(),
-                    own: own.cloned(),
-                    other: other.cloned(),
-                }),
-            }
-        }
+        differing.extend((0..mine.len().max(theirs.len())).map(|index| DayDiffers {
+            name: name.clone(),
+            own: mine.get(index).cloned(),
+            other: theirs.get(index).cloned(),
+        }));
     }
     differing
 }

@@ -7,6 +7,7 @@ use permanence_api_macros::dto;
 use permanence_core::compare::{Change, Difference};
 use permanence_core::contract::NamedDay;
 use permanence_core::{Capability, Code, Finding};
+use permanence_http::values::{number, texts};
 use uuid::Uuid;
 
 use super::service::{
@@ -200,7 +201,6 @@ impl PolicyComparison {
         }
     }
 
-    /// Builds the comparison of one set of facts.
     pub(crate) fn of_facts(two: &Two, compared: FactsCompared) -> Self {
         Self {
             differences: views(compared.findings.differences),
@@ -212,7 +212,6 @@ impl PolicyComparison {
         }
     }
 
-    /// Builds the comparison of one page of a caseload.
     pub(crate) fn of_caseload(
         two: &Two,
         compared: CaseloadCompared,
@@ -239,15 +238,6 @@ fn views(differences: Vec<Difference>) -> Vec<FindingDifference> {
 
 fn unread(facts: Unread) -> Vec<UnreadFact> {
     facts.into_iter().map(|(fact, code)| UnreadFact { fact, code }).collect()
-}
-
-fn texts(names: &[impl ToString]) -> Vec<String> {
-    names.iter().map(ToString::to_string).collect()
-}
-
-/// Converts a count to the type used by the API; no council has more children than `u32` holds.
-fn number(counted: usize) -> u32 {
-    u32::try_from(counted).unwrap_or(u32::MAX)
 }
 
 impl From<&Side> for ComparedSide {

@@ -17,13 +17,10 @@ use serde_json::Value;
 use super::figures::{Figure, Group};
 use super::records::{Records, placements};
 
-/// Code of the report.
 pub const ACTIVITY: &str = "panel_activity";
 
-/// Title of the report.
 pub const TITLE: &str = "Activity of the panels";
 
-/// Calculates the report.
 #[must_use]
 pub fn groups(policy: &Policy, records: &Records, period: Period) -> Vec<Group> {
     vec![

@@ -9,7 +9,7 @@ use chrono::NaiveDate;
 use permanence_cases::child::Child;
 use permanence_cases::facts::stated::Stated;
 use permanence_core::calendar::Period;
-use permanence_core::code::camel;
+use permanence_core::code::{camel, snake};
 use permanence_core::contract::code::{is_favourable, is_median};
 use permanence_core::contract::fact;
 use permanence_core::facts::FactValue;
@@ -25,7 +25,7 @@ use super::figures::{Figure, Group};
 use super::records::{Records, placements};
 
 /// Number of children in one question to the plugin.
-const AT_A_TIME: usize = 200;
+const BATCH_SIZE: usize = 200;
 
 /// Lists that are complete only for all children together.
 const JOINED: [&str; 1] = [fact::PANEL_DECISIONS];
@@ -42,9 +42,6 @@ enum Leaf {
 }
 
 /// Calculates the figures of some clauses. Also returns the findings of these clauses.
-///
-/// # Errors
-/// If the council's plugin returns no answer.
 pub async fn groups(
     context: &CouncilContext,
     policy: &Policy,
@@ -88,7 +85,7 @@ pub async fn groups(
     }
     let answer = context.ask(Capability::Reports, period.to, sheet.into_facts()).await?;
     let mut alone: Vec<(CaseId, Answer)> = Vec::with_capacity(questions.len());
-    for some in questions.chunks(AT_A_TIME) {
+    for some in questions.chunks(BATCH_SIZE) {
         let asked = some.iter().map(|(_, facts)| context.council.ask(period.to, facts.clone()));
         let answers = context.council.evaluate_batch(Capability::Reports, asked.collect()).await?;
         alone.extend(some.iter().map(|(case, _)| *case).zip(answers));
@@ -289,13 +286,7 @@ impl Leaf {
 /// The meaning of a result: that of the report's indicator, or the names as words.
 fn titled(policy: &Policy, report: Option<&Report>, place: &str) -> String {
     let part = |name: &str| {
-        let mut code = String::new();
-        for letter in name.chars() {
-            if letter.is_ascii_uppercase() {
-                code.push('_');
-            }
-            code.push(letter.to_ascii_lowercase());
-        }
+        let code = snake(name);
         let means = report.and_then(|report| {
             let mut indicators = report.indicators.iter();
             indicators.find(|(indicator, _)| **indicator == *code).map(|(_, means)| means.clone())

@@ -8,7 +8,6 @@ use permanence_panel::forms::record::{FormFilter, FormSubmission, FormsAbout};
 use permanence_panel::forms::store::form_submission_list;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::Conn;
 
 use super::activity::{ACTIVITY, TITLE, groups as activity};
 use super::by_policy;
@@ -20,9 +19,6 @@ use super::service::{Defined, definitions};
 const MAX_FORMS: i64 = 1_000;
 
 /// Calculates a report by the policy in force on the last day of the period.
-///
-/// # Errors
-/// [`ServiceError::NotFound`] if there is no such report, or any error of the store or the policy.
 pub async fn calculate(
     context: &CouncilContext,
     code: &str,
@@ -51,9 +47,8 @@ pub async fn calculate(
     };
     let records = load(context, period).await?;
     let forms = reported_on(context, policy, code, &clauses, period).await?;
-    let calculated =
+    let (groups, findings) =
         by_policy::groups(context, policy, report, &clauses, &records, &forms, period).await?;
-    let (groups, findings) = calculated;
     Ok(Calculated { code: code.to_owned(), title, period, edition, clauses, groups, findings })
 }
 
@@ -82,12 +77,13 @@ async fn reported_on(
     if forms.is_empty() {
         return Ok(Vec::new());
     }
-    let council = context.caller.council.clone();
-    let work = async move |conn: &mut Conn| {
-        let (about, filter) = (FormsAbout::Council(None), FormFilter { forms, booking_id: None });
-        form_submission_list(conn, &council, &about, &filter, None, MAX_FORMS).await
-    };
-    let found = context.services.store.list(work).await?;
+    let (about, filter) = (FormsAbout::Council(None), FormFilter { forms, booking_id: None });
+    let work = context.work();
+    let found = work
+        .list(async move |conn, caller| {
+            form_submission_list(conn, &caller.council, &about, &filter, None, MAX_FORMS).await
+        })
+        .await?;
     // A form has the day of the report as its first date; otherwise the day of its submission counts.
     let day = |form: &FormSubmission| {
         let dates = form.content.values().filter_map(|value| value.as_str()?.parse().ok());

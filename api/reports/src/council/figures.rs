@@ -8,17 +8,12 @@ use permanence_store::ids::CaseId;
 /// A report with its figures.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Calculated {
-    /// Code of the report.
     pub code: String,
-    /// Title.
     pub title: String,
-    /// Period.
     pub period: Period,
-    /// Edition of the policy that was applied.
     pub edition: String,
     /// Clauses that require the report.
     pub clauses: Vec<ClauseId>,
-    /// Figures, in groups.
     pub groups: Vec<Group>,
     /// Findings of the policy on the report.
     pub findings: Vec<Finding>,
@@ -27,20 +22,14 @@ pub struct Calculated {
 /// Figures on one subject.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Group {
-    /// Title.
     pub title: String,
-    /// Figures.
     pub figures: Vec<Figure>,
 }
 
-/// A figure.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Figure {
-    /// Code.
     pub code: String,
-    /// Label.
     pub label: String,
-    /// Number.
     pub count: u64,
     /// What was counted, if it has names of its own, such as the months without a report.
     pub entries: Vec<String>,

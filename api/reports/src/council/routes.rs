@@ -3,16 +3,14 @@
 use permanence_api_macros::{dto, op};
 use permanence_core::rulebook::{Clause, Policy, Report};
 use permanence_http::auth::{Authz, scope};
-use permanence_http::filters::edition;
+use permanence_http::values::texts;
 use permanence_http::{Listing, Page, Query, Reply, Routes};
-use permanence_policy::clauses::routes::ClauseKind;
-use permanence_policy::evaluations::service as evaluations;
+use permanence_policy::clauses::routes::{ClauseKind, policy_of, values_of};
 use serde_json::{Map, Value};
 
 use super::calculation::code_of;
 use super::service::{Defined, definitions};
 
-/// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_reports);
 }
@@ -102,17 +100,10 @@ async fn list_reports(
     listing: Listing,
 ) -> Reply<Page<ReportDefinition>> {
     let after: Option<String> = listing.after(&query.0)?;
-    let council = evaluations::council(&who.services().councils, who.council())?;
-    let policy = edition(council, query.edition.as_deref(), who.services().today())?;
-    let mut reports: Vec<ReportDefinition> = definitions(&policy.rulebook)
-        .into_iter()
-        .map(|defined| ReportDefinition::of(policy, defined))
-        .collect();
-    reports.sort_by(|one, other| one.code.cmp(&other.code));
-    let rest = reports
-        .into_iter()
-        .filter(|report| after.as_ref().is_none_or(|after| report.code > *after));
-    listing.keyed(rest, query.limit, |report| report.code.clone())
+    let policy = policy_of(&who, query.edition.as_deref())?;
+    let all = definitions(&policy.rulebook);
+    let reports = all.into_iter().map(|defined| ReportDefinition::of(policy, defined));
+    listing.sorted(reports, after, query.limit, |report| report.code.clone())
 }
 
 impl ReportDefinition {
@@ -132,8 +123,6 @@ impl ReportDefinition {
     }
 
     fn named(policy: &Policy, report: &Report) -> Self {
-        let texts =
-            |codes: &[permanence_core::Code]| codes.iter().map(ToString::to_string).collect();
         let indicators = report.indicators.iter();
         let clauses = report.clauses.iter();
         Self {
@@ -152,12 +141,11 @@ impl ReportDefinition {
 
 impl From<&Clause> for ReportClause {
     fn from(clause: &Clause) -> Self {
-        let values = clause.values.iter();
         Self {
             id: clause.id.to_string(),
             kind: clause.kind.into(),
             says: clause.says.clone(),
-            values: values.map(|(name, value)| (name.camel(), value.clone())).collect(),
+            values: values_of(clause),
         }
     }
 }

@@ -7,9 +7,8 @@ use chrono::{Datelike as _, Months, NaiveDate};
 use permanence_api_macros::{dto, op};
 use permanence_cases::service::visible;
 use permanence_core::calendar::Period;
-use permanence_http::app::State;
 use permanence_http::auth::{Authz, scope};
-use permanence_http::problem::{FieldError, Place, Problem, ProblemCode};
+use permanence_http::problem::Problem;
 use permanence_http::{About, Path, Printed, Query, Reply, Routes, Spreadsheet, Tagged};
 use permanence_store::ids::CaseId;
 
@@ -18,7 +17,6 @@ use super::figures::Calculated;
 use super::page;
 use super::views::{Reader, ReportFigures};
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(get_report).add(get_report_page).add(get_report_table);
 }
@@ -71,8 +69,7 @@ fn period(from: Option<NaiveDate>, to: Option<NaiveDate>, today: NaiveDate) -> R
     } else {
         ("too_long", "The period must not be longer than 40 years.")
     };
-    let fault = FieldError::at(Place::Query, "/periodTo", code, message);
-    Err(Problem::new(ProblemCode::BadQuery, message).with([fault]))
+    Err(Problem::bad_query("/periodTo", code, message))
 }
 
 /// A period of whole quarters, so that two periods cannot single out a day. By default it ends with the last whole quarter.
@@ -87,24 +84,22 @@ fn quarters(from: Option<NaiveDate>, to: Option<NaiveDate>, today: NaiveDate) ->
     };
     let message =
         "Without access to all cases, the period must consist of whole quarters of a year.";
-    let fault = FieldError::at(Place::Query, pointer, "not_whole_quarters", message);
-    Err(Problem::new(ProblemCode::BadQuery, message).with([fault]))
+    Err(Problem::bad_query(pointer, "not_whole_quarters", message))
 }
 
 /// Calculates a report, and what the caller may see of it.
 async fn calculated(
     who: &Authz<scope::ReportsRead>,
-    state: &State,
     report: &str,
     (from, to): (Option<NaiveDate>, Option<NaiveDate>),
     listed: bool,
 ) -> Reply<(Calculated, Reader)> {
     let context = who.context()?;
-    let rounded = who.needs_rounding(state).await;
+    let rounded = who.needs_rounding().await?;
     let today = context.services.today();
     let period = if rounded { quarters(from, to, today)? } else { period(from, to, today)? };
     let report = calculate(&context, report, period).await?;
-    let Ok(reading) = who.also::<scope::CasesRead>(state).await else {
+    let Some(reading) = who.if_permitted::<scope::CasesRead>().await? else {
         return Ok((report, Reader { rounded, ..Reader::default() }));
     };
     let figures = report.groups.iter().flat_map(|group| &group.figures);
@@ -112,7 +107,7 @@ async fn calculated(
         figures.flat_map(|figure| figure.children.iter().flatten()).copied().collect();
     let caller = reading.caller();
     let all = caller.scope.is_whole_council();
-    let found = visible(&state.services, &caller, behind.into_iter().collect()).await?;
+    let found = visible(who.services(), &caller, behind.into_iter().collect()).await?;
     let cases: HashMap<_, _> = found.into_iter().map(|case| (case.id, case)).collect();
     Ok((report, Reader { cases, all, listed, rounded }))
 }
@@ -128,10 +123,9 @@ async fn get_report(
     who: Authz<scope::ReportsRead>,
     path: Path<ReportPath>,
     query: Query<GetReport>,
-    state: State,
 ) -> Reply<Tagged<ReportFigures>> {
     let period = (query.period_from, query.period_to);
-    let (report, reader) = calculated(&who, &state, &path.report, period, query.children).await?;
+    let (report, reader) = calculated(&who, &path.report, period, query.children).await?;
     Ok(Tagged::computed(ReportFigures::new(&report, &reader), 1))
 }
 
@@ -143,10 +137,9 @@ async fn get_report_page(
     who: Authz<scope::ReportsRead>,
     path: Path<ReportPath>,
     query: Query<GetReportPage>,
-    state: State,
 ) -> Reply<About<Printed>> {
     let period = (query.period_from, query.period_to);
-    let (report, reader) = calculated(&who, &state, &path.report, period, false).await?;
+    let (report, reader) = calculated(&who, &path.report, period, false).await?;
     let name = format!("{}-{}", report.code, report.period.to);
     Ok(About::no_case(Printed::new(name, page::page(&who.context()?, &report, &reader))))
 }
@@ -159,10 +152,9 @@ async fn get_report_table(
     who: Authz<scope::ReportsRead>,
     path: Path<ReportPath>,
     query: Query<GetReportPage>,
-    state: State,
 ) -> Reply<About<Spreadsheet>> {
     let period = (query.period_from, query.period_to);
-    let (report, reader) = calculated(&who, &state, &path.report, period, false).await?;
+    let (report, reader) = calculated(&who, &path.report, period, false).await?;
     let name = format!("{}-{}", report.code, report.period.to);
     Ok(About::no_case(Spreadsheet::new(name, page::table(&report, &reader))))
 }

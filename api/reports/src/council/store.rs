@@ -11,22 +11,18 @@ use permanence_store::{Conn, StoreError, on};
 /// A booking on a sitting of the period.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct BookedCase {
-    /// Id of the case.
     pub case_id: CaseId,
-    /// Status.
     pub status: BookingStatus,
 }
 
 /// An action that was due in the period.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DueAction {
-    /// Id of the case.
     pub case_id: Option<CaseId>,
     /// Whether it was done by the end of the period; `None` if not, otherwise whether it was late.
     pub late: Option<bool>,
 }
 
-/// Lists the bookings on sittings of a period.
 pub async fn report_booking_list(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -104,7 +104,6 @@ pub(crate) struct Reader {
     pub(crate) all: bool,
     /// Whether to list the children.
     pub(crate) listed: bool,
-    /// Whether numbers of children are rounded.
     pub(crate) rounded: bool,
 }
 

@@ -13,7 +13,6 @@ use serde_json::{Value, json};
 
 use super::steps::{Steps, list};
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(export_permanence_rows).add(export_adoptions);
 }

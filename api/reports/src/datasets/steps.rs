@@ -3,36 +3,33 @@
 use chrono::NaiveDate;
 use permanence_cases::care_events::history::PLACED_FOR_ADOPTION;
 use permanence_cases::child::{Child, children_load};
-use permanence_cases::record::Case;
-use permanence_cases::store::{CaseCursor, CaseFilter, CasePage, CaseSort, case_list};
+use permanence_cases::record::CaseFilter;
+use permanence_core::PermanenceOption;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::facts::Dictionary;
+use permanence_drift::exceptions::store::cases_after;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
-use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value};
 
 /// Number of cases read at a time.
-const STRIDE: i64 = 500;
+const BATCH_SIZE: i64 = 500;
 
 /// Orders that end the way to permanence, with their names in the Standard Safeguarding Dataset.
-const ORDERS: [(&str, &str); 3] = [
-    (fact::ADOPTION_ORDER_ON, "Adoption Order"),
-    (fact::SPECIAL_GUARDIANSHIP_ORDER_ON, "Special Guardianship Order"),
-    (fact::CHILD_ARRANGEMENTS_ORDER_ON, "Child Arrangements Order"),
+const ORDERS: [(PermanenceOption<'static>, &str); 3] = [
+    (PermanenceOption::ADOPTION, "Adoption Order"),
+    (PermanenceOption::SPECIAL_GUARDIANSHIP, "Special Guardianship Order"),
+    (PermanenceOption::CHILD_ARRANGEMENTS, "Child Arrangements Order"),
 ];
 
 /// The steps that follow from one decision that a child should be placed for adoption, or without one.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Steps {
-    /// The case.
     pub case_id: Option<CaseId>,
-    /// The council's reference for the case.
     pub reference: String,
     /// Date of the decision that the child should be placed for adoption.
     pub decided_on: Option<NaiveDate>,
-    /// Date of the placement order.
     pub placement_order_on: Option<NaiveDate>,
     /// Date of the match with adopters.
     pub matched_on: Option<NaiveDate>,
@@ -49,29 +46,22 @@ pub async fn list(context: &CouncilContext) -> Result<Vec<Steps>, ServiceError> 
     let today = context.services.today();
     let dictionary = context.policy(today)?.dictionary();
     let mut steps = Vec::new();
-    let mut after: Option<CaseCursor> = None;
+    let mut after: Option<CaseId> = None;
     loop {
-        let (council, scope) = (context.caller.council.clone(), context.caller.scope.clone());
-        let last = after.take();
-        let read = async move |conn: &mut Conn| {
-            let page = CasePage {
-                sort: CaseSort::Created,
-                descending: false,
-                after: last.as_ref(),
-                limit: STRIDE,
-            };
-            let cases = case_list(conn, &council, &scope, &CaseFilter::default(), page).await?;
-            let next = cases.last().map(|case: &Case| CaseCursor::at(case, CaseSort::Created));
-            Ok::<_, StoreError>((children_load(conn, &council, cases).await?, next))
-        };
-        let (children, next) = context.services.store.list(read).await?;
+        let work = context.work();
+        let children = work
+            .list(async move |conn, caller| {
+                let (council, all) = (&caller.council, CaseFilter::default());
+                let cases =
+                    cases_after(conn, council, &caller.scope, &all, after, BATCH_SIZE).await?;
+                children_load(conn, council, cases).await
+            })
+            .await?;
+        let Some(last) = children.last() else { return Ok(steps) };
+        after = Some(last.case.id);
         for child in &children {
             let of_child = of(child, dictionary, today)?.into_iter();
             steps.extend(of_child.map(|one| Steps { case_id: Some(child.case.id), ..one }));
-        }
-        after = next;
-        if after.is_none() {
-            return Ok(steps);
         }
     }
 }
@@ -100,7 +90,9 @@ fn of(
             });
         }
     }
-    let order = ORDERS.iter().filter_map(|(name, order)| Some((day(&facts, name)?, *order)));
+    let order = ORDERS
+        .into_iter()
+        .filter_map(|(option, name)| Some((day(&facts, option.order_fact()?)?, name)));
     let present = Steps {
         reference: reference(),
         decided_on: day(&facts, fact::SHOBPA_DECISION_ON),

@@ -3,6 +3,8 @@
 use chrono::{DateTime, NaiveDate};
 use serde_json::Value;
 
+use crate::history::service::pointer_to;
+
 /// Records that may be withheld as a whole: legal advice, and who has access to a restricted case.
 const RESTRICTED_KINDS: [&str; 2] = ["legal_advice", "case_access"];
 
@@ -43,7 +45,6 @@ pub struct Marks {
 }
 
 impl Marks {
-    /// Examines a record.
     #[must_use]
     pub fn of(kind: &str, document: &Value) -> Self {
         let mut marks = Self::default();
@@ -69,9 +70,7 @@ impl Marks {
         match value {
             Value::Object(members) => {
                 for (member, value) in members {
-                    let below =
-                        format!("{pointer}/{}", member.replace('~', "~0").replace('/', "~1"));
-                    self.examine(&below, member, value);
+                    self.examine(&pointer_to(pointer, member), member, value);
                 }
             }
             Value::Array(values) => {

@@ -6,12 +6,12 @@ use permanence_service::codes::words;
 use serde_json::Value;
 
 use super::marks::{Marks, is_empty};
-use super::service::{CaseExport, ExportedRecord};
+use super::service::{CaseExport, ExportedRecord, Readers};
+use crate::history::service::pointer_to;
 
 /// Members of a record that say nothing about the child. Members with such a name further down do, so they are written.
 const LEFT_OUT: [&str; 3] = ["id", "caseId", "version"];
 
-/// Writes the document.
 pub(super) fn page(council: &str, export: &CaseExport) -> Document {
     let day = day_text(export.at.date_naive());
     let title = format!("Records of one child, {day}");
@@ -35,7 +35,7 @@ pub(super) fn page(council: &str, export: &CaseExport) -> Document {
     }
     if !export.readers.is_empty() {
         document.heading(2, "Who read these records");
-        let line = |one: &super::service::Readers| -> Vec<Text> {
+        let line = |one: &Readers| -> Vec<Text> {
             let role = one.role.as_deref().map_or_else(|| "Other".to_owned(), words);
             let last = day_text(one.last_at.date_naive());
             vec![
@@ -65,8 +65,7 @@ fn spread(pointer: &str, value: &Value, marks: &Marks, rows: &mut Vec<Vec<Text>>
         Value::Object(members) => {
             for (name, value) in members {
                 if !pointer.is_empty() || !LEFT_OUT.contains(&name.as_str()) {
-                    let below = format!("{pointer}/{}", name.replace('~', "~0").replace('/', "~1"));
-                    spread(&below, value, marks, rows);
+                    spread(&pointer_to(pointer, name), value, marks, rows);
                 }
             }
         }

@@ -3,17 +3,16 @@
 use chrono::{DateTime, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_cases::routes::CasePath;
-use permanence_http::app::State;
 use permanence_http::auth::{Authz, scope};
+use permanence_http::values::number;
 use permanence_http::{About, Json, Path, Printed, Reply, Routes};
 use serde_json::Value;
 use uuid::Uuid;
 
 use super::service;
 use super::service::{CaseExport, ExportedRecord, Readers};
-use crate::history::readable::Readable;
+use crate::history::routes::readable;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(export_case).add(export_case_page);
 }
@@ -87,11 +86,10 @@ impl From<ExportedRecord> for ExportedRecordView {
 
 impl From<Readers> for ReadersView {
     fn from(one: Readers) -> Self {
-        let count = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
         Self {
             role: one.role,
-            people: count(one.people),
-            reads: count(one.reads),
+            people: number(one.people),
+            reads: number(one.reads),
             last_at: one.last_at,
         }
     }
@@ -116,9 +114,8 @@ impl From<CaseExport> for CaseExportView {
 async fn export_case(
     who: Authz<scope::CasesExport>,
     path: Path<CasePath>,
-    state: State,
 ) -> Reply<Json<CaseExportView>> {
-    Ok(Json(exported(&who, &path, &state).await?.into()))
+    Ok(Json(exported(&who, &path).await?.into()))
 }
 
 /// Export everything that is held on a child, as a page
@@ -128,23 +125,16 @@ async fn export_case(
 async fn export_case_page(
     who: Authz<scope::CasesExport>,
     path: Path<CasePath>,
-    state: State,
 ) -> Reply<About<Printed>> {
-    let export = exported(&who, &path, &state).await?;
-    let council = state.services.council(&who.caller())?.policy().council.name.clone();
+    let export = exported(&who, &path).await?;
+    let council = who.context()?.council.policy().council.name.clone();
     Ok(About::cases(
         [path.case_id.into()],
         Printed::new("records-of-one-child", super::page::page(&council, &export)),
     ))
 }
 
-async fn exported(
-    who: &Authz<scope::CasesExport>,
-    path: &Path<CasePath>,
-    state: &State,
-) -> Reply<CaseExport> {
-    let (caller, case_id) = (who.caller(), path.case_id.into());
-    let readable =
-        Readable::of(&state.services, &caller, case_id, |right| who.scope_of(right)).await?;
-    Ok(service::readable_export(&state.services, &caller, &readable).await?)
+async fn exported(who: &Authz<scope::CasesExport>, path: &Path<CasePath>) -> Reply<CaseExport> {
+    let readable = readable(who, path.case_id).await?;
+    Ok(service::readable_export(who.services(), &who.caller(), &readable).await?)
 }

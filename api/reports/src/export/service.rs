@@ -3,13 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{DateTime, Utc};
+use permanence_core::CouncilCode;
 use permanence_http::openapi::set;
 use permanence_panel::legal_advice::store::legal_advice_list_of_case;
 use permanence_panel::minutes::store::minutes_list_of_sitting;
 use permanence_service::rights::Right;
 use permanence_service::{Caller, ServiceError, Services};
+use permanence_store::audit::AuditFilter;
 use permanence_store::audit::read_journal::ReadKind;
-use permanence_store::audit::{AuditFilter, audit_list};
+use permanence_store::audit::record::AuditEvent;
 use permanence_store::ids::{CaseId, SittingId};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Value, json};
@@ -17,14 +19,11 @@ use serde_json::{Value, json};
 use super::marks::Marks;
 use crate::history::readable::Readable;
 use crate::history::service::{StandingRecord, readable_as_of};
-
-/// Number of audit events read at a time.
-const STRIDE: i64 = 1_000;
+use crate::history::store::for_each_event;
 
 /// A record with the parts that have to be checked.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ExportedRecord {
-    /// The record.
     pub record: StandingRecord,
     /// What has to be checked before it is given away.
     pub marks: Marks,
@@ -37,7 +36,6 @@ pub struct Readers {
     pub role: Option<String>,
     /// Number of people and systems.
     pub people: usize,
-    /// Number of reads.
     pub reads: usize,
     /// Time of the last one.
     pub last_at: DateTime<Utc>,
@@ -46,18 +44,13 @@ pub struct Readers {
 /// Everything that is held on a child.
 #[derive(Debug, Clone, PartialEq)]
 pub struct CaseExport {
-    /// Time of the export.
     pub at: DateTime<Utc>,
     /// The case first, then its records, grouped by kind.
     pub records: Vec<ExportedRecord>,
-    /// Who read them.
     pub readers: Vec<Readers>,
 }
 
 /// Exports the records of a child. Without the permission for privileged text it is left out.
-///
-/// # Errors
-/// [`ServiceError::NotFound`] if the case does not exist or is outside the caller's scope.
 pub async fn export(
     services: &Services,
     caller: &Caller,
@@ -79,35 +72,19 @@ pub(crate) async fn readable_export(
     let mut records = readable_as_of(services, caller, readable, at).await?;
     let sittings: BTreeSet<SittingId> =
         records.iter().flat_map(|record| sittings_in(&record.document)).collect();
-    let council = caller.council.clone();
-    let work = async move |conn: &mut Conn| {
+    let read = async move |conn: &mut Conn, caller: &Caller| {
+        let council = &caller.council;
         let advice = match privileged {
-            true => legal_advice_list_of_case(conn, &council, case_id).await?,
+            true => legal_advice_list_of_case(conn, council, case_id).await?,
             false => Vec::new(),
         };
         let mut minutes = Vec::new();
         for sitting in sittings {
-            minutes.extend(minutes_list_of_sitting(conn, &council, sitting).await?);
+            minutes.extend(minutes_list_of_sitting(conn, council, sitting).await?);
         }
-        let filter = AuditFilter { case_id: Some(case_id), ..AuditFilter::default() };
-        let mut readers: BTreeMap<Option<String>, (BTreeSet<String>, usize, DateTime<Utc>)> =
-            BTreeMap::new();
-        let mut after = None;
-        loop {
-            let events = audit_list(conn, &council, &filter, after, false, STRIDE).await?;
-            let Some(last) = events.last() else { break };
-            after = Some(last.seq);
-            let reads = events.into_iter().filter(|event| event.document.is_none());
-            for event in reads.filter(|event| event.subject_kind == ReadKind::Case.as_str()) {
-                let of_role = readers.entry(event.actor.role).or_default();
-                of_role.0.insert(event.actor.id);
-                of_role.1 += 1;
-                of_role.2 = of_role.2.max(event.occurred_at);
-            }
-        }
-        Ok::<_, StoreError>((advice, minutes, readers))
+        Ok::<_, StoreError>((advice, minutes, readers_of(conn, council, case_id).await?))
     };
-    let (advice, minutes, readers) = services.store.list(work).await?;
+    let (advice, minutes, readers) = services.work(caller).list(read).await?;
     // The audit trail has legal advice without its text.
     for one in advice {
         if let Some(record) = records.iter_mut().find(|record| record.id == one.id.untyped()) {
@@ -130,17 +107,33 @@ pub(crate) async fn readable_export(
         marks: Marks::of(&record.kind, &record.document),
         record,
     };
-    let counted = |(role, (people, reads, last_at)): (_, (BTreeSet<String>, _, _))| Readers {
+    Ok(CaseExport { at, records: records.into_iter().map(marked).collect(), readers })
+}
+
+async fn readers_of(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    case_id: CaseId,
+) -> Result<Vec<Readers>, StoreError> {
+    let filter = AuditFilter { case_id: Some(case_id), ..AuditFilter::default() };
+    let mut by_role: BTreeMap<Option<String>, (BTreeSet<String>, usize, DateTime<Utc>)> =
+        BTreeMap::new();
+    let count = |event: AuditEvent| {
+        if event.document.is_none() && event.subject_kind == ReadKind::Case.as_str() {
+            let (people, reads, last_at) = by_role.entry(event.actor.role).or_default();
+            people.insert(event.actor.id);
+            *reads += 1;
+            *last_at = event.occurred_at.max(*last_at);
+        }
+    };
+    for_each_event(conn, council, &filter, count).await?;
+    let readers = by_role.into_iter().map(|(role, (people, reads, last_at))| Readers {
         role,
         people: people.len(),
         reads,
         last_at,
-    };
-    Ok(CaseExport {
-        at,
-        records: records.into_iter().map(marked).collect(),
-        readers: readers.into_iter().map(counted).collect(),
-    })
+    });
+    Ok(readers.collect())
 }
 
 /// The sittings that a record refers to.

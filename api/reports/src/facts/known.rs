@@ -7,11 +7,10 @@ use permanence_cases::child::{Child, child_load};
 use permanence_cases::facts::record::CaseFact;
 use permanence_core::FactName;
 use permanence_core::care::{Account, Settled, settle};
-use permanence_core::facts::Dictionary;
-use permanence_panel::bookings::settle::settle_status;
+use permanence_panel::due_work::{About, Extent, catch_up};
+use permanence_service::codes::edition;
 use permanence_service::pages::page;
 use permanence_service::{Caller, ServiceError, Services};
-use permanence_store::Conn;
 use permanence_store::ids::CaseId;
 use serde_json::Value;
 
@@ -20,41 +19,31 @@ pub use self::get_fact as changed_fact;
 /// A fact of a case with the value that applies.
 #[derive(Debug, Clone, PartialEq)]
 pub struct KnownFact {
-    /// Name.
     pub name: FactName,
     /// The value that applies.
     pub value: Value,
     /// First day on which the value applies, if set.
     pub dated_on: Option<NaiveDate>,
-    /// Source of the value.
     pub source: String,
     /// Date for which the source reports the value; none for a fact set by name.
     pub known_on: Option<NaiveDate>,
-    /// Free-text note.
     pub note: Option<String>,
-    /// Time of recording.
     pub recorded_at: DateTime<Utc>,
     /// Version of the fact set by name, starting at 1; 0 if it only follows from other records.
     pub version: i64,
-    /// Values of the other sources.
     pub others: Vec<OtherValue>,
 }
 
 /// The value of the same fact in another source.
 #[derive(Debug, Clone, PartialEq)]
 pub struct OtherValue {
-    /// Source.
     pub source: &'static str,
-    /// Value.
     pub value: Value,
     /// Date for which the source reports the value.
     pub known_on: NaiveDate,
 }
 
 /// Lists the facts of a case, sorted by name. Also returns the cursor of the next page, if there is one.
-///
-/// # Errors
-/// [`ServiceError::NotFound`] if the case does not exist or is outside the caller's scope.
 pub async fn list_facts(
     services: &Services,
     caller: &Caller,
@@ -62,11 +51,9 @@ pub async fn list_facts(
     after: Option<FactName>,
     limit: u16,
 ) -> Result<(Vec<KnownFact>, Option<FactName>), ServiceError> {
-    let facts = known(services, caller, &child(services, caller, case_id).await?)?;
-    let is_next = |fact: &KnownFact| after.as_ref().is_none_or(|after| fact.name > *after);
-    let rest = facts.into_iter().filter(is_next);
-    let rest = rest.take(usize::from(limit) + 1).collect();
-    Ok(page(rest, limit, |fact: &KnownFact| fact.name.clone()))
+    let mut facts = known(services, caller, case_id).await?;
+    facts.retain(|fact| after.as_ref().is_none_or(|after| fact.name > *after));
+    Ok(page(facts, limit, |fact| fact.name.clone()))
 }
 
 /// Reads a fact of a case.
@@ -80,44 +67,25 @@ pub async fn get_fact(
     case_id: CaseId,
     name: &FactName,
 ) -> Result<KnownFact, ServiceError> {
-    let facts = known(services, caller, &child(services, caller, case_id).await?)?;
+    let facts = known(services, caller, case_id).await?;
     let found = facts.into_iter().find(|fact| fact.name == *name);
     found.ok_or(ServiceError::NotFound)
 }
 
-async fn child(
+async fn known(
     services: &Services,
     caller: &Caller,
     case_id: CaseId,
-) -> Result<Child, ServiceError> {
-    settle_status(services, caller, Some(case_id)).await?;
-    let asking = caller.clone();
-    let found = services
-        .store
-        .list(async move |conn: &mut Conn| {
-            child_load(conn, &asking.council, &asking.scope, case_id).await
-        })
-        .await?;
-    found.ok_or(ServiceError::NotFound)
-}
-
-fn known(
-    services: &Services,
-    caller: &Caller,
-    child: &Child,
 ) -> Result<Vec<KnownFact>, ServiceError> {
+    catch_up(&services.context(caller.clone())?, About::Case(case_id), Extent::Status).await?;
+    let work = services.work(caller);
+    let child = work.list(async move |conn, caller| {
+        child_load(conn, &caller.council, &caller.scope, case_id).await
+    });
+    let child = child.await?.ok_or(ServiceError::NotFound)?;
     let today = services.today();
-    let council = services.council(caller)?;
-    let policy = council.policy().on(today).ok_or(ServiceError::NotFound)?;
-    all(child, policy.dictionary(), today)
-}
-
-fn all(
-    child: &Child,
-    dictionary: &Dictionary,
-    today: NaiveDate,
-) -> Result<Vec<KnownFact>, ServiceError> {
-    let accounts = child.accounts(dictionary, today)?;
+    let policy = edition(services.council(caller)?, None, today)?;
+    let accounts = child.accounts(policy.dictionary(), today)?;
     let settled = settle(&accounts);
     let said: BTreeMap<&str, &CaseFact> =
         child.said.iter().map(|fact| (fact.name.as_str(), fact)).collect();
@@ -127,7 +95,7 @@ fn all(
         if let Some(fact) = said.get(name) {
             return Some(of_person(fact, &accounts));
         }
-        of_source(child, name, settled.get(name)?, &accounts)
+        of_source(&child, name, settled.get(name)?, &accounts)
     });
     Ok(facts.collect())
 }

@@ -23,7 +23,6 @@ use uuid::Uuid;
 use super::known;
 use super::known::{KnownFact, OtherValue};
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_case_facts).add(get_case_fact).add(put_case_fact).add(withdraw_case_fact);
 }

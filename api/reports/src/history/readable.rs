@@ -17,7 +17,6 @@ use serde_json::Value;
 /// A case in the caller's scope, with the permissions that the caller has for it.
 #[derive(Debug, Clone)]
 pub struct Readable {
-    /// The case.
     pub case_id: CaseId,
     rights: BTreeSet<Right>,
     /// Whether the caller may read what is typed about whole sittings.
@@ -26,9 +25,6 @@ pub struct Readable {
 
 impl Readable {
     /// Checks the case against the scope of each permission.
-    ///
-    /// # Errors
-    /// [`ServiceError::NotFound`] if the case does not exist or is outside the caller's scope.
     pub async fn of(
         services: &Services,
         caller: &Caller,

@@ -6,9 +6,7 @@ use permanence_store::ids::AnyId;
 /// A past or future event on a case's timeline.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TimelineEntry {
-    /// Date.
     pub on: NaiveDate,
-    /// Kind of entry.
     pub kind: TimelineKind,
     /// Id of the record that the entry is about.
     pub subject_id: AnyId,
@@ -27,7 +25,6 @@ pub enum TimelineKind {
     CareEvent,
     /// A booking of the case on a sitting, in any status.
     Booking,
-    /// A decision.
     Decision,
     /// A follow-up of a decision or a sitting, on the day it was completed or is due.
     FollowUp,

@@ -4,7 +4,7 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_cases::routes::CasePath;
-use permanence_http::auth::{Authz, scope};
+use permanence_http::auth::{Authz, Scope, scope};
 use permanence_http::{Json, Listing, Page, Path, Query, Reply, Routes};
 use serde_json::Value;
 use uuid::Uuid;
@@ -14,7 +14,6 @@ use super::record::{TimelineEntry, TimelineKind};
 use super::service;
 use super::service::{CaseChange, StandingRecord};
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(get_case_history).add(get_case_as_of).add(get_case_timeline);
 }
@@ -243,9 +242,7 @@ async fn get_case_history(
     listing: Listing,
 ) -> Reply<Page<CaseChangeView>> {
     let before = listing.after(&query.0)?;
-    let (caller, case_id) = (who.caller(), path.case_id.into());
-    let readable =
-        Readable::of(who.services(), &caller, case_id, |right| who.scope_of(right)).await?;
+    let (caller, readable) = (who.caller(), readable(&who, path.case_id).await?);
     let (changes, next) =
         service::readable_changes(who.services(), &caller, readable, before, query.limit).await?;
     listing.page(changes.into_iter().map(CaseChangeView::from), next)
@@ -261,9 +258,7 @@ async fn get_case_as_of(
     path: Path<CasePath>,
     query: Query<GetCaseAsOf>,
 ) -> Reply<Json<CaseAsOfView>> {
-    let (caller, case_id) = (who.caller(), path.case_id.into());
-    let readable =
-        Readable::of(who.services(), &caller, case_id, |right| who.scope_of(right)).await?;
+    let (caller, readable) = (who.caller(), readable(&who, path.case_id).await?);
     let records = service::readable_as_of(who.services(), &caller, &readable, query.at).await?;
     Ok(Json(CaseAsOfView {
         at: query.at,
@@ -287,4 +282,10 @@ async fn get_case_timeline(
     let (entries, next) =
         service::timeline(who.services(), &caller, case_id, kinds, after, query.limit).await?;
     listing.page(entries.into_iter().map(TimelineEntryView::from), next)
+}
+
+/// What the caller's permissions cover of a case.
+pub(crate) async fn readable<S: Scope>(who: &Authz<S>, case_id: Uuid) -> Reply<Readable> {
+    let scope_of = |right| who.scope_of(right);
+    Ok(Readable::of(who.services(), &who.caller(), case_id.into(), scope_of).await?)
 }

@@ -4,9 +4,9 @@ use std::collections::HashMap;
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::store::case_get;
-use permanence_panel::bookings::settle::settle_case;
+use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_service::pages::{one_more, page};
-use permanence_service::{Caller, ServiceError, Services};
+use permanence_service::{Caller, ServiceError, Services, Work};
 use permanence_store::Conn;
 use permanence_store::audit::record::AuditEvent;
 use permanence_store::audit::{AuditFilter, audit_list, audit_state_before};
@@ -15,26 +15,20 @@ use serde_json::Value;
 
 use super::readable::{Readable, own_document};
 use super::record::{TimelineEntry, TimelineKind};
-use super::store::case_timeline;
-
-/// Number of events per query when all events of a case are needed.
-const STRIDE: i64 = 1_000;
+use super::store::{case_timeline, for_each_event};
 
 /// A change to a case or to one of its records.
 #[derive(Debug, Clone, PartialEq)]
 pub struct CaseChange {
-    /// Audit event.
     pub event: AuditEvent,
     /// Members that changed; empty if the caller may not read the content.
     pub differences: Vec<Difference>,
 }
 
-/// A member that changed.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Difference {
     /// JSON Pointer to the member.
     pub pointer: String,
-    /// Value before the change, if there was one.
     pub before: Option<Value>,
     /// Value after the change; `None` if the member was removed.
     pub after: Option<Value>,
@@ -43,22 +37,15 @@ pub struct Difference {
 /// A record of a case in its state at a given time.
 #[derive(Debug, Clone, PartialEq)]
 pub struct StandingRecord {
-    /// Kind of record.
     pub kind: String,
-    /// Unique id.
     pub id: AnyId,
-    /// Version.
     pub version: i64,
     /// Time from which this version applied.
     pub since: DateTime<Utc>,
-    /// The complete record.
     pub document: Value,
 }
 
 /// Lists the changes of a case, newest first. Also returns the cursor of the next page, if there is one.
-///
-/// # Errors
-/// [`ServiceError::NotFound`] if the case does not exist or is outside the caller's scope.
 pub async fn changes(
     services: &Services,
     caller: &Caller,
@@ -80,24 +67,10 @@ pub(crate) async fn readable_changes(
     limit: u16,
 ) -> Result<(Vec<CaseChange>, Option<i64>), ServiceError> {
     let case_id = readable.case_id;
-    settle_case(services, caller, case_id).await?;
-    let asking = caller.clone();
-    let (changes, next) = services
-        .store
-        .list(async move |conn: &mut Conn| {
-            let filter = AuditFilter {
-                case_id: Some(case_id),
-                changes_only: true,
-                ..AuditFilter::default()
-            };
-            let (council, rows) = (&asking.council, one_more(limit));
-            let events = audit_list(conn, council, &filter, before, true, rows).await?;
-            let (events, next) = page(events, limit, |event| event.seq);
-            let events = events.into_iter().map(|event| readable.shown(event)).collect();
-            Ok::<_, ServiceError>((compared(conn, &asking, events).await?, next))
-        })
-        .await?;
-    Ok((changes, next))
+    catch_up(&services.context(caller.clone())?, About::Case(case_id), Extent::All).await?;
+    let filter =
+        AuditFilter { case_id: Some(case_id), changes_only: true, ..AuditFilter::default() };
+    page_of_changes(services.work(caller), filter, before, limit, Some(readable)).await
 }
 
 /// Lists the changes of a record that belongs to no case, newest first. Also returns the cursor of the next page, if there
@@ -109,19 +82,29 @@ pub async fn changes_of_record(
     before: Option<i64>,
     limit: u16,
 ) -> Result<(Vec<CaseChange>, Option<i64>), ServiceError> {
-    let asking = caller.clone();
-    let work = async move |conn: &mut Conn| {
-        let filter = AuditFilter {
-            subject: Some((subject.0.to_owned(), subject.1)),
-            changes_only: true,
-            ..AuditFilter::default()
-        };
+    let subject = Some((subject.0.to_owned(), subject.1));
+    let filter = AuditFilter { subject, changes_only: true, ..AuditFilter::default() };
+    page_of_changes(services.work(caller), filter, before, limit, None).await
+}
+
+/// Without `readable` the whole content is shown.
+async fn page_of_changes(
+    work: Work,
+    filter: AuditFilter,
+    before: Option<i64>,
+    limit: u16,
+    readable: Option<Readable>,
+) -> Result<(Vec<CaseChange>, Option<i64>), ServiceError> {
+    work.list(async move |conn, caller| {
         let rows = one_more(limit);
-        let events = audit_list(conn, &asking.council, &filter, before, true, rows).await?;
-        let (events, next) = page(events, limit, |event| event.seq);
-        Ok::<_, ServiceError>((compared(conn, &asking, events).await?, next))
-    };
-    services.store.list(work).await
+        let events = audit_list(conn, &caller.council, &filter, before, true, rows).await?;
+        let (mut events, next) = page(events, limit, |event| event.seq);
+        if let Some(readable) = readable {
+            events = events.into_iter().map(|event| readable.shown(event)).collect();
+        }
+        Ok::<_, ServiceError>((compared(conn, caller, events).await?, next))
+    })
+    .await
 }
 
 /// Returns a case and its records in their state at a given time: the case first, then the others, grouped by kind.
@@ -147,30 +130,23 @@ pub(crate) async fn readable_as_of(
     at: DateTime<Utc>,
 ) -> Result<Vec<StandingRecord>, ServiceError> {
     let case_id = readable.case_id;
-    settle_case(services, caller, case_id).await?;
-    let asking = caller.clone();
-    let standing = services
-        .store
-        .list(async move |conn: &mut Conn| {
-            let filter = AuditFilter {
-                case_id: Some(case_id),
-                changes_only: true,
-                until: Some(at + chrono::TimeDelta::microseconds(1)),
-                ..AuditFilter::default()
-            };
+    catch_up(&services.context(caller.clone())?, About::Case(case_id), Extent::All).await?;
+    let filter = AuditFilter {
+        case_id: Some(case_id),
+        changes_only: true,
+        until: Some(at + chrono::TimeDelta::microseconds(1)),
+        ..AuditFilter::default()
+    };
+    let work = services.work(caller);
+    let standing = work
+        .list(async move |conn, caller| {
             let mut standing: HashMap<(String, AnyId), AuditEvent> = HashMap::new();
-            let mut after = None;
-            loop {
-                let events =
-                    audit_list(conn, &asking.council, &filter, after, false, STRIDE).await?;
-                let Some(last) = events.last() else { break };
-                after = Some(last.seq);
-                for event in events {
-                    if let Some(id) = event.subject_id {
-                        standing.insert((event.subject_kind.clone(), id), event);
-                    }
+            let keep = |event: AuditEvent| {
+                if let Some(id) = event.subject_id {
+                    standing.insert((event.subject_kind.clone(), id), event);
                 }
-            }
+            };
+            for_each_event(conn, &caller.council, &filter, keep).await?;
             Ok::<_, ServiceError>(standing)
         })
         .await?;
@@ -181,10 +157,7 @@ pub(crate) async fn readable_as_of(
         let (version, since) = (event.subject_version.unwrap_or_default(), event.occurred_at);
         records.push(StandingRecord { kind, id, version, since, document });
     }
-    records.sort_by(|one, other| {
-        let key = |record: &StandingRecord| (record.kind != "case", record.kind.clone(), record.id);
-        key(one).cmp(&key(other))
-    });
+    records.sort_by_key(|record| (record.kind != "case", record.kind.clone(), record.id));
     if records.first().is_none_or(|first| first.kind != "case") {
         return Err(ServiceError::NotFound);
     }
@@ -192,9 +165,6 @@ pub(crate) async fn readable_as_of(
 }
 
 /// Lists the timeline of a case in date order. Also returns the cursor of the next page, if there is one.
-///
-/// # Errors
-/// [`ServiceError::NotFound`] if the case does not exist or is outside the caller's scope.
 pub async fn timeline(
     services: &Services,
     caller: &Caller,
@@ -203,30 +173,18 @@ pub async fn timeline(
     after: Option<(NaiveDate, u8, AnyId)>,
     limit: u16,
 ) -> Result<(Vec<TimelineEntry>, Option<(NaiveDate, u8, AnyId)>), ServiceError> {
-    let asking = caller.clone();
-    let entries = services
-        .store
-        .list(async move |conn: &mut Conn| {
-            require(conn, &asking, case_id).await?;
-            Ok::<_, ServiceError>(case_timeline(conn, &asking.council, case_id).await?)
+    let work = services.work(caller);
+    let mut entries = work
+        .list(async move |conn, caller| {
+            let case = case_get(conn, &caller.council, &caller.scope, case_id).await?;
+            case.ok_or(ServiceError::NotFound)?;
+            Ok::<_, ServiceError>(case_timeline(conn, &caller.council, case_id).await?)
         })
         .await?;
     let key = |entry: &TimelineEntry| (entry.on, entry.kind as u8, entry.subject_id);
-    let mut rest = entries
-        .into_iter()
-        .filter(|entry| kinds.is_empty() || kinds.contains(&entry.kind))
-        .filter(|entry| after.is_none_or(|after| key(entry) > after));
-    let page: Vec<TimelineEntry> = rest.by_ref().take(usize::from(limit)).collect();
-    let more = rest.next().is_some();
-    let next = page.last().filter(|_| more).map(key);
-    Ok((page, next))
-}
-
-async fn require(conn: &mut Conn, caller: &Caller, case_id: CaseId) -> Result<(), ServiceError> {
-    case_get(conn, &caller.council, &caller.scope, case_id)
-        .await?
-        .map(|_| ())
-        .ok_or(ServiceError::NotFound)
+    entries.retain(|entry| kinds.is_empty() || kinds.contains(&entry.kind));
+    entries.retain(|entry| after.is_none_or(|after| key(entry) > after));
+    Ok(page(entries, limit, key))
 }
 
 /// Adds to each event the members that changed since the previous state; `events` are sorted newest first.
@@ -294,8 +252,7 @@ fn compare(
         names.sort_unstable();
         names.dedup();
         for name in names {
-            let below = format!("{pointer}/{}", name.replace('~', "~0").replace('/', "~1"));
-            compare(&below, before.get(name), after.get(name), found);
+            compare(&pointer_to(pointer, name), before.get(name), after.get(name), found);
         }
     } else if before != after && !(before.is_none() && after == Some(&Value::Null)) {
         found.push(Difference {
@@ -304,6 +261,11 @@ fn compare(
             after: after.cloned(),
         });
     }
+}
+
+/// The JSON Pointer to a member of an object.
+pub(crate) fn pointer_to(object: &str, member: &str) -> String {
+    format!("{object}/{}", member.replace('~', "~0").replace('/', "~1"))
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! Reads the timeline of a case from all tables that have dated records about it.
+//! Reads the events of a case, and its timeline from all tables that have dated records about it.
 //!
 //! A case has a few hundred entries at most, so all are loaded and sorted in memory, and pages are cut from the result.
 
@@ -6,6 +6,8 @@ use chrono::NaiveDate;
 use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 use permanence_core::calendar::london;
+use permanence_store::audit::record::AuditEvent;
+use permanence_store::audit::{AuditFilter, audit_list};
 use permanence_store::ids::{AnyId, BookingId, CareEventId, CaseId, DecisionId, FollowUpId};
 use permanence_store::schema::{
     audit_events, bookings, care_events, decisions, follow_ups, sittings,
@@ -13,6 +15,25 @@ use permanence_store::schema::{
 use permanence_store::{Conn, Moment, StoreError, on};
 
 use super::record::{TimelineEntry, TimelineKind};
+
+/// Number of audit events read at a time.
+const BATCH_SIZE: i64 = 1_000;
+
+/// Visits all audit events that match, oldest first.
+pub(crate) async fn for_each_event(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    filter: &AuditFilter,
+    mut visit: impl FnMut(AuditEvent),
+) -> Result<(), StoreError> {
+    let mut after = None;
+    loop {
+        let events = audit_list(conn, council, filter, after, false, BATCH_SIZE).await?;
+        let Some(last) = events.last() else { return Ok(()) };
+        after = Some(last.seq);
+        events.into_iter().for_each(&mut visit);
+    }
+}
 
 /// Returns all timeline entries of a case, in date order.
 pub async fn case_timeline(

@@ -4,13 +4,15 @@ use permanence_api_macros::dto;
 use permanence_cases::care_events::views::CareEventView;
 use permanence_cases::views::CaseView;
 use permanence_drift::exception_reports::views::ExceptionReportView;
-use permanence_drift::exceptions::routes::ExceptionView;
+use permanence_drift::exceptions::routes::{ExceptionView, view as exception_view};
 use permanence_drift::trackers::views::TrackerEntryView;
+use permanence_http::Reply;
 use permanence_panel::bookings::views::BookingSummary;
 use permanence_panel::decisions::views::DecisionSummary;
 use permanence_panel::follow_ups::views::FollowUpView;
 use permanence_panel::forms::views::FormSubmissionView;
 
+use super::service::{DriftRecords, Overview, PanelRecords};
 use crate::facts::routes::CaseFactView;
 
 /// A case with its records. A list that the caller may not read is null; any other has at most 200 entries.
@@ -45,4 +47,41 @@ pub struct CaseOverview {
     /// Submitted forms, as in `listFormSubmissions`.
     #[rule(items(0, 200))]
     pub form_submissions: Option<Vec<FormSubmissionView>>,
+}
+
+impl CaseOverview {
+    pub(super) fn of(found: Overview) -> Reply<Self> {
+        let Overview { today, case, facts, events, panel, drift, forms } = found;
+        let mut view = Self {
+            case: CaseView::from(&case),
+            facts: facts.iter().map(CaseFactView::from).collect(),
+            care_events: events.iter().map(CareEventView::of).collect::<Reply<Vec<_>>>()?,
+            bookings: None,
+            decisions: None,
+            tasks: None,
+            exceptions: None,
+            exception_reports: None,
+            tracker_entries: None,
+            form_submissions: forms.map(|all| all.iter().map(FormSubmissionView::from).collect()),
+        };
+        if let Some(PanelRecords { bookings, decisions, tasks, names }) = panel {
+            let bookings = bookings
+                .iter()
+                .map(|one| BookingSummary::new(&one.booking, one.decision_id, Some(&case)));
+            let decisions = decisions.iter().map(|one| DecisionSummary::new(one, Some(&case)));
+            let tasks = tasks.iter().map(|one| FollowUpView::new(one, today).naming(one, &names));
+            view.bookings = Some(bookings.collect());
+            view.decisions = Some(decisions.collect());
+            view.tasks = Some(tasks.collect());
+        }
+        if let Some(DriftRecords { exceptions, reports, entries, names }) = drift {
+            let exceptions = exceptions.into_iter().map(|one| exception_view(one, today));
+            let reports = reports.iter().map(|one| ExceptionReportView::new(one, &names));
+            let entries = entries.iter().map(|one| TrackerEntryView::new(one, &names));
+            view.exceptions = Some(exceptions.collect());
+            view.exception_reports = Some(reports.collect());
+            view.tracker_entries = Some(entries.collect());
+        }
+        Ok(view)
+    }
 }

@@ -1,10 +1,7 @@
 //! The queries that decide which cases a person may see.
 
 use chrono::{DateTime, Utc};
-use diesel::{
-    BoolExpressionMethods as _, CombineDsl as _, ExpressionMethods as _, JoinOnDsl as _,
-    OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
-};
+use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_core::case::CaseStatus;
 use permanence_store::ids::{BookingId, CaseId};

@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use permanence_core::case::EXTERNAL_REFS;
+use permanence_core::case::{EXTERNAL_REFS, external_refs_in};
 use regex::Regex;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::{Value, json};
@@ -74,8 +74,7 @@ impl ReferredKind {
 /// The ids in the further details of a record.
 #[must_use]
 pub fn refs_in(details: &Value) -> Vec<ExternalRef> {
-    let refs = details.get(EXTERNAL_REFS).cloned();
-    refs.and_then(|refs| serde_json::from_value(refs).ok()).unwrap_or_default()
+    external_refs_in(details)
 }
 
 /// Replaces the ids in the further details of a record.

@@ -1,23 +1,19 @@
-//! The work that a council's policy makes due for an item: notices, and its removal from the list of its sitting.
-//!
-//! A request does the due work of the items that it is about before anything else, and `permanence jobs run` does that of
-//! all items. So no answer depends on when the job ran.
+//! What a council's policy makes due for one item, and how it is done within a transaction.
 
-use chrono::{DateTime, NaiveDate, Utc};
+use chrono::NaiveDate;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::panel::places::overlaps;
 use permanence_core::panel::{Assessment, Due};
-use permanence_service::{Caller, CouncilContext, ServiceError};
-use permanence_store::Tx;
+use permanence_service::{Caller, CouncilContext, ServiceError, Unit};
 
-use super::item::Item;
-use super::judgement::Judgement;
-use super::record::{Booking, BookingStatus};
-use super::store::{booking_list_of_sitting, booking_update_in_txn};
+use crate::bookings::item::Item;
+use crate::bookings::judgement::Judgement;
+use crate::bookings::record::{Booking, BookingStatus};
+use crate::bookings::store::booking_list_of_sitting;
 use crate::follow_ups::cancellation::cancel_in_txn;
 use crate::follow_ups::record::{FollowUp, FollowUpKind};
-use crate::follow_ups::service::{Draft, Origin};
-use crate::follow_ups::store::{follow_up_create_in_txn, follow_up_list_of_booking};
+use crate::follow_ups::service::{Draft, Origin, create_in_txn};
+use crate::follow_ups::store::follow_up_list_of_booking;
 use crate::follow_ups::upgraded::is_upgraded;
 use crate::sittings::waiting::fill_places_in_txn;
 
@@ -65,17 +61,15 @@ pub(crate) async fn assess(
 ///
 /// The caller holds the lock of the sitting, and has read the booking in the same transaction.
 pub(crate) async fn complete_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
+    unit: &mut Unit<'_>,
     item: &mut Item,
     due: Due,
-    now: DateTime<Utc>,
 ) -> Result<(), ServiceError> {
     if due.is_empty() {
         return Ok(());
     }
-    let (booking, _) = carry_out_in_txn(tx, caller, item.booking.clone(), due, now).await?;
-    let mut notices = follow_up_list_of_booking(tx, &caller.council, booking.id).await?;
+    let (booking, _) = carry_out_in_txn(unit, item.booking.clone(), due).await?;
+    let mut notices = follow_up_list_of_booking(unit.tx, unit.council, booking.id).await?;
     notices.retain(|one| one.kind == FollowUpKind::Notice);
     (item.booking, item.notices) = (booking, notices);
     Ok(())
@@ -85,55 +79,36 @@ pub(crate) async fn complete_in_txn(
 ///
 /// The caller holds the lock of the sitting, and has read the booking in the same transaction.
 pub(crate) async fn carry_out_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
+    unit: &mut Unit<'_>,
     mut booking: Booking,
     due: Due,
-    now: DateTime<Utc>,
 ) -> Result<(Booking, Vec<FollowUp>), ServiceError> {
-    let request_id = caller.request_id.clone();
-    let caller = &Caller { request_id, ..Caller::of_jobs(&caller.council) };
-    let origin = Origin::from(&booking);
+    let jobs =
+        Caller { request_id: unit.caller.request_id.clone(), ..Caller::of_jobs(unit.council) };
+    let unit = &mut Unit::new(unit.tx, &jobs, unit.now);
     // Another request may have done the same in the meantime.
-    let known = follow_up_list_of_booking(tx, &caller.council, booking.id).await?;
+    let known = follow_up_list_of_booking(unit.tx, unit.council, booking.id).await?;
     let drafts = due.notices.into_iter().chain(due.removal);
     let drafts = drafts.filter(|notice| notice.is_new(&known, &booking)).map(Draft::from);
-    let new: Vec<FollowUp> = drafts.map(|draft| draft.into_follow_up(origin, now)).collect();
-    follow_up_create_in_txn(tx, &caller.council, &new).await?;
-    for notice in &new {
-        caller.record(tx, now, notice, None)?;
-    }
+    let new = create_in_txn(unit, Origin::from(&booking), drafts.collect()).await?;
     let Some((wanted, status)) = due.list.and_then(|it| Some((it, booking.status.after(it)?)))
     else {
         return Ok((booking, new));
     };
     if wanted == BookingMove::Restore {
         let outdated = known.into_iter().filter(FollowUp::is_about_removal);
-        cancel_in_txn(tx, caller, outdated, "papers_in_time", now).await?;
-        free_slot_in_txn(tx, caller, &mut booking).await?;
+        cancel_in_txn(unit, outdated, "papers_in_time").await?;
+        // Another item may have got its slot in the meantime.
+        let others = booking_list_of_sitting(unit.tx, unit.council, booking.sitting_id).await?;
+        if others.iter().any(|other| overlaps(&booking, other)) {
+            (booking.slot_starts_at, booking.slot_ends_at) = (None, None);
+        }
     }
     booking.status = status;
     booking.status_reason = (wanted == BookingMove::Remove).then(|| PAPERS_MISSING.to_owned());
-    booking.updated_at = now;
-    let booking =
-        booking_update_in_txn(tx, &caller.council, booking).await?.ok_or(ServiceError::Stale)?;
-    caller.record(tx, now, &booking, None)?;
+    let booking = unit.update(booking, None).await?;
     if wanted == BookingMove::Remove {
-        fill_places_in_txn(tx, caller, booking.sitting_id, now).await?;
+        fill_places_in_txn(unit, booking.sitting_id).await?;
     }
     Ok((booking, new))
-}
-
-/// Clears the slot of an item that returns to the list if another item has got it in the meantime.
-async fn free_slot_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
-    booking: &mut Booking,
-) -> Result<(), ServiceError> {
-    let others = booking_list_of_sitting(tx, &caller.council, booking.sitting_id).await?;
-    if others.iter().any(|other| overlaps(booking, other)) {
-        booking.slot_starts_at = None;
-        booking.slot_ends_at = None;
-    }
-    Ok(())
 }

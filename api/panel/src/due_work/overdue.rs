@@ -1,6 +1,4 @@
 //! Notices about follow-ups that are overdue or of which somebody is to be reminded: one for each date.
-//!
-//! Requests for notices create those that are due first, and so does `permanence jobs run`.
 
 use std::collections::BTreeSet;
 
@@ -8,15 +6,15 @@ use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, FollowUpId};
-use permanence_store::{CaseScope, Conn, Tx};
+use permanence_store::{CaseScope, Conn};
 use serde_json::json;
 
-use super::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpState};
-use super::service::{Origin, notice};
-use super::store::{
+use crate::follow_ups::job_run::JobRun;
+use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpState, TASKS};
+use crate::follow_ups::service::{Origin, notice_about};
+use crate::follow_ups::store::{
     follow_up_create_in_txn, follow_up_list, follow_up_list_of_booking, follow_up_list_to_remind,
 };
-use crate::follow_ups::job_run::JobRun;
 use crate::follow_ups::store_job_runs::{job_run_claim_in_txn, job_runs_claimed};
 
 /// The code of these notices, and the name of their claims.
@@ -25,21 +23,17 @@ pub(crate) const OVERDUE: &str = "overdue";
 /// The same for a reminder on a date that somebody has set.
 pub(crate) const REMINDER: &str = "follow_up_reminder";
 
-/// The kinds of follow-up that can be overdue.
-const KINDS: [FollowUpKind; 4] =
-    [FollowUpKind::Action, FollowUpKind::Letter, FollowUpKind::Record, FollowUpKind::Distribution];
-
 /// Number of follow-ups read at a time.
 const PAGE: i64 = 200;
 
 /// Creates the notices that are due for follow-ups of these cases, bookings, sittings and decisions. Returns their number.
-pub async fn notify(
+pub(super) async fn notify(
     context: &CouncilContext,
     about: &FollowUpFilter,
     as_of: NaiveDate,
 ) -> Result<usize, ServiceError> {
     let mut made = 0;
-    for kind in KINDS {
+    for kind in TASKS {
         let mut after: Option<(NaiveDate, FollowUpId)> = None;
         loop {
             let filter = FollowUpFilter {
@@ -50,16 +44,15 @@ pub async fn notify(
                 overdue_on: Some(as_of),
                 ..FollowUpFilter::default()
             };
-            let council = context.caller.council.clone();
-            let (page, claimed) = context
-                .services
-                .store
-                .list(async move |conn: &mut Conn| {
+            let work = context.work();
+            let (page, claimed) = work
+                .list(async move |conn, caller| {
+                    let council = &caller.council;
                     let rows = (after.as_ref(), PAGE);
                     let all = CaseScope::all();
-                    let page = follow_up_list(conn, &council, &all, kind, &filter, rows).await?;
+                    let page = follow_up_list(conn, council, &all, kind, &filter, rows).await?;
                     let subjects: Vec<String> = page.iter().map(subject).collect();
-                    let claimed = job_runs_claimed(conn, &council, OVERDUE, &subjects).await?;
+                    let claimed = job_runs_claimed(conn, council, OVERDUE, &subjects).await?;
                     Ok::<_, ServiceError>((page, claimed))
                 })
                 .await?;
@@ -87,14 +80,17 @@ async fn remind(
 ) -> Result<usize, ServiceError> {
     let (mut made, mut after) = (0, None);
     loop {
-        let (council, about) = (context.caller.council.clone(), about.clone());
-        let work = async move |conn: &mut Conn| {
-            let page = follow_up_list_to_remind(conn, &council, &about, as_of, after, PAGE).await?;
-            let subjects: Vec<String> = page.iter().map(subject).collect();
-            let claimed = job_runs_claimed(conn, &council, REMINDER, &subjects).await?;
-            Ok::<_, ServiceError>((page, claimed))
-        };
-        let (page, claimed) = context.services.store.list(work).await?;
+        let (work, about) = (context.work(), about.clone());
+        let (page, claimed) = work
+            .list(async move |conn, caller| {
+                let council = &caller.council;
+                let page =
+                    follow_up_list_to_remind(conn, council, &about, as_of, after, PAGE).await?;
+                let subjects: Vec<String> = page.iter().map(subject).collect();
+                let claimed = job_runs_claimed(conn, council, REMINDER, &subjects).await?;
+                Ok::<_, ServiceError>((page, claimed))
+            })
+            .await?;
         let full = i64::try_from(page.len()).is_ok_and(|count| count == PAGE);
         after = page.last().map(|last| last.id);
         for follow_up in page {
@@ -110,7 +106,7 @@ async fn remind(
 }
 
 /// Creates the notices that are due for the follow-ups of a booking.
-pub(crate) async fn notify_of_booking(
+pub(super) async fn notify_of_booking(
     context: &CouncilContext,
     id: BookingId,
 ) -> Result<(), ServiceError> {
@@ -119,7 +115,7 @@ pub(crate) async fn notify_of_booking(
     let all = context.services.store.read(read).await?;
     let is_late = |one: &FollowUp| {
         let is_due = one.due_key < today || one.remind_on.is_some_and(|day| day <= today);
-        KINDS.contains(&one.kind) && one.status == FollowUpState::Open && is_due
+        TASKS.contains(&one.kind) && one.status == FollowUpState::Open && is_due
     };
     if !all.iter().any(is_late) {
         return Ok(());
@@ -143,33 +139,29 @@ async fn one(
     let (Some(due_on), Ok(code)) = (day, Code::new(job)) else {
         return Ok(false);
     };
-    let now = context.services.now();
     let request_id = context.caller.request_id.clone();
     let caller = Caller { request_id, ..Caller::of_jobs(&context.caller.council) };
+    let work = context.services.work(&caller);
     let run = JobRun {
         job: job.into(),
         subject: subject(&late),
         due_on,
         as_of,
-        ran_at: now,
+        ran_at: work.now,
         outcome: "done",
         details: json!({ "followUpId": late.id }),
     };
-    let work = async move |tx: &mut Tx| {
-        if !job_run_claim_in_txn(tx, &caller.council, &run).await? {
-            return Ok::<_, ServiceError>(false);
+    let on = if job == REMINDER { Some(due_on) } else { due_on.succ_opt() };
+    let draft = notice_about(&late, code, late.responsible_role.clone(), on, None);
+    work.write(async move |unit| {
+        if !job_run_claim_in_txn(unit.tx, unit.council, &run).await? {
+            return Ok(false);
         }
-        let origin = Origin::from(&late);
-        let about = json!({
-            "followUpId": late.id, "kind": late.kind, "code": late.code, "dueOn": late.due_on,
-        });
-        let on = if job == REMINDER { Some(due_on) } else { due_on.succ_opt() };
-        let draft = notice(code, late.responsible_role, on, late.clauses, about);
-        let mut notice = draft.into_follow_up(origin, now);
+        let mut notice = draft.into_follow_up(Origin::from(&late), unit.now);
         notice.assignee_id = late.assignee_id;
-        follow_up_create_in_txn(tx, &caller.council, std::slice::from_ref(&notice)).await?;
-        caller.record(tx, now, &notice, None)?;
+        follow_up_create_in_txn(unit.tx, unit.council, std::slice::from_ref(&notice)).await?;
+        unit.audit(&notice, None)?;
         Ok(true)
-    };
-    context.services.store.write(work).await
+    })
+    .await
 }

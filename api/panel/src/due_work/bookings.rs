@@ -1,0 +1,174 @@
+//! Finds the stored bookings for which something is due, and does it.
+
+use chrono::NaiveDate;
+use permanence_core::evaluation::FollowUpKind;
+use permanence_core::panel::Due;
+use permanence_core::rulebook::Policy;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::CaseScope;
+use permanence_store::ids::BookingId;
+
+use super::item::{assess, carry_out_in_txn};
+use super::memory::Memory;
+use super::{Done, Extent};
+use crate::bookings::additions::unchanged_in_txn;
+use crate::bookings::item::Item;
+use crate::bookings::judgement::Judgement;
+use crate::bookings::record::{Booking, BookingFilter};
+use crate::bookings::store::{Placed, booking_list_placed};
+use crate::follow_ups::record::FollowUp;
+
+const LOG_TARGET: &str = "permanence_api::panel::bookings::settle";
+
+/// Number of bookings read at a time.
+const PAGE: i64 = 200;
+
+/// Loads an item within the caller's scope after its due work. Also returns today's assessment, if that was needed and still
+/// holds.
+pub(crate) async fn settled_item(
+    context: &CouncilContext,
+    id: BookingId,
+) -> Result<(Item, Option<Judgement>), ServiceError> {
+    let (scope, today) = (&context.caller.scope, context.services.today());
+    let item = Item::load(context, scope, id).await?;
+    let place = (item.sitting.panel.as_str(), item.sitting.held_on);
+    if !may_be_due(context.policy(today)?, &item.booking, place, today, Extent::All) {
+        return Ok((item, None));
+    }
+    let (judgement, due) = assess(context, &item, today).await?;
+    if due.is_empty() {
+        return Ok((item, Some(judgement)));
+    }
+    match carry_out(context, item.booking, due).await {
+        // If another request changed the item, what it left is read.
+        Ok(_) | Err(ServiceError::Stale) => Ok((Item::load(context, scope, id).await?, None)),
+        Err(other) => Err(other),
+    }
+}
+
+/// Does the due work of the bookings of the case and the sitting of a filter.
+pub(super) async fn settle(
+    context: &CouncilContext,
+    filter: &BookingFilter,
+    as_of: NaiveDate,
+    extent: Extent,
+) -> Result<Done, ServiceError> {
+    let mut done = Done::default();
+    let policy = context.policy(as_of)?;
+    let has_rules = removes(policy) || (extent != Extent::Status && notifies(policy));
+    if !has_rules {
+        return Ok(done);
+    }
+    let mut after: Option<BookingId> = None;
+    let memory = Memory::of(context, as_of).await?;
+    loop {
+        let filter = filter.clone();
+        let page = context
+            .work()
+            .list(async move |conn, caller| {
+                booking_list_placed(conn, &caller.council, &filter, after, PAGE).await
+            })
+            .await?;
+        let mut known = memory.find(page.iter().map(|placed| placed.booking.case_id).collect());
+        let full = i64::try_from(page.len()).is_ok_and(|count| count == PAGE);
+        after = page.last().map(|placed| placed.booking.id);
+        for Placed { booking, panel, held_on } in page {
+            let settled = known.entry(booking.case_id).or_default();
+            if !may_be_due(policy, &booking, (&panel, held_on), as_of, extent)
+                || settled.contains(&booking.id)
+                || memory.is_final(&booking)
+            {
+                continue;
+            }
+            match settle_one(context, booking.id, as_of, &mut done).await {
+                Ok(true) => {}
+                Ok(false) => {
+                    settled.push(booking.id);
+                    if held_on < as_of && as_of == context.services.today() {
+                        memory.keep_final(&booking);
+                    }
+                }
+                // A case whose facts cannot be read must not keep others from being listed.
+                Err(ServiceError::Invalid(_) | ServiceError::Refused(_)) => {
+                    tracing::warn!(target: LOG_TARGET, council = %context.caller.council, "the due work of a booking was left out: the facts of its case cannot be read");
+                    done.left += 1;
+                }
+                Err(ServiceError::Stale | ServiceError::NotFound | ServiceError::Busy(_)) => {
+                    done.left += 1
+                }
+                Err(other) => return Err(other),
+            }
+        }
+        memory.keep(known);
+        if !full {
+            return Ok(done);
+        }
+    }
+}
+
+/// Returns whether anything was due.
+async fn settle_one(
+    context: &CouncilContext,
+    id: BookingId,
+    as_of: NaiveDate,
+    done: &mut Done,
+) -> Result<bool, ServiceError> {
+    let item = Item::load(context, &CaseScope::all(), id).await?;
+    let (_, mut due) = assess(context, &item, as_of).await?;
+    if as_of < context.services.today() {
+        due = due.at_an_earlier_date();
+    }
+    if due.is_empty() {
+        return Ok(false);
+    }
+    let (removes, mut codes) = (due.removes(), due.codes());
+    let new = carry_out(context, item.booking, due).await?;
+    codes.retain(|code| new.iter().any(|notice| notice.code == *code));
+    done.removals += usize::from(removes);
+    done.notices.extend(codes);
+    Ok(true)
+}
+
+/// Returns the new notices.
+async fn carry_out(
+    context: &CouncilContext,
+    seen: Booking,
+    due: Due,
+) -> Result<Vec<FollowUp>, ServiceError> {
+    let work = context.work();
+    work.write(async move |unit| {
+        let booking = unchanged_in_txn(unit, &seen).await?;
+        Ok(carry_out_in_txn(unit, booking, due).await?.1)
+    })
+    .await
+}
+
+/// Whether anything can be due for a booking. This only saves questions to the policy, which gives the answer.
+fn may_be_due(
+    policy: &Policy,
+    booking: &Booking,
+    (panel, held_on): (&str, NaiveDate),
+    as_of: NaiveDate,
+    extent: Extent,
+) -> bool {
+    if !booking.is_active() {
+        return false;
+    }
+    let papers = policy.panel(Some(panel)).and_then(|panel| panel.papers_due(held_on));
+    let past = papers.is_none_or(|due| due.on <= as_of);
+    let removed = removes(policy) && !booking.maintained_by_chair && (past || !booking.is_listed());
+    removed || (extent != Extent::Status && notifies(policy))
+}
+
+/// Whether a rule can remove a case from the list. Rulebooks without stated follow-ups may have such rules, too.
+fn removes(policy: &Policy) -> bool {
+    let mut stated = policy.rulebook.rules.iter().filter_map(|rule| rule.creates.as_ref());
+    !policy.rulebook.states_follow_ups() || stated.any(|creates| creates.removes_from_list)
+}
+
+/// Whether a rule can create notices about a booking.
+fn notifies(policy: &Policy) -> bool {
+    let mut stated = policy.rulebook.rules.iter().filter_map(|rule| rule.creates.as_ref());
+    !policy.rulebook.states_follow_ups()
+        || stated.any(|creates| creates.kind == FollowUpKind::Notice)
+}

@@ -1,0 +1,93 @@
+//! The work that becomes due as time passes: notices, and the removal of bookings from the list of their sitting.
+//!
+//! A request does the due work of what it is about before anything else, and `permanence jobs run` does that of the whole
+//! council. So no answer depends on when the job ran.
+
+mod bookings;
+pub(crate) mod item;
+mod memory;
+pub(crate) mod overdue;
+
+use chrono::NaiveDate;
+use permanence_core::Code;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::{BookingId, CaseId, SittingId};
+
+use crate::bookings::item::Item;
+use crate::bookings::judgement::Judgement;
+use crate::bookings::record::BookingFilter;
+use crate::follow_ups::record::FollowUpFilter;
+
+pub(crate) use bookings::settled_item;
+
+/// The records whose due work is done, also those outside the caller's scope.
+#[derive(Debug, Clone, Copy)]
+pub enum About<'a> {
+    Council,
+    Case(CaseId),
+    Sitting(SittingId),
+    /// The case and the sitting of a filter.
+    Bookings(&'a BookingFilter),
+    /// The bookings of the case and the sitting of a filter, and the follow-ups of all records that it names.
+    FollowUps(&'a FollowUpFilter),
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Extent {
+    /// Only what changes the status of bookings, from which facts about children follow.
+    Status,
+    /// Also notices.
+    All,
+    /// The same as of another day than today.
+    AllAsOf(NaiveDate),
+}
+
+#[derive(Debug, Default)]
+pub struct Done {
+    /// Codes of the new notices about bookings, one for each booking; without those about a removal.
+    pub notices: Vec<Code>,
+    /// Number of bookings that came off the list.
+    pub removals: usize,
+    /// Number of bookings that were left out because of a concurrent change, or because their facts cannot be read.
+    pub left: usize,
+    /// Number of new notices about follow-ups that are overdue or have a reminder.
+    pub overdue: usize,
+}
+
+/// Does the work that is due.
+pub async fn catch_up(
+    context: &CouncilContext,
+    about: About<'_>,
+    extent: Extent,
+) -> Result<Done, ServiceError> {
+    let as_of = match extent {
+        Extent::AllAsOf(day) => day,
+        Extent::Status | Extent::All => context.services.today(),
+    };
+    let (case_id, sitting_id) = match about {
+        About::Council => (None, None),
+        About::Case(id) => (Some(id), None),
+        About::Sitting(id) => (None, Some(id)),
+        About::Bookings(filter) => (filter.case_id, filter.sitting_id),
+        About::FollowUps(filter) => (filter.case_id, filter.sitting_id),
+    };
+    let filter = BookingFilter { case_id, sitting_id, ..BookingFilter::default() };
+    let mut done = bookings::settle(context, &filter, as_of, extent).await?;
+    if extent != Extent::Status {
+        let filter = match about {
+            About::FollowUps(filter) => filter.clone(),
+            _ => FollowUpFilter { case_id, sitting_id, ..FollowUpFilter::default() },
+        };
+        done.overdue = overdue::notify(context, &filter, as_of).await?;
+    }
+    Ok(done)
+}
+
+/// As [`settled_item`], and also with the notices about its follow-ups.
+pub(crate) async fn settled_item_with_notices(
+    context: &CouncilContext,
+    id: BookingId,
+) -> Result<(Item, Option<Judgement>), ServiceError> {
+    overdue::notify_of_booking(context, id).await?;
+    settled_item(context, id).await
+}

@@ -1,0 +1,34 @@
+//! Reads and changes the member `details` of a record as a struct.
+
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Deserializer, Serialize};
+use serde_json::{Value, json};
+
+/// Reads details; null counts as an empty object.
+pub fn read<T: DeserializeOwned>(details: &Value) -> serde_json::Result<T> {
+    if details.is_null() { T::deserialize(json!({})) } else { T::deserialize(details) }
+}
+
+/// The details, if they can be read as `T`. A store checks this, because the getters of a record cannot report an error.
+pub fn readable<T: DeserializeOwned>(details: Value) -> serde_json::Result<Value> {
+    read::<T>(&details)?;
+    Ok(details)
+}
+
+/// Changes details. Those that cannot be read stay as they are.
+pub fn edit<T: DeserializeOwned + Serialize>(
+    details: &mut Value,
+    change: impl FnOnce(&mut T),
+) -> serde_json::Result<()> {
+    let mut typed = read(details)?;
+    change(&mut typed);
+    *details = serde_json::to_value(typed)?;
+    Ok(())
+}
+
+/// Reads a member that is present, so that null is `Some(None)` and is written again.
+pub(super) fn present<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
+    deserializer: D,
+) -> Result<Option<T>, D::Error> {
+    T::deserialize(deserializer).map(Some)
+}
