@@ -20,7 +20,6 @@ use crate::service::{CaseChanges, CaseQuestion, NewCase};
 use crate::store::{CaseCursor, CaseFilter, CaseSort};
 use crate::views::CaseView;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_cases).add(create_case).add(get_case).add(update_case);
 }

@@ -10,7 +10,6 @@ use crate::closure;
 use crate::routes::CasePath;
 use crate::views::CaseView;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(close_case).add(reopen_case);
 }

@@ -10,7 +10,6 @@ use crate::routes::{CaseCreate, with_the_first};
 use crate::service::NewCase;
 use crate::views::CaseView;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(get_external_case).add(put_external_case);
 }

@@ -13,7 +13,6 @@ use crate::service::CaseQuestion;
 use crate::store::{CaseCursor, CaseFilter, CaseSort};
 use crate::views::CaseView;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(search_cases);
 }

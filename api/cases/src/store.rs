@@ -3,8 +3,8 @@
 //! Table `cases`; the council's reference is unique within the council. Names are stored twice: as written, and folded
 //! for searching and sorting.
 
-use diesel::sql_types::Text;
 use diesel::prelude::*;
+use diesel::sql_types::Text;
 use permanence_core::CouncilCode;
 use permanence_store::ids::CaseId;
 use permanence_store::schema::{attendance, bookings, cases};

@@ -11,7 +11,6 @@ use uuid::Uuid;
 use crate::service::can_continue;
 use crate::views::EventView;
 
-/// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_events);
 }

@@ -10,7 +10,6 @@ use permanence_store::audit::AuditFilter;
 use permanence_store::audit::record::AuditEvent;
 use uuid::Uuid;
 
-/// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_audit_events).add(verify_audit_chain);
 }

@@ -17,44 +17,32 @@ use crate::openapi::LiveExamples;
 
 /// State available to every handler.
 pub struct AppState {
-    /// The configuration.
     pub config: Config,
-    /// The clock.
     pub clock: Clock,
-    /// Authenticates callers.
     pub auth: Authenticator,
-    /// The database.
     pub store: Store,
     /// The councils on this server, with their policies.
     pub councils: Councils,
-    /// Dependencies of the services.
     pub services: Services,
     /// Examples for the API description, if the server has demonstration data.
     pub examples: LiveExamples,
 }
 
-/// The state as a handler argument.
 pub type State = Data<AppState>;
 
-/// Reason why the server does not start.
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
-    /// The configuration is invalid.
     #[error(transparent)]
     Config(#[from] ConfigError),
-    /// The database cannot be used.
     #[error("database: {0}")]
     Store(#[from] StoreError),
-    /// The development key cannot be used.
     #[error("{0}")]
     Key(String),
     /// The `plugins` section of the configuration is invalid.
     #[error(transparent)]
     Plugins(#[from] PluginsConfigError),
-    /// Plugins were rejected.
     #[error(transparent)]
     Refused(#[from] LoadError),
-    /// The server cannot listen on its port.
     #[error("cannot listen: {0}")]
     Io(#[from] std::io::Error),
 }
@@ -78,10 +66,6 @@ impl AppState {
     }
 
     /// Builds the state from its parts.
-    ///
-    /// # Errors
-    ///
-    /// If the read journal cannot be opened, or the configuration has settings for an unknown council.
     pub fn new(
         config: Config,
         clock: Clock,

@@ -27,7 +27,6 @@ use crate::problem::{FieldError, Place, Problem, ProblemCode};
 
 pub(super) const JSON: &str = "application/json";
 
-/// Maximum time for a body to arrive.
 const BODY_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Maximum size of a JSON body in bytes; part of the application data.

@@ -46,12 +46,10 @@ impl Description {
         Ok(document.to_string().into())
     }
 
-    /// OpenAPI 3.0.3.
     pub(super) async fn v3_0(&self) -> Result<Bytes, Problem> {
         self.kept(&self.v3_0, |document| downgrade::v3_0(&document)).await
     }
 
-    /// Swagger 2.0.
     pub(super) async fn v2_0(&self) -> Result<Bytes, Problem> {
         self.kept(&self.v2_0, |document| downgrade::v2_0(&document)).await
     }

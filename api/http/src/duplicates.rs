@@ -7,7 +7,6 @@ use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, SeqAccess,
 
 use crate::faults::escape;
 
-/// The JSON Pointers of all duplicate members.
 pub(super) fn duplicate_members(json: &[u8]) -> Vec<String> {
     let mut found = Vec::new();
     // A text that is not JSON is reported elsewhere.

@@ -45,24 +45,20 @@ where
 #[derive(Debug, Default)]
 pub struct Routes(Vec<Endpoint>);
 
-/// A function that registers routes.
 pub type Configure = fn(&mut Routes);
 
 impl Routes {
-    /// The operations that a function registers.
     pub fn of(configure: Configure) -> Vec<Endpoint> {
         let mut routes = Self::default();
         configure(&mut routes);
         routes.0
     }
 
-    /// Registers a handler that has `#[op]`.
     pub fn add(&mut self, handler: fn() -> Endpoint) -> &mut Self {
         self.0.push(handler());
         self
     }
 
-    /// Registers the routes of a module.
     pub fn configure(&mut self, configure: Configure) -> &mut Self {
         configure(self);
         self

@@ -21,7 +21,6 @@ pub struct ExternalPath {
 }
 
 impl ExternalPath {
-    /// The id.
     pub fn key(&self) -> Reply<ExternalRef> {
         let key = ExternalRef { system: self.system.clone(), id: self.external_id.clone() };
         key.validate().map(|()| key).map_err(|errors| {

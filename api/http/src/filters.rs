@@ -82,19 +82,16 @@ impl<'a> Filters<'a> {
         })
     }
 
-    /// Clause ids.
     pub fn clauses(&mut self, name: &str, texts: &[String]) -> Vec<ClauseId> {
         let message = "The council's policy on that date has no clause with this id.";
         self.read(name, texts, "unknown_clause", message, |policy, id| policy.clause(id).is_some())
     }
 
-    /// A panel code.
     pub fn panel(&mut self, name: &str, text: Option<&String>) -> Option<Code> {
         let message = "The council has no panel with this code.";
         self.one(name, text, message, |policy, code| policy.panel(Some(code.as_str())).is_some())
     }
 
-    /// A tracker code.
     pub fn tracker(&mut self, name: &str, text: Option<&String>) -> Option<Code> {
         let message = "The council has no tracker with this code.";
         self.one(name, text, message, |policy, code| {
@@ -103,7 +100,6 @@ impl<'a> Filters<'a> {
         })
     }
 
-    /// Codes of tracker sections.
     pub fn sections(&mut self, name: &str, texts: &[String]) -> Vec<Code> {
         let message = "None of the council's trackers has a section with this code.";
         self.read(name, texts, UNKNOWN_CODE, message, |policy, code| {
@@ -112,7 +108,6 @@ impl<'a> Filters<'a> {
         })
     }
 
-    /// Form codes.
     pub fn forms(&mut self, name: &str, texts: &[String]) -> Vec<Code> {
         let message = "The council has no form with this code.";
         self.read(name, texts, UNKNOWN_CODE, message, |policy, code| {
@@ -120,7 +115,6 @@ impl<'a> Filters<'a> {
         })
     }
 
-    /// Returns an error if any filter is invalid.
     pub fn check(self) -> Reply<()> {
         if self.faults.is_empty() {
             return Ok(());

@@ -110,7 +110,6 @@ impl Part {
         self.field.name().unwrap_or_default()
     }
 
-    /// File name, if the part is a file.
     #[must_use]
     pub fn file_name(&self) -> Option<String> {
         let disposition = self.field.content_disposition()?;

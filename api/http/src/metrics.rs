@@ -15,7 +15,6 @@ struct Series {
     buckets: [u64; BUCKETS.len()],
 }
 
-/// Metrics of all requests so far.
 #[derive(Debug, Default)]
 pub struct Metrics {
     requests: Mutex<BTreeMap<(String, String, u16), Series>>,

@@ -225,7 +225,6 @@ impl<'de> MapAccess<'de> for Parameters {
     }
 }
 
-/// All values of one parameter.
 struct Values(Vec<String>);
 
 impl Values {

@@ -26,7 +26,6 @@ pub struct Printed {
     document: Document,
 }
 
-/// 200 with a table as CSV.
 #[derive(Debug, Clone)]
 pub struct Spreadsheet {
     name: String,

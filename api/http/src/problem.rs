@@ -151,7 +151,6 @@ impl FieldError {
         }
     }
 
-    /// Adds the clauses that caused the error.
     #[must_use]
     pub fn citing(mut self, clauses: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.clauses = clauses.into_iter().map(Into::into).collect();
@@ -312,7 +311,6 @@ impl Problem {
         }
     }
 
-    /// Builds the response with the id of the request.
     pub fn respond(&self, request_id: &str) -> HttpResponse {
         let mut response = HttpResponse::build(self.status_code());
         response.insert_header((CONTENT_TYPE, PROBLEM_JSON));

@@ -89,7 +89,6 @@ impl<T: Serialize> Created<T> {
         Self { body: CreatedBody::Fresh(body), location: location.into(), etag }
     }
 
-    /// Repeats a stored response.
     pub fn replay(stored: StoredAnswer) -> Self {
         Self { body: CreatedBody::Kept(stored.body), location: stored.location, etag: stored.etag }
     }
@@ -115,7 +114,6 @@ impl<T> Accepted<T> {
         Self { body: CreatedBody::Fresh(body), location: location.into(), retry_after }
     }
 
-    /// Repeats a stored response.
     pub fn replay(stored: StoredAnswer, retry_after: u32) -> Self {
         Self { body: CreatedBody::Kept(stored.body), location: stored.location, retry_after }
     }

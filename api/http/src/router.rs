@@ -28,7 +28,6 @@ struct Resource {
 pub struct Matched {
     /// The path with its variables in braces. Unlike the path itself it identifies no case.
     pub pattern: &'static str,
-    /// Names and values of the variables.
     pub variables: Vec<(String, String)>,
     /// The operation id; `None` if the path does not support the method.
     pub operation: Option<&'static str>,

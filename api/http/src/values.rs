@@ -7,19 +7,16 @@ use permanence_core::Code;
 use crate::problem::{FieldError, Problem};
 use crate::{Patch, Reply};
 
-/// Parses a code from the request body.
 pub fn code(pointer: &str, text: &str) -> Reply<Code> {
     Code::new(text).map_err(|fault| {
         Problem::invalid(vec![FieldError::body(pointer, "invalid_value", fault.expected)])
     })
 }
 
-/// Parses an optional code from the request body.
 pub fn optional_code(pointer: &str, text: Option<&String>) -> Reply<Option<Code>> {
     text.map(|text| code(pointer, text)).transpose()
 }
 
-/// Parses a list of codes from the request body.
 pub fn codes(pointer: &str, texts: &[String]) -> Reply<Vec<Code>> {
     texts
         .iter()

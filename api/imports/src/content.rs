@@ -52,10 +52,6 @@ struct OpenFile {
 
 impl Arriving {
     /// Starts a new import without files.
-    ///
-    /// # Errors
-    ///
-    /// [`ServiceError::NotFound`] if the council is not on this server.
     pub fn begin(services: &Services, caller: &Caller) -> Result<Self, ServiceError> {
         services.council(caller)?;
         Ok(Self {

@@ -49,10 +49,6 @@ pub struct Watcher {
 
 impl Watcher {
     /// Starts the thread. Folders can be on a slow network drive, so requests must not wait for them.
-    ///
-    /// # Errors
-    ///
-    /// If the thread cannot be started.
     pub fn start(
         services: Services,
         folders: Vec<ImportFolder>,

@@ -22,7 +22,6 @@ use crate::service;
 use crate::service::{NewFile, NewImport};
 use crate::views::{ImportIssueView, ImportKind, ImportView, IssueSeverity};
 
-/// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_imports).add(create_import).add(get_import).add(list_import_issues);
 }

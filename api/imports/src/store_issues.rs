@@ -10,7 +10,7 @@ use permanence_store::bulk::columns;
 use permanence_store::ids::{CaseId, ImportId};
 use permanence_store::schema::import_issues;
 use permanence_store::types::Uid;
-use permanence_store::{Conn, Prepared,  StoreError, Tx, on};
+use permanence_store::{Conn, Prepared, StoreError, Tx, on};
 
 use crate::record::{ImportIssue, IssueFilter};
 

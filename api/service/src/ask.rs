@@ -22,26 +22,18 @@ const LOG_TARGET: &str = "permanence_api::policy::ask";
 /// Context of a request to one council: the services, the caller, and the council with its policy.
 #[derive(Clone)]
 pub struct CouncilContext {
-    /// Services shared by all operations.
     pub services: Services,
-    /// The caller.
     pub caller: Caller,
-    /// The council named in the path.
     pub council: Arc<Council>,
 }
 
 impl CouncilContext {
-    /// Work for the caller at the current time.
     #[must_use]
     pub fn work(&self) -> Work {
         self.services.work(&self.caller)
     }
 
     /// The edition in force on a day.
-    ///
-    /// # Errors
-    ///
-    /// If the council has no edition.
     pub fn policy(&self, on: NaiveDate) -> Result<&Policy, ServiceError> {
         self.council.policy().on(on).ok_or_else(no_question)
     }
@@ -73,11 +65,6 @@ impl CouncilContext {
         })
     }
 
-    /// Evaluates one capability.
-    ///
-    /// # Errors
-    ///
-    /// If the plugin returns no answer; no default is substituted.
     pub async fn ask(
         &self,
         capability: Capability,
@@ -89,10 +76,6 @@ impl CouncilContext {
     }
 
     /// Evaluates several capabilities on the same facts and returns one answer for each, in order.
-    ///
-    /// # Errors
-    ///
-    /// If any of them has no answer.
     pub async fn ask_several<const N: usize>(
         &self,
         capabilities: [Capability; N],
@@ -136,10 +119,6 @@ impl CouncilContext {
     }
 
     /// Evaluates one capability on several sets of facts and returns the answers in order.
-    ///
-    /// # Errors
-    ///
-    /// If any of them has no answer.
     pub async fn ask_each(
         &self,
         capability: Capability,
@@ -234,7 +213,6 @@ pub fn refuse_blocked_at<'a>(
     if faults.is_empty() { Ok(()) } else { Err(ServiceError::Refused(faults)) }
 }
 
-/// Converts a blocking finding into an error entry.
 #[must_use]
 pub fn fault(finding: &Finding, pointer: &str) -> Fault {
     let mut message = finding.message.clone();

@@ -20,7 +20,6 @@ const MAX_CASES: usize = 50_000;
 pub struct Judged {
     /// Edition of the policy that was applied.
     pub edition: Arc<str>,
-    /// The findings.
     pub findings: Vec<Finding>,
 }
 
@@ -38,9 +37,7 @@ pub struct Mark {
 /// Cases whose findings may have changed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Changed {
-    /// These cases.
     Cases(Vec<CaseId>),
-    /// Any case.
     All,
 }
 

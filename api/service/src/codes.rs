@@ -80,10 +80,6 @@ pub fn known_code(
 }
 
 /// The edition with this id, or the edition in force on a day.
-///
-/// # Errors
-///
-/// [`ServiceError::NotFound`] if there is none.
 pub fn edition<'a>(
     council: &'a Council,
     id: Option<&str>,

@@ -18,7 +18,6 @@ const READ_AGAIN_AFTER: Duration = Duration::from_secs(2);
 #[derive(Debug)]
 pub struct CursorKey(RandomizedNonceKey);
 
-/// The keys that this process uses.
 #[derive(Debug, Default)]
 pub struct CursorKeys {
     stored: Mutex<HashMap<CouncilCode, (Arc<CursorKey>, Instant)>>,
@@ -28,10 +27,6 @@ pub struct CursorKeys {
 
 impl CursorKey {
     /// A key of 32 bytes.
-    ///
-    /// # Errors
-    ///
-    /// If the length is wrong.
     pub fn new(bytes: &[u8]) -> Result<Self, StoreError> {
         RandomizedNonceKey::new(&AES_256_GCM, bytes)
             .map(Self)

@@ -5,7 +5,6 @@ use permanence_core::rejection::Rejection;
 use permanence_store::StoreError;
 use permanence_store::ids::AnyId;
 
-/// Reason why a service call failed.
 #[derive(Debug, Clone, thiserror::Error)]
 pub enum ServiceError {
     /// The record does not exist or is outside the caller's scope; the response does not reveal which.
@@ -29,16 +28,13 @@ pub enum ServiceError {
     /// Other records depend on this one; includes an entry for each.
     #[error("{} later changes depend on it", .0.len())]
     BuiltOn(Vec<Fault>),
-    /// The request is invalid.
     #[error("{} errors in the request", .0.len())]
     Invalid(Vec<Fault>),
-    /// The council's policy forbids the request.
     #[error("refused by {} rules of the council", .0.len())]
     Refused(Vec<Fault>),
     /// The idempotency key was already used for a different request.
     #[error("the idempotency key was already used for a different request")]
     KeyReused,
-    /// The same request is still in progress.
     #[error("another request is in progress")]
     StillRunning,
     /// Another transaction held a lock for too long.
@@ -47,10 +43,8 @@ pub enum ServiceError {
     /// The council's plugin failed. No default answer is substituted.
     #[error("the council's plugin failed: {0}")]
     PluginFailed(String),
-    /// The database is not available.
     #[error("the database is not available")]
     Unavailable(#[source] StoreError),
-    /// Any other database error; an internal error.
     #[error("database error")]
     Internal(#[source] StoreError),
 }

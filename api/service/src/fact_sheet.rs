@@ -19,13 +19,11 @@ impl From<Facts> for FactSheet {
 }
 
 impl FactSheet {
-    /// The facts.
     #[must_use]
     pub fn into_facts(self) -> Facts {
         self.0
     }
 
-    /// Sets a fact if there is a value.
     pub fn set(&mut self, name: &str, value: Option<FactValue>) -> &mut Self {
         if let (Ok(name), Some(value)) = (FactName::new(name), value) {
             self.0.insert(name, value);
@@ -33,32 +31,26 @@ impl FactSheet {
         self
     }
 
-    /// Sets a code.
     pub fn code(&mut self, name: &str, code: Option<&Code>) -> &mut Self {
         self.set(name, code.cloned().map(FactValue::Code))
     }
 
-    /// Sets a date.
     pub fn day(&mut self, name: &str, day: Option<NaiveDate>) -> &mut Self {
         self.set(name, day.map(FactValue::Date))
     }
 
-    /// Sets a time of day.
     pub fn time(&mut self, name: &str, time: Option<NaiveTime>) -> &mut Self {
         self.set(name, time.map(FactValue::Time))
     }
 
-    /// Sets a date and time.
     pub fn moment(&mut self, name: &str, at: Option<DateTime<Utc>>) -> &mut Self {
         self.set(name, at.map(local))
     }
 
-    /// Sets a text.
     pub fn text(&mut self, name: &str, text: Option<&str>) -> &mut Self {
         self.set(name, text.map(|text| FactValue::Text(text.to_owned())))
     }
 
-    /// Sets a yes/no answer.
     pub fn answer(&mut self, name: &str, answer: Option<bool>) -> &mut Self {
         self.set(name, answer.map(FactValue::Boolean))
     }
@@ -100,7 +92,6 @@ pub fn record<const N: usize>(members: [(&str, Option<FactValue>); N]) -> FactVa
     FactValue::Record(members.collect())
 }
 
-/// Builds a list of codes.
 #[must_use]
 pub fn code_list(codes: &[Code]) -> FactValue {
     FactValue::List(codes.iter().cloned().map(FactValue::Code).collect())

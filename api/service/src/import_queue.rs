@@ -25,7 +25,6 @@ impl Queue {
         self.new.notify_one();
     }
 
-    /// Waits until the worker is woken.
     pub async fn notified(&self) {
         self.new.notified().await;
     }

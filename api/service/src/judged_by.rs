@@ -6,11 +6,8 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct JudgedBy {
-    /// The edition.
     pub edition: String,
-    /// Name of the plugin.
     pub plugin_id: String,
-    /// Version of the plugin.
     pub plugin_version: String,
     /// SHA-256 of the plugin file.
     pub plugin_digest: String,

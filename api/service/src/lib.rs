@@ -65,17 +65,12 @@ pub use unit::{Admits, Unit, Work, current};
 /// The dependencies shared by all services; clones share the same state.
 #[derive(Clone)]
 pub struct Services {
-    /// The database.
     pub store: Store,
-    /// The journal that records reads.
     pub reads: Arc<ReadJournal>,
-    /// The clock.
     pub clock: Clock,
     /// The councils on this server, with their policies.
     pub councils: Councils,
-    /// When the server's own work last succeeded.
     pub last_success: Arc<LastSuccess>,
-    /// Keys that encrypt the cursors of lists.
     pub cursor_keys: Arc<CursorKeys>,
     /// Findings on overdue children, kept until the records change.
     pub drift: Arc<Board>,
@@ -85,7 +80,6 @@ pub struct Services {
     pub settled: Arc<Board<Vec<BookingId>>>,
     /// Undecided bookings on past sittings for which nothing was due, so that the passing of time changes nothing.
     pub settled_for_good: Arc<Mutex<BTreeSet<BookingVersion>>>,
-    /// The imports of this process.
     pub imports: Arc<Queue>,
     /// Settings for the delivery of changes to other systems.
     pub webhooks: Arc<Webhooks>,
@@ -101,24 +95,19 @@ pub type BookingVersion = (BookingId, i64, DateTime<Utc>);
 /// The caller, the council and the caller's scope.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Caller {
-    /// The council in the path.
     pub council: CouncilCode,
     /// The caller, for the audit trail.
     pub actor: Actor,
     /// The cases that the caller can see. Every query is limited to them.
     pub scope: CaseScope,
-    /// Permissions of the caller.
     pub rights: Rights,
-    /// Id of the request.
     pub request_id: Option<String>,
     /// Operation id of the API, such as `createCase`; for a job, its own name.
     pub operation: &'static str,
 }
 
-/// Result of a creation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Creation<T> {
-    /// Newly created.
     New(T),
     /// Created earlier with the same idempotency key; contains the stored response.
     Again(FirstAnswer),
@@ -204,13 +193,11 @@ impl Services {
         Moment::new(self.clock.now()).utc()
     }
 
-    /// Work for a caller at the current time.
     #[must_use]
     pub fn work(&self, caller: &Caller) -> Work {
         Work { store: self.store.clone(), caller: caller.clone(), now: self.now() }
     }
 
-    /// The context of a caller in their council.
     pub fn context(&self, caller: Caller) -> Result<CouncilContext, ServiceError> {
         let council = self.council(&caller)?.clone();
         Ok(CouncilContext { services: self.clone(), caller, council })
@@ -223,19 +210,11 @@ impl Services {
     }
 
     /// The caller's council, with its policy.
-    ///
-    /// # Errors
-    ///
-    /// [`ServiceError::NotFound`] if the council is not on this server.
     pub fn council(&self, caller: &Caller) -> Result<&Arc<Council>, ServiceError> {
         self.councils.get(caller.council.as_str()).ok_or(ServiceError::NotFound)
     }
 
     /// Records a read of these cases outside a request. The router records those of a response.
-    ///
-    /// # Errors
-    ///
-    /// If the read cannot be recorded.
     pub fn record_read(
         &self,
         caller: &Caller,
@@ -267,10 +246,6 @@ impl Caller {
     }
 
     /// Records a changed record in the audit trail, as part of the transaction of the change.
-    ///
-    /// # Errors
-    ///
-    /// If the record cannot be serialised as JSON.
     pub fn record(
         &self,
         tx: &mut Tx,
@@ -282,10 +257,6 @@ impl Caller {
     }
 
     /// Records a change whose document is not the record itself.
-    ///
-    /// # Errors
-    ///
-    /// If the document cannot be serialised as JSON.
     pub fn record_as(
         &self,
         tx: &mut Tx,
@@ -324,10 +295,8 @@ pub trait Audited: Serialize {
 pub struct Subject {
     /// Type of the record, such as `case`, `care_event` or `booking`.
     pub kind: &'static str,
-    /// Id of the record.
     pub id: AnyId,
     /// Version of the record after the event.
     pub version: i64,
-    /// The related case.
     pub case_id: Option<CaseId>,
 }

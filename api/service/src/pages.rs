@@ -19,7 +19,6 @@ pub fn page<T, K>(mut found: Vec<T>, limit: u16, key: impl FnOnce(&T) -> K) -> (
     (found, next)
 }
 
-/// The distinct cases of a page.
 pub fn cases_of(rows: impl IntoIterator<Item = CaseId>) -> Vec<CaseId> {
     let mut cases: Vec<CaseId> = rows.into_iter().collect();
     cases.sort_unstable();

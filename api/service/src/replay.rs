@@ -33,7 +33,6 @@ fn collect(value: &Value, found: &mut BTreeSet<CaseId>) {
     }
 }
 
-/// The case of a record in a stored response.
 pub fn case_of(record: &Value) -> Option<CaseId> {
     record.get("caseId")?.as_str()?.parse().ok()
 }

@@ -10,7 +10,6 @@ use permanence_http::{
 };
 use uuid::Uuid;
 
-/// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
     routes
         .add(list_notes)

@@ -106,7 +106,6 @@ macro_rules! bulk_query {
     }};
 }
 
-/// Builds the statement that inserts the rows.
 pub fn insertion(table: &str, names: &[&str]) -> String {
     format!("INSERT INTO {table} ({}) SELECT * FROM UNNEST({})", names.join(", "), places(names))
 }

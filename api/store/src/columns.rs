@@ -19,7 +19,6 @@ pub trait SqlValue {
     type Value;
 }
 
-/// The Rust type of the values of a column.
 pub type ValueOf<Column> = <SqlTypeOf<Column> as SqlValue>::Value;
 
 /// A type that a column of the SQL type `S` can hold.

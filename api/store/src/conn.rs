@@ -7,7 +7,6 @@ use super::postgres::PgConn;
 use super::sqlite::SqliteConn;
 use crate::audit::rows::Recorded;
 
-/// A connection to either database.
 pub enum Conn {
     /// PostgreSQL: shared, so that queries of several callers can be pipelined.
     Pg(Arc<PgConn>),
@@ -79,7 +78,6 @@ impl Conn {
         self
     }
 
-    /// Runs statements without parameters.
     pub(crate) async fn batch(&mut self, sql: &str) -> diesel::QueryResult<()> {
         match self {
             Self::Pg(shared) => shared.batch(sql).await,

@@ -21,7 +21,6 @@ pub fn is_not_undone() -> _ {
     ))
 }
 
-/// The combined coverage of the council's imports.
 pub async fn import_coverage(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -43,7 +42,6 @@ pub async fn import_coverage(
     coverage_in(result)
 }
 
-/// The coverage as it was at an earlier time.
 pub async fn import_coverage_at(
     conn: &mut Conn,
     council: &CouncilCode,

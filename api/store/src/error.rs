@@ -15,7 +15,6 @@ pub enum StoreError {
     /// A row with the same unique key exists.
     #[error("a row with the same key exists")]
     Duplicate(#[source] Arc<DieselError>),
-    /// A referenced row does not exist.
     #[error("a referenced row does not exist")]
     MissingReference(#[source] Arc<DieselError>),
     /// Another transaction held a lock for too long.
@@ -30,12 +29,10 @@ pub enum StoreError {
     /// A stored document does not have the expected format.
     #[error("a stored document has the wrong format")]
     Document(#[source] Arc<serde_json::Error>),
-    /// A stored value is invalid for its type.
     #[error("a stored value is invalid: {0}")]
     Corrupt(&'static str),
     #[error("file system error")]
     Io(#[source] Arc<std::io::Error>),
-    /// The transaction was aborted and rolled back.
     #[error("the transaction was aborted")]
     Abandoned,
     #[error("database error")]

@@ -130,22 +130,17 @@ kinds! {
     ItemKind, ItemId;
     /// A child's entry on a tracker.
     TrackerEntryKind, TrackerEntryId;
-    /// An exception report on an overdue child.
     ExceptionReportKind, ExceptionReportId;
-    /// An import.
     ImportKind, ImportId;
     /// One run of a job on one subject.
     JobRunKind, JobRunId;
-    /// A read journal.
     JournalKind, JournalId;
     /// An address that receives each change.
     WebhookKind, WebhookId;
-    /// The delivery of a change to a webhook.
     WebhookDeliveryKind, WebhookDeliveryId;
     /// A server, while it works for a webhook.
     ServerKind, ServerId;
     /// A calendar with an address of its own.
     CalendarFeedKind, CalendarFeedId;
-    /// An event of the audit trail.
     AuditEventKind, AuditEventId;
 }

@@ -25,7 +25,7 @@ pub trait Update<R>: Sized {
     ) -> impl Future<Output = Result<Option<Self>, StoreError>>;
 }
 
-/// Defines a query that [`row!`](crate::row!) names: `create`, `get`, `update`, `create_all` or `update_all`.
+/// Defines a query that [`row!`](crate::row!) names: `create`, `get`, `list`, `update`, `create_all` or `update_all`.
 #[macro_export]
 macro_rules! query {
     (create $name:ident, $row:ident, $record:ident, $table:ident, $columns:tt) => {
@@ -61,6 +61,19 @@ macro_rules! query {
             let stored = $table::table.find((council.as_str(), id));
             let row: Option<$row> = $crate::on!(conn, get_result(stored.select($row::as_select()))).optional()?;
             Ok(row.map($crate::Row::record))
+        }
+    };
+    (list $name:ident($column:ident: $id:ty), $row:ident, $record:ident, $table:ident, $columns:tt) => {
+        /// Lists all records with this value, oldest first.
+        pub async fn $name(
+            conn: &mut $crate::Conn,
+            council: &::permanence_core::CouncilCode,
+            $column: $id,
+        ) -> Result<Vec<$record>, $crate::StoreError> {
+            use ::diesel::{ExpressionMethods as _, QueryDsl as _, SelectableHelper as _};
+            let all = $table::table.filter($table::council.eq(council.as_str())).filter($table::$column.eq($column));
+            let rows: Vec<$row> = $crate::on!(conn, load(all.order($table::id.asc()).select($row::as_select())))?;
+            Ok($crate::Row::records(rows))
         }
     };
     (update $name:ident, $row:ident, $record:ident, $table:ident, { key { $key:ident } $($rest:tt)+ }) => {

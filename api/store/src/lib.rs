@@ -84,10 +84,6 @@ impl Store {
     }
 
     /// Checks that the database can be read and written.
-    ///
-    /// # Errors
-    ///
-    /// [`StoreError::Unavailable`] and other database errors.
     pub async fn check(&self) -> Result<(), StoreError> {
         match &self.backend {
             Backend::Pg(pool) => pool.ping().await,
@@ -96,10 +92,6 @@ impl Store {
     }
 
     /// Runs short reads (look-ups by key) on the current thread.
-    ///
-    /// # Errors
-    ///
-    /// Those of `work`, and [`StoreError::Unavailable`].
     pub fn read<'a, T, E, F>(&'a self, work: F) -> impl Future<Output = Result<T, E>>
     where
         T: Send + 'static,

@@ -39,6 +39,7 @@ pub trait Row {
 ///     }
 ///     create person_create_in_txn;
 ///     get person_get(PersonId);
+///     list person_list_of_team(team_id: TeamId);
 /// }
 /// ```
 ///
@@ -54,9 +55,9 @@ macro_rules! row {
 
         $crate::row!(@with $row, $record, $row, |row: $row| row.0, $($rest)+);
     };
-    (@with $row:ident, $record:ident, $wrap:expr, $unwrap:expr, $table:ident $columns:tt $($query:ident $name:ident $(($id:ty))?;)*) => {
+    (@with $row:ident, $record:ident, $wrap:expr, $unwrap:expr, $table:ident $columns:tt $($query:ident $name:ident $(($($parameter:tt)+))?;)*) => {
         $crate::row!(@traits $row, $record, $wrap, $unwrap, $table $columns);
-        $($crate::query!($query $name $(($id))?, $row, $record, $table, $columns);)*
+        $($crate::query!($query $name $(($($parameter)+))?, $row, $record, $table, $columns);)*
     };
     (@traits $row:ident, $record:ident, $wrap:expr, $unwrap:expr, $table:ident {
         key { $($key:ident),+ }

@@ -5,22 +5,17 @@ use crate::ids::CaseId;
 /// The cases that a caller may see; every list and look-up starts from it. The members add up, without the hidden cases.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct CaseScope {
-    /// All cases of the council.
     pub all: bool,
-    /// Cases of this social worker.
     pub worker: Option<String>,
-    /// Cases of any of these teams.
     pub teams: Vec<String>,
     /// Cases booked on sittings that this person attends.
     pub person: Option<String>,
-    /// These cases.
     pub cases: Vec<CaseId>,
     /// Restricted cases to which the caller has no access, and cases from which they are excluded.
     pub hidden: Vec<CaseId>,
 }
 
 impl CaseScope {
-    /// All cases of the council.
     #[must_use]
     pub fn all() -> Self {
         Self { all: true, ..Self::default() }

@@ -64,7 +64,6 @@ impl Moment {
         Self(at.trunc_subsecs(6))
     }
 
-    /// The timestamp as a chrono type.
     #[must_use]
     pub fn utc(self) -> DateTime<Utc> {
         self.0
@@ -117,20 +116,10 @@ impl ToSql<Stamp, Sqlite> for Moment {
 pub struct Document(pub serde_json::Value);
 
 impl Document {
-    /// Serialises a value.
-    ///
-    /// # Errors
-    ///
-    /// If the value cannot be represented in JSON, such as a map with keys that are not strings.
     pub fn of<T: Serialize>(value: &T) -> Result<Self, serde_json::Error> {
         serde_json::to_value(value).map(Self)
     }
 
-    /// Deserialises the document.
-    ///
-    /// # Errors
-    ///
-    /// If the document does not match `T`.
     pub fn read<T: serde::de::DeserializeOwned>(self) -> Result<T, serde_json::Error> {
         serde_json::from_value(self.0)
     }

@@ -19,9 +19,7 @@ pub(crate) type Outcome = Result<Returned, Failure>;
 pub(crate) type Movable<C> = Box<dyn Work<C> + Send>;
 
 pub(crate) enum Failure {
-    /// The work returned an error.
     Work(Returned),
-    /// The connection or the transaction failed.
     Store(StoreError),
 }
 

@@ -16,7 +16,6 @@ use super::views::{CaseAccessView, CaseRestriction, shown};
 use super::{emergency, service};
 use crate::routes::CasePath;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes
         .add(get_case_restriction)

@@ -186,7 +186,6 @@ impl CaseAccess {
         }
     }
 
-    /// Whether it applies at this time.
     #[must_use]
     pub fn is_current(&self, now: DateTime<Utc>) -> bool {
         self.revoked_at.is_none() && self.until_at.is_none_or(|until| until > now)

@@ -4,19 +4,17 @@
 //! so an event recorded by hand has the same format as an imported one.
 
 use chrono::NaiveDate;
+use permanence_api_macros::dto;
 use permanence_core::care::{
     CodedValue, EndReason, EpisodeStart, LegalStatus, Placement, Provider,
 };
 use permanence_service::Fault;
-use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-use super::history;
 use super::origin::SOURCE;
 
-/// Kinds of care events; each has its own format for the details.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
+/// Kind of event.
+#[dto(code)]
 pub enum CareEventKind {
     /// A continuous period of care with one legal status and one placement.
     Episode,
@@ -24,6 +22,7 @@ pub enum CareEventKind {
     Review,
     /// The decision that the child should be placed for adoption.
     PlacedForAdoption,
+    /// An adoption.
     Adoption,
     /// Permanence achieved before this period of care.
     PreviousPermanence,
@@ -39,9 +38,11 @@ pub enum CareEventKind {
     PermanencePlan,
     /// A permanence planning meeting that took place.
     PlanningMeeting,
+    /// An assessment.
     Assessment,
     /// A person connected to the child.
     ConnectedPerson,
+    /// A brother or sister.
     Sibling,
 }
 
@@ -64,28 +65,8 @@ impl CareEventKind {
     ];
 
     #[must_use]
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Self::Episode => history::EPISODE,
-            Self::Review => history::REVIEW,
-            Self::PlacedForAdoption => history::PLACED_FOR_ADOPTION,
-            Self::Adoption => history::ADOPTION,
-            Self::PreviousPermanence => history::PREVIOUS_PERMANENCE,
-            Self::Missing => history::MISSING,
-            Self::SocialWorker => history::SOCIAL_WORKER,
-            Self::LibertyOrder => history::LIBERTY_ORDER,
-            Self::AsylumStatus => history::ASYLUM_STATUS,
-            Self::PermanencePlan => "permanence_plan",
-            Self::PlanningMeeting => "planning_meeting",
-            Self::Assessment => "assessment",
-            Self::ConnectedPerson => "connected_person",
-            Self::Sibling => "sibling",
-        }
-    }
-
-    #[must_use]
     pub fn parse(code: &str) -> Option<Self> {
-        Self::ALL.iter().copied().find(|kind| kind.as_str() == code)
+        Self::from_code(code)
     }
 
     /// The members that the details may have, and those that are required.

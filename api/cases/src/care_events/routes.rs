@@ -13,14 +13,14 @@ use permanence_http::{
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
+use super::kinds::CareEventKind;
 use super::record::CareEvent;
 use super::service;
 use super::service::{CareEventChange, NewCareEvent};
-use super::views::{CareEventKind, CareEventView};
+use super::views::CareEventView;
 use super::views_details::{CareEventDetails, members, merge};
 use crate::routes::CasePath;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_care_events).add(create_care_event).add(get_care_event).add(update_care_event);
 }
@@ -96,7 +96,7 @@ async fn list_care_events(
     listing: Listing,
 ) -> Reply<Page<CareEventView>> {
     let after = listing.after(&query.0)?;
-    let kinds = query.kind.iter().map(|kind| kind.known()).collect::<Result<_, _>>()?;
+    let kinds = query.kind.clone();
     let case_id = path.case_id.into();
     let (events, next) =
         service::list_events(who.services(), &who.caller(), case_id, kinds, after, query.limit)
@@ -123,7 +123,7 @@ async fn create_care_event(
         CareEventView::of(event).map(|view| Created::new(view, location, event.version))
     };
     let new = NewCareEvent {
-        kind: body.kind.known()?,
+        kind: body.kind,
         started_on: body.started_on,
         ended_on: body.ended_on,
         details: members(&body.details)?,

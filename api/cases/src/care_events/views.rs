@@ -8,43 +8,10 @@ use permanence_service::rights::Right;
 use serde_json::Value;
 use uuid::Uuid;
 
-use super::kinds;
+use super::kinds::CareEventKind;
 use super::origin::SOURCE;
 use super::record::CareEvent;
 use super::views_details::CareEventDetails;
-
-/// Kind of event.
-#[dto(code)]
-pub enum CareEventKind {
-    /// A continuous period of care with one legal status and one placement.
-    Episode,
-    /// A statutory review that took place.
-    Review,
-    /// The decision that the child should be placed for adoption.
-    PlacedForAdoption,
-    /// An adoption.
-    Adoption,
-    /// Permanence achieved before this period of care.
-    PreviousPermanence,
-    /// A period missing from care or away without authorisation.
-    Missing,
-    /// A period with an allocated social worker.
-    SocialWorker,
-    /// A deprivation of liberty order.
-    LibertyOrder,
-    /// A period as an unaccompanied asylum-seeking child.
-    AsylumStatus,
-    /// An agreed permanence plan.
-    PermanencePlan,
-    /// A permanence planning meeting that took place.
-    PlanningMeeting,
-    /// An assessment.
-    Assessment,
-    /// A person connected to the child.
-    ConnectedPerson,
-    /// A brother or sister.
-    Sibling,
-}
 
 /// An event in a child's care history.
 #[dto]
@@ -98,12 +65,5 @@ impl CareEventView {
             created_at: event.created_at,
             updated_at: event.updated_at,
         })
-    }
-}
-
-impl CareEventKind {
-    pub(crate) fn known(self) -> Result<kinds::CareEventKind, Problem> {
-        kinds::CareEventKind::parse(self.as_str())
-            .ok_or_else(|| Problem::internal("a kind of event is unknown"))
     }
 }

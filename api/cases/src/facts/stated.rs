@@ -25,7 +25,6 @@ pub enum Stated {
 /// A submitted form.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Completed {
-    /// Time of the last change.
     pub at: DateTime<Utc>,
     /// Content, with the member names of the form's schema.
     pub content: Map<String, Value>,
@@ -39,11 +38,9 @@ pub struct Heard {
     pub panel: Code,
     pub booked_on: NaiveDate,
     pub held_on: NaiveDate,
-    /// Time of the last change.
     pub at: DateTime<Utc>,
 }
 
-/// A decision.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Outcome {
     /// Id of the booking; `None` for a decision outside panel.
@@ -53,7 +50,6 @@ pub struct Outcome {
     pub decided_on: NaiveDate,
     /// Type of request, for a decision outside panel.
     pub request_type: Option<Code>,
-    /// Time of the last change.
     pub at: DateTime<Utc>,
 }
 
@@ -76,7 +72,6 @@ impl Stated {
         }
     }
 
-    /// Time of the last change.
     pub const fn recorded_at(&self) -> DateTime<Utc> {
         match self {
             Self::Form(form) => form.at,

@@ -3,7 +3,8 @@
 use chrono::NaiveDate;
 use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _};
 use permanence_core::CouncilCode;
-use permanence_core::panel::{BookingStatus, DecisionKind};
+use permanence_core::panel::{BookingStatus, DecisionDetails, DecisionKind};
+use permanence_service::records::RecordIds;
 use permanence_store::columns::code;
 use permanence_store::ids::{BookingId, CaseId};
 use permanence_store::schema::{bookings, decisions, form_submissions, sittings};
@@ -128,13 +129,13 @@ async fn outcomes(
         )
     )?;
     for (case_id, booking_id, kind, outcome, decided_on, details, at) in rows {
-        let asked = details.0.get("requestType").and_then(Value::as_str);
+        let details: DecisionDetails<RecordIds> = details.read()?;
         let outcome = Outcome {
             booking_id,
             outside_panel: kind == DecisionKind::Urgent.as_str(),
             outcome: code(outcome)?,
             decided_on,
-            request_type: asked.map(|text| code(text.to_owned())).transpose()?,
+            request_type: details.request_type,
             at: at.utc(),
         };
         found.push((case_id, Stated::Decision(outcome)));

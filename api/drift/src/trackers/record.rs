@@ -36,7 +36,6 @@ pub struct TrackerEntry {
     pub updated_at: DateTime<Utc>,
 }
 
-/// Feedback on a child in a section.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Feedback {

@@ -32,7 +32,6 @@ pub enum ListKind {
     MissingData,
 }
 
-/// All lists of a day.
 pub struct Weekly {
     pub window: Window,
     /// The day with which `new` and `resolved` compare; without it they are empty.
@@ -130,7 +129,6 @@ impl Weekly {
         rows
     }
 
-    /// Number of children on a list.
     pub fn count(&self, list: ListKind) -> usize {
         self.entries.iter().filter(|child| !child.reasons(list).is_empty()).count()
     }

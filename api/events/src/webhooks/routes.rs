@@ -14,7 +14,6 @@ use super::record::{Webhook, WebhookStatus};
 use super::service;
 use super::service::{NewWebhook, WebhookChanges};
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes
         .add(list_webhooks)

@@ -10,7 +10,6 @@ use super::record::{Delivery, DeliveryStatus};
 use super::routes::WebhookPath;
 use super::service;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_webhook_deliveries).add(redeliver_webhook);
 }

@@ -44,7 +44,6 @@ enum Route {
     Public,
     /// Directly, to any address.
     Trusted,
-    /// Through the configured proxy.
     Proxy,
 }
 

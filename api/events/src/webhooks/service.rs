@@ -44,9 +44,6 @@ fn checked(services: &Services, url: &str) -> Result<(), ServiceError> {
 }
 
 /// Registers a webhook.
-///
-/// # Errors
-/// [`ServiceError::Invalid`] if the address is not allowed.
 pub async fn create(
     services: &Services,
     caller: &Caller,

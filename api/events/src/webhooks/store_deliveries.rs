@@ -24,7 +24,6 @@ row! {
 
 code_fields!(DeliveryStatus);
 
-/// Inserts or replaces a delivery.
 pub async fn delivery_put_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

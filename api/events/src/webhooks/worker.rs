@@ -75,7 +75,6 @@ struct Worker {
     examined: RefCell<HashMap<WebhookId, i64>>,
 }
 
-/// What is sent next.
 struct Next {
     event: AuditEvent,
     /// The delivery, if the event was sent before.

@@ -25,7 +25,6 @@ pub struct DevelopmentKey {
 #[derive(Debug, Clone)]
 pub struct Minted<'a> {
     pub subject: &'a str,
-    /// Councils that the caller has access to.
     pub councils: &'a [String],
     pub roles: &'a [Role],
     pub teams: &'a [String],

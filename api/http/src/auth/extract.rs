@@ -138,7 +138,6 @@ impl<S> Authz<S> {
         self.reach
     }
 
-    /// The caller.
     pub fn principal(&self) -> &Principal {
         &self.principal
     }

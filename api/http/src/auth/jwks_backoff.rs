@@ -56,7 +56,6 @@ impl Pace {
         self.running > 0
     }
 
-    /// Whether the last request failed.
     pub(super) fn has_failed(&self) -> bool {
         self.failures > 0
     }

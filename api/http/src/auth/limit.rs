@@ -48,7 +48,6 @@ struct Bucket {
     seen: Instant,
 }
 
-/// The allowances of all callers.
 pub(super) struct Limiter {
     limits: Limits,
     buckets: Mutex<HashMap<String, Bucket>>,

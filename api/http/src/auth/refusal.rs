@@ -6,7 +6,6 @@ use crate::problem::{Problem, ProblemCode};
 
 const LOG_TARGET: &str = "permanence_api::auth::refusal";
 
-/// Maximum length of a value in the log.
 const MAX_VALUE_LENGTH: usize = 200;
 
 /// Maximum difference between the clocks of a provider and the service that is treated as a passing fault, in seconds.

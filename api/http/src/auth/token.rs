@@ -28,7 +28,6 @@ pub fn install_crypto() {
     let _ = jsonwebtoken::crypto::aws_lc::DEFAULT_PROVIDER.install_default();
 }
 
-/// Authenticates callers by their tokens.
 pub struct Authenticator {
     issuers: HashMap<String, Issuer>,
     checked: Arc<TokenCache>,

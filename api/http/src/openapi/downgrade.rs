@@ -40,7 +40,6 @@ const IN_2_0: [&str; 18] = [
 
 const METHODS: [&str; 5] = ["get", "post", "put", "patch", "delete"];
 
-/// Converts the description to OpenAPI 3.0.3.
 #[must_use]
 pub fn v3_0(document: &Value) -> Value {
     let mut older = document.clone();

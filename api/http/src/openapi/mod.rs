@@ -42,19 +42,16 @@ impl<T> Takes for actix_web::web::Data<T> {
     fn describe(_: &mut Sketch) {}
 }
 
-/// Sets a member of an object.
 pub fn set(object: &mut Value, name: &str, value: Value) {
     if let Value::Object(members) = object {
         members.insert(name.to_owned(), value);
     }
 }
 
-/// The members of an object, if there is one.
 fn members_mut(object: Option<&mut Value>) -> impl Iterator<Item = &mut Value> {
     object.and_then(Value::as_object_mut).into_iter().flat_map(Map::values_mut)
 }
 
-/// The operations of an API description.
 fn operations_mut(document: &mut Value) -> impl Iterator<Item = &mut Value> {
     members_mut(document.get_mut("paths")).flat_map(|item| members_mut(Some(item)))
 }

@@ -38,7 +38,6 @@ pub struct Sketch {
     responses: BTreeMap<u16, Response>,
     body: Option<utoipa::openapi::request_body::RequestBody>,
     pub parameters: Vec<Parameter>,
-    /// Schemas used by the operation.
     pub schemas: Vec<(String, RefOr<Schema>)>,
 }
 
@@ -71,7 +70,6 @@ impl Sketch {
         self.raw_body(media_type, Content::new(Some(reference)));
     }
 
-    /// Adds a body of any media type.
     pub fn raw_body(&mut self, media_type: &str, content: Content) {
         let body =
             RequestBodyBuilder::new().content(media_type, content).required(Some(Required::True));
@@ -164,7 +162,6 @@ impl Sketch {
         self.conditional = true;
     }
 
-    /// Adds a response with a page of items.
     pub fn page<T: ToSchema>(&mut self) {
         let item = self.refer::<T>();
         self.page_of(&T::name(), item);
@@ -276,7 +273,6 @@ impl Sketch {
     }
 }
 
-/// The description of a response header.
 pub(crate) fn header(name: &str) -> utoipa::openapi::header::Header {
     let (description, example) = match name {
         "ETag" => (

@@ -14,7 +14,6 @@ use crate::service as imports;
 use crate::service::{UndoProgress, UndoResult};
 use crate::views::ImportView;
 
-/// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
     routes.add(undo_import);
 }

@@ -10,7 +10,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use chrono::{DateTime, Utc};
-use permanence_cases::imported::{SOURCE_FACTS};
+use permanence_cases::imported::SOURCE_FACTS;
 use permanence_service::{Caller, Fault, ServiceError, Services};
 use permanence_store::audit::imports::{
     audit_cases_changed_after, audit_cases_of_import, audit_changes_of_cases,

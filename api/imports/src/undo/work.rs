@@ -5,11 +5,11 @@
 use std::time::{Duration, Instant};
 
 use chrono::NaiveDate;
-use permanence_cases::imported::{IMPORT_UNDONE, SOURCE_FACTS};
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::store::care_event_update_all_in_txn;
 use permanence_cases::facts::record::ListedFacts;
 use permanence_cases::facts::store_sources::source_facts_replace_in_txn;
+use permanence_cases::imported::{IMPORT_UNDONE, SOURCE_FACTS};
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::store::case_update_all_in_txn;
 use permanence_core::CouncilCode;
@@ -27,7 +27,7 @@ use crate::record::ImportStatus;
 use crate::store::import_get;
 use crate::work::changes::{of_case, of_event};
 use crate::work::pace::Pace;
-use crate::work::sources::{of_list};
+use crate::work::sources::of_list;
 
 const LOG_TARGET: &str = "permanence_api::imports::undo::work";
 

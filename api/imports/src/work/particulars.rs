@@ -2,7 +2,7 @@
 //! the difference.
 
 use chrono::NaiveDate;
-use permanence_cases::imported::{IMPORT_UNDONE};
+use permanence_cases::imported::IMPORT_UNDONE;
 use permanence_cases::imported::{Allocated, Imported, details_of, is_imported};
 use permanence_core::care::{ADULT_AGE, CollectionYear, Teller};
 use permanence_returns::format::Table;
@@ -10,7 +10,7 @@ use permanence_returns::report::{Action, Rule};
 use permanence_returns::{Allocation, Behind};
 use permanence_store::StoreError;
 
-use super::changes::{Update};
+use super::changes::Update;
 
 impl Update<'_> {
     /// Remembers the child's other id in an SSD extract, and makes it the reference once another source uses it.

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use permanence_cases::imported::{SOURCE_FACTS};
 use permanence_cases::facts::record::ListedFacts;
+use permanence_cases::imported::SOURCE_FACTS;
 use permanence_returns::Merging;
 use permanence_service::ServiceError;
 use permanence_store::StoreError;

@@ -3,9 +3,9 @@
 //! A case is closed only if a source states that the child left care, and no source has the child in care on that day or later.
 
 use chrono::{Months, NaiveDate};
-use permanence_cases::imported::{IMPORT_UNDONE};
 use permanence_cases::closure::is_reopened;
 use permanence_cases::facts::record::ListedFacts;
+use permanence_cases::imported::IMPORT_UNDONE;
 use permanence_cases::imported::is_imported;
 use permanence_cases::record::CaseStatus;
 use permanence_core::care::{ADULT_AGE, EndReason, Episode, EpisodeStart, LegalStatus, Teller};
@@ -14,7 +14,7 @@ use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule};
 use permanence_returns::{Behind, left_care_on};
 
-use super::changes::{Update};
+use super::changes::Update;
 
 /// The reason for closing the case of a child who left care.
 const LEFT_CARE: &str = "left_care";

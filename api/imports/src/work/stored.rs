@@ -3,12 +3,12 @@
 use std::borrow::Cow;
 use std::collections::HashMap;
 
-use permanence_cases::imported::{IMPORT_UNDONE};
 use permanence_cases::care_events::history::{EPISODE, history};
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::store::care_event_list_of_source;
 use permanence_cases::facts::record::ListedFacts;
 use permanence_cases::facts::store_sources::source_facts_list_for_cases;
+use permanence_cases::imported::IMPORT_UNDONE;
 use permanence_cases::record::Case;
 use permanence_cases::store::{CaseCursor, CaseFilter, CasePage, CaseSort, case_list};
 use permanence_core::CouncilCode;

@@ -30,25 +30,7 @@ row! {
     create booking_create_in_txn;
     get booking_get(BookingId);
     update booking_update_in_txn;
-}
-
-/// Lists all bookings of a sitting, oldest first.
-pub async fn booking_list_of_sitting(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    sitting_id: SittingId,
-) -> Result<Vec<Booking>, StoreError> {
-    let rows: Vec<BookingRow> = on!(
-        conn,
-        load(
-            bookings::table
-                .filter(bookings::council.eq(council.as_str()))
-                .filter(bookings::sitting_id.eq(sitting_id))
-                .order(bookings::id.asc())
-                .select(BookingRow::as_select())
-        )
-    )?;
-    Ok(BookingRow::records(rows))
+    list booking_list_of_sitting(sitting_id: SittingId);
 }
 
 /// Lists bookings of cases within the scope, oldest first.

@@ -29,7 +29,6 @@ use crate::people::service::Named;
 
 const ICALENDAR: &str = "text/calendar";
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes
         .add(list_calendar_feeds)

@@ -19,7 +19,6 @@ use super::{record as stored, service};
 use crate::bookings::routes::BookingPath;
 use crate::people::names::Names;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(record_decision).add(list_decisions).add(get_decision);
 }

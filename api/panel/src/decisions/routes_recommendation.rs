@@ -14,7 +14,6 @@ use super::service::{Decided, NewDecision};
 use super::views::{DecisionView, MemberViewRecord};
 use crate::bookings::routes::BookingPath;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(record_recommendation);
 }

@@ -15,7 +15,6 @@ use super::urgent::NewUrgentDecision;
 use super::views::DecisionView;
 use super::{ratification, urgent};
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(record_urgent_decision).add(ratify_urgent_decision);
 }

@@ -11,7 +11,6 @@ use super::service::Decided;
 use super::views::DecisionView;
 use super::withdrawal;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(withdraw_decision).add(correct_decision);
 }

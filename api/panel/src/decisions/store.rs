@@ -3,7 +3,6 @@
 //! Table `decisions`. Unique indexes prevent a second decision and a second recommendation on the same booking, unless the
 //! first was withdrawn.
 
-*;
 use permanence_core::panel::DecisionDetails;
 use permanence_core::panel::details::readable;
 use permanence_service::records::RecordIds;

@@ -3,7 +3,6 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
-use permanence_http::app::State;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::filters::Filters;
 use permanence_http::{Listing, Page, Query, Reply, Routes};
@@ -16,7 +15,6 @@ use super::service;
 use super::views::FollowUpView;
 use crate::people::names::Names;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_actions).add(list_letters).add(list_records).add(list_distribution);
 }
@@ -55,11 +53,10 @@ pub(super) async fn page(
     who: Authz<scope::PanelRead>,
     query: Query<ListFollowUps>,
     listing: Listing,
-    state: State,
     kind: FollowUpKind,
 ) -> Reply<Page<FollowUpView>> {
     let after = listing.after::<(NaiveDate, FollowUpId)>(&query.0)?;
-    let today = state.services.today();
+    let today = who.services().today();
     let context = who.context()?;
     let mut named = Filters::of_records(&context.council);
     let filter = FollowUpFilter {
@@ -98,9 +95,8 @@ async fn list_actions(
     who: Authz<scope::PanelRead>,
     query: Query<ListFollowUps>,
     listing: Listing,
-    state: State,
 ) -> Reply<Page<FollowUpView>> {
-    page(who, query, listing, state, FollowUpKind::Action).await
+    page(who, query, listing, FollowUpKind::Action).await
 }
 
 /// List letters
@@ -111,9 +107,8 @@ async fn list_letters(
     who: Authz<scope::PanelRead>,
     query: Query<ListFollowUps>,
     listing: Listing,
-    state: State,
 ) -> Reply<Page<FollowUpView>> {
-    page(who, query, listing, state, FollowUpKind::Letter).await
+    page(who, query, listing, FollowUpKind::Letter).await
 }
 
 /// List records
@@ -125,9 +120,8 @@ async fn list_records(
     who: Authz<scope::PanelRead>,
     query: Query<ListFollowUps>,
     listing: Listing,
-    state: State,
 ) -> Reply<Page<FollowUpView>> {
-    page(who, query, listing, state, FollowUpKind::Record).await
+    page(who, query, listing, FollowUpKind::Record).await
 }
 
 /// List distribution
@@ -138,7 +132,6 @@ async fn list_distribution(
     who: Authz<scope::PanelRead>,
     query: Query<ListFollowUps>,
     listing: Listing,
-    state: State,
 ) -> Reply<Page<FollowUpView>> {
-    page(who, query, listing, state, FollowUpKind::Distribution).await
+    page(who, query, listing, FollowUpKind::Distribution).await
 }

@@ -20,7 +20,6 @@ use super::routes::names;
 use super::views::FollowUpView;
 use super::{completion, letters};
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes
         .add(complete_action)

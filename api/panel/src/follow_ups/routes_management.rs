@@ -16,7 +16,6 @@ use super::routes_notices::FollowUpPath;
 use super::views::FollowUpView;
 use crate::people::service::Named;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(update_follow_up).add(cancel_follow_up).add(escalate_follow_up);
 }

@@ -3,7 +3,6 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
-use permanence_http::app::State;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::outcome::admits;
 use permanence_http::values::{Reason, codes};
@@ -19,7 +18,6 @@ use super::routes::{ListFollowUps, page};
 use super::routes_completion::{RecordPath, shown};
 use super::views::FollowUpView;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_notices).add(complete_notice).add(approve_minutes).add(reopen_follow_up);
 }
@@ -73,9 +71,8 @@ async fn list_notices(
     who: Authz<scope::PanelRead>,
     query: Query<ListFollowUps>,
     listing: Listing,
-    state: State,
 ) -> Reply<Page<FollowUpView>> {
-    page(who, query, listing, state, FollowUpKind::Notice).await
+    page(who, query, listing, FollowUpKind::Notice).await
 }
 
 /// Complete a notice

@@ -15,7 +15,6 @@ use super::store::{NO_DAY, follow_up_create_in_txn, follow_up_get, follow_up_lis
 use crate::bookings::record::Booking;
 use crate::due_work::{About, Extent, catch_up};
 
-/// The records to which a follow-up belongs.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Origin {
     pub case_id: Option<CaseId>,
@@ -158,7 +157,6 @@ impl From<Notice> for Draft {
     }
 }
 
-/// Builds a notice about an item.
 #[must_use]
 pub fn notice(
     code: Code,

@@ -31,6 +31,8 @@ row! {
     }
     get follow_up_get(FollowUpId);
     update follow_up_update_in_txn;
+    list follow_up_list_of_decision(decision_id: DecisionId);
+    list follow_up_list_of_booking(booking_id: BookingId);
 }
 
 pub async fn follow_up_create_in_txn(
@@ -46,44 +48,6 @@ pub async fn follow_up_create_in_txn(
         on!(tx, execute(diesel::insert_into(follow_ups::table).values(rows)))?;
     }
     Ok(())
-}
-
-/// Lists the follow-ups of a decision, in the order in which they were created.
-pub async fn follow_up_list_of_decision(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    decision_id: DecisionId,
-) -> Result<Vec<FollowUp>, StoreError> {
-    let rows: Vec<FollowUpRow> = on!(
-        conn,
-        load(
-            follow_ups::table
-                .filter(follow_ups::council.eq(council.as_str()))
-                .filter(follow_ups::decision_id.eq(decision_id))
-                .order(follow_ups::id.asc())
-                .select(FollowUpRow::as_select())
-        )
-    )?;
-    Ok(FollowUpRow::records(rows))
-}
-
-/// Lists the follow-ups of a booking, including notices, oldest first.
-pub async fn follow_up_list_of_booking(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    booking_id: BookingId,
-) -> Result<Vec<FollowUp>, StoreError> {
-    let rows: Vec<FollowUpRow> = on!(
-        conn,
-        load(
-            follow_ups::table
-                .filter(follow_ups::council.eq(council.as_str()))
-                .filter(follow_ups::booking_id.eq(booking_id))
-                .order(follow_ups::id.asc())
-                .select(FollowUpRow::as_select())
-        )
-    )?;
-    Ok(FollowUpRow::records(rows))
 }
 
 /// Lists follow-ups of one kind within the scope, earliest due date first. Those without a case are only for callers

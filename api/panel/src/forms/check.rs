@@ -14,7 +14,6 @@ use serde_json::{Map, Value};
 use super::record::FormSubmission;
 use crate::bookings::record::Booking;
 
-/// Result of checking a form against the policy.
 #[derive(Debug, Clone, PartialEq)]
 pub struct FormCheck {
     /// Date of the evaluation.

@@ -28,7 +28,6 @@ pub struct FormSubmission {
     pub updated_at: DateTime<Utc>,
 }
 
-/// Selects submitted forms by subject.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum FormsAbout {
     Case(CaseId),

@@ -4,14 +4,13 @@ use permanence_api_macros::{dto, op};
 use permanence_core::rulebook;
 use permanence_core::rulebook::{Form, Policy};
 use permanence_http::auth::{Authz, scope};
+use permanence_http::filters::InEdition;
 use permanence_http::filters::edition;
 use permanence_http::problem::Problem;
 use permanence_http::values::texts;
 use permanence_http::{ETag, Listing, Page, Path, Query, Reply, Routes, Tagged};
-use permanence_http::filters::InEdition;
 use serde_json::Value;
 
-/// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_forms).add(get_form);
 }

@@ -18,7 +18,6 @@ use super::service;
 use super::service::{CheckedForm, FormChange, NewForm};
 use super::views::{FormSubmissionDetail, FormSubmissionView};
 
-/// Registers the routes of this module.
 pub fn configure(routes: &mut Routes) {
     routes
         .add(list_form_submissions)

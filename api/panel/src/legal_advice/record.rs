@@ -5,7 +5,6 @@ use permanence_core::Code;
 use permanence_store::ids::{BookingId, CaseId, LegalAdviceId};
 use serde::{Deserialize, Serialize};
 
-/// How legal advice was given.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct LegalAdviceDetails {
@@ -29,7 +28,6 @@ pub struct LegalAdvice {
     pub given_on: NaiveDate,
     /// Text of the advice; legally privileged.
     pub advice: Option<String>,
-    /// How it was given.
     pub details: LegalAdviceDetails,
     pub version: i64,
     pub created_at: DateTime<Utc>,

@@ -18,7 +18,6 @@ use crate::bookings::routes::BookingPath;
 use crate::bookings::service::Judged;
 use crate::bookings::views::BookingView;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_legal_advice).add(record_legal_advice);
 }

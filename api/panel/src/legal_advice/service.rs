@@ -21,7 +21,6 @@ pub struct NewAdvice {
     pub given_by: Code,
     /// Date of the advice. Default: today.
     pub given_on: Option<NaiveDate>,
-    /// How it was given.
     pub details: LegalAdviceDetails,
     /// Text of the advice; legally privileged.
     pub advice: Option<String>,

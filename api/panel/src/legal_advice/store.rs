@@ -19,42 +19,8 @@ row! {
         }
     }
     create legal_advice_create_in_txn;
-}
-
-/// Lists all legal advice on a case, oldest first.
-pub async fn legal_advice_list_of_case(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    case_id: CaseId,
-) -> Result<Vec<LegalAdvice>, StoreError> {
-    Ok(on!(
-        conn,
-        load(
-            legal_advice::table
-                .filter(legal_advice::council.eq(council.as_str()))
-                .filter(legal_advice::case_id.eq(case_id))
-                .order(legal_advice::id.asc())
-                .select(LegalAdvice::as_select())
-        )
-    )?)
-}
-
-/// Lists all legal advice on a booking, oldest first.
-pub async fn legal_advice_list_of_booking(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    booking_id: BookingId,
-) -> Result<Vec<LegalAdvice>, StoreError> {
-    Ok(on!(
-        conn,
-        load(
-            legal_advice::table
-                .filter(legal_advice::council.eq(council.as_str()))
-                .filter(legal_advice::booking_id.eq(booking_id))
-                .order(legal_advice::id.asc())
-                .select(LegalAdvice::as_select())
-        )
-    )?)
+    list legal_advice_list_of_case(case_id: CaseId);
+    list legal_advice_list_of_booking(booking_id: BookingId);
 }
 
 /// Returns a page of the legal advice on a booking, oldest first.

@@ -12,7 +12,6 @@ use super::record::LetterTemplate;
 use super::service;
 use crate::follow_ups::routes_completion::LetterPath;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes
         .add(list_letter_templates)

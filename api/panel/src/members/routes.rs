@@ -16,7 +16,6 @@ use super::record::{MemberFilter, PanelMember};
 use super::service;
 use super::service::{Appointment, MemberChange};
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_members).add(appoint_member).add(get_member).add(update_member);
 }

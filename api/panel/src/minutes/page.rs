@@ -12,9 +12,6 @@ use crate::sittings::page::{day_text, opened};
 use crate::sittings::record::Sitting;
 
 /// The main part of minutes, or the part with restricted cases and privileged text.
-///
-/// # Errors
-/// If the council has no policy for the day of the sitting.
 pub(crate) fn minutes(
     context: &CouncilContext,
     sitting: &Sitting,

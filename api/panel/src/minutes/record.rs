@@ -124,7 +124,6 @@ pub struct MinutesItem {
     pub privileged: Option<String>,
 }
 
-/// A decision or recommendation in minutes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MinutesDecision {

@@ -18,7 +18,6 @@ use super::{page, service};
 use crate::sittings::routes::SittingPath;
 use crate::sittings::service::get as sitting;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes
         .add(list_minutes)

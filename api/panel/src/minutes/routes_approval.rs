@@ -11,7 +11,6 @@ use super::routes::{MinutesPath, privileged, tagged};
 use super::sign_off;
 use super::views::MinutesView;
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(approve_sitting_minutes).add(distribute_minutes);
 }

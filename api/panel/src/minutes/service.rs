@@ -47,7 +47,6 @@ pub struct MinutesChanges {
     pub refresh: bool,
 }
 
-/// Changes to the text on one case.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ItemChanges {
     pub booking_id: BookingId,
@@ -182,7 +181,6 @@ pub(super) async fn shown(
     Ok(Shown { minutes, restricted })
 }
 
-/// Returns minutes as the caller may see them.
 pub async fn get(
     context: &CouncilContext,
     id: MinutesId,

@@ -16,7 +16,6 @@ use super::record::{Person, PersonFilter, PersonKind};
 use super::service;
 use super::service::{NewPerson, PersonChanges};
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(list_people).add(create_person).add(get_person).add(update_person);
 }

@@ -8,7 +8,6 @@ use permanence_http::{Json, Path, PutCondition, Reply, Routes, Tagged};
 use super::external;
 use super::routes::{PersonCreate, PersonView, new_person};
 
-/// Registers these routes.
 pub fn configure(routes: &mut Routes) {
     routes.add(get_external_person).add(put_external_person);
 }

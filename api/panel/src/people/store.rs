@@ -49,7 +49,6 @@ pub async fn person_list_known(
     )?)
 }
 
-/// Lists people in the order of their names.
 pub async fn person_list(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -47,10 +47,6 @@ pub async fn evaluate(
 }
 
 /// Evaluates a capability on facts that have already been read.
-///
-/// # Errors
-///
-/// If the council's plugin fails; no default is substituted.
 pub async fn put(
     council: &Arc<Council>,
     capability: Capability,

@@ -19,7 +19,6 @@ pub struct Calculated {
     pub findings: Vec<Finding>,
 }
 
-/// Figures on one subject.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Group {
     pub title: String,

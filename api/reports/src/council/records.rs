@@ -30,7 +30,6 @@ pub struct Records {
     /// All children of the council, also those whose case is closed.
     pub children: Vec<Child>,
     pub sittings: Vec<Sitting>,
-    /// Bookings on these sittings.
     pub bookings: Vec<BookedCase>,
     /// Decisions of the period that are in force.
     pub decisions: Vec<Decision>,

@@ -8,7 +8,6 @@ use permanence_store::ids::CaseId;
 use permanence_store::schema::{bookings, follow_ups, sittings};
 use permanence_store::{Conn, StoreError, on};
 
-/// A booking on a sitting of the period.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct BookedCase {
     pub case_id: CaseId,

@@ -20,7 +20,6 @@ pub use self::get_fact as changed_fact;
 #[derive(Debug, Clone, PartialEq)]
 pub struct KnownFact {
     pub name: FactName,
-    /// The value that applies.
     pub value: Value,
     /// First day on which the value applies, if set.
     pub dated_on: Option<NaiveDate>,

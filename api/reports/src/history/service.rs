@@ -17,7 +17,6 @@ use super::readable::{Readable, own_document};
 use super::record::{TimelineEntry, TimelineKind};
 use super::store::{case_timeline, for_each_event};
 
-/// A change to a case or to one of its records.
 #[derive(Debug, Clone, PartialEq)]
 pub struct CaseChange {
     pub event: AuditEvent,

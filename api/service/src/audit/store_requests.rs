@@ -33,7 +33,6 @@ pub(super) async fn cases_changed_by(
     Ok(found.into_iter().flatten().collect())
 }
 
-/// The cases to which these records belong.
 pub(super) async fn cases_of_records(
     conn: &mut Conn,
     council: &CouncilCode,

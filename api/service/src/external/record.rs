@@ -48,13 +48,9 @@ impl<'de> Deserialize<'de> for ExternalRef {
 /// A kind of record that has ids in other systems. The same id can belong to one record of each kind.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ReferredKind {
-    /// A case.
     Case,
-    /// A person.
     Person,
-    /// A booking.
     Booking,
-    /// A paper.
     Paper,
 }
 

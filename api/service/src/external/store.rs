@@ -57,7 +57,6 @@ pub async fn external_ref_release_all_in_txn(
     Ok(())
 }
 
-/// Returns the record that has an id.
 pub async fn external_ref_find(
     conn: &mut Conn,
     council: &CouncilCode,

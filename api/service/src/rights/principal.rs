@@ -12,7 +12,6 @@ pub struct Principal {
     pub issuer: String,
     /// Permanent id of the caller at the issuer; never an email address.
     pub subject: String,
-    /// Councils that the caller has access to.
     pub councils: BTreeSet<CouncilCode>,
     pub roles: BTreeSet<Role>,
     /// Name of the claim from which the roles were read.

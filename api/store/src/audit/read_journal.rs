@@ -49,7 +49,6 @@ pub struct CaseRead {
     pub role: Option<String>,
     /// Operation id of the API.
     pub operation: String,
-    /// Cases in the response.
     pub cases: Vec<CaseId>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub request_id: Option<String>,

@@ -19,7 +19,6 @@ pub struct Event {
     pub council: CouncilCode,
     pub occurred_at: DateTime<Utc>,
     pub actor: Actor,
-    /// Operation id of the API, such as `createCase`.
     pub operation: String,
     /// Type of the record, such as `case` or `booking`.
     pub subject_kind: &'static str,
@@ -73,7 +72,6 @@ pub struct AuditEvent {
     /// Version of the record after the event.
     pub subject_version: Option<i64>,
     pub case_id: Option<CaseId>,
-    /// The record after the event, as JSON.
     pub document: Option<String>,
     pub why: Option<String>,
     pub request_id: Option<String>,
@@ -83,9 +81,7 @@ pub struct AuditEvent {
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AuditHead {
-    /// Position of the last event.
     pub seq: i64,
-    /// Hash of the last event.
     pub hash: Vec<u8>,
 }
 
@@ -99,10 +95,8 @@ pub struct CaseEvent {
 /// Filters for events; an unset filter matches all.
 #[derive(Debug, Clone, Default)]
 pub struct AuditFilter {
-    /// Only events of this record.
     pub subject: Option<(String, AnyId)>,
     pub refused_only: bool,
-    /// Only events of this case and its records.
     pub case_id: Option<CaseId>,
     pub actor: Option<String>,
     pub operations: Vec<String>,
@@ -121,7 +115,6 @@ pub struct CheckedStretch {
     pub good_until: AuditHead,
     /// Position of the first invalid event, if there is one.
     pub broken_at: Option<i64>,
-    /// Whether the end of the chain was reached.
     pub reached_end: bool,
     /// Number of positions that recoveries have left out.
     pub skipped: i64,

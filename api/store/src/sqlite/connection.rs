@@ -24,7 +24,6 @@ pub struct SqliteConn {
 /// What is wrong with the file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Fault {
-    /// Its content is damaged.
     Damage,
     /// It could not be opened for writing.
     Access,

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
 use crate::imports::{IMPORTS, assert_adds_up, finished, invented, issues, send};
-use crate::support::{Process, TestApp, wait_until};
+use crate::support::{Process, TestApp, wait_closely, wait_until};
 use permanence_api::auth::Role;
 
 /// The seconds that a large import can take on a busy machine.
@@ -24,14 +24,14 @@ async fn report(app: &TestApp, import: &Value) -> Vec<Value> {
 async fn interrupted(database: &TestDatabase, body: &Value) -> String {
     let app = TestApp::on(database.clone()).await;
     let location = send(&app, body).await.expect(202).header("location").to_owned();
-    stop_in_the_middle(app, &location, 0).await;
+    stop_in_the_middle(app, &location).await;
     location
 }
 
-/// Stops the server as soon as more children are stored than before, and returns their number.
-async fn stop_in_the_middle(app: TestApp, location: &str, before: u64) -> u64 {
-    let token = app.token("derby", Role::HeadOfService);
-    wait_until(PATIENCE, async || {
+/// Stops the server as soon as it has stored more children than it found.
+async fn stop_in_the_middle(app: TestApp, location: &str) {
+    let (token, mut found) = (app.token("derby", Role::HeadOfService), None);
+    wait_closely(PATIENCE, async || {
         let import = app.get(location).token(&token).send().await.expect(200).json();
         assert_eq!(
             import["result"],
@@ -39,8 +39,8 @@ async fn stop_in_the_middle(app: TestApp, location: &str, before: u64) -> u64 {
             "the import finished before it could be interrupted"
         );
         let done = import["progress"]["childrenDone"].as_u64().expect("a number");
-        let is_in_the_middle = done > before && import["stage"] == "writing";
-        is_in_the_middle.then_some(done).ok_or_else(|| import.to_string())
+        let is_in_the_middle = done > *found.get_or_insert(done) && import["stage"] == "writing";
+        is_in_the_middle.then_some(()).ok_or_else(|| import.to_string())
     })
     .await
 }
@@ -85,9 +85,9 @@ async fn an_import_that_ended_the_server_twice_is_not_started_again() {
     let body = json!({ "kind": "ssda903", "files": invented(1_500).0 });
     let app = TestApp::on(database.clone()).await;
     let location = send(&app, &body).await.expect(202).header("location").to_owned();
-    let done = stop_in_the_middle(app, &location, 0).await;
+    stop_in_the_middle(app, &location).await;
     leave_behind(&database).await;
-    stop_in_the_middle(TestApp::on(database.clone()).await, &location, done).await;
+    stop_in_the_middle(TestApp::on(database.clone()).await, &location).await;
     leave_behind(&database).await;
 
     let app = TestApp::on(database).await;
@@ -123,7 +123,7 @@ async fn a_planned_stop_returns_the_import_to_the_queue() {
             let request = server.ask(Role::HeadOfService, Method::GET, &path);
             request.send().await.expect(200).json()
         };
-        wait_until(PATIENCE, async || match ask().await["progress"]["childrenDone"].as_u64() {
+        wait_closely(PATIENCE, async || match ask().await["progress"]["childrenDone"].as_u64() {
             Some(1..) => Ok(()),
             _ => Err("no child is stored".to_owned()),
         })

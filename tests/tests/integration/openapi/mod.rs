@@ -164,7 +164,11 @@ fn every_problem_status_is_documented_for_an_operation() {
 #[test]
 fn every_handler_is_in_the_specification() {
     let source = std::path::Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../api"));
-    let mut folders = vec![source.join("src"), source.join("host/src")];
+    let mut folders = vec![source.join("src")];
+    let crates = std::fs::read_dir(source)
+        .expect("a folder")
+        .map(|entry| entry.expect("an entry").path().join("src"));
+    folders.extend(crates.filter(|folder| folder.is_dir()));
     let mut found = BTreeSet::new();
     while let Some(folder) = folders.pop() {
         for entry in std::fs::read_dir(folder).expect("a folder") {
@@ -173,7 +177,7 @@ fn every_handler_is_in_the_specification() {
                 folders.push(path);
                 continue;
             }
-            let text = std::fs::read_to_string(&path).expect("text");
+            let text = String::from_utf8_lossy(&std::fs::read(&path).expect("a file")).into_owned();
             let words = [".route(", "web::resource(", "web::scope(", "web::get()", "web::post()"];
             if words.iter().any(|word| text.contains(word)) {
                 found.insert(path.strip_prefix(source).expect("below").display().to_string());
@@ -181,5 +185,5 @@ fn every_handler_is_in_the_specification() {
         }
     }
     // These serve the docs page and the metrics, which are not part of the API.
-    assert_eq!(found.into_iter().collect::<Vec<_>>(), ["src/http/docs.rs", "src/http/server.rs"]);
+    assert_eq!(found.into_iter().collect::<Vec<_>>(), ["http/src/docs.rs", "http/src/server.rs"]);
 }

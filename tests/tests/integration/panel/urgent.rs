@@ -195,3 +195,18 @@ on_both_databases!(
         assert_eq!(codes(&late["items"]), ["ratify_urgent_decision"]);
     }
 );
+
+on_both_databases!(
+    async fn a_damaged_withdrawal_is_an_error_and_not_a_decision_in_force(database: &TestDatabase) {
+        let day = Day::at(database, "derby", TODAY).await;
+        let body = urgent(&case(&day, "CH-1").await, "special_guardianship_support", "approved");
+        let made = day.post(Role::HeadOfService, "/urgent-decisions", &body).await.expect(201);
+        let path = format!("/decisions/{}", id(&made.json()));
+        day.get(Role::PanelChair, &path).await.expect(200);
+
+        database.run(r#"UPDATE decisions SET details = '{"withdrawal": "Invented text"}'"#).await;
+
+        let answer = day.get(Role::PanelChair, &path).await.expect(500);
+        assert!(!answer.text.contains("Invented"), "{}", answer.text);
+    }
+);

@@ -5,9 +5,9 @@ use super::{Source, assert_finds, assert_none, root};
 /// The workspace's members, by folder.
 pub(super) fn members() -> Vec<String> {
     let manifest = std::fs::read_to_string(root().join("Cargo.toml")).unwrap();
-    let line =
-        manifest.lines().find(|line| line.starts_with("members = [")).expect("members on one line");
-    line.split('"').skip(1).step_by(2).map(str::to_owned).collect()
+    let (_, list) = manifest.split_once("\nmembers = [").expect("a list of members");
+    let (list, _) = list.split_once(']').expect("its end");
+    list.split('"').skip(1).step_by(2).map(str::to_owned).collect()
 }
 
 pub(super) fn manifest(folder: &str) -> Source {

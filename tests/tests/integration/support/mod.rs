@@ -16,7 +16,7 @@ pub use process::{FaultyDisk, Process, kill};
 pub use random::Random;
 pub use request::{Answered, Asked};
 pub use spec::{Operation, Spec};
-pub use wait::wait_until;
+pub use wait::{wait_closely, wait_until};
 
 /// Runs each test against a server on SQLite and against one on PostgreSQL.
 ///

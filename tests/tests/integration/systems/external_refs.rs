@@ -195,6 +195,8 @@ on_both_databases!(
         );
         assert_eq!(papers[0]["externalRefs"], json!([{ "system": "edrms", "id": "d1" }]));
         let found = day.get(admin, "/external/edrms/papers/d1").await.expect(200).json();
+        assert_eq!(found["papers"][0]["etag"], papers[0]["etag"]);
+        assert_eq!(papers[0]["etag"], "\"v2\"");
         assert_eq!(&found["booking"]["id"], id);
         assert_eq!(found["booking"]["externalRefs"], json!([{ "system": "mosaic", "id": "b1" }]));
     }
