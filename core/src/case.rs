@@ -27,7 +27,6 @@ codes! {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", bound = "")]
 pub struct Case<I: Ids> {
-    /// Unique id.
     pub id: I::Case,
     /// The council's reference for the case.
     pub reference: String,
@@ -45,7 +44,6 @@ pub struct Case<I: Ids> {
     pub team: Option<String>,
     /// Service, a code.
     pub service: Option<String>,
-    /// Status.
     pub status: CaseStatus,
     /// Date of closure.
     pub closed_on: Option<NaiveDate>,
@@ -57,9 +55,7 @@ pub struct Case<I: Ids> {
     pub details: Value,
     /// Version, starting at 1; each change increments it.
     pub version: i64,
-    /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Time of the last change.
     pub updated_at: DateTime<Utc>,
     /// Whether it is hidden from everyone without access to it.
     #[serde(default)]

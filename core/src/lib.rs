@@ -3,6 +3,7 @@
 
 pub mod calendar;
 pub mod care;
+#[expect(missing_docs, reason = "a comment on these fields would repeat the name")]
 pub mod case;
 pub mod code;
 pub mod coded;
@@ -18,6 +19,7 @@ pub mod ids;
 pub mod life_cycle;
 pub mod mechanism;
 pub mod option;
+#[expect(missing_docs, reason = "a comment on these fields would repeat the name")]
 pub mod panel;
 pub mod rejection;
 pub mod rulebook;

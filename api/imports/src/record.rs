@@ -71,7 +71,6 @@ pub struct ImportIssue {
     pub rule: String,
     pub severity: String,
     pub action: String,
-    /// Description of the problem, as a sentence.
     pub message: String,
     pub case_id: Option<CaseId>,
 }

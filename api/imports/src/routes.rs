@@ -236,7 +236,6 @@ fn once(key: &Idempotency, caller: &Caller) -> Idempotent<Import> {
     })
 }
 
-/// Maximum length of a file name, in characters.
 pub(crate) const MAX_NAME_LENGTH: usize = 1_000;
 
 /// Whether a file name is valid.

@@ -12,7 +12,6 @@ use crate::service::Arriving;
 /// Number of errors after which the rest of a form is not read.
 const MAX_FAULTS: usize = 1_000;
 
-/// Maximum number of files in an import.
 const MAX_FILES: usize = 500;
 
 impl FormParts for ImportCreate {
@@ -69,9 +68,7 @@ impl FormParts for ImportCreate {
 pub(crate) struct Received {
     /// The stored files.
     pub(crate) arriving: Arriving,
-    /// Hash over all files.
     pub(crate) hash: String,
-    /// Whether this is a dry run.
     pub(crate) dry_run: bool,
 }
 

@@ -32,7 +32,6 @@ pub const SSDA903: &str = "ssda903";
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewFile {
-    /// File name, for the report.
     pub name: String,
     pub content: Vec<u8>,
     /// Collection year by its first calendar year, if the request states it.
@@ -63,7 +62,6 @@ pub struct ImportResult {
     pub rows_used: u32,
     /// Rows not used, each listed in the report.
     pub rows_not_used: u32,
-    /// Number of children in the files.
     pub children: u32,
     pub cases_created: u32,
     /// Cases whose personal details, team or worker changed.
@@ -187,7 +185,6 @@ pub async fn create_of(
     made
 }
 
-/// Returns an import with its progress and result.
 pub async fn get(
     services: &Services,
     caller: &Caller,

@@ -40,6 +40,13 @@ pub enum StoreError {
 }
 
 impl StoreError {
+    /// Names the row of a damaged document, so that an operator can repair it.
+    #[must_use]
+    pub fn in_row(self, table: &str, key: impl std::fmt::Debug) -> Self {
+        let Self::Document(cause) = self else { return self };
+        Self::Document(Arc::new(serde::de::Error::custom(format!("{table} {key:?}: {cause}"))))
+    }
+
     /// An error because of other work in the database: the same request succeeds later.
     pub fn busy(cause: impl Into<Box<dyn Error + Send + Sync>>) -> Self {
         Self::Busy(cause.into().into())
@@ -60,7 +67,14 @@ impl StoreError {
 
 impl From<serde_json::Error> for StoreError {
     fn from(fault: serde_json::Error) -> Self {
-        Self::Document(Arc::new(fault))
+        // serde quotes the value that it found, which may be about a child, and this error is logged.
+        let said = fault.to_string();
+        let without_value = match said.rsplit_once(", expected ") {
+            Some((_, wanted)) => format!("expected {wanted}"),
+            None if !fault.is_data() || said.starts_with("missing field") => said,
+            None => "a value is invalid".to_owned(),
+        };
+        Self::Document(Arc::new(serde::de::Error::custom(without_value)))
     }
 }
 
@@ -132,4 +146,16 @@ pub(super) fn is_storage_failure(message: &str) -> bool {
 /// Whether SQLite could not open its files for writing.
 pub(super) fn is_access_failure(message: &str) -> bool {
     ["attempt to write a readonly database", "unable to open database file"].contains(&message)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_error_of_a_document_repeats_none_of_its_values() {
+        let fault = serde_json::from_value::<u8>("Invented Name".into()).map_err(StoreError::from);
+        let said = fault.map_err(|fault| with_causes(&fault));
+        assert_eq!(said, Err("a stored document has the wrong format: expected u8".to_owned()));
+    }
 }

@@ -89,7 +89,8 @@ macro_rules! row {
                 type Row = Values;
 
                 fn build(values: Values) -> deserialize::Result<Self> {
-                    Ok($wrap(from_values(values)?))
+                    let key = Clone::clone(&values.0);
+                    Ok($wrap(from_values(values).map_err(|fault| fault.in_row(stringify!($table), key))?))
                 }
             }
 

@@ -21,9 +21,7 @@ codes! {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", bound = "")]
 pub struct Attendance<I: Ids> {
-    /// Unique id.
     pub id: I::Attendance,
-    /// Id of the sitting.
     pub sitting_id: I::Sitting,
     /// Id of the only booking that the person attends for; `None` for all.
     pub booking_id: Option<I::Booking>,
@@ -31,7 +29,6 @@ pub struct Attendance<I: Ids> {
     pub role: Code,
     /// How the person takes part, for example remotely.
     pub mode: Option<Code>,
-    /// Capacity.
     pub capacity: Capacity,
     /// The council's id for the person.
     pub person_ref: Option<String>,
@@ -41,9 +38,7 @@ pub struct Attendance<I: Ids> {
     pub details: Value,
     /// Version, starting at 1; each change increments it.
     pub version: i64,
-    /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Time of the last change.
     pub updated_at: DateTime<Utc>,
 }
 
@@ -80,7 +75,6 @@ pub struct Absence {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", bound = "")]
 pub struct Interest<I: Ids> {
-    /// Id of the booking.
     pub booking_id: I::Booking,
     /// The interest, in words.
     pub interest: String,
@@ -96,7 +90,6 @@ pub struct Apology {
     pub role: Code,
     /// The council's id for the person.
     pub person_ref: Option<String>,
-    /// Reason.
     pub reason: Option<String>,
 }
 

@@ -34,11 +34,8 @@ impl BookingStatus {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", bound = "")]
 pub struct Booking<I: Ids> {
-    /// Unique id.
     pub id: I::Booking,
-    /// Id of the case.
     pub case_id: I::Case,
-    /// Id of the sitting.
     pub sitting_id: I::Sitting,
     /// Session of the sitting.
     pub session: Option<Code>,
@@ -48,7 +45,6 @@ pub struct Booking<I: Ids> {
     pub slot_ends_at: Option<NaiveTime>,
     /// Type of request to the panel.
     pub request_type: Code,
-    /// Status.
     pub status: BookingStatus,
     /// Reason for the status.
     pub status_reason: Option<String>,
@@ -66,9 +62,7 @@ pub struct Booking<I: Ids> {
     pub details: Value,
     /// Version, starting at 1; each change increments it.
     pub version: i64,
-    /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Time of the last change.
     pub updated_at: DateTime<Utc>,
     /// Id of the item, if the case is heard together with those of siblings.
     #[serde(default)]
@@ -105,7 +99,6 @@ pub struct BookingDetails<I: Ids> {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", bound = "")]
 pub struct Target<I: Ids> {
-    /// Date.
     pub on: NaiveDate,
     /// The sitting on that day, if it exists.
     pub sitting_id: Option<I::Sitting>,
@@ -117,9 +110,7 @@ pub struct Target<I: Ids> {
 pub struct Adjournment<I: Ids> {
     /// Date of the sitting.
     pub on: NaiveDate,
-    /// Id of the sitting.
     pub sitting_id: I::Sitting,
-    /// Reason.
     pub reason: String,
     /// What the panel has heard so far.
     pub heard: Option<String>,
@@ -133,7 +124,6 @@ pub struct Maintained {
     pub requested_by: Code,
     /// Role that approved it.
     pub decided_by: Code,
-    /// Date.
     pub on: NaiveDate,
     /// Edition of the policy that allowed it.
     pub edition: String,

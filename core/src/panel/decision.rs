@@ -38,17 +38,13 @@ pub struct MemberView {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", bound = "")]
 pub struct Decision<I: Ids> {
-    /// Unique id.
     pub id: I::Decision,
-    /// Id of the case.
     pub case_id: I::Case,
     /// Id of the booking; `None` for a decision outside panel.
     pub booking_id: Option<I::Booking>,
-    /// Id of the sitting.
     pub sitting_id: Option<I::Sitting>,
     /// Type of decision.
     pub kind: DecisionKind,
-    /// Outcome.
     pub outcome: Code,
     /// Reasons for the decision.
     pub rationale: String,
@@ -90,9 +86,7 @@ pub struct Decision<I: Ids> {
     pub request_hash: String,
     /// Version, starting at 1; each change increments it.
     pub version: i64,
-    /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Time of the last change.
     pub updated_at: DateTime<Utc>,
     /// Date on which it was withdrawn.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -100,7 +94,6 @@ pub struct Decision<I: Ids> {
 }
 
 impl<I: Ids> Decision<I> {
-    /// Status.
     pub fn status(&self) -> DecisionStatus {
         match self.withdrawn_on {
             None => DecisionStatus::InForce,

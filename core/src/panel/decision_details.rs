@@ -124,7 +124,6 @@ pub enum RatificationState {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", bound = "")]
 pub struct Ratification<I: Ids> {
-    /// Status.
     pub state: RatificationState,
     /// Date of the sitting at which the policy requires ratification, if it gives one.
     pub due_on: Option<NaiveDate>,
@@ -155,7 +154,6 @@ impl<I: Ids> Ratification<I> {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", bound = "")]
 pub struct Withdrawal<I: Ids> {
-    /// Reason.
     pub reason: String,
     /// Id of the decision that replaces it, if it was corrected.
     pub corrected_by: Option<I::Decision>,

@@ -57,17 +57,13 @@ codes! {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", bound = "")]
 pub struct FollowUp<I: Ids> {
-    /// Unique id.
     pub id: I::FollowUp,
     /// Kind of follow-up.
     pub kind: FollowUpKind,
     /// What is required, a code.
     pub code: Code,
-    /// Id of the case.
     pub case_id: Option<I::Case>,
-    /// Id of the booking.
     pub booking_id: Option<I::Booking>,
-    /// Id of the sitting.
     pub sitting_id: Option<I::Sitting>,
     /// Id of the decision that required the follow-up.
     pub decision_id: Option<I::Decision>,
@@ -87,7 +83,6 @@ pub struct FollowUp<I: Ids> {
     pub completed_on: Option<NaiveDate>,
     /// User who completed it.
     pub completed_by: Option<String>,
-    /// Status.
     pub status: FollowUpState,
     /// Clauses that require it.
     pub clauses: Vec<ClauseId>,
@@ -97,9 +92,7 @@ pub struct FollowUp<I: Ids> {
     pub note: Option<String>,
     /// Version, starting at 1; each change increments it.
     pub version: i64,
-    /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Time of the last change.
     pub updated_at: DateTime<Utc>,
 }
 

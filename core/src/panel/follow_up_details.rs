@@ -102,13 +102,11 @@ impl<I: Ids> FollowUpDetails<I> {
 /// A request to a role to see to a follow-up.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Escalation {
-    /// Date.
     pub on: NaiveDate,
     /// The role.
     pub to: Code,
     /// User who escalated it.
     pub by: String,
-    /// Reason.
     pub reason: String,
 }
 

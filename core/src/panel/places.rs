@@ -17,7 +17,6 @@ pub const SITTING_FULL: &str = "sitting_full";
 /// A place on a sitting.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Place<I: Ids> {
-    /// Id of the sitting.
     pub sitting_id: I::Sitting,
     /// Session. Default: the session that hears this type of request.
     pub session: Option<Code>,

@@ -52,11 +52,8 @@ pub struct SittingSession {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", bound = "")]
 pub struct Sitting<I: Ids> {
-    /// Unique id.
     pub id: I::Sitting,
-    /// Panel.
     pub panel: Code,
-    /// Date.
     pub held_on: NaiveDate,
     /// Start time, in local time.
     pub starts_at: Option<NaiveTime>,
@@ -74,7 +71,6 @@ pub struct Sitting<I: Ids> {
     pub chair_role: Option<Code>,
     /// Venue.
     pub location: Option<String>,
-    /// Status.
     pub status: SittingStatus,
     /// Whether the sitting does not fit the panel's pattern.
     pub off_pattern: bool,
@@ -88,9 +84,7 @@ pub struct Sitting<I: Ids> {
     pub details: Value,
     /// Version, starting at 1; each change increments it.
     pub version: i64,
-    /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Time of the last change.
     pub updated_at: DateTime<Utc>,
 }
 

@@ -129,7 +129,8 @@ async fn outcomes(
         )
     )?;
     for (case_id, booking_id, kind, outcome, decided_on, details, at) in rows {
-        let details: DecisionDetails<RecordIds> = details.read()?;
+        // Reading the decision itself reports damaged details; here they must not stop the list of a whole council.
+        let details: DecisionDetails<RecordIds> = details.read().unwrap_or_default();
         let outcome = Outcome {
             booking_id,
             outside_panel: kind == DecisionKind::Urgent.as_str(),

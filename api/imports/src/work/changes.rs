@@ -61,7 +61,6 @@ impl Counts {
     }
 }
 
-/// The changes for some children.
 #[derive(Debug, Default)]
 pub(crate) struct Changes {
     pub(crate) new_cases: Vec<Case>,

@@ -20,7 +20,6 @@ use crate::report::Line;
 /// Maximum number of issues written in one transaction.
 const MAX_LINES: usize = 2_000;
 
-/// Something to write.
 pub(crate) enum Step {
     /// Issues that are not about a child.
     Lines(Vec<Line>, Place),

@@ -41,7 +41,6 @@ pub struct Present {
     pub interests: Vec<Interest>,
 }
 
-/// The complete attendance list of a sitting.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct AttendanceList {
     pub present: Vec<Present>,
@@ -297,7 +296,6 @@ fn entry(one: &Present, sitting_id: SittingId, now: chrono::DateTime<chrono::Utc
     }
 }
 
-/// Returns a sitting with its attendance.
 pub async fn of_sitting(context: &CouncilContext, id: SittingId) -> Result<Attended, ServiceError> {
     let sitting = sitting(context, id).await?;
     catch_up(context, About::Sitting(id), Extent::Status).await?;

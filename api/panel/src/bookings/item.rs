@@ -5,9 +5,11 @@ use permanence_cases::child::{Child, child_load};
 use permanence_core::contract::{code, fact};
 use permanence_core::facts::FactValue;
 use permanence_core::panel::Target;
+use permanence_core::panel::{BookingDetails, details};
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};
 use permanence_service::fact_sheet::{FactSheet, code_list, local, record};
+use permanence_service::records::RecordIds;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, DecisionId};
 use permanence_store::{CaseScope, Conn, StoreError};
@@ -51,6 +53,9 @@ pub async fn item_load(
     let Some(mut booking) = booking_get(conn, council, id).await? else {
         return Ok(None);
     };
+    // Checked here and not in the row, so that one damaged booking does not stop the due work of the council.
+    details::read::<BookingDetails<RecordIds>>(&booking.details)
+        .map_err(|fault| StoreError::from(fault).in_row("bookings", id))?;
     follow_target(conn, council, &mut booking).await?;
     let Some(mut child) = child_load(conn, council, scope, booking.case_id).await? else {
         return Ok(None);

@@ -11,8 +11,6 @@ pub use permanence_service::records::Booking;
 pub struct BookingFilter {
     pub case_id: Option<CaseId>,
     pub sitting_id: Option<SittingId>,
-    /// Matches any of these values.
     pub status: Vec<BookingStatus>,
-    /// Matches any of these values.
     pub request_type: Vec<Code>,
 }

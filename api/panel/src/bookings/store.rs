@@ -4,15 +4,10 @@
 
 use chrono::NaiveDate;
 use diesel::prelude::*;
-use permanence_core::panel::BookingDetails;
-use permanence_core::panel::details::readable;
 use permanence_core::{Code, CouncilCode};
-use permanence_service::records::RecordIds;
 use permanence_store::ids::{BookingId, SittingId};
 use permanence_store::schema::bookings;
-use permanence_store::{
-    CaseScope, Conn, Document, Row as _, StoreError, on, page_by_id, row, within_scope,
-};
+use permanence_store::{CaseScope, Conn, Row as _, StoreError, on, page_by_id, row, within_scope};
 
 use super::record::{Booking, BookingFilter, BookingStatus};
 
@@ -21,11 +16,9 @@ row! {
         key { id }
         fields {
             case_id, sitting_id, session, slot_starts_at, slot_ends_at, request_type, status,
-            status_reason, maintained_by_chair, booked_by, booked_on, moved_from, facts,
+            status_reason, maintained_by_chair, booked_by, booked_on, moved_from, facts, details,
             version, created_at, updated_at, item_id, continues_id,
         }
-        write |booking| { details: Document(booking.details.clone()) }
-        read { details: readable::<BookingDetails<RecordIds>>(details.0)? }
     }
     create booking_create_in_txn;
     get booking_get(BookingId);

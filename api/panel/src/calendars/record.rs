@@ -25,9 +25,7 @@ pub struct CalendarFeed {
     pub key_hash: Vec<u8>,
     /// Whose dates it has.
     pub of: CalendarOf,
-    /// What it is for.
     pub description: Option<String>,
-    /// The caller who created it.
     pub created_by: String,
     /// Time from which the address no longer works.
     pub revoked_at: Option<DateTime<Utc>>,

@@ -26,7 +26,6 @@ pub struct NewFeed {
     pub panel: Option<Code>,
     /// The person whose dates it has. Default: the caller.
     pub person: Option<Named>,
-    /// What it is for.
     pub description: Option<String>,
 }
 

@@ -93,7 +93,6 @@ fn refer(booking: &mut Booking, recommendation: Option<DecisionId>) -> Result<()
     Ok(booking.edit_details(|details| details.recommendation_id = Some(recommendation))?)
 }
 
-/// The id of the recommendation on a booking.
 #[must_use]
 pub fn recommendation_of(booking: &Booking) -> Option<DecisionId> {
     booking.read_details().ok()?.recommendation_id.flatten()

@@ -6,7 +6,6 @@ use permanence_service::{CouncilContext, ServiceError};
 use super::record::Decision;
 use crate::people::names::Names;
 
-/// The caller, with their name.
 pub(super) async fn recorder(context: &CouncilContext) -> Result<Recorder, ServiceError> {
     let actor = &context.caller.actor;
     let names = Names::load(context, [], [], [actor.id.clone()]).await?;

@@ -220,7 +220,6 @@ fn about_sibling(error: ServiceError, id: BookingId) -> ServiceError {
     }
 }
 
-/// Stores the follow-ups of a decision.
 pub(super) async fn keep(
     unit: &mut Unit<'_>,
     decision: Decision,
@@ -250,7 +249,6 @@ fn same_people(judged: &[Attendance], now: &[Attendance]) -> Result<(), ServiceE
     }
 }
 
-/// Returns a decision with its follow-ups.
 pub async fn get(context: &CouncilContext, id: DecisionId) -> Result<Decided, ServiceError> {
     let (council, scope) = (&context.caller.council, &context.caller.scope);
     let read = async |conn: &mut Conn| {

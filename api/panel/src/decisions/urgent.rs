@@ -25,7 +25,6 @@ use crate::follow_ups::service::Draft;
 use crate::refusal::refuse;
 use crate::sittings::service::days_after;
 
-/// A new decision outside panel.
 #[derive(Debug, Clone, PartialEq)]
 pub struct NewUrgentDecision {
     pub case_id: CaseId,

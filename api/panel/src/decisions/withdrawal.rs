@@ -20,7 +20,6 @@ use crate::follow_ups::cancellation::cancel_in_txn;
 use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::sittings::store::sitting_lock_in_txn;
 
-/// Why a decision was withdrawn.
 pub type Withdrawal = permanence_core::panel::Withdrawal<RecordIds>;
 
 /// Returns the id of the decision that this one corrects.

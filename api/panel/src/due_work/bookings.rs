@@ -5,8 +5,8 @@ use permanence_core::evaluation::FollowUpKind;
 use permanence_core::panel::Due;
 use permanence_core::rulebook::Policy;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::CaseScope;
 use permanence_store::ids::BookingId;
+use permanence_store::{CaseScope, StoreError};
 
 use super::item::{assess, carry_out_in_txn};
 use super::memory::Memory;
@@ -91,6 +91,10 @@ pub(super) async fn settle(
                 // A case whose facts cannot be read must not keep others from being listed.
                 Err(ServiceError::Invalid(_) | ServiceError::Refused(_)) => {
                     tracing::warn!(target: LOG_TARGET, council = %context.caller.council, "the due work of a booking was left out: the facts of its case cannot be read");
+                    done.left += 1;
+                }
+                Err(ServiceError::Internal(StoreError::Document(cause))) => {
+                    tracing::error!(target: LOG_TARGET, %cause, "the due work of a booking was left out: a record is damaged");
                     done.left += 1;
                 }
                 Err(ServiceError::Stale | ServiceError::NotFound | ServiceError::Busy(_)) => {

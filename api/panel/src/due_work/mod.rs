@@ -54,7 +54,6 @@ pub struct Done {
     pub overdue: usize,
 }
 
-/// Does the work that is due.
 pub async fn catch_up(
     context: &CouncilContext,
     about: About<'_>,

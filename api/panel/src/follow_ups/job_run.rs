@@ -2,7 +2,6 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 
-/// A run of a job for one subject.
 #[derive(Debug, Clone, PartialEq)]
 pub struct JobRun {
     /// Name of the job, or the code of the notice that it sends.

@@ -79,7 +79,6 @@ pub(super) async fn page(
     listing.page(found.iter().map(view), next)
 }
 
-/// The names of the children and people of a list.
 pub async fn names(context: &CouncilContext, found: &[FollowUp]) -> Reply<Names> {
     let cases = found.iter().filter_map(|one| one.case_id);
     let people = found.iter().filter_map(|one| one.assignee_id);

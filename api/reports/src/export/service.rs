@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{DateTime, Utc};
 use permanence_core::CouncilCode;
-use permanence_http::openapi::set;
 use permanence_panel::legal_advice::store::legal_advice_list_of_case;
 use permanence_panel::minutes::store::minutes_list_of_sitting;
 use permanence_service::rights::Right;
@@ -98,7 +97,9 @@ pub(crate) async fn readable_export(
         for mut item in items {
             item.privileged = item.privileged.filter(|_| privileged);
             let mut document = json!(item);
-            set(&mut document, "minutesStatus", json!(status));
+            if let Some(members) = document.as_object_mut() {
+                members.insert("minutesStatus".to_owned(), json!(status));
+            }
             let kind = "minutes_item".to_owned();
             records.push(StandingRecord { kind, id, version, since, document });
         }

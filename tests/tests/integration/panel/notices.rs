@@ -221,3 +221,17 @@ on_both_databases!(
         assert_eq!(about(&notices(&late, "").await)[0]["status"], "cancelled");
     }
 );
+
+on_both_databases!(
+    async fn a_damaged_booking_does_not_stop_the_lists_of_the_council(database: &TestDatabase) {
+        let path = format!("/bookings/{}", booked(database).await);
+
+        database.run(r#"UPDATE bookings SET details = '{"adjournments": 5}'"#).await;
+
+        // The papers are late, so every list would do due work for this booking.
+        let day = Day::at(database, "derby", "2026-03-23T09:00:00Z").await;
+        day.get(Role::PanelAdministrator, &path).await.expect(500);
+        day.get(Role::PanelAdministrator, "/bookings").await.expect(200);
+        day.get(Role::HeadOfService, "/overdue-children").await.expect(200);
+    }
+);

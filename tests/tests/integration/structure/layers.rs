@@ -76,7 +76,7 @@ const RULES: &[Rule] = &[
     },
     Rule {
         layers: &[Layer::Service],
-        words: &["diesel::", "HttpResponse", "HttpRequest", "routes::"],
+        words: &["diesel::", "HttpResponse", "HttpRequest", "routes::", "permanence_http"],
         because: "a use case depends on neither HTTP nor SQL",
     },
     Rule {

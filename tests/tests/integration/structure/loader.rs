@@ -34,8 +34,10 @@ fn stray_linux_calls(files: &[Source]) -> Vec<String> {
 fn foreign_log_targets(files: &[Source]) -> Vec<String> {
     let is_wrong = |file: &&Source| {
         let count = |word: &str| file.text.matches(word).count();
-        let lines: usize =
-            ["error!(", "warn!(", "info!(", "debug!(", "trace!("].map(count).iter().sum();
+        let lines: usize = ["error!(", "warn!(", "info!(", "debug!(", "trace!(", "_span!("]
+            .map(count)
+            .iter()
+            .sum();
         let is_declared = file.text.contains("const LOG_TARGET: &str = \"permanence_api::");
         lines > 0 && (!is_declared || lines != count("target: LOG_TARGET"))
     };
