@@ -10,6 +10,6 @@ use crate::jobs::background;
 
 /// Builds the server for this listener, ready to be awaited. It stops on SIGTERM and lets open requests finish.
 pub fn build_server(state: AppState, listener: TcpListener) -> std::io::Result<Server> {
-    background::start(&state)?;
+    background::start(&state.config, &state.services)?;
     build_server_with(state, listener, crate::routes::configure)
 }

@@ -6,9 +6,9 @@ use std::time::Duration;
 use permanence_drift::exceptions::service::count_exceptions;
 use permanence_events::webhooks::worker::deliver_forever;
 use permanence_host::plugins::Council;
-use permanence_http::app::AppState;
 use permanence_imports::folders::Watcher;
 use permanence_imports::service::Worker;
+use permanence_service::config::Config;
 use permanence_service::{Caller, LastSuccess, Services};
 
 /// Interval at which recorded reads are moved to the audit trail.
@@ -21,22 +21,22 @@ const FIRST_JOBS_AFTER: Duration = Duration::from_secs(60);
 const LOOK_FOR_IMPORTS_EVERY: Duration = Duration::from_secs(3);
 
 /// Starts the work; it stops with this runtime.
-pub(crate) fn start(state: &AppState) -> std::io::Result<()> {
-    let services = state.services.clone();
+pub(crate) fn start(config: &Config, services: &Services) -> std::io::Result<()> {
+    let Services { reads, store, last_success, .. } = services.clone();
     actix_web::rt::spawn(async move {
-        let moved = || LastSuccess::now(&services.last_success.reads);
-        services.reads.drain_forever(&services.store, DRAIN_EVERY, moved).await
+        let moved = || LastSuccess::now(&last_success.reads);
+        reads.drain_forever(&store, DRAIN_EVERY, moved).await
     });
-    if state.config.jobs.run_every_minutes > 0 {
-        let every = Duration::from_secs(state.config.jobs.run_every_minutes.saturating_mul(60));
-        actix_web::rt::spawn(run_jobs(state.services.clone(), every));
+    if config.jobs.run_every_minutes > 0 {
+        let every = Duration::from_secs(config.jobs.run_every_minutes.saturating_mul(60));
+        actix_web::rt::spawn(run_jobs(services.clone(), every));
     }
-    actix_web::rt::spawn(deliver_forever(state.services.clone()));
-    let worker = Worker::start(state.services.clone(), LOOK_FOR_IMPORTS_EVERY)?;
-    let folders = &state.config.imports;
+    actix_web::rt::spawn(deliver_forever(services.clone()));
+    let worker = Worker::start(services.clone(), LOOK_FOR_IMPORTS_EVERY)?;
+    let folders = &config.imports;
     let watcher = (!folders.folders.is_empty()).then(|| {
         let every = Duration::from_secs(folders.look_every_seconds);
-        Watcher::start(state.services.clone(), folders.folders.clone(), every)
+        Watcher::start(services.clone(), folders.folders.clone(), every)
     });
     let watcher = watcher.transpose()?;
     actix_web::rt::spawn(async move {

@@ -12,6 +12,7 @@ const USED_BY_A_MACRO: &[(&str, &str)] = &[
     ("actix-web", "#[op("),
     ("diesel-async", "on!("),
     ("regex", "pattern = \""),
+    ("serde", "#[dto"),
     ("utoipa", "#[dto"),
     ("validator", "#[dto("),
 ];
