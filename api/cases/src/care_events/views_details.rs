@@ -182,10 +182,10 @@ pub(crate) fn merge(event: &mut CareEvent, patch: CareEventUpdate) -> Result<(),
             value => details.insert(name, value),
         };
     }
-    let mut told = details.clone();
-    told.remove(SOURCE);
-    let read: CareEventDetails =
-        serde_path_to_error::deserialize(Value::Object(told)).map_err(|fault| {
+    let mut without_source = details.clone();
+    without_source.remove(SOURCE);
+    let read: CareEventDetails = serde_path_to_error::deserialize(Value::Object(without_source))
+        .map_err(|fault| {
             let place = fault.path().to_string().replace('.', "/");
             ServiceError::invalid(
                 format!("/details/{place}"),

@@ -1,4 +1,4 @@
-//! A panel's recommendation on an item, for councils where somebody else decides. The item stays on the list, and the later
+//! A panel's recommendation on an item, for councils where another role decides. The item stays on the list, and the later
 //! decision refers to the recommendation.
 
 use permanence_core::life_cycle::BookingMove;

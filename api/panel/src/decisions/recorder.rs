@@ -13,7 +13,7 @@ pub(super) async fn recorder(context: &CouncilContext) -> Result<Recorder, Servi
     Ok(Recorder { id: actor.id.clone(), role: actor.role.clone(), name })
 }
 
-/// Name of the person who decided, if somebody else recorded the decision for them.
+/// Name of the person who decided, if another user recorded the decision for them.
 #[must_use]
 pub fn on_behalf_of(decision: &Decision) -> Option<String> {
     decision.details().on_behalf_of.flatten()

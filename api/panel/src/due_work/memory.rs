@@ -52,7 +52,7 @@ impl<'a> Memory<'a> {
         }
     }
 
-    /// Whether nothing more can become due for this version of a booking, whatever else changes.
+    /// Whether nothing more can become due for this version of a booking, even if other records change.
     pub(super) fn is_final(&self, booking: &Booking) -> bool {
         self.finals().contains(&(booking.id, booking.version, booking.updated_at))
     }

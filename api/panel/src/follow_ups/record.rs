@@ -11,7 +11,7 @@ pub use permanence_service::records::FollowUp;
 
 pub(crate) type FollowUpDetails = permanence_core::panel::FollowUpDetails<RecordIds>;
 
-/// The kinds of follow-up that somebody has to do, and that can be overdue.
+/// The kinds of follow-up that a person has to do, and that can be overdue.
 pub(crate) const TASKS: [FollowUpKind; 4] =
     [FollowUpKind::Action, FollowUpKind::Letter, FollowUpKind::Record, FollowUpKind::Distribution];
 

@@ -54,7 +54,7 @@ pub async fn letter_template_list(
     )?)
 }
 
-/// Inserts the first version of a template, or replaces the previous version. Returns whether nobody else changed it first.
+/// Inserts the first version of a template, or replaces the previous version. Returns false if another request changed it first.
 ///
 /// # Errors
 /// [`StoreError::Duplicate`] if another request inserted the first version, or any database error.

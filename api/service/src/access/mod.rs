@@ -51,7 +51,7 @@ impl Limits {
     }
 }
 
-/// Returns the cases that a person may not read now, whatever their roles.
+/// Returns the cases that a person may not read now, regardless of their roles.
 pub async fn hidden_cases(
     services: &Services,
     council: &CouncilCode,
