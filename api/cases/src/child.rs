@@ -39,7 +39,7 @@ pub struct Child {
     pub said: Vec<CaseFact>,
     /// Facts from imported lists of other sources.
     pub listed: Vec<ListedFacts>,
-    /// Forms, bookings and decisions.
+    /// Forms, and the records of panels and trackers.
     pub stated: Vec<Stated>,
     /// The periods that the council's imports cover. Outside them a missing record proves nothing.
     pub coverage: Arc<Coverage>,

@@ -8,6 +8,8 @@ mod output;
 mod papers;
 mod quorum;
 mod reading;
+pub mod record;
+pub mod source;
 
 pub use days::{NamedDay, named_days};
 pub use output::Output;

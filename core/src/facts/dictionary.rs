@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::OlderForms;
 use crate::code::{Code, FactName};
+use crate::rulebook::Recorded;
 use crate::vocabulary::Vocabulary;
 
 /// The type of a fact.
@@ -117,6 +118,7 @@ pub struct Dictionary {
     facts: BTreeMap<FactName, Known>,
     by_wire_name: HashMap<String, FactName>,
     vocabulary: Vocabulary,
+    recorded: Vec<Recorded>,
 }
 
 /// A fact with the older forms in which it is also accepted.
@@ -133,7 +135,8 @@ impl Dictionary {
             (name.clone(), Known { fact: fact.clone(), older: None })
         };
         let facts = vocabulary.facts().iter().map(known).collect();
-        let mut dictionary = Self { facts, by_wire_name: HashMap::new(), vocabulary };
+        let mut dictionary =
+            Self { facts, by_wire_name: HashMap::new(), vocabulary, recorded: Vec::new() };
         let shared = dictionary.vocabulary.clone();
         dictionary = dictionary.with_older_forms(shared.older_forms());
         dictionary.facts.extend(own.iter().map(known));
@@ -150,6 +153,18 @@ impl Dictionary {
             }
         }
         self
+    }
+
+    /// Also says which records give facts.
+    #[must_use]
+    pub fn with_recorded(mut self, recorded: &[Recorded]) -> Self {
+        self.recorded = recorded.to_vec();
+        self
+    }
+
+    /// Which record gives which fact, and completes which follow-up.
+    pub fn recorded(&self) -> &[Recorded] {
+        &self.recorded
     }
 
     /// The older forms in which a fact is also accepted.

@@ -22,6 +22,9 @@ pub struct DecisionDetails<I: Ids> {
     /// Why it could not wait for the panel.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<Option<String>>,
+    /// The facts that were sent with it, by their API names. Unknown for the decisions of released versions.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub facts: Option<Map<String, Value>>,
     /// Results of the policy's answer.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub results: Option<Map<String, Value>>,
@@ -63,6 +66,7 @@ impl<I: Ids> Default for DecisionDetails<I> {
             chair: None,
             request_type: None,
             reason: None,
+            facts: None,
             results: None,
             silent: None,
             recorded_by: None,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{ClauseKind, PolicyDocument, Rulebook, held};
+use super::{ClauseKind, PolicyDocument, Rulebook, held, recorded};
 use crate::code::FactName;
 use crate::facts::Dictionary;
 
@@ -92,6 +92,11 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
     }
     for (place, text) in schemas(rulebook) {
         add(place, text);
+    }
+    for (index, entry) in rulebook.recorded.iter().enumerate() {
+        for text in recorded::problems(entry, rulebook, dictionary) {
+            add(format!("recorded {}", index + 1), text);
+        }
     }
     for (index, rule) in rulebook.rules.iter().enumerate() {
         let number = index + 1;

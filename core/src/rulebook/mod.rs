@@ -9,6 +9,7 @@ mod limits;
 mod mentioned;
 mod policy;
 mod reads;
+mod recorded;
 mod records;
 mod unmet;
 
@@ -25,6 +26,7 @@ pub(crate) use limits::Limit;
 pub use limits::Step;
 pub(crate) use policy::OLDER_NAMES_OF_DUE_ON;
 pub use policy::{CouncilPolicy, Policy};
+pub use recorded::{Recorded, Take, recorded_facts};
 pub use records::{About, Form, Held, Part, Post, Report, Tracker, TrackerSection};
 pub use unmet::Unmet;
 
@@ -98,6 +100,9 @@ pub struct Rulebook {
     /// The reports that it requires.
     #[serde(default)]
     pub reports: Vec<Report>,
+    /// Which record gives which fact, and completes which follow-up.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub recorded: Vec<Recorded>,
     /// Facts that only this council's clauses use.
     #[serde(default)]
     pub facts: BTreeMap<FactName, FactDefinition>,
@@ -177,6 +182,9 @@ pub struct Clause {
     /// Where the content of a clause of kind `data` is recorded and read.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub held_in: Vec<Held>,
+    /// For a clause of kind `rule` that no stored record can trigger: why it only answers a question.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub only_answers: Option<String>,
     /// Numbers, names and codes of the clause.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub values: BTreeMap<FactName, Value>,

@@ -89,8 +89,9 @@ impl Policy {
     /// Checks one edition; every problem is reported.
     pub fn new(council: &Council, mut rulebook: Rulebook) -> Result<Self, Vec<Problem>> {
         let vocabulary = Vocabulary::shared().with_lists(&rulebook.codes);
-        let mut dictionary =
-            Dictionary::new(vocabulary, &rulebook.facts).with_older_forms(&rulebook.older_forms);
+        let mut dictionary = Dictionary::new(vocabulary, &rulebook.facts)
+            .with_older_forms(&rulebook.older_forms)
+            .with_recorded(&rulebook.recorded);
         for rule in &rulebook.rules {
             for name in rule.rule.works().answers() {
                 dictionary.add_answer(name);

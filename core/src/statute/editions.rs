@@ -88,6 +88,7 @@ impl Law {
                 forms: Vec::new(),
                 trackers: Vec::new(),
                 reports: Vec::new(),
+                recorded: Vec::new(),
                 codes: BTreeMap::new(),
                 older_forms: BTreeMap::new(),
                 examples: BTreeMap::new(),

@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use chrono::{DateTime, NaiveDate, Utc};
+use permanence_core::FactName;
 use permanence_core::care::{
     Account, CareFacts, Coverage, Teller, Told, facts as care_facts, members, settle,
 };
@@ -41,6 +42,11 @@ impl Child {
                 known_to(&facts).map(|to| json!({ camel(fact::KNOWN_TO): to, fact::FACTS: names }));
             let mut members = facts.to_json();
             members.insert(camel(fact::FACTS_KNOWN_TO), last.into_iter().collect());
+            let derived =
+                self.derived(dictionary, as_of, |name| members.get(&name.camel()).cloned());
+            for (name, told) in derived.into_iter().flat_map(|account| account.facts) {
+                members.entry(camel(&name)).or_insert(told.value);
+            }
             return Ok(members);
         }
         Ok(members(&settle(&self.accounts(dictionary, as_of)?)))
@@ -110,6 +116,12 @@ impl Child {
         for mut account in recorded.chain(stated::of_records(&self.stated, dictionary, as_of)) {
             stated::accept(&mut account, dictionary);
             accounts.push(account);
+        }
+        if !dictionary.recorded().is_empty() {
+            let others = settle(&accounts);
+            let known = |name: &FactName| Some(others.get(name.as_str())?.told.value.clone());
+            // First, so that it takes precedence over the server's own reading of the same record.
+            accounts.splice(..0, self.derived(dictionary, as_of, known));
         }
         Ok(accounts)
     }

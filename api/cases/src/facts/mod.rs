@@ -2,10 +2,12 @@
 
 pub(crate) mod accounts;
 mod corrected;
+mod derived;
 pub mod record;
 pub mod service;
 pub mod stated;
 pub(crate) mod stated_events;
 pub mod store;
+mod store_records;
 pub mod store_sources;
 pub mod store_stated;

@@ -6,6 +6,7 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::care::{Account, GROUPS, Teller, Told};
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
+use permanence_core::contract::record::{Record, RecordKind};
 use permanence_core::facts::Dictionary;
 use permanence_core::{Code, FactName, Facts};
 use permanence_service::codes::postpones_in;
@@ -20,6 +21,15 @@ pub enum Stated {
     /// A booking that is on the agenda or decided.
     Booking(Heard),
     Decision(Outcome),
+    /// Any record, in the form in which a rulebook names it.
+    Record(Named),
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Named {
+    pub booking_id: Option<BookingId>,
+    pub record: Record,
+    pub at: DateTime<Utc>,
 }
 
 /// A submitted form.
@@ -54,13 +64,17 @@ pub struct Outcome {
 }
 
 impl Stated {
-    /// Whether the record belongs to a booking.
+    /// Whether the record is a booking or its decision.
     #[must_use]
     pub fn is_of(&self, booking: BookingId) -> bool {
         match self {
             Self::Form(_) => false,
             Self::Booking(heard) => heard.id == booking,
             Self::Decision(outcome) => outcome.booking_id == Some(booking),
+            Self::Record(named) => {
+                named.booking_id == Some(booking)
+                    && matches!(named.record.kind, RecordKind::Booking | RecordKind::Decision)
+            }
         }
     }
 
@@ -68,7 +82,7 @@ impl Stated {
     pub const fn source(&self) -> Teller {
         match self {
             Self::Form(_) => Teller::Form,
-            Self::Booking(_) | Self::Decision(_) => Teller::Panel,
+            Self::Booking(_) | Self::Decision(_) | Self::Record(_) => Teller::Panel,
         }
     }
 
@@ -77,6 +91,7 @@ impl Stated {
             Self::Form(form) => form.at,
             Self::Booking(heard) => heard.at,
             Self::Decision(outcome) => outcome.at,
+            Self::Record(named) => named.at,
         }
     }
 }

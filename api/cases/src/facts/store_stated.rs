@@ -1,17 +1,22 @@
-//! Reads the forms, bookings and decisions from which facts about children follow.
+//! Reads the forms, bookings and decisions from which facts about children follow, and joins the other records to them.
+
+use std::collections::HashMap;
 
 use chrono::NaiveDate;
 use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _};
 use permanence_core::CouncilCode;
+use permanence_core::contract::record::{Record, RecordKind};
 use permanence_core::panel::{BookingStatus, DecisionDetails, DecisionKind};
+use permanence_service::fact_sheet::local_day;
 use permanence_service::records::RecordIds;
 use permanence_store::columns::code;
-use permanence_store::ids::{BookingId, CaseId};
+use permanence_store::ids::{BookingId, CaseId, DecisionId};
 use permanence_store::schema::{bookings, decisions, form_submissions, sittings};
 use permanence_store::{Conn, Document, Moment, StoreError, on};
-use serde_json::Value;
+use serde_json::{Map, Value};
 
-use super::stated::{Completed, Heard, Outcome, Stated};
+use super::stated::{Completed, Heard, Named, Outcome, Stated};
+use super::store_records::{advice, completions, papers, reports, trackers};
 
 /// Number of cases in one query.
 const CASES: usize = 1_000;
@@ -22,22 +27,62 @@ pub async fn stated_list_for_cases(
     council: &CouncilCode,
     cases: &[CaseId],
 ) -> Result<Vec<(CaseId, Stated)>, StoreError> {
-    let mut found = Vec::new();
+    let mut found = Found::default();
     for chunk in cases.chunks(CASES) {
         forms(conn, council, chunk, &mut found).await?;
-        hearings(conn, council, chunk, &mut found).await?;
+        let booked = hearings(conn, council, chunk, &mut found).await?;
         outcomes(conn, council, chunk, &mut found).await?;
+        if !booked.is_empty() {
+            papers(conn, council, &booked, &mut found).await?;
+            advice(conn, council, &booked, &mut found).await?;
+        }
+        completions(conn, council, chunk, &mut found).await?;
+        trackers(conn, council, chunk, &mut found).await?;
+        reports(conn, council, chunk, &mut found).await?;
     }
-    Ok(found)
+    Ok(found.all)
+}
+
+/// The records that have been read.
+#[derive(Default)]
+pub(super) struct Found {
+    all: Vec<(CaseId, Stated)>,
+    bookings: HashMap<BookingId, Heard>,
+}
+
+impl Found {
+    /// Adds a record with the members of its booking.
+    pub(super) fn record(
+        &mut self,
+        case: CaseId,
+        booking_id: Option<BookingId>,
+        at: Moment,
+        mut record: Record,
+    ) {
+        if let Some(booking) = booking_id.and_then(|id| self.bookings.get(&id)) {
+            record = record
+                .with("request_type", &booking.request_type)
+                .with("panel", &booking.panel)
+                .with("panel_date", booking.held_on);
+        }
+        self.all.push((case, Stated::Record(Named { booking_id, record, at: at.utc() })));
+    }
+}
+
+pub(super) fn object(document: Document) -> Map<String, Value> {
+    match document.0 {
+        Value::Object(members) => members,
+        _ => Map::new(),
+    }
 }
 
 async fn forms(
     conn: &mut Conn,
     council: &CouncilCode,
     cases: &[CaseId],
-    found: &mut Vec<(CaseId, Stated)>,
+    found: &mut Found,
 ) -> Result<(), StoreError> {
-    let rows: Vec<(Option<CaseId>, Document, Moment)> = on!(
+    let rows: Vec<(Option<CaseId>, String, Document, Moment)> = on!(
         conn,
         load(
             form_submissions::table
@@ -46,25 +91,30 @@ async fn forms(
                 .order(form_submissions::id.asc())
                 .select((
                     form_submissions::case_id,
+                    form_submissions::form,
                     form_submissions::content,
                     form_submissions::updated_at,
                 ))
         )
     )?;
-    for (case_id, content, at) in rows {
-        let (Some(case_id), Value::Object(content)) = (case_id, content.0) else { continue };
-        found.push((case_id, Stated::Form(Completed { at: at.utc(), content })));
+    for (case_id, form, content, at) in rows {
+        let Some(case_id) = case_id else { continue };
+        let content = object(content);
+        let record = Record::new(RecordKind::Form, local_day(at.utc())).with("form", form);
+        found.record(case_id, None, at, record.with_content(content.clone()));
+        found.all.push((case_id, Stated::Form(Completed { at: at.utc(), content })));
     }
     Ok(())
 }
 
+/// Also returns the cases that have a booking.
 async fn hearings(
     conn: &mut Conn,
     council: &CouncilCode,
     cases: &[CaseId],
-    found: &mut Vec<(CaseId, Stated)>,
-) -> Result<(), StoreError> {
-    type Row = (CaseId, BookingId, String, String, NaiveDate, String, NaiveDate, Moment);
+    found: &mut Found,
+) -> Result<Vec<CaseId>, StoreError> {
+    type Row = (CaseId, BookingId, String, String, NaiveDate, String, NaiveDate, Document, Moment);
     let rows: Vec<Row> = on!(
         conn,
         load(
@@ -85,29 +135,38 @@ async fn hearings(
                     bookings::booked_on,
                     sittings::panel,
                     sittings::held_on,
+                    bookings::facts,
                     bookings::updated_at,
                 ))
         )
     )?;
-    for (case_id, id, request_type, status, booked_on, panel, held_on, at) in rows {
+    let mut booked = Vec::new();
+    for (case_id, id, request_type, status, booked_on, panel, held_on, facts, at) in rows {
         let status = BookingStatus::from_code(&status)
             .ok_or(StoreError::Corrupt("the status of a booking"))?;
+        let (request_type, panel) = (code(request_type)?, code(panel)?);
+        let heard = Heard { id, request_type, panel, booked_on, held_on, at: at.utc() };
+        found.bookings.insert(id, heard.clone());
+        booked.push(case_id);
         if matches!(status, BookingStatus::Listed | BookingStatus::Decided) {
-            let (request_type, panel) = (code(request_type)?, code(panel)?);
-            let heard = Heard { id, request_type, panel, booked_on, held_on, at: at.utc() };
-            found.push((case_id, Stated::Booking(heard)));
+            let record = Record::new(RecordKind::Booking, booked_on).with("status", status);
+            found.record(case_id, Some(id), at, record.with_content(object(facts)));
+            found.all.push((case_id, Stated::Booking(heard)));
         }
     }
-    Ok(())
+    booked.sort();
+    booked.dedup();
+    Ok(booked)
 }
 
 async fn outcomes(
     conn: &mut Conn,
     council: &CouncilCode,
     cases: &[CaseId],
-    found: &mut Vec<(CaseId, Stated)>,
+    found: &mut Found,
 ) -> Result<(), StoreError> {
-    type Row = (CaseId, Option<BookingId>, String, String, NaiveDate, Document, Moment);
+    type Made = (String, String, String, NaiveDate, Option<String>);
+    type Row = (DecisionId, CaseId, Option<BookingId>, Made, Document, Moment);
     let rows: Vec<Row> = on!(
         conn,
         load(
@@ -115,31 +174,80 @@ async fn outcomes(
                 .filter(decisions::council.eq(council.as_str()))
                 .filter(decisions::case_id.eq_any(cases))
                 .filter(decisions::withdrawn_on.is_null())
-                .filter(decisions::recommends.eq(false))
                 .order(decisions::id.asc())
                 .select((
+                    decisions::id,
                     decisions::case_id,
                     decisions::booking_id,
-                    decisions::kind,
-                    decisions::outcome,
-                    decisions::decided_on,
+                    (
+                        decisions::kind,
+                        decisions::outcome,
+                        decisions::decided_by,
+                        decisions::decided_on,
+                        decisions::timescale,
+                    ),
                     decisions::details,
                     decisions::updated_at,
                 ))
         )
     )?;
-    for (case_id, booking_id, kind, outcome, decided_on, details, at) in rows {
-        // Reading the decision itself reports damaged details; here they must not stop the list of a whole council.
+    // Reading the decision itself reports damaged details; here they must not stop the list of a whole council.
+    let read = |(id, case_id, booking_id, made, details, at): Row| {
         let details: DecisionDetails<RecordIds> = details.read().unwrap_or_default();
-        let outcome = Outcome {
-            booking_id,
-            outside_panel: kind == DecisionKind::Urgent.as_str(),
-            outcome: code(outcome)?,
-            decided_on,
-            request_type: details.request_type,
-            at: at.utc(),
-        };
-        found.push((case_id, Stated::Decision(outcome)));
+        (id, case_id, booking_id, made, details, at)
+    };
+    let rows: Vec<_> = rows.into_iter().map(read).collect();
+    let older: Vec<DecisionId> =
+        rows.iter().filter(|(.., details, _)| details.facts.is_none()).map(|row| row.0).collect();
+    let mut judged = judged_facts(conn, council, &older).await?;
+    for (id, case_id, booking_id, made, details, at) in rows {
+        let (kind, outcome, decided_by, decided_on, timescale) = made;
+        let outside_panel = kind == DecisionKind::Urgent.as_str();
+        let recommends = kind == DecisionKind::Recommendation.as_str();
+        let kind = if recommends { RecordKind::Recommendation } else { RecordKind::Decision };
+        let facts = details.facts.or_else(|| judged.remove(&id).map(object));
+        let record = Record::new(kind, decided_on)
+            .with("outcome", &outcome)
+            .with("outside_panel", outside_panel)
+            .with("decided_by", decided_by)
+            .with("review_on", details.review_on)
+            .with("timescale", timescale)
+            .with("request_type", &details.request_type)
+            .with_content(facts.unwrap_or_default());
+        found.record(case_id, booking_id, at, record);
+        if !recommends {
+            let outcome = Outcome {
+                booking_id,
+                outside_panel,
+                outcome: code(outcome)?,
+                decided_on,
+                request_type: details.request_type,
+                at: at.utc(),
+            };
+            found.all.push((case_id, Stated::Decision(outcome)));
+        }
     }
     Ok(())
+}
+
+/// All facts on which these decisions were judged. Released versions kept the facts that were sent only among them.
+async fn judged_facts(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[DecisionId],
+) -> Result<HashMap<DecisionId, Document>, StoreError> {
+    let mut facts = HashMap::new();
+    for chunk in ids.chunks(CASES) {
+        let rows: Vec<(DecisionId, Document)> = on!(
+            conn,
+            load(
+                decisions::table
+                    .filter(decisions::council.eq(council.as_str()))
+                    .filter(decisions::id.eq_any(chunk))
+                    .select((decisions::id, decisions::facts))
+            )
+        )?;
+        facts.extend(rows);
+    }
+    Ok(facts)
 }

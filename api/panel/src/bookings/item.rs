@@ -60,8 +60,7 @@ pub async fn item_load(
     let Some(mut child) = child_load(conn, council, scope, booking.case_id).await? else {
         return Ok(None);
     };
-    // What the panel did with the item itself is a question to the policy, not a fact that it starts from.
-    child.stated.retain(|record| !record.is_of(id));
+    child.focus_on(id);
     let decision_id = decisions_of(conn, council, [&booking]).await?.remove(&id);
     let sitting = sitting_get(conn, council, booking.sitting_id)
         .await?

@@ -320,7 +320,7 @@ pub(crate) fn decision(
     let now = context.services.now();
     let plugin = context.council.plugin();
     let dissent = new.member_views.iter().any(|view| view.dissents);
-    Decision {
+    let mut decision = Decision {
         id: DecisionId::generate(),
         case_id,
         booking_id: None,
@@ -350,5 +350,7 @@ pub(crate) fn decision(
         created_at: now,
         updated_at: now,
         withdrawn_on: None,
-    }
+    };
+    decision.note(|details| details.facts = Some(new.facts.clone()));
+    decision
 }

@@ -153,6 +153,7 @@ fn assemble(
         forms: Vec::new(),
         trackers: Vec::new(),
         reports: Vec::new(),
+        recorded: Vec::new(),
         facts: BTreeMap::new(),
         codes: BTreeMap::new(),
         older_forms: BTreeMap::new(),
@@ -168,6 +169,7 @@ fn assemble(
         rulebook.forms.extend(part.forms);
         rulebook.trackers.extend(part.trackers);
         rulebook.reports.extend(part.reports);
+        rulebook.recorded.extend(part.recorded.into_iter().map(|entry| entry.value));
         for (name, fact) in part.facts {
             if rulebook.facts.insert(name.clone(), fact).is_some() {
                 let text = format!("the fact {name} is defined twice");

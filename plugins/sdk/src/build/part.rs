@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 
 use permanence_core::facts::{FactDefinition, OlderForms};
 use permanence_core::rulebook::{
-    Clause, Council, Edition, Form, Panel, Problem, Report, Rule, Rulebook, Silence, Tracker,
+    Clause, Council, Edition, Form, Panel, Problem, Recorded, Report, Rule, Rulebook, Silence,
+    Tracker,
 };
 use permanence_core::vocabulary::CodeList;
 use permanence_core::{Code, FactName};
@@ -28,6 +29,7 @@ pub(super) struct Part {
     pub forms: Vec<Form>,
     pub trackers: Vec<Tracker>,
     pub reports: Vec<Report>,
+    pub recorded: Vec<Spanned<Recorded>>,
     pub facts: BTreeMap<FactName, FactDefinition>,
     /// Other names that questions may use for a fact.
     pub older_names: BTreeMap<FactName, Vec<FactName>>,
@@ -65,6 +67,7 @@ impl Part {
             && self.forms.is_empty()
             && self.trackers.is_empty()
             && self.reports.is_empty()
+            && self.recorded.is_empty()
             && self.facts.is_empty()
             && self.older_names.is_empty()
             && self.older_forms.is_empty()
@@ -87,6 +90,12 @@ impl Places {
         }
         for (index, rule) in part.rules.iter().enumerate() {
             note(format!("rule {}", so_far.rules.len() + index + 1), rule.referenced.line());
+        }
+        for (index, entry) in part.recorded.iter().enumerate() {
+            note(
+                format!("recorded {}", so_far.recorded.len() + index + 1),
+                entry.referenced.line(),
+            );
         }
         if part.edition.is_some() {
             self.0.insert(format!("edition {edition}"), (path.to_owned(), 1));

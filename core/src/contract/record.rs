@@ -1,0 +1,176 @@
+//! The records about a child in the one form in which a rulebook can name them: a kind, a date and members.
+
+use chrono::NaiveDate;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value, json};
+
+use super::code::{is_favourable, postpones};
+use crate::code::{Code, camel};
+use crate::facts::Dictionary;
+
+/// The member with the date of a record.
+pub const DATE: &str = "date";
+/// The member that is true for the records of the booking that a question is about.
+pub const THIS_BOOKING: &str = "this_booking";
+
+/// Members with the date of a later step. They are absent on earlier days.
+const LATER: [&str; 4] = ["confirmed_on", "ended_on", "left_on", "signed_off_on"];
+
+/// A kind of record about a child.
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
+#[serde(rename_all = "snake_case")]
+pub enum RecordKind {
+    /// A care event, dated with its start.
+    CareEvent,
+    /// A submitted form, dated with its last change.
+    Form,
+    /// A booking that is on the list or decided, dated with the day on which it was made.
+    Booking,
+    /// A paper for a booking, dated with its arrival.
+    Paper,
+    /// Legal advice on a booking.
+    LegalAdvice,
+    /// What a panel recommends.
+    Recommendation,
+    /// A decision that is not withdrawn.
+    Decision,
+    /// The chair's approval of the minutes on a child.
+    MinutesApproval,
+    /// A completed action, letter, record, distribution or notice.
+    FollowUp,
+    /// An entry on a tracker, dated with the day on which the child joined.
+    TrackerEntry,
+    /// Feedback on a tracker entry.
+    TrackerFeedback,
+    /// A move to another section of a tracker, or off it.
+    TrackerMove,
+    /// An exception report.
+    ExceptionReport,
+}
+
+impl RecordKind {
+    /// The members that every record of this kind can have, beside [`DATE`].
+    pub fn members(self) -> Vec<&'static str> {
+        let own: &[&str] = match self {
+            Self::CareEvent => &[
+                "kind",
+                "ended_on",
+                "start",
+                "end",
+                "legal_status",
+                "placement",
+                "provider",
+                "placement_change",
+                "participation",
+                "reversal_reason",
+                "matched_on",
+                "by_former_foster_carer",
+                "option",
+                "contingency",
+                "orders",
+                "timescale",
+                "attended",
+                "outcome",
+                "assessment",
+                "person",
+                "relationship",
+                "lives_with_child",
+            ],
+            Self::Form => &["form"],
+            Self::Booking => &["status"],
+            Self::Paper => &["document", "approved_by", "contents"],
+            Self::LegalAdvice => &["kind", "given_by", "confirmed_on"],
+            Self::Recommendation | Self::Decision => &[
+                "outcome",
+                "postponed",
+                "favourable",
+                "outside_panel",
+                "decided_by",
+                "review_on",
+                "timescale",
+            ],
+            Self::MinutesApproval => &[],
+            Self::FollowUp => &["kind", "code", "sent_to"],
+            Self::TrackerEntry => &["tracker", "section", "added_by", "left_on"],
+            Self::TrackerFeedback => &["tracker", "section", "given_by"],
+            Self::TrackerMove => &["tracker", "from_section", "to_section", "meeting_on"],
+            Self::ExceptionReport => &["code", "clauses", "accepted_until", "signed_off_on"],
+        };
+        let of_booking = ["request_type", "panel", "panel_date", THIS_BOOKING];
+        own.iter().copied().chain(of_booking.into_iter().filter(|_| self.has_booking())).collect()
+    }
+
+    /// Whether the facts that are sent with such a record are its members too.
+    pub fn has_facts(self) -> bool {
+        matches!(self, Self::Booking | Self::Recommendation | Self::Decision | Self::FollowUp)
+    }
+
+    fn has_booking(self) -> bool {
+        self.has_facts() || matches!(self, Self::Paper | Self::LegalAdvice | Self::MinutesApproval)
+    }
+}
+
+/// A record about a child.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Record {
+    /// Its kind.
+    pub kind: RecordKind,
+    /// The day on which it happened. It does not exist on earlier days.
+    pub date: NaiveDate,
+    /// Its members, with names in camel case.
+    pub members: Map<String, Value>,
+}
+
+impl Record {
+    /// A record without members.
+    pub fn new(kind: RecordKind, date: NaiveDate) -> Self {
+        Self { kind, date, members: Map::new() }
+    }
+
+    /// Sets the member with this name in snake case, unless the value is null.
+    #[must_use]
+    pub fn with(mut self, name: &str, value: impl Serialize) -> Self {
+        let value = json!(value);
+        if !value.is_null() {
+            self.members.insert(camel(name), value);
+        }
+        self
+    }
+
+    /// Adds the content of a form or the facts of a request. The record's own members take precedence.
+    #[must_use]
+    pub fn with_content(mut self, content: Map<String, Value>) -> Self {
+        for (name, value) in content {
+            self.members.entry(name).or_insert(value);
+        }
+        self
+    }
+
+    /// The member with this name in snake case as of a day; `None` if it is absent or null.
+    pub fn get(&self, name: &str, dictionary: &Dictionary, as_of: NaiveDate) -> Option<Value> {
+        let outcome = || Code::new(self.members.get("outcome")?.as_str()?).ok();
+        let decides = matches!(self.kind, RecordKind::Decision | RecordKind::Recommendation);
+        let value = match name {
+            DATE => json!(self.date),
+            "postponed" if decides => json!(postpones(dictionary, &outcome()?)),
+            "favourable" if decides => json!(is_favourable(dictionary, &outcome()?)),
+            _ => self.members.get(&camel(name)).or_else(|| self.older(name, dictionary))?.clone(),
+        };
+        let is_ahead = LATER.contains(&name) && day(&value).is_some_and(|day| day > as_of);
+        (!value.is_null() && !is_ahead).then_some(value)
+    }
+
+    /// A fact that was sent under one of its older names.
+    fn older(&self, name: &str, dictionary: &Dictionary) -> Option<&Value> {
+        let names = &dictionary.get(name).filter(|_| self.kind.has_facts())?.aliases;
+        names.iter().find_map(|older| self.members.get(&older.camel()))
+    }
+}
+
+/// The day that a JSON value names.
+pub fn day(value: &Value) -> Option<NaiveDate> {
+    value.as_str()?.parse().ok()
+}

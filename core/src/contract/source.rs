@@ -1,0 +1,69 @@
+//! Where a user records a fact about a child.
+
+use super::fact;
+use super::record::RecordKind;
+use crate::code::FactName;
+use crate::rulebook::{About, Policy};
+
+/// Facts that care events give, beside those of [`fact::OF_CHILD`].
+const OF_CARE_EVENTS: [&str; 14] = [
+    "interim_care_order_on",
+    "legal_status",
+    "looked_after_before_remand",
+    "matched",
+    "placement_order_revoked_on",
+    "placement_started_on",
+    "placement_type",
+    "provider_type",
+    "returned_from_adopters_on",
+    "reviews_known_from",
+    "shobpa_decision",
+    "short_break_over_17_days_on",
+    "short_breaks_over_75_days_on",
+    "short_breaks_reviewed_on",
+];
+
+/// Facts of [`fact::OF_CHILD`] that no care event gives.
+const NOT_OF_CARE_EVENTS: [&str; 5] = [
+    fact::DATE_OF_BIRTH,
+    fact::SERVICE,
+    fact::PRESENTED_AT_PANEL_ON,
+    fact::PANEL_HEARINGS,
+    fact::PANEL_DECISIONS,
+];
+
+/// Whether a fact is a member of the case itself.
+pub fn is_of_case(name: &FactName) -> bool {
+    *name == fact::DATE_OF_BIRTH || *name == fact::SERVICE
+}
+
+/// The kinds of record that give a fact about a child. If there is none and the fact is not [of the
+/// case](is_of_case), a user sets it by name, or sends it with a request.
+pub fn records_giving(policy: &Policy, name: &FactName) -> Vec<RecordKind> {
+    let (text, wire) = (name.as_str(), name.camel());
+    let rulebook = &policy.rulebook;
+    let of_events = OF_CARE_EVENTS.contains(&text)
+        || (fact::OF_CHILD.contains(&text) && !NOT_OF_CARE_EVENTS.contains(&text))
+        || text.ends_with("_assessment_completed_on");
+    let mut forms = rulebook.forms.iter().filter(|form| form.about == About::Case);
+    let of_forms = !fact::OF_THE_OCCASION.contains(&text)
+        && forms.any(|form| form.fields().any(|(field, _)| field == wire));
+    let mut heard = rulebook.panels.iter().flat_map(|panel| fact::heard_by(&panel.code));
+    let of_decisions = heard.any(|heard| heard == text)
+        || [fact::PANEL_HEARINGS, fact::PANEL_DECISIONS].contains(&text);
+    let built_in = [
+        (of_events, RecordKind::CareEvent),
+        (of_forms, RecordKind::Form),
+        (text == fact::PANEL_DATE, RecordKind::Booking),
+        (of_decisions, RecordKind::Decision),
+    ];
+    let stated = rulebook.recorded.iter().filter(|entry| entry.fact.as_ref() == Some(name));
+    let mut kinds: Vec<RecordKind> = built_in
+        .into_iter()
+        .filter_map(|(gives, kind)| gives.then_some(kind))
+        .chain(stated.map(|entry| entry.from))
+        .collect();
+    kinds.sort();
+    kinds.dedup();
+    kinds
+}

@@ -1,0 +1,180 @@
+//! Which record gives which fact and completes which task, as stated in a rulebook.
+
+mod check;
+
+use std::collections::BTreeMap;
+
+use chrono::NaiveDate;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value, json};
+
+pub(super) use check::problems;
+
+use crate::care::Told;
+use crate::code::{Code, FactName};
+use crate::contract::record::{Record, RecordKind, day};
+use crate::facts::Dictionary;
+
+/// Some of a child's records, and the fact that they give or the follow-ups that they complete.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Recorded {
+    /// The fact that the records give. Several entries for one fact are read as one list of records.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fact: Option<FactName>,
+    /// Codes of the follow-ups that such a record completes.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub completes: Vec<Code>,
+    /// The kind of record.
+    pub from: RecordKind,
+    /// Members that a record must have: a value, a list of values to choose from, or null for none.
+    #[serde(default, rename = "where", skip_serializing_if = "BTreeMap::is_empty")]
+    pub only: BTreeMap<FactName, Value>,
+    /// Members in the same form, of which a record must have none.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub unless: BTreeMap<FactName, Value>,
+    /// A date among the child's facts: earlier records do not count. All count while it is not known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub since: Option<FactName>,
+    /// How the records become one value.
+    #[serde(default)]
+    pub take: Take,
+    /// The member that has the value, such as `date`. Default: the one with the name of the fact.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub member: Option<FactName>,
+    /// For a value with members of its own: the member of the record that gives each.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub members: BTreeMap<FactName, FactName>,
+    /// A fixed value that each record gives.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub value: Option<Value>,
+    /// Whether the fact is known to be none if no record gives it. Otherwise it is unknown.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub or_none: bool,
+}
+
+/// How records become one value.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum Take {
+    /// The value of the latest record that has one.
+    #[default]
+    Last,
+    /// The value of the earliest record that has one.
+    First,
+    /// A list of all values, oldest first. Values that are lists are joined.
+    All,
+    /// Whether there is a record.
+    Any,
+    /// The number of records.
+    Count,
+}
+
+impl Recorded {
+    /// Whether a record is one of those that it names, as of a day. `since` is not applied.
+    pub fn selects(&self, record: &Record, dictionary: &Dictionary, as_of: NaiveDate) -> bool {
+        let has = |(name, wanted): (&FactName, &Value)| {
+            let found = record.get(name.as_str(), dictionary, as_of).unwrap_or(Value::Null);
+            let wanted = each(wanted);
+            // A member that is not set answers no.
+            let is_no = found.is_null() && wanted.contains(&Value::Bool(false));
+            is_no || each(&found).iter().any(|value| wanted.contains(value))
+        };
+        record.kind == self.from
+            && record.date <= as_of
+            && self.only.iter().all(has)
+            && !self.unless.iter().any(has)
+    }
+
+    fn value_of(
+        &self,
+        record: &Record,
+        dictionary: &Dictionary,
+        as_of: NaiveDate,
+    ) -> Option<Value> {
+        let get = |name: &FactName| record.get(name.as_str(), dictionary, as_of);
+        if matches!(self.take, Take::Any | Take::Count) {
+            return Some(Value::Bool(true));
+        }
+        if self.members.is_empty() {
+            return self
+                .value
+                .clone()
+                .or_else(|| get(self.member.as_ref().or(self.fact.as_ref())?));
+        }
+        let members = self.members.iter();
+        let members: Map<String, Value> =
+            members.filter_map(|(own, member)| Some((own.camel(), get(member)?))).collect();
+        (!members.is_empty()).then_some(Value::Object(members))
+    }
+
+    /// The value if there is no record.
+    fn without_records(&self) -> Option<Value> {
+        match self.take {
+            Take::Last | Take::First => self.or_none.then_some(Value::Null),
+            Take::All => Some(json!([])),
+            Take::Any => Some(json!(false)),
+            Take::Count => Some(json!(0)),
+        }
+    }
+}
+
+/// The facts that a rulebook derives from a child's records, by name in snake case.
+///
+/// `known` returns what other sources say about a fact. The absence of records gives a value only if they say nothing.
+pub fn recorded_facts<'a>(
+    records: impl Iterator<Item = &'a Record> + Clone,
+    dictionary: &Dictionary,
+    as_of: NaiveDate,
+    known: impl Fn(&FactName) -> Option<Value>,
+) -> BTreeMap<String, Told> {
+    let mut facts: BTreeMap<String, Told> = BTreeMap::new();
+    let entries = dictionary.recorded();
+    for first in entries {
+        let Some(name) = first.fact.as_ref().filter(|name| !facts.contains_key(name.as_str()))
+        else {
+            continue;
+        };
+        let mut found: Vec<(NaiveDate, Value)> = Vec::new();
+        for entry in entries.iter().filter(|entry| entry.fact == first.fact) {
+            let since = entry.since.as_ref().and_then(|start| {
+                let derived = facts.get(start.as_str()).map(|told| told.value.clone());
+                day(&derived.or_else(|| known(start))?)
+            });
+            let selected = records.clone().filter(|record| {
+                since.is_none_or(|since| record.date >= since)
+                    && entry.selects(record, dictionary, as_of)
+            });
+            found.extend(selected.filter_map(|record| {
+                Some((record.date, entry.value_of(record, dictionary, as_of)?))
+            }));
+        }
+        found.sort_by_key(|(date, _)| *date);
+        let told = match found.last() {
+            Some((last, _)) => Some((*last, combined(first.take, &found))),
+            None if known(name).is_none() => first.without_records().map(|value| (as_of, value)),
+            None => None,
+        };
+        if let Some((known_on, value)) = told {
+            facts.insert(name.to_string(), Told { value, known_on, may_be_earlier: false });
+        }
+    }
+    facts
+}
+
+fn combined(take: Take, found: &[(NaiveDate, Value)]) -> Value {
+    let mut values = found.iter().map(|(_, value)| value);
+    match take {
+        Take::Last => values.next_back().cloned().unwrap_or_default(),
+        Take::First => values.next().cloned().unwrap_or_default(),
+        Take::All => values.flat_map(each).cloned().collect(),
+        Take::Any => json!(true),
+        Take::Count => json!(found.len()),
+    }
+}
+
+/// The items of a list, or a single value.
+fn each(value: &Value) -> &[Value] {
+    value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice)
+}
