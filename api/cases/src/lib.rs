@@ -1,6 +1,7 @@
 //! Cases of children: the case record, care events, facts and access.
 
 pub mod access;
+pub mod assessment;
 pub mod care_events;
 pub mod child;
 pub mod closure;

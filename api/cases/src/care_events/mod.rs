@@ -1,5 +1,6 @@
 //! Care events: dated events in a child's care history.
 
+mod check;
 pub mod history;
 pub mod kinds;
 pub mod origin;

@@ -10,15 +10,16 @@ use permanence_http::{
     Created, Idempotency, IfMatch, Json, Listing, MergePatch, Page, Patch, Path, Query, Reply,
     Routes, Tagged,
 };
+use permanence_service::CouncilContext;
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
 use super::kinds::CareEventKind;
 use super::record::CareEvent;
-use super::service;
 use super::service::{CareEventChange, NewCareEvent};
 use super::views::CareEventView;
 use super::views_details::{CareEventDetails, members, merge};
+use super::{check, service};
 use crate::routes::CasePath;
 
 pub fn configure(routes: &mut Routes) {
@@ -115,13 +116,8 @@ async fn create_care_event(
     key: Idempotency,
     body: Json<CareEventCreate>,
 ) -> Reply<Created<CareEventView>> {
-    let caller = who.caller();
-    let council = caller.council.clone();
-    let answer = move |event: &CareEvent| {
-        let location =
-            format!("/v1/councils/{council}/cases/{}/care-events/{}", event.case_id, event.id);
-        CareEventView::of(event).map(|view| Created::new(view, location, event.version))
-    };
+    let (context, case_id) = (who.context()?, path.case_id.into());
+    let CouncilContext { services, caller, .. } = &context;
     let new = NewCareEvent {
         kind: body.kind,
         started_on: body.started_on,
@@ -129,11 +125,16 @@ async fn create_care_event(
         details: members(&body.details)?,
         source: body.source.clone(),
     };
-    let once = once(&key, &caller, answer.clone());
-    created(
-        service::add_event(who.services(), &caller, path.case_id.into(), new, once).await?,
-        answer,
-    )
+    let findings = check::findings(&context, &new.clone().event(case_id, services.now())).await;
+    let council = caller.council.clone();
+    let answer = move |event: &CareEvent| {
+        let location =
+            format!("/v1/councils/{council}/cases/{}/care-events/{}", event.case_id, event.id);
+        let view = CareEventView { findings: findings.clone(), ..CareEventView::of(event)? };
+        Ok(Created::new(view, location, event.version))
+    };
+    let once = once(&key, caller, answer.clone());
+    created(service::add_event(services, caller, case_id, new, once).await?, answer)
 }
 
 /// Get a care event
@@ -165,5 +166,6 @@ async fn update_care_event(
     let event =
         service::update_event(who.services(), &who.caller(), case_id, id, admits(version), change)
             .await?;
-    Ok(Tagged::new(CareEventView::of(&event)?, event.version))
+    let findings = check::findings(&who.context()?, &event).await;
+    Ok(Tagged::new(CareEventView { findings, ..CareEventView::of(&event)? }, event.version))
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use chrono::NaiveDate;
+use chrono::{DateTime, NaiveDate, Utc};
 use permanence_service::pages::{one_more, page};
 use permanence_service::{
     Admits, Audited, Caller, Creation, Idempotent, ServiceError, Services, Subject, current,
@@ -28,6 +28,25 @@ pub struct NewCareEvent {
     pub source: Option<String>,
 }
 
+impl NewCareEvent {
+    pub(super) fn event(self, case_id: CaseId, now: DateTime<Utc>) -> CareEvent {
+        CareEvent {
+            id: CareEventId::generate(),
+            case_id,
+            kind: self.kind.as_str().to_owned(),
+            started_on: self.started_on,
+            ended_on: self.ended_on,
+            details: Value::Object(self.details),
+            source: self.source.unwrap_or_else(|| "api".to_owned()),
+            source_key: None,
+            withdrawn_on: None,
+            version: 1,
+            created_at: now,
+            updated_at: now,
+        }
+    }
+}
+
 /// Changes an event in place.
 pub type Edit = Arc<dyn Fn(&mut CareEvent) -> Result<(), ServiceError> + Send + Sync>;
 
@@ -49,20 +68,7 @@ pub async fn add_event(
         return Err(ServiceError::Invalid(faults));
     }
     let work = services.work(caller);
-    let event = CareEvent {
-        id: CareEventId::generate(),
-        case_id,
-        kind: new.kind.as_str().to_owned(),
-        started_on: new.started_on,
-        ended_on: new.ended_on,
-        details: Value::Object(new.details),
-        source: new.source.unwrap_or_else(|| "api".to_owned()),
-        source_key: None,
-        withdrawn_on: None,
-        version: 1,
-        created_at: work.now,
-        updated_at: work.now,
-    };
+    let event = new.event(case_id, work.now);
     work.create(once, async move |unit| {
         let case = case_of(unit.tx, unit.caller, case_id).await?;
         refuse_after_closure(&case, "/startedOn", event.started_on)?;

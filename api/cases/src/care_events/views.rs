@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
+use permanence_core::Finding;
 use permanence_http::Operations;
 use permanence_http::problem::Problem;
 use permanence_service::rights::Right;
@@ -34,6 +35,11 @@ pub struct CareEventView {
     pub source: String,
     /// Date on which the event was found to be incorrect; a withdrawn event no longer counts.
     pub withdrawn_on: Option<NaiveDate>,
+    /// In the response to a change of a plan, a planning meeting or an assessment: what the council's rules on plans and routes
+    /// find with it. Otherwise null.
+    #[rule(items(0, 500))]
+    #[schema(example = json!(null))]
+    pub findings: Option<Vec<Finding>>,
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["updateCareEvent"]))]
@@ -61,6 +67,7 @@ impl CareEventView {
             details: serde_json::from_value(details).map_err(Problem::internal)?,
             source: event.source.clone(),
             withdrawn_on: event.withdrawn_on,
+            findings: None,
             operations: Operations::of([("updateCareEvent", Right::CasesWrite, true)]),
             created_at: event.created_at,
             updated_at: event.updated_at,

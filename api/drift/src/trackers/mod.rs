@@ -1,5 +1,6 @@
 //! Trackers: lists of children that a council follows, by section.
 
+mod check;
 pub mod lists;
 pub mod moves;
 pub mod record;

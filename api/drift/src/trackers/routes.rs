@@ -19,6 +19,7 @@ use permanence_service::CouncilContext;
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
+use super::check::Entered;
 use super::lists::SectionCount;
 use super::record::{EntryFilter, TrackerEntry};
 use super::service::NewEntry;
@@ -226,11 +227,6 @@ async fn record_tracker_entry(
     let context = who.context()?;
     let council = context.caller.council.clone();
     let names = Arc::new(Names::load(&context, [path.case_id.into()], [], []).await?);
-    let answer = move |entry: &TrackerEntry| {
-        let location = format!("/v1/councils/{council}/tracker-entries/{}", entry.id);
-        let view = TrackerEntryView::new(entry, &names);
-        Ok(Created::new(view, location, entry.version))
-    };
     let body = body.0;
     let new = NewEntry {
         tracker: optional_code("/tracker", body.tracker.as_ref())?,
@@ -240,6 +236,13 @@ async fn record_tracker_entry(
         joined_on: body.joined_on,
         added_by: optional_code("/addedBy", body.added_by.as_ref())?,
         content: body.content,
+    };
+    let check = Entered::from(&new).check(&context).await;
+    let answer = move |entry: &TrackerEntry| {
+        let location = format!("/v1/councils/{council}/tracker-entries/{}", entry.id);
+        let view =
+            TrackerEntryView { check: check.clone(), ..TrackerEntryView::new(entry, &names) };
+        Ok(Created::new(view, location, entry.version))
     };
     let once = once(&key, &context.caller, answer.clone());
     created(service::record(&context, new, once).await?, answer)
@@ -281,5 +284,9 @@ pub(crate) async fn tagged(
     entry: &TrackerEntry,
 ) -> Reply<Tagged<TrackerEntryView>> {
     let names = Names::load(context, [entry.case_id], [], []).await?;
-    Ok(Tagged::new(TrackerEntryView::new(entry, &names), entry.version))
+    let mut view = TrackerEntryView::new(entry, &names);
+    if entry.left_on.is_none() {
+        view.check = Entered::from(entry).check(context).await;
+    }
+    Ok(Tagged::computed(view, entry.version))
 }

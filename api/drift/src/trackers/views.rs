@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
+use permanence_cases::assessment::Assessment;
 use permanence_cases::views::ChildName;
 use permanence_core::Finding;
 use permanence_http::Operations;
@@ -60,6 +61,9 @@ pub struct TrackerEntryView {
     #[rule(len(64, 64))]
     #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
     pub plugin_sha256: String,
+    /// What the council's rules on tracking say about the entry today. Null in lists, after the child has left, and if the
+    /// council's plugin fails.
+    pub check: Option<Assessment>,
     /// The child.
     pub child: Option<ChildName>,
     /// Operations that the caller may call next.
@@ -141,6 +145,7 @@ impl TrackerEntryView {
             edition: entry.judged_by.edition.clone(),
             plugin: entry.judged_by.plugin_id.clone(),
             plugin_sha256: entry.judged_by.plugin_digest.clone(),
+            check: None,
             child: names.case(entry.case_id).map(ChildName::from),
             operations: Operations::of([
                 ("updateTrackerEntry", Right::TrackersWrite, true),

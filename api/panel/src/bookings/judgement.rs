@@ -1,6 +1,7 @@
 //! The policy's assessment of an item: its checklist of papers, its dates, and its status.
 
 use chrono::{DateTime, NaiveDate, Utc};
+use permanence_cases::assessment::{add_new, is_problem};
 use permanence_core::contract::{NamedDay, Output, Papers, fact};
 use permanence_core::evaluation::{FollowUp, FollowUpKind};
 use permanence_core::{Answer, Capability, Code, Finding};
@@ -26,6 +27,7 @@ pub struct Judgement {
     pub notices: Vec<FollowUp>,
     pub paperwork: Answer,
     pub booking: Answer,
+    pub routing: Answer,
     pub findings: Vec<Finding>,
     /// Topics that the policy does not cover.
     pub silent: Vec<String>,
@@ -48,7 +50,8 @@ impl Item {
         context: &CouncilContext,
         as_of: NaiveDate,
     ) -> Result<Judgement, ServiceError> {
-        let capabilities = [Capability::Paperwork, Capability::Booking, Capability::FollowUp];
+        let capabilities =
+            [Capability::Paperwork, Capability::Booking, Capability::FollowUp, Capability::Routing];
         let answers = self.ask(context, as_of, capabilities).await?;
         self.judgement(context, as_of, answers)
     }
@@ -59,10 +62,8 @@ impl Item {
         context: &CouncilContext,
         as_of: NaiveDate,
     ) -> Result<(Judgement, Answer), ServiceError> {
-        let capabilities =
-            [Capability::Paperwork, Capability::Booking, Capability::FollowUp, Capability::Routing];
-        let [paperwork, booking, after, routing] = self.ask(context, as_of, capabilities).await?;
-        let judgement = self.judgement(context, as_of, [paperwork, booking, after])?;
+        let judgement = self.judge(context, as_of).await?;
+        let routing = judgement.routing.clone();
         Ok((judgement, routing))
     }
 
@@ -92,7 +93,7 @@ impl Item {
         &self,
         context: &CouncilContext,
         as_of: NaiveDate,
-        [paperwork, booking, after]: [Answer; 3],
+        [paperwork, booking, after, routing]: [Answer; 4],
     ) -> Result<Judgement, ServiceError> {
         let policy = context.policy(as_of)?;
         let panel = policy.panel(Some(self.sitting.panel.as_str()));
@@ -117,6 +118,9 @@ impl Item {
         let asked = answers.flat_map(|answer| &answer.follow_ups);
         let notices = asked.filter(|one| one.kind == FollowUpKind::Notice).cloned().collect();
         let papers = Papers::of(policy, &paperwork);
+        let mut findings = paperwork.findings.clone();
+        add_new(&mut findings, &booking.findings);
+        add_new(&mut findings, routing.findings.iter().filter(|finding| is_problem(finding)));
         Ok(Judgement {
             as_of,
             edition: paperwork.edition.clone(),
@@ -126,11 +130,12 @@ impl Item {
             papers_due_on,
             dates,
             item_status: Output::ItemStatus.code(policy, &paperwork).known(),
-            findings: paperwork.findings.iter().chain(&booking.findings).cloned().collect(),
+            findings,
             silent,
             notices,
             paperwork,
             booking,
+            routing,
         })
     }
 

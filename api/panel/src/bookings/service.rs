@@ -181,10 +181,10 @@ pub(crate) async fn admit(
         others,
         notices: Vec::new(),
     };
-    let (judgement, routing) = item.judge_with_route(context, today).await?;
-    refuse_blocked([&routing, &judgement.booking], "/requestType")?;
+    let judgement = item.judge(context, today).await?;
+    refuse_blocked([&judgement.routing, &judgement.booking], "/requestType")?;
     if let Some(panel) = policy.panel(Some(item.sitting.panel.as_str())) {
-        panel_takes(policy, panel, &item.booking.request_type, &routing)?;
+        panel_takes(policy, panel, &item.booking.request_type, &judgement.routing)?;
     }
     Ok(Judged { item, judgement })
 }

@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
+use permanence_cases::assessment::Assessment;
 use permanence_cases::record::Case;
 use permanence_cases::views::ChildName;
 use permanence_core::life_cycle::BookingMove;
@@ -11,7 +12,7 @@ use permanence_http::{Created, Operations, Tagged};
 use permanence_service::external::record::{ExternalRef, refs_in};
 use permanence_service::rights::Right;
 use permanence_store::ids::DecisionId;
-use serde_json::Value;
+use serde_json::{Map, Value};
 use uuid::Uuid;
 
 use super::adjournment::{Adjournment, adjournments};
@@ -183,6 +184,11 @@ pub struct BookingView {
     /// Findings of the policy.
     #[rule(items(0, 500))]
     pub findings: Vec<Finding>,
+    /// The results of each clause on papers and bookings, such as who has to attend.
+    #[schema(value_type = Object, example = json!({"ANY-ATTENDANCE-01": {"mustAttend": ["social_worker"]}}))]
+    pub by_clause: Map<String, Value>,
+    /// What the rules on routes say: where the request goes, and its next step.
+    pub route: Assessment,
     /// Topics that the policy does not cover.
     #[rule(items(0, 100))]
     #[schema(example = json!([]))]
@@ -290,6 +296,8 @@ impl From<&Judged> for BookingView {
             dates: judgement.dates.iter().map(NamedDayView::from).collect(),
             policy_status: judgement.item_status.as_ref().map(ToString::to_string),
             findings: judgement.findings.clone(),
+            by_clause: Assessment::of(&[&judgement.paperwork, &judgement.booking]).by_clause,
+            route: Assessment::of(&[&judgement.routing]),
             silent: judgement.silent.clone(),
             target,
             notices: item

@@ -2,8 +2,10 @@
 //! prepares the decision record and its follow-ups.
 
 use chrono::NaiveDate;
+use permanence_cases::assessment::{add_new, is_problem};
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::contract::{Output, Quorum, fact};
+use permanence_core::evaluation::Severity;
 use permanence_core::facts::FactValue;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::rulebook::Policy;
@@ -250,7 +252,12 @@ async fn prepare(
     let mut actions = new.actions.clone();
     actions.extend(new.review_on.and_then(review));
     let drafts = arising(context, decided_on, without, judged.facts.clone(), &actions).await?;
-    let findings: Vec<&Finding> = judged.answer.findings.iter().chain(&quorum.findings).collect();
+    let mut findings = judged.answer.findings.clone();
+    add_new(&mut findings, &quorum.findings);
+    // What was still wrong with the booking, such as missing legal advice, stays with the decision.
+    let of_booking = item.judge(context, decided_on).await?.findings;
+    let is_open = |it: &&Finding| is_problem(it) && it.severity != Severity::Information;
+    add_new(&mut findings, of_booking.iter().filter(is_open));
     let findings = serde_json::to_value(findings).map_err(StoreError::from)?;
     let said = Output::DecidedBy.code(policy, &judged.answer).known().map(String::from);
     let by_chair = said.as_deref().is_some_and(|role| is_chair(policy, item, role));

@@ -9,7 +9,7 @@ use permanence_core::life_cycle::DecisionMove;
 use permanence_core::{CouncilCode, Finding};
 use permanence_http::{Created, Operations};
 use permanence_service::rights::Right;
-use serde_json::Value;
+use serde_json::{Map, Value};
 use uuid::Uuid;
 
 use super::ratification::{Ratification, RatificationState};
@@ -182,6 +182,12 @@ pub struct DecisionView {
     /// Findings of the policy, which did not prevent the decision.
     #[rule(items(0, 500))]
     pub findings: Vec<Finding>,
+    /// Facts sent with the decision; null for a decision recorded before the service kept them apart.
+    #[schema(value_type = Option<Object>, example = json!({"informationDueOn": "2026-04-10"}))]
+    pub facts: Option<Map<String, Value>>,
+    /// What the policy's rules computed for the decision; `byClause` has the results of each clause.
+    #[schema(value_type = Object, example = json!({"decidedBy": "panel"}))]
+    pub results: Map<String, Value>,
     /// The policy and plugin that assessed the decision.
     pub judged_by: JudgedBy,
     /// Ratification of a decision made outside panel; null if the policy requires none.
@@ -288,6 +294,8 @@ impl DecisionView {
                 answer => Some(Quorum::of_stored(answer).into()),
             },
             findings: serde_json::from_value(decision.findings.clone()).unwrap_or_default(),
+            facts: details.facts,
+            results: details.results.unwrap_or_default(),
             judged_by: JudgedBy {
                 edition: decision.edition.clone(),
                 plugin: decision.plugin_id.clone(),

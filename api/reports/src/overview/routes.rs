@@ -22,7 +22,8 @@ async fn also<T: Scope>(who: &Authz<scope::CasesRead>) -> Reply<Option<CouncilCo
 /// Get a case with its records
 ///
 /// Returns the case with its facts, care events, bookings, decisions, open tasks, findings of drift, reports, tracker entries
-/// and forms, for a screen about one child. Each list has the entries of the operation that it names, at most 200.
+/// and forms, and what the council's rules say about its route, plan and tracking, for a screen about one child. Each list has
+/// the entries of the operation that it names, at most 200.
 #[op(get "/v1/councils/{council}/cases/{caseId}/overview", tag = "Cases", also(422, 503))]
 async fn get_case_overview(
     who: Authz<scope::CasesRead>,

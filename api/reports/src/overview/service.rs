@@ -3,8 +3,10 @@
 use chrono::NaiveDate;
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::service::list_events;
+use permanence_cases::child::child_of;
 use permanence_cases::record::Case;
 use permanence_cases::service as cases;
+use permanence_core::{Answer, Capability};
 use permanence_drift::exception_reports::record::{ExceptionReport, ReportFilter};
 use permanence_drift::exception_reports::service as exception_reports;
 use permanence_drift::exceptions::listing::exceptions;
@@ -57,6 +59,8 @@ pub(super) struct DriftRecords {
     pub exceptions: Vec<DriftException>,
     pub reports: Vec<ExceptionReport>,
     pub entries: Vec<TrackerEntry>,
+    /// The answers on route, plan and tracking.
+    pub answers: [Answer; 3],
     pub names: Names,
 }
 
@@ -117,5 +121,8 @@ async fn drift_records(
     let names = Names::load(context, [id], [], []).await?;
     let filter = EntryFilter { case_id: Some(id), left: true, ..EntryFilter::default() };
     let (entries, _) = trackers::list(context, filter, None, MAX_ENTRIES).await?;
-    Ok(DriftRecords { exceptions, reports, entries, names })
+    let facts = child_of(context, id).await?.facts(context.policy(today)?.dictionary(), today)?;
+    let capabilities = [Capability::Routing, Capability::PlanCheck, Capability::Tracking];
+    let answers = context.ask_several(capabilities, today, facts).await?;
+    Ok(DriftRecords { exceptions, reports, entries, answers, names })
 }

@@ -1,6 +1,7 @@
 //! The records of one child as the API returns them together.
 
 use permanence_api_macros::dto;
+use permanence_cases::assessment::Assessment;
 use permanence_cases::care_events::views::CareEventView;
 use permanence_cases::views::CaseView;
 use permanence_drift::exception_reports::views::ExceptionReportView;
@@ -38,6 +39,12 @@ pub struct CaseOverview {
     /// Findings of drift, as in `listExceptions`.
     #[rule(items(0, 200))]
     pub exceptions: Option<Vec<ExceptionView>>,
+    /// Which panel or meeting has to consider the child, and the next step; null without `exceptions.read`.
+    pub route: Option<Assessment>,
+    /// Whether the child's plan complies with the policy; null without `exceptions.read`.
+    pub plan: Option<Assessment>,
+    /// Where the child belongs on the trackers; null without `exceptions.read`.
+    pub tracking: Option<Assessment>,
     /// Exception reports, as in `listExceptionReports`.
     #[rule(items(0, 200))]
     pub exception_reports: Option<Vec<ExceptionReportView>>,
@@ -60,6 +67,9 @@ impl CaseOverview {
             decisions: None,
             tasks: None,
             exceptions: None,
+            route: None,
+            plan: None,
+            tracking: None,
             exception_reports: None,
             tracker_entries: None,
             form_submissions: forms.map(|all| all.iter().map(FormSubmissionView::from).collect()),
@@ -74,7 +84,9 @@ impl CaseOverview {
             view.decisions = Some(decisions.collect());
             view.tasks = Some(tasks.collect());
         }
-        if let Some(DriftRecords { exceptions, reports, entries, names }) = drift {
+        if let Some(DriftRecords { exceptions, reports, entries, answers, names }) = drift {
+            [view.route, view.plan, view.tracking] =
+                answers.map(|answer| Some(Assessment::of(&[&answer])));
             let exceptions = exceptions.into_iter().map(|one| exception_view(one, today));
             let reports = reports.iter().map(|one| ExceptionReportView::new(one, &names));
             let entries = entries.iter().map(|one| TrackerEntryView::new(one, &names));

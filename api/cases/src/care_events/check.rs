@@ -1,0 +1,31 @@
+//! Checks a plan, a planning meeting or an assessment against the council's policy when it is recorded.
+
+use permanence_core::{Capability, Finding};
+use permanence_service::{CouncilContext, ServiceError};
+
+use super::record::CareEvent;
+use crate::assessment::{add_new, is_problem};
+use crate::child::child_of;
+use crate::facts::stated_events::states_facts;
+
+/// The problems that the rules on plans and routes find once the child's records have this event.
+///
+/// `None` for the events of the care history, which the rules on overdue children read, and if the rules cannot be asked: what
+/// happened to a child is recorded in any case.
+pub(super) async fn findings(context: &CouncilContext, event: &CareEvent) -> Option<Vec<Finding>> {
+    if states_facts(event) { ask(context, event).await.ok() } else { None }
+}
+
+async fn ask(context: &CouncilContext, event: &CareEvent) -> Result<Vec<Finding>, ServiceError> {
+    let today = context.services.today();
+    let mut child = child_of(context, event.case_id).await?;
+    child.events.retain(|other| other.id != event.id);
+    child.events.push(event.clone());
+    let facts = child.facts(context.policy(today)?.dictionary(), today)?;
+    let capabilities = [Capability::PlanCheck, Capability::Routing];
+    let answers = context.ask_several(capabilities, today, facts).await?;
+    let all = answers.iter().flat_map(|answer| &answer.findings);
+    let mut findings = Vec::new();
+    add_new(&mut findings, all.filter(|finding| is_problem(finding)));
+    Ok(findings)
+}
