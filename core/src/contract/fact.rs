@@ -103,6 +103,12 @@ names! {
         LETTER_REQUESTED = "letter_requested",
         APPROVED_BY_CHAIR_ON = "approved_by_chair_on",
         DISTRIBUTED_ON = "distributed_on",
+        SENT_TO = "sent_to",
+        LEGAL_ADVICE_TAKEN = "legal_advice_taken",
+        CHAIR_CONSENT = "chair_consent",
+        CHILD_NAME = "child_name",
+        ADDRESSEE_NAMES = "addressee_names",
+        PANEL_CHAIR_NAME = "panel_chair_name",
     ;
     /// Facts of tracker entries and exception reports.
     OF_DRIFT:

@@ -39,11 +39,19 @@ pub enum Output {
     MissingContent,
     /// The roles that still have to sign an exception report.
     MissingSignatures,
+    /// The roles to which a letter is addressed.
+    Addressees,
+    /// The roles that receive a copy of it.
+    Copies,
+    /// The required recipients to whom minutes have not been sent.
+    MissingRecipients,
+    /// Whether a role may receive minutes.
+    DisclosureAllowed,
 }
 
 impl Output {
     /// All of them.
-    pub const ALL: [Self; 13] = [
+    pub const ALL: [Self; 17] = [
         Self::Quorate,
         Self::RequiredPapers,
         Self::MissingPapers,
@@ -57,6 +65,10 @@ impl Output {
         Self::ReportedAt,
         Self::MissingContent,
         Self::MissingSignatures,
+        Self::Addressees,
+        Self::Copies,
+        Self::MissingRecipients,
+        Self::DisclosureAllowed,
     ];
 
     /// The name in answers under which every rule can return it, also a coded one.
@@ -75,6 +87,10 @@ impl Output {
             Self::ReportedAt => "reportedAt",
             Self::MissingContent => "missingFields",
             Self::MissingSignatures => "missingSignatures",
+            Self::Addressees => "to",
+            Self::Copies => "cc",
+            Self::MissingRecipients => "missingRecipients",
+            Self::DisclosureAllowed => "disclosureAllowed",
         }
     }
 

@@ -21,6 +21,9 @@ pub struct Recipients {
     /// The fact that lists the people who attended, who receive it too.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub plus: Option<FactName>,
+    /// The code that stands for all who attended in the list of those to whom it was sent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub plus_called: Option<Code>,
     /// The fact that lists those to whom it was sent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sent: Option<FactName>,
@@ -77,6 +80,16 @@ impl Recipients {
         })
     }
 
+    /// Whether a recipient is among those to whom it was sent: by role, as the holder of a post, or with all who attended.
+    fn is_reached(&self, context: &Context<'_>, recipient: &Code, sent: &[&Code]) -> bool {
+        let holder = self.posts.get(recipient).and_then(|fact| context.code(fact));
+        let called = self.also_called.get(recipient).into_iter().flatten();
+        let codes: Vec<&Code> = [recipient].into_iter().chain(holder).chain(called).collect();
+        let attended = roles(context, self.plus.as_ref());
+        let went_to_all = self.plus_called.as_ref().is_some_and(|all| sent.contains(&all));
+        codes.iter().any(|code| sent.contains(code) || (went_to_all && attended.contains(code)))
+    }
+
     /// All recipients, each person once, identified by role, by post and by name.
     fn everybody<'a>(&'a self, context: &Context<'a>) -> Vec<&'a Code> {
         let mut everybody: Vec<&Code> = self.to.iter().collect();
@@ -110,7 +123,8 @@ impl Works for Recipients {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let everybody = self.everybody(context);
         let sent = roles(context, self.sent.as_ref());
-        let missing = everybody.iter().copied().filter(|role| !sent.contains(role));
+        let missing =
+            everybody.iter().copied().filter(|role| !self.is_reached(context, role, &sent));
         give(answer, &self.returns.missing, codes(missing));
         give(answer, &self.returns.recipients, codes(everybody.iter().copied()));
         let on = self.on.as_ref().and_then(|fact| context.date(fact));

@@ -93,6 +93,11 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
     for (place, text) in schemas(rulebook) {
         add(place, text);
     }
+    for letter in &rulebook.letters {
+        for text in letter.problems(rulebook, dictionary) {
+            add(format!("letter {}", letter.code), text);
+        }
+    }
     for (index, entry) in rulebook.recorded.iter().enumerate() {
         for text in recorded::problems(entry, rulebook, dictionary) {
             add(format!("recorded {}", index + 1), text);
@@ -126,7 +131,7 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
     problems
 }
 
-/// The panels, forms, trackers, reports and posts with the clauses that they cite.
+/// The panels, forms, letters, trackers, reports and posts with the clauses that they cite.
 fn entries(rulebook: &Rulebook) -> Vec<(String, &[crate::ClauseId])> {
     let mut all: Vec<(String, &[crate::ClauseId])> = Vec::new();
     for panel in &rulebook.panels {
@@ -138,6 +143,9 @@ fn entries(rulebook: &Rulebook) -> Vec<(String, &[crate::ClauseId])> {
     }
     for form in &rulebook.forms {
         all.push((format!("form {}", form.code), &form.clauses));
+    }
+    for letter in &rulebook.letters {
+        all.push((format!("letter {}", letter.code), &letter.clauses));
     }
     for tracker in &rulebook.trackers {
         all.push((format!("tracker {}", tracker.code), &tracker.clauses));

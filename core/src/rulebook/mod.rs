@@ -5,6 +5,7 @@
 mod check;
 mod creates;
 mod held;
+mod letter;
 mod limits;
 mod mentioned;
 mod policy;
@@ -22,6 +23,7 @@ use serde_json::Value;
 
 pub use check::Problem;
 pub use creates::Creates;
+pub use letter::Letter;
 pub(crate) use limits::Limit;
 pub use limits::Step;
 pub(crate) use policy::OLDER_NAMES_OF_DUE_ON;
@@ -94,6 +96,9 @@ pub struct Rulebook {
     /// The forms that it requires.
     #[serde(default)]
     pub forms: Vec<Form>,
+    /// The wording of the letters that it prescribes.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub letters: Vec<Letter>,
     /// The trackers that it requires.
     #[serde(default)]
     pub trackers: Vec<Tracker>,

@@ -86,6 +86,7 @@ impl Law {
                 silent: Vec::new(),
                 panels: Vec::new(),
                 forms: Vec::new(),
+                letters: Vec::new(),
                 trackers: Vec::new(),
                 reports: Vec::new(),
                 recorded: Vec::new(),

@@ -112,9 +112,21 @@ impl Check {
     }
 
     /// Runs the check in this process. Returns a fingerprint of the answers if they are compared later.
-    pub(super) fn perform(self, library: &'static Library) -> Outcome {
+    pub(super) fn perform(
+        self,
+        library: &'static Library,
+        also: fn(&Policy) -> Vec<String>,
+    ) -> Outcome {
         let Inspected { instance, policy, manifest, .. } = inspect(library)?;
         schemas::check(&policy)?;
+        let errors = policy.editions().iter().flat_map(also);
+        let problems: Vec<LoadProblem> = errors
+            .map(|error| format!("its rulebook: {error}"))
+            .map(|message| LoadProblem::new(LoadCode::RulebookContradiction, message))
+            .collect();
+        if !problems.is_empty() {
+            return Err(problems);
+        }
         let by_code = manifest.answers_by_code();
         match self {
             Self::Loads => Ok(None),

@@ -11,6 +11,7 @@ use std::process::{Child, Command, ExitStatus, Stdio};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
+use permanence_core::rulebook::Policy;
 use rustix::io::Errno;
 use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, kill_process_group, waitid};
 use serde::{Deserialize, Serialize};
@@ -124,11 +125,17 @@ impl<'a> Probe<'a> {
 }
 
 /// Runs in the child: performs a check and writes the report.
-#[expect(clippy::print_stdout, reason = "the report is read by the parent process")]
 pub fn answer(library: OwnedFd, name: &str, check: Check) {
+    answer_with(library, name, check, |_| Vec::new());
+}
+
+/// The same, with a further check of each edition that returns its errors. It is for what the loader cannot read, such as the
+/// templates of letters.
+#[expect(clippy::print_stdout, reason = "the report is read by the parent process")]
+pub fn answer_with(library: OwnedFd, name: &str, check: Check, also: fn(&Policy) -> Vec<String>) {
     let report = match Library::map(Platform::NATIVE, library, name)
         .map_err(Vec::from)
-        .and_then(|library| check.perform(library))
+        .and_then(|library| check.perform(library, also))
     {
         Ok(fingerprint) => Report { problems: Vec::new(), fingerprint },
         Err(problems) => Report { problems, fingerprint: None },

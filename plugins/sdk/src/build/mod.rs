@@ -151,6 +151,7 @@ fn assemble(
         panels: Vec::new(),
         rules: Vec::new(),
         forms: Vec::new(),
+        letters: Vec::new(),
         trackers: Vec::new(),
         reports: Vec::new(),
         recorded: Vec::new(),
@@ -167,6 +168,7 @@ fn assemble(
         rulebook.panels.extend(part.panels.into_iter().map(|panel| panel.value));
         rulebook.rules.extend(part.rules.into_iter().map(|rule| rule.value));
         rulebook.forms.extend(part.forms);
+        rulebook.letters.extend(part.letters);
         rulebook.trackers.extend(part.trackers);
         rulebook.reports.extend(part.reports);
         rulebook.recorded.extend(part.recorded.into_iter().map(|entry| entry.value));

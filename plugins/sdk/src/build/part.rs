@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 
 use permanence_core::facts::{FactDefinition, OlderForms};
 use permanence_core::rulebook::{
-    Clause, Council, Edition, Form, Panel, Problem, Recorded, Report, Rule, Rulebook, Silence,
-    Tracker,
+    Clause, Council, Edition, Form, Letter, Panel, Problem, Recorded, Report, Rule, Rulebook,
+    Silence, Tracker,
 };
 use permanence_core::vocabulary::CodeList;
 use permanence_core::{Code, FactName};
@@ -27,6 +27,7 @@ pub(super) struct Part {
     pub panels: Vec<Spanned<Panel>>,
     pub rules: Vec<Spanned<Rule>>,
     pub forms: Vec<Form>,
+    pub letters: Vec<Letter>,
     pub trackers: Vec<Tracker>,
     pub reports: Vec<Report>,
     pub recorded: Vec<Spanned<Recorded>>,
@@ -65,6 +66,7 @@ impl Part {
             && self.panels.is_empty()
             && self.rules.is_empty()
             && self.forms.is_empty()
+            && self.letters.is_empty()
             && self.trackers.is_empty()
             && self.reports.is_empty()
             && self.recorded.is_empty()
