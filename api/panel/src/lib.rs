@@ -15,6 +15,7 @@ pub mod members;
 pub mod minutes;
 pub mod papers;
 pub mod people;
+pub mod posts;
 pub(crate) mod refusal;
 pub mod sittings;
 pub mod tasks;

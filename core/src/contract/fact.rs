@@ -120,6 +120,13 @@ names! {
         LAST_FEEDBACK_ON = "last_feedback_on",
         SIGNATURES = "signatures",
     ;
+    /// Facts about posts: who reads privileged text, and who ratified a decision.
+    OF_POSTS:
+        READER_ROLE = "reader_role",
+        OWN_CASE = "own_case",
+        PRIVILEGED = "privileged",
+        RATIFIED_BY = "ratified_by",
+    ;
     /// Facts of reports.
     OF_REPORT:
         CHILDREN = "children",

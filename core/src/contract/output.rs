@@ -39,6 +39,8 @@ pub enum Output {
     MissingContent,
     /// The roles that still have to sign an exception report.
     MissingSignatures,
+    /// Whether a reader may see legally privileged text.
+    PrivilegedVisible,
     /// The roles to which a letter is addressed.
     Addressees,
     /// The roles that receive a copy of it.
@@ -51,7 +53,7 @@ pub enum Output {
 
 impl Output {
     /// All of them.
-    pub const ALL: [Self; 17] = [
+    pub const ALL: [Self; 18] = [
         Self::Quorate,
         Self::RequiredPapers,
         Self::MissingPapers,
@@ -65,6 +67,7 @@ impl Output {
         Self::ReportedAt,
         Self::MissingContent,
         Self::MissingSignatures,
+        Self::PrivilegedVisible,
         Self::Addressees,
         Self::Copies,
         Self::MissingRecipients,
@@ -87,6 +90,7 @@ impl Output {
             Self::ReportedAt => "reportedAt",
             Self::MissingContent => "missingFields",
             Self::MissingSignatures => "missingSignatures",
+            Self::PrivilegedVisible => "privilegedNoteVisible",
             Self::Addressees => "to",
             Self::Copies => "cc",
             Self::MissingRecipients => "missingRecipients",

@@ -97,7 +97,9 @@ impl RecordKind {
             Self::TrackerEntry => &["tracker", "section", "added_by", "left_on"],
             Self::TrackerFeedback => &["tracker", "section", "given_by"],
             Self::TrackerMove => &["tracker", "from_section", "to_section", "meeting_on"],
-            Self::ExceptionReport => &["code", "clauses", "accepted_until", "signed_off_on"],
+            Self::ExceptionReport => {
+                &["code", "clauses", "accepted_until", "signed_off_on", "approved_by"]
+            }
         };
         let of_booking = ["request_type", "panel", "panel_date", THIS_BOOKING];
         own.iter().copied().chain(of_booking.into_iter().filter(|_| self.has_booking())).collect()

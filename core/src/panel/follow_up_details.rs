@@ -148,7 +148,9 @@ impl<I: Ids> FollowUp<I> {
         self.completed_by = None;
         self.note = None;
         if let Value::Object(details) = &mut self.details {
-            details.retain(|name, _| !matches!(name.as_str(), "sentTo" | "reference" | "evidence"));
+            details.retain(|name, _| {
+                !matches!(name.as_str(), "sentTo" | "reference" | "evidence" | "onBehalf")
+            });
         }
     }
 }

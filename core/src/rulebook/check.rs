@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{ClauseKind, PolicyDocument, Rulebook, held, recorded};
-use crate::code::FactName;
+use crate::code::{Code, FactName};
 use crate::facts::Dictionary;
 
 /// An error in a rulebook.
@@ -98,6 +98,9 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
             add(format!("letter {}", letter.code), text);
         }
     }
+    for role in unknown_holders(rulebook, dictionary) {
+        add("holders".to_owned(), format!("{role} is not in the code list roles"));
+    }
     for (index, entry) in rulebook.recorded.iter().enumerate() {
         for text in recorded::problems(entry, rulebook, dictionary) {
             add(format!("recorded {}", index + 1), text);
@@ -164,6 +167,16 @@ fn entries(rulebook: &Rulebook) -> Vec<(String, &[crate::ClauseId])> {
         }
     }
     all
+}
+
+/// The codes under `holders` that are neither a post nor a role of the API.
+fn unknown_holders<'a>(rulebook: &'a Rulebook, dictionary: &Dictionary) -> Vec<&'a Code> {
+    const ONLY_OF_THE_API: [&str; 2] = ["legal_adviser", "panel_member"];
+    let posts = Code::new("roles").ok().and_then(|list| dictionary.vocabulary().list(&list));
+    let is_post = |role: &Code| posts.is_some_and(|list| list.codes.contains_key(role));
+    let roles = rulebook.holders.values().flatten();
+    let roles = roles.filter(|role| !ONLY_OF_THE_API.contains(&role.as_str()));
+    rulebook.holders.keys().chain(roles).filter(|role| !is_post(role)).collect()
 }
 
 /// Errors in the schemas of forms and trackers, and duplicate codes.

@@ -108,6 +108,9 @@ pub struct Rulebook {
     /// Which record gives which fact, and completes which follow-up.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub recorded: Vec<Recorded>,
+    /// For a post, the roles of the API and the other posts whose holders hold it too.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub holders: BTreeMap<Code, Vec<Code>>,
     /// Facts that only this council's clauses use.
     #[serde(default)]
     pub facts: BTreeMap<FactName, FactDefinition>,

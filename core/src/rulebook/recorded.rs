@@ -11,6 +11,7 @@ use serde_json::{Map, Value, json};
 
 pub(super) use check::problems;
 
+use super::Policy;
 use crate::care::Told;
 use crate::code::{Code, FactName};
 use crate::contract::record::{Record, RecordKind, day};
@@ -26,6 +27,9 @@ pub struct Recorded {
     /// Codes of the follow-ups that such a record completes.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub completes: Vec<Code>,
+    /// The paper that such a record counts as, for a booking that requires it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub paper: Option<Code>,
     /// The kind of record.
     pub from: RecordKind,
     /// Members that a record must have: a value, a list of values to choose from, or null for none.
@@ -118,6 +122,24 @@ impl Recorded {
             Take::Count => Some(json!(0)),
         }
     }
+}
+
+impl Policy {
+    /// The paper that a record counts as: the one that `recorded` names, or for a form the paper with its code.
+    pub fn paper_of(&self, record: &Record, as_of: NaiveDate) -> Option<Code> {
+        let dictionary = self.dictionary();
+        let mut entries = self.rulebook.recorded.iter().filter(|entry| entry.paper.is_some());
+        if let Some(entry) = entries.find(|entry| entry.selects(record, dictionary, as_of)) {
+            return entry.paper.clone();
+        }
+        let form = record.members.get("form").filter(|_| record.kind == RecordKind::Form)?;
+        Code::new(form.as_str()?).ok().filter(|code| is_paper(code, dictionary))
+    }
+}
+
+fn is_paper(code: &Code, dictionary: &Dictionary) -> bool {
+    let papers = Code::new("documents").ok().and_then(|list| dictionary.vocabulary().list(&list));
+    papers.is_some_and(|list| list.codes.contains_key(code))
 }
 
 /// The facts that a rulebook derives from a child's records, by name in snake case.

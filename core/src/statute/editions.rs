@@ -90,6 +90,7 @@ impl Law {
                 trackers: Vec::new(),
                 reports: Vec::new(),
                 recorded: Vec::new(),
+                holders: BTreeMap::new(),
                 codes: BTreeMap::new(),
                 older_forms: BTreeMap::new(),
                 examples: BTreeMap::new(),

@@ -218,12 +218,15 @@ pub(super) async fn reports(
     )?;
     for (case, code, clauses, as_of, accepted_until, status, signatures, at) in rows {
         let signatures = signatures.0.as_array().into_iter().flatten();
+        let signatures = signatures.filter(|it| it.get("setAside") != Some(&Value::Bool(true)));
+        let signed_by: Vec<&Value> = signatures.clone().filter_map(|it| it.get("role")).collect();
         let moments = signatures.filter_map(|it| it.get("signedAt")?.as_str()?.parse().ok());
         let is_signed_off = status == "signed_off";
         let record = Record::new(RecordKind::ExceptionReport, as_of)
             .with("code", code)
             .with("clauses", clauses.0)
             .with("accepted_until", accepted_until)
+            .with("approved_by", signed_by)
             .with("signed_off_on", moments.map(local_day).max().filter(|_| is_signed_off));
         found.record(case, None, at, record);
     }

@@ -4,5 +4,6 @@ pub mod record;
 pub mod routes;
 pub mod service;
 pub mod sign_off;
+mod signers;
 pub mod store;
 pub mod views;

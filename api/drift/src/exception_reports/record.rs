@@ -4,6 +4,7 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_core::life_cycle::{ExceptionReportMove, ExceptionReportState, LifeCycle as _};
 use permanence_core::{ClauseId, Code, Finding};
+use permanence_panel::posts::record::OnBehalf;
 use permanence_service::judged_by::JudgedBy;
 use permanence_store::ids::{CaseId, ExceptionReportId};
 use serde::{Deserialize, Serialize};
@@ -73,6 +74,12 @@ pub struct Signature {
     pub signed_at: DateTime<Utc>,
     /// User who recorded the signature.
     pub recorded_by: String,
+    /// Only if the user who recorded it does not hold the post.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub on_behalf: Option<OnBehalf>,
+    /// Whether it does not count, because the same person signs for another post.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub set_aside: bool,
 }
 
 /// The policy's answer on the signatures.

@@ -9,13 +9,15 @@ use permanence_core::contract::{Output, Reading, fact};
 use permanence_core::life_cycle::ExceptionReportMove;
 use permanence_core::rulebook::{Policy, Rule};
 use permanence_core::{Capability, ClauseId, Code, FactName, FactValue};
+use permanence_panel::posts::service::Posts;
 use permanence_service::codes::known_code;
-use permanence_service::fact_sheet::{FactSheet, local, record};
+use permanence_service::fact_sheet::{FactSheet, local, local_day, record};
 use permanence_service::{Admits, CouncilContext, ServiceError, current};
 use permanence_store::ids::ExceptionReportId;
 
 use super::record::{ExceptionReport, SignOff, Signature};
 use super::service::find;
+use super::signers::weigh;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewSignature {
@@ -48,17 +50,30 @@ pub async fn sign(
     if report.status.after(ExceptionReportMove::Sign).is_none() {
         return Err(signed_off());
     }
-    let signed = report.signatures.iter().any(|one| one.role == new.role);
+    let signed = report.signatures.iter().any(|one| one.role == new.role && !one.set_aside);
     if signed && !report.sign_off.missing.contains(&new.role) {
         let message = "This role has already signed.";
         return Err(ServiceError::Conflict(message.into()));
     }
-    report.signatures.push(Signature {
+    let posts = Posts::of(context, local_day(signed_at)).await?;
+    let mut signature = Signature {
+        on_behalf: posts.on_behalf(&new.role, Some(&child.case)),
+        set_aside: false,
         role: new.role,
         name: new.name,
         signed_at,
         recorded_by: context.caller.actor.id.clone(),
-    });
+    };
+    weigh(&mut report, &child.case, &mut signature);
+    let is_repeated = |old: &Signature| {
+        old.set_aside && (&old.role, &old.recorded_by) == (&signature.role, &signature.recorded_by)
+    };
+    if signature.set_aside && report.signatures.iter().any(is_repeated) {
+        let message =
+            "One person cannot sign for two posts. Somebody else has to sign for this one.";
+        return Err(ServiceError::Conflict(message.into()));
+    }
+    report.signatures.push(signature);
     judge(context, &child, &mut report).await?;
     work.write(async move |unit| unit.update(report, None).await).await
 }
@@ -134,7 +149,7 @@ fn signing(policy: &Policy, signatures: &[Signature]) -> BTreeSet<ClauseId> {
 /// signature counts.
 fn own_facts(signatures: &[Signature]) -> Vec<(FactName, FactValue)> {
     let mut last: Vec<&Signature> = Vec::new();
-    for signature in signatures {
+    for signature in signatures.iter().filter(|one| !one.set_aside) {
         last.retain(|one| one.role != signature.role);
         last.push(signature);
     }

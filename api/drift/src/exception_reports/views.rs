@@ -3,11 +3,12 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_cases::views::ChildName;
-use permanence_core::Finding;
 use permanence_core::life_cycle::ExceptionReportMove;
+use permanence_core::{Code, Effect, Finding};
 use permanence_http::Operations;
 use permanence_http::values::texts;
 use permanence_panel::people::names::Names;
+use permanence_panel::posts::views::OnBehalfView;
 use permanence_service::rights::Right;
 use serde_json::Value;
 use uuid::Uuid;
@@ -50,6 +51,10 @@ pub struct ExceptionReportView {
     pub signatures: Vec<SignatureView>,
     /// The policy's answer on the signatures.
     pub sign_off: SignOffView,
+    /// Warnings on the signatures: `post_not_held` and `signature_not_counted`.
+    #[rule(items(0, 200))]
+    #[schema(example = json!([]))]
+    pub findings: Vec<Finding>,
     /// Edition of the policy that produced the finding.
     #[rule(len(1, 80))]
     #[schema(example = "1")]
@@ -91,6 +96,12 @@ pub struct SignatureView {
     #[rule(len(1, 200))]
     #[schema(example = "sw-1")]
     pub recorded_by: String,
+    /// The post, if that user does not hold it.
+    #[rule(items(0, 1))]
+    #[schema(example = json!([]))]
+    pub on_behalf: Vec<OnBehalfView>,
+    /// Whether it counts. One person's signatures never count for two posts.
+    pub counts: bool,
 }
 
 /// The policy's answer on the signatures of a report.
@@ -124,6 +135,7 @@ impl ExceptionReportView {
             status: report.status,
             signatures: report.signatures.iter().map(SignatureView::from).collect(),
             sign_off: (&report.sign_off).into(),
+            findings: warnings(report),
             edition: report.judged_by.edition.clone(),
             plugin: report.judged_by.plugin_id.clone(),
             plugin_sha256: report.judged_by.plugin_digest.clone(),
@@ -139,6 +151,22 @@ impl ExceptionReportView {
     }
 }
 
+/// The warnings on the signatures of a report, with the clauses that ask for them.
+fn warnings(report: &ExceptionReport) -> Vec<Finding> {
+    let warning = |signature: &Signature| {
+        let mut finding = if signature.set_aside {
+            let message = "This signature does not count: one person cannot sign for two posts.";
+            Finding::new(Code::new("signature_not_counted").ok()?, Effect::Flag, message)
+        } else {
+            signature.on_behalf.as_ref()?.finding()?
+        };
+        finding.responsible_role = Some(signature.role.clone());
+        finding.clauses.clone_from(&report.sign_off.clauses);
+        Some(finding)
+    };
+    report.signatures.iter().filter_map(warning).collect()
+}
+
 impl From<&Signature> for SignatureView {
     fn from(signature: &Signature) -> Self {
         Self {
@@ -146,6 +174,8 @@ impl From<&Signature> for SignatureView {
             name: signature.name.clone(),
             signed_at: signature.signed_at,
             recorded_by: signature.recorded_by.clone(),
+            on_behalf: OnBehalfView::all(&signature.on_behalf),
+            counts: !signature.set_aside,
         }
     }
 }

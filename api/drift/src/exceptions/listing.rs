@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use chrono::{Datelike as _, NaiveDate};
+use permanence_core::Finding;
 use permanence_host::plugins::Council;
 use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_service::{Caller, ServiceError, Services};
@@ -119,6 +120,15 @@ async fn by_time_limit(
     Ok((page.into_iter().map(|(_, exception)| exception).collect(), next))
 }
 
+/// Whether `other` is a further limit in the matter of `finding` that began with its report or later, such as the next report.
+fn succeeds(other: &Finding, finding: &Finding, reported_on: NaiveDate) -> bool {
+    other.code != finding.code
+        && other.matter.is_some()
+        && other.matter == finding.matter
+        && other.ran_out_on.is_some()
+        && other.since.is_some_and(|since| since >= reported_on)
+}
+
 /// The findings on each case that the filter admits, with the reports on them.
 async fn admitted(
     services: &Services,
@@ -136,7 +146,12 @@ async fn admitted(
             let mut of_case = reports.get(&case.id).into_iter().flatten();
             let report = of_case.find(|report| report.code == finding.code).filter(|report| {
                 let is_due = report.dates.accepted_until.is_some_and(|day| day <= question.as_of);
-                report.dates.covers(finding) && !is_due
+                report.dates.covers(finding)
+                    && !is_due
+                    && !judged
+                        .findings
+                        .iter()
+                        .any(|other| succeeds(other, finding, report.dates.on))
             });
             DriftException {
                 case: case.clone(),

@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::Code;
+use permanence_panel::posts::record::OnBehalf;
 use permanence_service::judged_by::JudgedBy;
 use permanence_store::ids::{CaseId, TrackerEntryId};
 use serde::{Deserialize, Serialize};
@@ -42,6 +43,9 @@ pub struct Feedback {
     pub given_on: NaiveDate,
     pub given_by: Code,
     pub text: String,
+    /// Only if the user who recorded it does not hold the post.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub on_behalf: Option<OnBehalf>,
 }
 
 /// A move to another section, to another lead, or off the tracker.

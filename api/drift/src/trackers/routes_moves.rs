@@ -110,6 +110,7 @@ async fn record_tracker_feedback(
         given_on: body.given_on,
         given_by: code("/givenBy", &body.given_by)?,
         text: body.0.text,
+        on_behalf: None,
     };
     let (context, id) = (who.context()?, path.entry_id.into());
     let entry = service::feed_back(&context, id, admits(version), feedback).await?;

@@ -7,6 +7,7 @@ use permanence_core::contract::fact;
 use permanence_core::rulebook::{Policy, Tracker};
 use permanence_core::{Capability, Code, CouncilCode};
 use permanence_host::plugins::What;
+use permanence_panel::posts::service::Posts;
 use permanence_service::ask::refuse_blocked;
 use permanence_service::codes::known_code;
 use permanence_service::fact_sheet::FactSheet;
@@ -154,9 +155,9 @@ pub async fn feed_back(
     context: &CouncilContext,
     id: TrackerEntryId,
     admits: Admits,
-    feedback: Feedback,
+    mut feedback: Feedback,
 ) -> Result<TrackerEntry, ServiceError> {
-    let (mut entry, _) = find_current(context, id, &admits).await?;
+    let (mut entry, child) = find_current(context, id, &admits).await?;
     let today = context.services.today();
     if feedback.given_on > today {
         return Err(future("/givenOn"));
@@ -167,6 +168,8 @@ pub async fn feed_back(
         let message = "The entry has reached the maximum number of feedback records.";
         return Err(ServiceError::Conflict(message.into()));
     }
+    let posts = Posts::of(context, feedback.given_on).await?;
+    feedback.on_behalf = posts.on_behalf(&feedback.given_by, Some(&child.case));
     entry.feedback.push(feedback);
     entry.feedback.sort_by_key(|one| one.given_on);
     context.work().write(async move |unit| unit.update(entry, None).await).await

@@ -7,6 +7,7 @@ use permanence_cases::views::ChildName;
 use permanence_core::Finding;
 use permanence_http::Operations;
 use permanence_panel::people::names::Names;
+use permanence_panel::posts::views::OnBehalfView;
 use permanence_service::rights::Right;
 use serde_json::Value;
 use uuid::Uuid;
@@ -85,6 +86,10 @@ pub struct TrackerFeedbackView {
     #[rule(len(1, 80))]
     #[schema(example = "team_manager")]
     pub given_by: String,
+    /// That post, if somebody who does not hold it recorded the feedback.
+    #[rule(items(0, 1))]
+    #[schema(example = json!([]))]
+    pub on_behalf: Vec<OnBehalfView>,
     /// Text.
     #[rule(len(1, 20000))]
     #[schema(example = "Two families were seen; a match is likely in May.")]
@@ -163,6 +168,7 @@ impl From<&Feedback> for TrackerFeedbackView {
         Self {
             given_on: feedback.given_on,
             given_by: feedback.given_by.to_string(),
+            on_behalf: OnBehalfView::all(&feedback.on_behalf),
             text: feedback.text.clone(),
         }
     }

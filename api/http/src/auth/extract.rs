@@ -74,6 +74,7 @@ impl<S: Scope> Authz<S> {
     pub fn scope_of(&self, right: Right) -> CaseScope {
         let (principal, reach) = (&self.principal, self.principal.reach(right));
         let named = |wanted: bool| wanted.then(|| principal.subject.clone());
+        let seated = self.limits.heard.iter().flatten().chain(&self.limits.appointed);
         CaseScope {
             all: reach.council,
             worker: named(reach.own),
@@ -82,7 +83,7 @@ impl<S: Scope> Authz<S> {
                 false => Vec::new(),
             },
             person: named(reach.sittings && self.limits.heard.is_none()),
-            cases: self.limits.heard.clone().filter(|_| reach.sittings).unwrap_or_default(),
+            cases: seated.copied().filter(|_| reach.sittings).collect(),
             hidden: self.limits.hidden.clone(),
         }
     }

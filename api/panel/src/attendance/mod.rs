@@ -7,3 +7,4 @@ pub mod routes;
 pub mod scope;
 pub mod service;
 pub mod store;
+pub(crate) mod terms;

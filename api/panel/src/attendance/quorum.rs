@@ -10,6 +10,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{AttendanceId, BookingId, PanelMemberId};
 
 use super::record::Attendance;
+use super::terms::InOffice;
 use crate::bookings::item::present;
 use crate::bookings::record::Booking;
 use crate::members::store::panel_member_get;
@@ -46,6 +47,7 @@ pub(super) async fn quorum(
         sessions.push(None);
     }
     let as_of = sitting.held_on.min(context.services.today());
+    let in_office = InOffice::of(context, sitting, attendance).await?;
     let mut answers = Vec::new();
     for session in sessions {
         let of_session = |entry: &&Attendance| {
@@ -54,9 +56,11 @@ pub(super) async fn quorum(
                     bookings.iter().any(|booking| booking.id == id && booking.session == session)
                 })
         };
-        let there: Vec<&Attendance> = attendance.iter().filter(of_session).collect();
+        let there: Vec<&Attendance> = in_office.attendance.iter().filter(of_session).collect();
         let facts = quorum_facts(sitting, session.as_ref(), &there);
-        answers.push((session, context.ask(Capability::Quorum, as_of, facts.into_facts()).await?));
+        let mut answer = context.ask(Capability::Quorum, as_of, facts.into_facts()).await?;
+        in_office.explain(&mut answer);
+        answers.push((session, answer));
     }
     Ok(answers)
 }
@@ -71,6 +75,7 @@ pub(super) async fn quorum_of_items(
     sessions: &[(Option<Code>, Answer)],
 ) -> Result<Vec<ItemQuorum>, ServiceError> {
     let as_of = sitting.held_on.min(context.services.today());
+    let attendance = InOffice::of(context, sitting, attendance).await?.attendance;
     let mut items = Vec::new();
     for booking in bookings.iter().filter(|booking| booking.holds_place()) {
         let whole = sessions.iter().find(|(session, _)| *session == booking.session);

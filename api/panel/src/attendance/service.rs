@@ -206,8 +206,7 @@ async fn members(
         let pointer = format!("/present/{index}/memberId");
         match panel_member_get(conn, council, id).await? {
             Some(member) if member.panel == sitting.panel && member.role == entry.role => {
-                let gone = member.to_on.is_some_and(|last| last < sitting.held_on);
-                if gone || member.from_on > sitting.held_on {
+                if !member.includes(sitting.held_on) {
                     let message = "The member's term does not include the day of the sitting.";
                     faults.push(Fault::new(pointer, "not_in_office", message));
                 }

@@ -130,6 +130,12 @@ impl Item {
         self.sitting.chaired_by(self.booking.session.as_ref())
     }
 
+    /// The post that chaired the item, or else the one that is to chair it.
+    #[must_use]
+    pub fn chairing(&self) -> Option<Code> {
+        self.chaired_by().or_else(|| self.chair_role().cloned())
+    }
+
     /// The people who attended for the item.
     pub fn attended(&self) -> impl Iterator<Item = &Attendance> {
         self.attendance.iter().filter(|entry| entry.is_for(self.booking.id))

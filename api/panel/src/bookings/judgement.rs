@@ -52,8 +52,9 @@ impl Item {
     ) -> Result<Judgement, ServiceError> {
         let capabilities =
             [Capability::Paperwork, Capability::Booking, Capability::FollowUp, Capability::Routing];
-        let answers = self.ask(context, as_of, capabilities).await?;
-        self.judgement(context, as_of, answers)
+        let item = self.with_recorded_papers(context, as_of).await?;
+        let answers = item.ask(context, as_of, capabilities).await?;
+        item.judgement(context, as_of, answers)
     }
 
     /// Assesses the item, and also returns the answer of the routing rules.

@@ -21,6 +21,8 @@ use super::record::{Booking, BookingStatus};
 use super::service::Judged;
 use crate::follow_ups::views::FollowUpView;
 use crate::papers::views::PaperView;
+use crate::posts::record::OnBehalf;
+use crate::posts::views::OnBehalfView;
 use crate::views::NamedDayView;
 
 /// A booking in a list.
@@ -193,6 +195,10 @@ pub struct BookingView {
     #[rule(items(0, 100))]
     #[schema(example = json!([]))]
     pub silent: Vec<String>,
+    /// The override of a removal and the legal advice that were recorded on behalf of a post.
+    #[rule(items(0, 500))]
+    #[schema(example = json!([]))]
+    pub on_behalf: Vec<OnBehalfView>,
     /// Sitting to which a deferred booking should move.
     pub target: Option<TargetSitting>,
     /// Notices about the booking that are or were due, such as reminders. They are open until they are sent.
@@ -283,6 +289,9 @@ impl From<&Judged> for BookingView {
             sitting_id: target.sitting_id.map(Uuid::from),
         });
         let today = judgement.as_of;
+        let mut notes = OnBehalf::all_in(&item.booking.details);
+        notes.retain(|_| item.booking.maintained_by_chair);
+        notes.extend(item.advice.iter().filter_map(|advice| advice.details.on_behalf.clone()));
         Self {
             booking: BookingSummary::new(&item.booking, item.decision_id, Some(&item.child.case)),
             held_on: item.sitting.held_on,
@@ -299,6 +308,7 @@ impl From<&Judged> for BookingView {
             by_clause: Assessment::of(&[&judgement.paperwork, &judgement.booking]).by_clause,
             route: Assessment::of(&[&judgement.routing]),
             silent: judgement.silent.clone(),
+            on_behalf: OnBehalfView::all(&notes),
             target,
             notices: item
                 .notices

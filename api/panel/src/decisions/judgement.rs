@@ -21,11 +21,12 @@ use sha2::{Digest as _, Sha256};
 
 use super::recommendation::recommendation_of;
 use super::record::{Decision, DecisionKind};
-use super::recorder::recorder;
+use super::recorder::{note_posts, recorder};
 use super::service::{NewAction, NewDecision};
 use super::store_list::decision_ids_of_bookings;
 use crate::attendance::quorum::quorum_facts;
 use crate::attendance::record::Attendance;
+use crate::attendance::terms::InOffice;
 use crate::bookings::item::Item;
 use crate::follow_ups::creation::arising;
 use crate::follow_ups::service::Draft;
@@ -151,10 +152,14 @@ pub(super) async fn quorum(
     item: &Item,
     as_of: NaiveDate,
 ) -> Result<Judged, ServiceError> {
-    let there: Vec<&Attendance> = item.attended().collect();
+    let in_office = InOffice::of(context, &item.sitting, &item.attendance).await?;
+    let there: Vec<&Attendance> =
+        in_office.attendance.iter().filter(|entry| entry.is_for(item.booking.id)).collect();
     let mut facts = quorum_facts(&item.sitting, item.booking.session.as_ref(), &there);
     facts.code(fact::REQUEST_TYPE, Some(&item.booking.request_type));
-    ask(context, Capability::Quorum, as_of, facts.into_facts()).await
+    let mut judged = ask(context, Capability::Quorum, as_of, facts.into_facts()).await?;
+    in_office.explain(&mut judged.answer);
+    Ok(judged)
 }
 
 /// Rejects the decision unless the panel is quorate, or the policy has no quorum.
@@ -219,7 +224,8 @@ async fn judge(
     new: &NewDecision,
     decided_on: NaiveDate,
 ) -> Result<Judged, ServiceError> {
-    let mut sheet = item.facts(policy, decided_on)?;
+    let mut sheet =
+        item.with_recorded_papers(context, decided_on).await?.facts(policy, decided_on)?;
     sheet.code(fact::FORUM, Some(&item.sitting.panel));
     add_decision(&mut sheet, new, decided_on, policy);
     ask(context, Capability::Decision, decided_on, sheet.into_facts()).await
@@ -281,6 +287,7 @@ async fn prepare(
         details.previous_decision_id = Some(previous);
         details.recommendation_id = Some(recommendation_of(&item.booking));
     });
+    note_posts(context, &mut decision, &item.child.case, item.chairing()).await?;
     Ok((decision, drafts))
 }
 

@@ -8,7 +8,7 @@ use permanence_store::ids::{BookingId, DecisionId};
 
 use super::judgement::{check, decision, not_before_sitting, quorum, refuse_without_quorum};
 use super::record::{Decision, DecisionKind};
-use super::recorder::recorder;
+use super::recorder::{note_posts, recorder};
 use super::service::{Decided, NewDecision, create_in_txn, decided_by_whom, held_in_txn, keep};
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::item::Item;
@@ -74,6 +74,7 @@ async fn plan(
         details.recorded_by = Some(recorded_by);
         details.on_behalf_of = Some(new.on_behalf_of.clone());
     });
+    note_posts(context, &mut made, &item.child.case, item.chairing()).await?;
     Ok((item, made))
 }
 

@@ -18,7 +18,7 @@ use permanence_store::{Conn, StoreError};
 use super::judgement::{MEMBERS, add_decision, ask, decision, not_ahead};
 use super::ratification::asked_for;
 use super::record::{Decision, DecisionKind};
-use super::recorder::recorder;
+use super::recorder::{note_posts, recorder};
 use super::service::{Decided, NewDecision, create_in_txn, keep};
 use crate::follow_ups::creation::arising;
 use crate::follow_ups::service::Draft;
@@ -119,6 +119,7 @@ async fn plan(
         details.recorded_by = Some(recorded_by);
         details.ratification = ratification;
     });
+    note_posts(context, &mut decided, &child.case, None).await?;
     Ok((decided, child.case, drafts))
 }
 

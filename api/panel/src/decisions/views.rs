@@ -17,6 +17,7 @@ use super::record::{Decision, DecisionKind, DecisionStatus, MemberView};
 use super::service::Decided;
 use super::views_status::{RatificationStatus, RatificationView, RecorderView, WithdrawalView};
 use crate::follow_ups::views::FollowUpView;
+use crate::posts::views::OnBehalfView;
 use crate::views::QuorumState;
 
 /// Whether the members agreed.
@@ -122,6 +123,10 @@ pub struct DecisionSummary {
     /// Date of the decision.
     #[schema(example = "2026-02-25")]
     pub decided_on: NaiveDate,
+    /// The posts that decided or ratified, if somebody else recorded it on their behalf.
+    #[rule(items(0, 2))]
+    #[schema(example = json!([]))]
+    pub on_behalf: Vec<OnBehalfView>,
     /// Status of the ratification of a decision made outside panel; null if the policy requires none.
     pub ratification_status: Option<RatificationStatus>,
     /// Status of the decision.
@@ -213,6 +218,10 @@ pub struct DecisionView {
     #[rule(len(1, 200))]
     #[schema(example = "Rowan Ashdown")]
     pub on_behalf_of: Option<String>,
+    /// The posts that decided or ratified, if somebody else recorded it on their behalf.
+    #[rule(items(0, 2))]
+    #[schema(example = json!([]))]
+    pub on_behalf: Vec<OnBehalfView>,
     /// Follow-ups: actions, letters, records and distribution.
     #[rule(items(0, 200))]
     pub follow_ups: Vec<FollowUpView>,
@@ -243,6 +252,7 @@ impl DecisionSummary {
             outcome: decision.outcome.to_string(),
             decided_by: decision.decided_by.clone(),
             decided_on: decision.decided_on,
+            on_behalf: OnBehalfView::all_in(&decision.details),
             ratification_status: Ratification::of(decision).map(|it| it.state.into()),
             status: decision.status(),
             child: case.map(ChildName::from),
@@ -314,6 +324,7 @@ impl DecisionView {
             review_on: details.review_on.flatten(),
             recorded_by: details.recorded_by.map(RecorderView::from),
             on_behalf_of: details.on_behalf_of.flatten(),
+            on_behalf: OnBehalfView::all_in(&decision.details),
             child: ChildName::from(&decided.case),
             operations: operations(decision),
             follow_ups: decided

@@ -150,6 +150,7 @@ async fn complete_allowed(
     if admits(follow_up.version) && follow_up.status == FollowUpState::Open && on <= today {
         refuse_forbidden(context, &follow_up, on).await?;
     }
+    let done = done.for_post(context, &follow_up).await?;
     complete(context, (kind, id), admits, done).await
 }
 

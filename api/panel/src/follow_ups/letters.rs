@@ -69,6 +69,7 @@ pub async fn issue(
 ) -> Result<FollowUp, ServiceError> {
     let letter = load(context, (FollowUpKind::Letter, id)).await?;
     done.sent_to(context, &sent_to)?;
+    let done = done.for_post(context, &letter).await?;
     let facts = letter.details().draft.unwrap_or_default().facts;
     if let Some(answer) = ask(context, &letter, &facts).await? {
         refuse_blocked([&answer], "")?;

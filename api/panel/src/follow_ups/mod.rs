@@ -4,6 +4,7 @@ pub mod approval;
 pub(crate) mod cancellation;
 pub mod completion;
 pub mod creation;
+mod for_post;
 pub mod job_run;
 pub(crate) mod judgement;
 pub mod letters;

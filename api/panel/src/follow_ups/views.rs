@@ -16,6 +16,8 @@ use super::judgement::is_approved;
 use super::management::is_cancellable;
 use super::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::people::names::Names;
+use crate::posts::record::OnBehalf;
+use crate::posts::views::OnBehalfView;
 pub use permanence_core::panel::FollowUpStatus;
 
 /// A follow-up of a decision, or a notice.
@@ -52,6 +54,10 @@ pub struct FollowUpView {
     #[rule(len(1, 300))]
     #[schema(example = "sw-104")]
     pub completed_by: Option<String>,
+    /// The responsible post, if somebody who does not hold it completed the follow-up.
+    #[rule(items(0, 1))]
+    #[schema(example = json!([]))]
+    pub on_behalf: Vec<OnBehalfView>,
     /// Clauses that require it.
     #[rule(items(0, 50))]
     #[schema(example = json!(["ANY-ACTION-01"]))]
@@ -110,7 +116,8 @@ impl FollowUpView {
             remind_on: follow_up.remind_on,
             child: None,
             operations: operations(follow_up),
-            details: follow_up.details.clone(),
+            details: OnBehalf::left_out_of(&follow_up.details),
+            on_behalf: OnBehalfView::all_in(&follow_up.details),
             note: follow_up.note.clone(),
             created_at: follow_up.created_at,
             etag: ETag::version(follow_up.version).as_str().to_owned(),

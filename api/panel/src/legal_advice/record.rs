@@ -5,6 +5,8 @@ use permanence_core::Code;
 use permanence_store::ids::{BookingId, CaseId, LegalAdviceId};
 use serde::{Deserialize, Serialize};
 
+use crate::posts::record::OnBehalf;
+
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct LegalAdviceDetails {
@@ -14,6 +16,9 @@ pub struct LegalAdviceDetails {
     pub exceptional_reason: Option<String>,
     /// Date on which the lawyer confirmed the advice.
     pub confirmed_on: Option<NaiveDate>,
+    /// Only if the user who recorded it does not hold the post that gave it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub on_behalf: Option<OnBehalf>,
 }
 
 /// Legal advice on a case. The audit log stores its JSON form without the text.

@@ -1,11 +1,12 @@
-//! Legal advice on bookings. Permissions: `legal.write` to record it and `minutes.privileged.read` to read it, within
-//! the caller's scope.
+//! Legal advice on bookings. Permissions: `legal.write` to record it. The council's policy says who may read it; if it is
+//! silent, that needs `minutes.privileged.read`.
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
-use permanence_http::auth::{Authz, scope};
+use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::outcome::{created, once};
-use permanence_http::values::{code, optional_code};
+use permanence_http::problem::{Problem, ProblemCode};
+use permanence_http::values::{code, optional_code, texts};
 use permanence_http::{
     About, Created, Idempotency, Json, Listing, Page, Path, Query, Reply, Routes,
 };
@@ -17,6 +18,7 @@ use super::service::NewAdvice;
 use crate::bookings::routes::BookingPath;
 use crate::bookings::service::Judged;
 use crate::bookings::views::BookingView;
+use crate::posts::views::{OnBehalfView, privilege};
 
 pub fn configure(routes: &mut Routes) {
     routes.add(list_legal_advice).add(record_legal_advice);
@@ -82,6 +84,14 @@ pub struct LegalAdviceView {
     #[rule(len(1, 20000))]
     #[schema(example = "The order can be discharged.")]
     pub advice: Option<String>,
+    /// The post that gave the advice, if somebody who does not hold it recorded it.
+    #[rule(items(0, 1))]
+    #[schema(example = json!([]))]
+    pub on_behalf: Vec<OnBehalfView>,
+    /// Clauses under which the caller may read it; empty if the policy is silent and their permission applies.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["ANY-RECORD-03"]))]
+    pub clauses: Vec<String>,
     /// Time of recording.
     pub created_at: DateTime<Utc>,
 }
@@ -99,6 +109,8 @@ impl From<&LegalAdvice> for LegalAdviceView {
             exceptional_reason: details.exceptional_reason.clone(),
             confirmed_on: details.confirmed_on,
             advice: advice.advice.clone(),
+            on_behalf: OnBehalfView::all(&details.on_behalf),
+            clauses: Vec::new(),
             created_at: advice.created_at,
         }
     }
@@ -107,10 +119,11 @@ impl From<&LegalAdvice> for LegalAdviceView {
 /// List legal advice
 ///
 /// Returns the legal advice on a booking, oldest first. The text is legally privileged: `getBooking` does not return it
-/// and `panel.read` does not grant access.
+/// and `panel.read` alone does not grant access. The council's policy says which posts may read it, for the cases that the
+/// caller may read. If the policy is silent, it needs the permission `minutes.privileged.read`. Others get a 403.
 #[op(get "/v1/councils/{council}/bookings/{bookingId}/legal-advice", tag = "Panel")]
 async fn list_legal_advice(
-    who: Authz<scope::PrivilegedRead>,
+    who: Authz<scope::PanelRead>,
     path: Path<BookingPath>,
     query: Query<ListLegalAdvice>,
     listing: Listing,
@@ -118,8 +131,33 @@ async fn list_legal_advice(
     let after = listing.after(&query.0)?;
     let (context, id) = (who.context()?, path.booking_id.into());
     let (case_id, found, next) = service::list_with_case(&context, id, after, query.limit).await?;
+    let privilege = privilege(&who).await?;
+    let clauses = texts(&privilege.clauses);
+    let scope = privilege.scope.unwrap_or_default();
+    if !service::is_readable(&context, &scope, case_id).await? {
+        if !context.caller.rights.has(Right::PrivilegedRead) {
+            return Err(forbidden(&clauses));
+        }
+        service::record_attempt(&context, scope, case_id).await?;
+        return Err(Problem::not_found());
+    }
+    let view = |one: &LegalAdvice| LegalAdviceView {
+        clauses: clauses.clone(),
+        ..LegalAdviceView::from(one)
+    };
     // That there is no advice is about the child too.
-    Ok(About::cases([case_id], listing.page(found.iter().map(LegalAdviceView::from), next)?))
+    Ok(About::cases([case_id], listing.page(found.iter().map(view), next)?))
+}
+
+fn forbidden(clauses: &[String]) -> Problem {
+    let detail = match clauses {
+        [] => format!("None of your roles has the permission {}.", Right::PrivilegedRead.as_str()),
+        _ => format!(
+            "The council's policy does not let you read this advice: {}.",
+            clauses.join(", ")
+        ),
+    };
+    Problem::new(ProblemCode::Forbidden, detail)
 }
 
 /// Record legal advice
@@ -143,6 +181,7 @@ async fn record_legal_advice(
             kind: optional_code("/kind", body.kind.as_ref())?,
             exceptional_reason: body.exceptional_reason.clone(),
             confirmed_on: body.confirmed_on,
+            on_behalf: None,
         },
         advice: body.advice.clone(),
     };

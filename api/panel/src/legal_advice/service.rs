@@ -3,17 +3,25 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::store::case_get;
 use permanence_core::Code;
-use permanence_service::codes::known_code;
+use permanence_service::audit::access::{Named, record_refusal};
+use permanence_service::codes::{known_code, label};
 use permanence_service::pages::{one_more, page};
-use permanence_service::{Audited, CouncilContext, Creation, Idempotent, ServiceError, Subject};
+use permanence_service::{
+    Audited, Caller, CouncilContext, Creation, Idempotent, ServiceError, Subject,
+};
 use permanence_store::ids::{BookingId, CaseId, LegalAdviceId};
+use permanence_store::{CaseScope, Conn};
 
 use super::record::{LegalAdvice, LegalAdviceDetails};
-use super::store::{legal_advice_create_in_txn, legal_advice_page_of_booking};
+use super::store::{
+    legal_advice_create_in_txn, legal_advice_list_of_booking, legal_advice_page_of_booking,
+};
 use crate::bookings::additions::current_in_txn;
 use crate::bookings::record::BookingStatus;
 use crate::bookings::service::{Judged, load};
 use crate::bookings::store::booking_get;
+use crate::minutes::service::Shown;
+use crate::posts::service::Posts;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewAdvice {
@@ -87,6 +95,59 @@ pub(crate) async fn list_with_case(
     Ok((case_id, found, next))
 }
 
+/// Whether a case is among those whose privileged text the caller may read.
+pub(crate) async fn is_readable(
+    context: &CouncilContext,
+    scope: &CaseScope,
+    id: CaseId,
+) -> Result<bool, ServiceError> {
+    let council = &context.caller.council;
+    let read = async |conn: &mut Conn| case_get(conn, council, scope, id).await;
+    Ok(context.services.store.read(read).await?.is_some())
+}
+
+/// Records an attempt on advice outside `scope`. The router cannot tell, because the booking itself is in the caller's scope.
+pub(crate) async fn record_attempt(
+    context: &CouncilContext,
+    scope: CaseScope,
+    id: CaseId,
+) -> Result<(), ServiceError> {
+    let caller = Caller { scope, ..context.caller.clone() };
+    let named = Named { ids: vec![id.untyped()], external: Vec::new(), reference: None };
+    record_refusal(&context.services, &caller, named, false).await.map(drop)
+}
+
+/// Adds the written advice on each item within `scope` to the privileged text of minutes that are printed.
+pub(crate) async fn add_to_minutes(
+    context: &CouncilContext,
+    scope: Option<&CaseScope>,
+    shown: &mut Shown,
+) -> Result<(), ServiceError> {
+    let Some(scope) = scope else { return Ok(()) };
+    let (council, policy) = (&context.caller.council, context.policy(context.services.today())?);
+    for item in &mut shown.minutes.content.items {
+        let id = item.booking_id;
+        let read = async |conn: &mut Conn| legal_advice_list_of_booking(conn, council, id).await;
+        let given = context.services.store.read(read).await?;
+        if given.is_empty() || !is_readable(context, scope, item.case_id).await? {
+            continue;
+        }
+        let written = given.iter().filter_map(|one| {
+            let (by, on) = (label(policy, one.given_by.as_str()), one.given_on.format("%-d %B %Y"));
+            let note =
+                one.details.on_behalf.as_ref().map(|it| format!("\n{}", it.sentence(policy)));
+            Some(format!(
+                "Legal advice ({by}, {on}): {}{}",
+                one.advice.as_ref()?,
+                note.unwrap_or_default()
+            ))
+        });
+        let parts: Vec<String> = item.privileged.take().into_iter().chain(written).collect();
+        item.privileged = (!parts.is_empty()).then(|| parts.join("\n\n"));
+    }
+    Ok(())
+}
+
 async fn plan(
     context: &CouncilContext,
     id: BookingId,
@@ -105,6 +166,8 @@ async fn plan(
         let message = "The date of the advice must not be in the future.";
         return Err(ServiceError::invalid("/givenOn", "in_the_future", message));
     }
+    let on_behalf =
+        Posts::of(context, given_on).await?.on_behalf(&new.given_by, Some(&item.child.case));
     let advice = LegalAdvice {
         id: LegalAdviceId::generate(),
         case_id: item.booking.case_id,
@@ -112,7 +175,7 @@ async fn plan(
         given_by: new.given_by,
         given_on,
         advice: new.advice,
-        details: new.details,
+        details: LegalAdviceDetails { on_behalf, ..new.details },
         version: 1,
         created_at: now,
         updated_at: now,

@@ -28,6 +28,14 @@ pub struct PanelMember {
     pub updated_at: DateTime<Utc>,
 }
 
+impl PanelMember {
+    /// Whether a day is in the term.
+    #[must_use]
+    pub fn includes(&self, day: NaiveDate) -> bool {
+        self.from_on <= day && self.to_on.is_none_or(|last| day <= last)
+    }
+}
+
 /// Filter for a list of members; an empty member does not restrict the list.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct MemberFilter {

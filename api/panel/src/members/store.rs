@@ -52,3 +52,20 @@ pub async fn panel_member_list(
         })
     )?)
 }
+
+/// Lists all appointments of a person.
+pub(crate) async fn panel_member_list_of_person(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    person: &str,
+) -> Result<Vec<PanelMember>, StoreError> {
+    Ok(on!(
+        conn,
+        load(
+            panel_members::table
+                .filter(panel_members::council.eq(council.as_str()))
+                .filter(panel_members::person_ref.eq(person))
+                .select(PanelMember::as_select())
+        )
+    )?)
+}

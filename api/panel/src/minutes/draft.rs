@@ -22,6 +22,7 @@ use crate::decisions::store::decision_get;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::people::names::Names;
+use crate::posts::record::OnBehalf;
 use crate::sittings::record::Sitting;
 
 /// A booking with what the panel decided or recommended on it.
@@ -160,6 +161,7 @@ fn made(decision: Decision, follow_ups: &[FollowUp]) -> MinutesDecision {
     };
     MinutesDecision {
         kind: decision.kind,
+        on_behalf: OnBehalf::all_in(&decision.details),
         outcome: decision.outcome,
         rationale: decision.rationale,
         conditions: decision.conditions,

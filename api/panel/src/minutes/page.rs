@@ -22,6 +22,9 @@ pub(crate) fn minutes(
     let kind = if restricted { "Restricted minutes" } else { "Minutes" };
     let mut document = opened(context, policy, sitting, kind);
     document.paragraph(standing(shown));
+    if let Some(note) = &shown.minutes.details.on_behalf {
+        document.paragraph(note.sentence(policy));
+    }
     let content = &shown.minutes.content;
     if !restricted {
         if let Some(chair) = &content.chair {
@@ -115,6 +118,9 @@ fn decision(document: &mut Document, policy: &Policy, made: &MinutesDecision) {
         .heading(3, title)
         .paragraph(Text::bold(&label(policy, made.outcome.as_str())))
         .paragraph(made.rationale.clone());
+    for note in &made.on_behalf {
+        document.paragraph(note.sentence(policy));
+    }
     if let Some(timescale) = &made.timescale {
         document.paragraph(format!("Timescale: {timescale}"));
     }

@@ -8,6 +8,7 @@ use permanence_store::ids::{BookingId, CaseId, MinutesId, SittingId};
 use serde::{Deserialize, Serialize};
 
 use crate::decisions::record::{DecisionKind, MemberView};
+use crate::posts::record::OnBehalf;
 
 /// Status of minutes.
 #[dto(code)]
@@ -70,6 +71,9 @@ pub struct MinutesDetails {
     pub reason: Option<String>,
     /// Roles to which they were sent.
     pub sent_to: Vec<Code>,
+    /// Only if somebody recorded the approval for the chair.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub on_behalf: Option<OnBehalf>,
 }
 
 /// The content of minutes, copied from the records when they were drafted.
@@ -133,6 +137,8 @@ pub struct MinutesDecision {
     pub conditions: Vec<String>,
     pub timescale: Option<String>,
     pub member_views: Vec<MemberView>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub on_behalf: Vec<OnBehalf>,
     pub actions: Vec<MinutesAction>,
 }
 

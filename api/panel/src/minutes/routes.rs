@@ -1,8 +1,8 @@
-//! The minutes of sittings. Permissions: `panel.read` and `panel.record`, within the caller's scope; privileged text also
-//! requires `minutes.privileged.read`.
+//! The minutes of sittings. Permissions: `panel.read` and `panel.record`, within the caller's scope; privileged text is for
+//! the readers whom the policy names, or else requires `minutes.privileged.read`.
 
 use permanence_api_macros::{dto, op};
-use permanence_http::auth::{Authz, Right, Scope, scope};
+use permanence_http::auth::{Authz, Scope, scope};
 use permanence_http::outcome::{admits, created, once};
 use permanence_http::{
     About, Created, Idempotency, IfMatch, Json, Listing, MergePatch, Page, Patch, Path, Printed,
@@ -15,6 +15,8 @@ use super::record::Minutes;
 use super::service::{ItemChanges, MinutesChanges, Shown};
 use super::views::{MinutesSummary, MinutesView};
 use super::{page, service};
+use crate::legal_advice::service::add_to_minutes;
+use crate::posts::views::privilege;
 use crate::sittings::routes::SittingPath;
 use crate::sittings::service::get as sitting;
 
@@ -100,9 +102,8 @@ pub struct MinutesItemUpdate {
 }
 
 /// The cases whose privileged text the caller may read.
-pub(super) fn privileged<S: Scope>(who: &Authz<S>) -> Option<CaseScope> {
-    let is_held = !who.principal().reach(Right::PrivilegedRead).is_none();
-    is_held.then(|| who.scope_of(Right::PrivilegedRead))
+pub(super) async fn privileged<S: Scope>(who: &Authz<S>) -> Reply<Option<CaseScope>> {
+    Ok(privilege(who).await?.scope)
 }
 
 /// The response for minutes, with their version.
@@ -149,21 +150,21 @@ async fn draft_minutes(
         Ok(Created::new(MinutesView::from(shown), location, shown.minutes.version))
     };
     let once = once(&key, &context.caller, answer.clone());
-    let privileged = privileged(&who);
+    let privileged = privileged(&who).await?;
     let (id, reason) = (path.sitting_id.into(), body.0.reason);
     created(service::draft(&context, id, reason, privileged, once).await?, answer)
 }
 
 /// Get minutes
 ///
-/// Returns the minutes with the cases that the caller may see. Privileged text is null without the permission
-/// `minutes.privileged.read`.
+/// Returns the minutes with the cases that the caller may see. Privileged text is null unless the council's policy lets
+/// the caller read it; if the policy is silent, it needs the permission `minutes.privileged.read`.
 #[op(get "/v1/councils/{council}/minutes/{minutesId}", tag = "Panel")]
 async fn get_minutes(
     who: Authz<scope::PanelRead>,
     path: Path<MinutesPath>,
 ) -> Reply<Tagged<MinutesView>> {
-    let privileged = privileged(&who);
+    let privileged = privileged(&who).await?;
     let id = path.minutes_id.into();
     Ok(tagged(&service::get(&who.context()?, id, privileged).await?))
 }
@@ -189,7 +190,7 @@ async fn update_minutes(
         closing: body.0.closing.into_change(),
         refresh: body.0.refresh.unwrap_or_default(),
     };
-    let privileged = privileged(&who);
+    let privileged = privileged(&who).await?;
     let (context, id) = (who.context()?, path.minutes_id.into());
     Ok(tagged(&service::update(&context, id, admits(version), changes, privileged).await?))
 }
@@ -206,8 +207,9 @@ async fn get_minutes_page(
 ) -> Reply<About<Printed>> {
     let context = who.context()?;
     let restricted = matches!(query.part, Some(MinutesPart::Restricted));
-    let privileged = privileged(&who).filter(|_| restricted);
-    let shown = service::get(&context, path.minutes_id.into(), privileged).await?;
+    let privileged = privileged(&who).await?.filter(|_| restricted);
+    let mut shown = service::get(&context, path.minutes_id.into(), privileged.clone()).await?;
+    add_to_minutes(&context, privileged.as_ref(), &mut shown).await?;
     let sitting = sitting(&context, shown.minutes.sitting_id).await?;
     let part = if restricted { "-restricted" } else { "" };
     let name = format!("minutes-{}{part}", sitting.held_on);

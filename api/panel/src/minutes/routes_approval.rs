@@ -50,7 +50,7 @@ async fn approve_sitting_minutes(
     version: IfMatch,
     body: Json<SittingMinutesApproval>,
 ) -> Reply<Tagged<MinutesView>> {
-    let privileged = privileged(&who);
+    let privileged = privileged(&who).await?;
     let (context, id) = (who.context()?, path.minutes_id.into());
     let (on, by) = (body.0.approved_on, body.0.on_behalf_of);
     Ok(tagged(&sign_off::approve(&context, id, admits(version), on, by, privileged).await?))
@@ -67,7 +67,7 @@ async fn distribute_minutes(
     version: IfMatch,
     body: Json<MinutesDistribution>,
 ) -> Reply<Tagged<MinutesView>> {
-    let privileged = privileged(&who);
+    let privileged = privileged(&who).await?;
     let (context, id) = (who.context()?, path.minutes_id.into());
     let (on, sent_to) = (body.distributed_on, codes("/sentTo", &body.sent_to)?);
     let shown = sign_off::distribute(&context, id, admits(version), on, sent_to, privileged);

@@ -124,7 +124,7 @@ async fn plan(
         approved_on: None,
         approved_by: None,
         distributed_on: None,
-        details: MinutesDetails { reason, sent_to: Vec::new() },
+        details: MinutesDetails { reason, ..MinutesDetails::default() },
         version: 1,
         created_at: now,
         updated_at: now,

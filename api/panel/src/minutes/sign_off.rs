@@ -3,7 +3,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::Code;
-use permanence_core::contract::code::MINUTES;
+use permanence_core::contract::code::{MINUTES, PANEL_CHAIR};
 use permanence_core::life_cycle::MinutesMove;
 use permanence_service::rights::Right;
 use permanence_service::{Admits, CouncilContext, ServiceError};
@@ -21,6 +21,8 @@ use crate::follow_ups::record::{
 };
 use crate::follow_ups::store::follow_up_list;
 use crate::people::names::Names;
+use crate::posts::record::OnBehalf;
+use crate::posts::service::Posts;
 use crate::sittings::service::get as sitting;
 
 /// Maximum number of follow-ups on the minutes of one sitting.
@@ -45,7 +47,9 @@ pub async fn approve(
     minutes.status = status.ok_or_else(|| ServiceError::Conflict(already.into()))?;
     let on = dated(context, &minutes, on, "/approvedOn").await?;
     let me = context.caller.actor.id.clone();
-    let by = match on_behalf_of.filter(|name| !name.trim().is_empty()) {
+    let named = on_behalf_of.filter(|name| !name.trim().is_empty());
+    minutes.details.on_behalf = for_chair(context, minutes.sitting_id, on, named.is_some()).await?;
+    let by = match named {
         Some(name) => name,
         None if context.caller.rights.has(Right::PanelDecide) => {
             let names = Names::load(context, [], [], [me.clone()]).await?;
@@ -122,6 +126,22 @@ pub async fn distribute(
         Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?)
     })
     .await
+}
+
+/// The note on an approval that the chair did not record themselves. The chair of any session can approve.
+async fn for_chair(
+    context: &CouncilContext,
+    id: SittingId,
+    on: NaiveDate,
+    is_declared: bool,
+) -> Result<Option<OnBehalf>, ServiceError> {
+    let sitting = sitting(context, id).await?;
+    let chair = sitting.chaired_by(None).filter(|_| sitting.sessions.len() <= 1);
+    let posts = Posts::of(context, on).await?.chaired_by(chair);
+    Ok(Code::new(PANEL_CHAIR).ok().and_then(|post| match is_declared {
+        true => Some(posts.declared(&post)),
+        false => posts.on_behalf(&post, None),
+    }))
 }
 
 /// The given day, or today; not in the future and not before the sitting.

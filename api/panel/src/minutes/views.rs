@@ -15,6 +15,7 @@ use super::record::{
 use super::service::Shown;
 use crate::decisions::record::DecisionKind;
 use crate::decisions::views::MemberViewRecord;
+use crate::posts::views::OnBehalfView;
 
 /// A revision of a sitting's minutes in a list.
 #[dto]
@@ -35,6 +36,10 @@ pub struct MinutesSummary {
     #[rule(len(1, 500))]
     #[schema(example = "Rowan Ashdown")]
     pub approved_by: Option<String>,
+    /// The chair, if somebody else recorded the approval on their behalf.
+    #[rule(items(0, 1))]
+    #[schema(example = json!([]))]
+    pub on_behalf: Vec<OnBehalfView>,
     /// Date on which they were sent.
     #[schema(example = "2026-04-02")]
     pub distributed_on: Option<NaiveDate>,
@@ -168,6 +173,10 @@ pub struct MinutesDecisionView {
     /// Views of the members.
     #[rule(items(0, 100))]
     pub member_views: Vec<MemberViewRecord>,
+    /// The posts that decided or ratified, if somebody else recorded it on their behalf.
+    #[rule(items(0, 2))]
+    #[schema(example = json!([]))]
+    pub on_behalf: Vec<OnBehalfView>,
     /// Actions that follow.
     #[rule(items(0, 200))]
     pub actions: Vec<MinutesActionView>,
@@ -204,6 +213,7 @@ impl From<&Minutes> for MinutesSummary {
             status: minutes.status,
             approved_on: minutes.approved_on,
             approved_by: minutes.approved_by.clone(),
+            on_behalf: OnBehalfView::all(&minutes.details.on_behalf),
             distributed_on: minutes.distributed_on,
             sent_to: texts(&minutes.details.sent_to),
             reason: minutes.details.reason.clone(),
@@ -266,6 +276,7 @@ impl From<&MinutesDecision> for MinutesDecisionView {
     fn from(decision: &MinutesDecision) -> Self {
         Self {
             kind: decision.kind,
+            on_behalf: OnBehalfView::all(&decision.on_behalf),
             outcome: decision.outcome.to_string(),
             rationale: decision.rationale.clone(),
             conditions: decision.conditions.clone(),

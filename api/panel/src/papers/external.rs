@@ -9,7 +9,7 @@ use permanence_store::ids::{BookingId, PaperworkId};
 use permanence_store::{Conn, StoreError};
 
 use super::record::Paper;
-use super::service::{Changed, NewPaper, check, not_after, open, submit};
+use super::service::{Changed, NewPaper, check, not_after, note_approvals, open, submit};
 use super::store::paper_get;
 use crate::bookings::service::{Judged, get, load_as_stored};
 
@@ -89,6 +89,7 @@ async fn update(
         false => new.external_refs,
     };
     set_refs(&mut paper.details, with_ref(refs, key.clone()));
+    note_approvals(context, &item, &mut paper, &before.approvals).await?;
     if paper == before {
         return get(context, before.booking_id, None).await;
     }

@@ -2,6 +2,7 @@
 
 pub mod external;
 pub mod record;
+mod recorded;
 pub mod routes;
 pub mod routes_external;
 pub mod service;

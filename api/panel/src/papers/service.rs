@@ -23,6 +23,8 @@ use crate::bookings::moves::change;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::service::{Judged, judged, load, load_as_stored};
 use crate::due_work::item::{assess, complete_in_txn};
+use crate::posts::record::OnBehalf;
+use crate::posts::service::Posts;
 use crate::refusal::{Member, refuse};
 use crate::sittings::store::sitting_lock_in_txn;
 
@@ -132,7 +134,7 @@ pub(super) async fn plan(
     let received_at = not_after(now, new.received_at.unwrap_or(now))?;
     let mut details = json!(PaperDetails { reference: new.reference, ..PaperDetails::default() });
     set_refs(&mut details, new.external_refs);
-    let paper = Paper {
+    let mut paper = Paper {
         id: PaperworkId::generate(),
         booking_id: id,
         case_id: item.booking.case_id,
@@ -147,8 +149,28 @@ pub(super) async fn plan(
         updated_at: now,
         withdrawn_on: None,
     };
+    note_approvals(context, &item, &mut paper, &[]).await?;
     item.papers.push(paper.clone());
     Ok((paper, Changed::assess(context, item).await?))
+}
+
+/// Notes the approvals of posts that the caller does not hold. Those that the paper had `before` keep their notes.
+pub(super) async fn note_approvals(
+    context: &CouncilContext,
+    item: &Item,
+    paper: &mut Paper,
+    before: &[Code],
+) -> Result<(), ServiceError> {
+    if paper.approvals == before {
+        return Ok(());
+    }
+    let posts = Posts::of(context, context.services.today()).await?;
+    let mut notes = OnBehalf::all_in(&paper.details);
+    notes.retain(|note| paper.approvals.contains(&note.post));
+    let added = paper.approvals.iter().filter(|post| !before.contains(post));
+    notes.extend(added.filter_map(|post| posts.on_behalf(post, Some(&item.child.case))));
+    OnBehalf::set_in(&mut paper.details, &notes);
+    Ok(())
 }
 
 pub(super) fn not_after(
@@ -212,10 +234,13 @@ pub async fn keep_on_list(
     let answer = context.ask(Capability::Paperwork, today, facts.into_facts()).await?;
     refuse(policy, &[&answer], &MEMBERS, "/decidedBy")?;
     let Keeping { requested_by, decided_by, reason } = keeping;
+    let posts = Posts::of(context, today).await?.chaired_by(item.chairing());
+    let note = posts.on_behalf(&decided_by, Some(&item.child.case));
     let maintained = Maintained { requested_by, decided_by, on: today, edition: answer.edition };
     let item = change(context, item, admits, reason, move |booking| {
         booking.status = booking.after(BookingMove::Keep)?;
         booking.maintained_by_chair = true;
+        OnBehalf::set_in(&mut booking.details, note.as_slice());
         booking
             .edit_details(|details| details.maintained = Some(maintained))
             .map_err(StoreError::from)?;

@@ -10,6 +10,7 @@ use permanence_service::rights::Right;
 use uuid::Uuid;
 
 use super::record::Paper;
+use crate::posts::views::OnBehalfView;
 
 /// A paper that was received for a booking.
 #[dto]
@@ -30,6 +31,10 @@ pub struct PaperView {
     #[rule(items(0, 20))]
     #[schema(example = json!(["team_manager"]))]
     pub approvals: Vec<String>,
+    /// The approvals that were recorded by somebody who does not hold the post.
+    #[rule(items(0, 20))]
+    #[schema(example = json!([]))]
+    pub on_behalf: Vec<OnBehalfView>,
     /// Contents that the council's policy asks for, as codes.
     #[rule(items(0, 50))]
     #[schema(example = json!([]))]
@@ -60,6 +65,7 @@ impl From<&Paper> for PaperView {
             received_at: paper.received_at,
             submitted_by: paper.submitted_by.clone(),
             approvals: texts(&paper.approvals),
+            on_behalf: OnBehalfView::all_in(&paper.details),
             contents: texts(&paper.contents),
             reference: paper.read_details().ok().and_then(|details| details.reference),
             external_refs: refs_in(&paper.details),

@@ -7,7 +7,8 @@ use permanence_store::Conn;
 use permanence_store::ids::CaseId;
 
 use self::store::{
-    attendance_cases_heard, excluded_case_ids, hidden_case_ids, hidden_case_ids_with,
+    attendance_cases_heard, cases_of_appointments, excluded_case_ids, hidden_case_ids,
+    hidden_case_ids_with,
 };
 use crate::rights::{Principal, Right};
 use crate::{ServiceError, Services};
@@ -19,6 +20,8 @@ pub struct Limits {
     pub hidden: Vec<CaseId>,
     /// The cases that a seat on a panel covers, if it does not cover whole sittings.
     pub heard: Option<Vec<CaseId>>,
+    /// The cases that a seat covers because the caller is an appointed member of their panel.
+    pub appointed: Vec<CaseId>,
 }
 
 impl Limits {
@@ -32,7 +35,7 @@ impl Limits {
         let (now, person, strict) = (services.now(), &principal.subject, services.access.strict);
         if right == Right::AccessManage {
             let read = async |conn: &mut Conn| excluded_case_ids(conn, council, person, now).await;
-            return Ok(Self { hidden: services.store.read(read).await?, heard: None });
+            return Ok(Self { hidden: services.store.read(read).await?, ..Self::default() });
         }
         if !right.is_about_children() {
             return Ok(Self::default());
@@ -45,7 +48,13 @@ impl Limits {
                 true => Some(attendance_cases_heard(conn, council, person).await?),
                 false => None,
             };
-            Ok(Self { hidden, heard })
+            let appointed = match has_seat() {
+                true => {
+                    cases_of_appointments(conn, council, person, services.today(), strict).await?
+                }
+                false => Vec::new(),
+            };
+            Ok(Self { hidden, heard, appointed })
         };
         services.store.read(read).await
     }

@@ -1,11 +1,12 @@
 //! The queries that decide which cases a person may see.
 
-use chrono::{DateTime, Utc};
+use chrono::{DateTime, NaiveDate, Utc};
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_core::case::CaseStatus;
+use permanence_core::panel::{BookingStatus, SittingStatus};
 use permanence_store::ids::{BookingId, CaseId};
-use permanence_store::schema::{attendance, bookings, case_access, cases};
+use permanence_store::schema::{attendance, bookings, case_access, cases, panel_members, sittings};
 use permanence_store::{CaseScope, Conn, Moment, Row as _, StoreError, on, row, within_scope};
 
 use crate::records::Attendance;
@@ -110,6 +111,56 @@ pub(crate) async fn attendance_cases_heard(
     heard.sort_unstable();
     heard.dedup();
     Ok(heard)
+}
+
+/// The cases on the sittings in a person's current terms of office; with `only_open`, not the closed ones. An attendance list
+/// takes the place of the appointment if it names the person, or once the sitting is held.
+pub(crate) async fn cases_of_appointments(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    person: &str,
+    today: NaiveDate,
+    only_open: bool,
+) -> Result<Vec<CaseId>, StoreError> {
+    let (scheduled, held) = (SittingStatus::Scheduled.as_str(), SittingStatus::Held.as_str());
+    let rows: Vec<(CaseId, String)> = on!(
+        conn,
+        load({
+            let on_list = attendance::table
+                .filter(attendance::council.eq(council.as_str()))
+                .filter(attendance::sitting_id.eq(sittings::id))
+                .filter(attendance::person_ref.eq(person).or(sittings::status.eq(held)));
+            let of_panel = sittings::council
+                .eq(panel_members::council)
+                .and(sittings::panel.eq(panel_members::panel));
+            let of_sitting =
+                bookings::council.eq(sittings::council).and(bookings::sitting_id.eq(sittings::id));
+            let of_booking =
+                cases::council.eq(bookings::council).and(cases::id.eq(bookings::case_id));
+            let reaches_sitting = panel_members::to_on
+                .ge(today)
+                .and(panel_members::to_on.ge(sittings::held_on.nullable()));
+            panel_members::table
+                .inner_join(sittings::table.on(of_panel))
+                .inner_join(bookings::table.on(of_sitting))
+                .inner_join(cases::table.on(of_booking))
+                .filter(panel_members::council.eq(council.as_str()))
+                .filter(panel_members::person_ref.eq(person))
+                .filter(panel_members::from_on.le(today))
+                .filter(panel_members::to_on.is_null().or(reaches_sitting))
+                .filter(sittings::held_on.ge(panel_members::from_on))
+                .filter(sittings::status.eq(scheduled).or(sittings::status.eq(held)))
+                .filter(bookings::status.ne(BookingStatus::Withdrawn.as_str()))
+                .filter(diesel::dsl::not(diesel::dsl::exists(on_list)))
+                .select((cases::id, cases::status))
+        })
+    )?;
+    let counts = |status: &str| !only_open || status != CaseStatus::Closed.as_str();
+    let mut ids: Vec<CaseId> =
+        rows.into_iter().filter(|(_, status)| counts(status)).map(|(id, _)| id).collect();
+    ids.sort_unstable();
+    ids.dedup();
+    Ok(ids)
 }
 
 /// Those of the ids that are cases within the scope.

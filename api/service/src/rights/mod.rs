@@ -6,26 +6,41 @@ mod principal;
 pub use matrix::{Right, Role, Scope, reach, scope};
 pub use principal::{Principal, Reach};
 
-/// The permissions of a caller, without the cases that they cover.
+/// The permissions and roles of a caller, without the cases that they cover.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct Rights(u32);
+pub struct Rights {
+    permissions: u32,
+    roles: u32,
+}
 
 impl Rights {
     /// The permissions that follow from the roles of a caller.
     #[must_use]
     pub fn of(principal: &Principal) -> Self {
         let held = Right::ALL.iter().filter(|right| !principal.reach(**right).is_none());
-        Self(held.fold(0, |all, right| all | bit(*right)))
+        Self {
+            permissions: held.fold(0, |all, right| all | bit(*right)),
+            roles: principal.roles.iter().fold(0, |all, role| all | role_bit(*role)),
+        }
     }
 
     #[must_use]
     pub fn has(self, right: Right) -> bool {
-        self.0 & bit(right) != 0
+        self.permissions & bit(right) != 0
+    }
+
+    #[must_use]
+    pub fn has_role(self, role: Role) -> bool {
+        self.roles & role_bit(role) != 0
     }
 }
 
 const fn bit(right: Right) -> u32 {
     1 << (right as u32)
+}
+
+const fn role_bit(role: Role) -> u32 {
+    1 << (role as u32)
 }
 
 #[cfg(test)]
@@ -34,7 +49,7 @@ mod tests {
 
     #[test]
     fn each_permission_has_its_own_bit() {
-        assert!(Right::ALL.len() <= 32);
+        assert!(Right::ALL.len() <= 32 && Role::ALL.len() <= 32);
         let all = Right::ALL.iter().fold(0, |all, right| all | bit(*right));
         assert_eq!(all.count_ones() as usize, Right::ALL.len());
     }

@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
-use super::{Recorded, Take, each};
+use super::{Recorded, Take, each, is_paper};
 use crate::code::{Code, FactName};
 use crate::contract::record::{DATE, RecordKind};
 use crate::facts::{Dictionary, Facts};
@@ -38,11 +38,16 @@ pub(in crate::rulebook) fn problems(
             problems.push(format!("it names the fact {name}, which no dictionary defines"));
         }
     }
+    if let Some(paper) = entry.paper.as_ref().filter(|paper| !is_paper(paper, dictionary)) {
+        problems.push(format!("{paper} is not in the code list documents"));
+    }
     if ways(entry) > 1 {
         problems.push("only one of member, members and value can be stated".to_owned());
     }
     match &entry.fact {
-        None if entry.completes.is_empty() => problems.push("it needs fact or completes".into()),
+        None if entry.completes.is_empty() && entry.paper.is_none() => {
+            problems.push("it needs fact or completes, or paper".into())
+        }
         None if entry.since.is_some() => problems.push("since applies only to a fact".into()),
         None => {}
         Some(name) => problems.extend(of_fact(entry, name, rulebook, dictionary)),

@@ -155,6 +155,7 @@ fn assemble(
         trackers: Vec::new(),
         reports: Vec::new(),
         recorded: Vec::new(),
+        holders: BTreeMap::new(),
         facts: BTreeMap::new(),
         codes: BTreeMap::new(),
         older_forms: BTreeMap::new(),
@@ -172,6 +173,9 @@ fn assemble(
         rulebook.trackers.extend(part.trackers);
         rulebook.reports.extend(part.reports);
         rulebook.recorded.extend(part.recorded.into_iter().map(|entry| entry.value));
+        for (post, roles) in part.holders {
+            rulebook.holders.entry(post).or_default().extend(roles);
+        }
         for (name, fact) in part.facts {
             if rulebook.facts.insert(name.clone(), fact).is_some() {
                 let text = format!("the fact {name} is defined twice");

@@ -31,6 +31,7 @@ pub(super) struct Part {
     pub trackers: Vec<Tracker>,
     pub reports: Vec<Report>,
     pub recorded: Vec<Spanned<Recorded>>,
+    pub holders: BTreeMap<Code, Vec<Code>>,
     pub facts: BTreeMap<FactName, FactDefinition>,
     /// Other names that questions may use for a fact.
     pub older_names: BTreeMap<FactName, Vec<FactName>>,
@@ -70,6 +71,7 @@ impl Part {
             && self.trackers.is_empty()
             && self.reports.is_empty()
             && self.recorded.is_empty()
+            && self.holders.is_empty()
             && self.facts.is_empty()
             && self.older_names.is_empty()
             && self.older_forms.is_empty()

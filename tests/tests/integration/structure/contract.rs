@@ -53,6 +53,7 @@ fn the_manual_lists_every_fact_and_result_of_the_contract() {
         fact::OF_BOOKING,
         fact::OF_DECISION,
         fact::OF_DRIFT,
+        fact::OF_POSTS,
         fact::OF_REPORT,
         fact::MEMBERS,
     ];

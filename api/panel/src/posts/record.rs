@@ -1,0 +1,74 @@
+//! The note on a record that it was made for a post which its recorder does not hold.
+
+use permanence_core::panel::Recorder;
+use permanence_core::rulebook::Policy;
+use permanence_core::{Code, Effect, Finding};
+use permanence_service::codes::label;
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value, json};
+
+/// The member of a record's `details` that has these notes.
+const MEMBER: &str = "onBehalf";
+
+/// Code of the finding on a caller who acts for a post without holding it, and whose role does not record for others.
+const NOT_HELD: &str = "post_not_held";
+
+/// Something that a user recorded for the holder of a post.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct OnBehalf {
+    pub post: Code,
+    pub recorded_by: Recorder,
+    /// Whether it is the user's job to record for others.
+    pub permitted: bool,
+}
+
+impl OnBehalf {
+    /// The notes in the details of a record.
+    #[must_use]
+    pub fn all_in(details: &Value) -> Vec<Self> {
+        details.get(MEMBER).and_then(|notes| Vec::deserialize(notes).ok()).unwrap_or_default()
+    }
+
+    /// Replaces the notes in the details of a record.
+    pub fn set_in(details: &mut Value, notes: &[Self]) {
+        if let Value::Object(members) = details {
+            members.shift_remove(MEMBER);
+            members.extend(Self::as_members(notes));
+        } else if !notes.is_empty() {
+            *details = Value::Object(Self::as_members(notes));
+        }
+    }
+
+    /// The members that add these notes to the details of a record.
+    #[must_use]
+    pub fn as_members(notes: &[Self]) -> Map<String, Value> {
+        (!notes.is_empty()).then(|| (MEMBER.to_owned(), json!(notes))).into_iter().collect()
+    }
+
+    /// The details of a record without the notes, which its view shows under a member of their own.
+    #[must_use]
+    pub fn left_out_of(details: &Value) -> Value {
+        let mut details = details.clone();
+        Self::set_in(&mut details, &[]);
+        details
+    }
+
+    /// The warning, unless it is the user's job to record for others.
+    #[must_use]
+    pub fn finding(&self) -> Option<Finding> {
+        let code = Code::new(NOT_HELD).ok().filter(|_| !self.permitted)?;
+        let message = "This was recorded for a post by somebody who does not hold it.";
+        let mut finding = Finding::new(code, Effect::Flag, message);
+        finding.responsible_role = Some(self.post.clone());
+        Some(finding)
+    }
+
+    /// The note as a sentence for a page.
+    #[must_use]
+    pub fn sentence(&self, policy: &Policy) -> String {
+        let Recorder { id, name, .. } = &self.recorded_by;
+        let (by, post) = (name.as_ref().unwrap_or(id), label(policy, self.post.as_str()));
+        format!("Recorded by {by} on behalf of: {post}.")
+    }
+}

@@ -1,0 +1,147 @@
+//! Whether a caller holds a post of the council's policy on a day.
+
+use std::collections::BTreeSet;
+
+use chrono::NaiveDate;
+use permanence_cases::record::Case;
+use permanence_core::Code;
+use permanence_core::contract::code::PANEL_CHAIR;
+use permanence_core::panel::Recorder;
+use permanence_core::rulebook::Policy;
+use permanence_service::rights::Role;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::{Conn, StoreError};
+
+use super::record::OnBehalf;
+use crate::members::store::panel_member_list_of_person;
+use crate::people::store::person_list_known;
+
+/// The roles whose job is to record what others did: the administrator keeps the panel's records, and the case system passes
+/// on what people did there.
+const RECORD_FOR_OTHERS: [Role; 2] = [Role::PanelAdministrator, Role::IntegrationClient];
+
+/// The names of the shared vocabulary for whoever chairs. The chair also speaks for the panel as a whole.
+const THE_CHAIR: [&str; 3] = [PANEL_CHAIR, "chair", "panel"];
+
+/// Posts of the shared vocabulary that are a role of the API under another name.
+const OF_EVERY_COUNCIL: [(&str, Role); 3] = [
+    ("local_authority_lawyer", Role::LegalAdviser),
+    ("legal_services_representative", Role::LegalAdviser),
+    ("minute_taker", Role::PanelAdministrator),
+];
+
+/// The posts of a caller on one day.
+#[derive(Debug, Clone)]
+pub struct Posts<'a> {
+    policy: &'a Policy,
+    /// The roles of the token and of the person's record, and the appointments whose term includes the day.
+    roles: BTreeSet<String>,
+    teams: Vec<String>,
+    /// The post that chairs, if the question is about one sitting.
+    chairing: Option<Code>,
+    recorder: Recorder,
+    records_for_others: bool,
+}
+
+impl<'a> Posts<'a> {
+    pub async fn of(context: &'a CouncilContext, on: NaiveDate) -> Result<Self, ServiceError> {
+        let caller = &context.caller;
+        let (council, me) = (&caller.council, &caller.actor.id);
+        let read = async |conn: &mut Conn| {
+            let known = person_list_known(conn, council, &[], std::slice::from_ref(me)).await?;
+            Ok::<_, StoreError>((known, panel_member_list_of_person(conn, council, me).await?))
+        };
+        let (mut known, terms) = context.services.store.read(read).await?;
+        let person = known.pop();
+        let of_token = Role::ALL.iter().filter(|role| caller.rights.has_role(**role));
+        let mut roles: BTreeSet<String> = of_token.map(|role| role.as_str().to_owned()).collect();
+        let mut teams = caller.scope.teams.clone();
+        // A system writes the records of people, so it could give itself any post.
+        if !caller.rights.has_role(Role::IntegrationClient) {
+            if let Some(person) = person.as_ref().filter(|person| !person.has_left(on)) {
+                roles.extend(person.roles.iter().map(Code::to_string));
+                teams.extend(person.team.clone());
+            }
+            let in_office = terms.iter().filter(|term| term.includes(on));
+            roles.extend(in_office.map(|term| term.role.to_string()));
+        }
+        let name = person.map(|person| person.name);
+        Ok(Self {
+            policy: context.policy(on)?,
+            roles,
+            teams,
+            chairing: None,
+            recorder: Recorder { id: me.clone(), role: caller.actor.role.clone(), name },
+            records_for_others: RECORD_FOR_OTHERS.iter().any(|role| caller.rights.has_role(*role)),
+        })
+    }
+
+    /// The posts at a sitting that this post chairs.
+    #[must_use]
+    pub fn chaired_by(self, chairing: Option<Code>) -> Self {
+        Self { chairing, ..self }
+    }
+
+    /// Whether the caller holds a post: for this child, if the post is the child's social worker or team manager.
+    #[must_use]
+    pub fn holds(&self, post: &str, case: Option<&Case>) -> bool {
+        let is_a_chair = || THE_CHAIR.iter().any(|name| self.holds_itself(name, case));
+        if !THE_CHAIR.contains(&post) {
+            let chairs = self.chairing.as_ref().is_some_and(|chair| chair.as_str() == post);
+            return self.holds_itself(post, case) || (chairs && is_a_chair());
+        }
+        let chairs = |chair: &Code| self.holds_itself(chair.as_str(), case);
+        is_a_chair()
+            || match &self.chairing {
+                Some(chair) => chairs(chair),
+                None => self.policy.rulebook.panels.iter().any(|panel| {
+                    let of_sessions = panel.sessions.iter().flat_map(|session| &session.chair);
+                    panel.chair.iter().chain(of_sessions).any(chairs)
+                }),
+            }
+    }
+
+    /// The note for a record that names a post; `None` if the caller holds it.
+    #[must_use]
+    pub fn on_behalf(&self, post: &Code, case: Option<&Case>) -> Option<OnBehalf> {
+        (!self.holds(post.as_str(), case)).then(|| self.note(post, self.records_for_others))
+    }
+
+    /// The note for a record whose request names the person who acted, as `panel.record` allows.
+    #[must_use]
+    pub fn declared(&self, post: &Code) -> OnBehalf {
+        self.note(post, true)
+    }
+
+    /// Every post that the caller holds for some child.
+    pub(super) fn all(&self) -> BTreeSet<&str> {
+        let stated = self.policy.rulebook.holders.keys().map(Code::as_str);
+        let others = stated.chain(OF_EVERY_COUNCIL.map(|(post, _)| post));
+        let held = others.filter(|post| self.holds_itself(post, None));
+        self.roles.iter().map(String::as_str).chain(held).collect()
+    }
+
+    fn note(&self, post: &Code, permitted: bool) -> OnBehalf {
+        OnBehalf { post: post.clone(), recorded_by: self.recorder.clone(), permitted }
+    }
+
+    fn holds_itself(&self, post: &str, case: Option<&Case>) -> bool {
+        let mut stated = self.policy.rulebook.holders.get(post).into_iter().flatten();
+        let mut usual = OF_EVERY_COUNCIL.iter().filter(|(own, _)| *own == post);
+        self.has(post, case)
+            || stated.any(|role| self.has(role.as_str(), case))
+            || usual.any(|(_, role)| self.has(role.as_str(), case))
+    }
+
+    fn has(&self, role: &str, case: Option<&Case>) -> bool {
+        let worker = case.and_then(|case| case.social_worker.as_ref());
+        let team = case.and_then(|case| case.team.as_ref());
+        match (Role::parse(role), worker, team) {
+            (Some(Role::SocialWorker), Some(worker), _) => *worker == self.recorder.id,
+            (Some(Role::TeamManager), _, Some(team)) => {
+                self.roles.contains(role) && self.teams.contains(team)
+            }
+            _ => self.roles.contains(role),
+        }
+    }
+}

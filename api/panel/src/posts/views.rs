@@ -1,0 +1,54 @@
+//! What was recorded on behalf of a post, as the API returns it.
+
+use permanence_api_macros::dto;
+use permanence_core::Finding;
+use permanence_http::Reply;
+use permanence_http::auth::{Authz, Right, Scope};
+use serde_json::Value;
+
+use super::privilege::Privilege;
+use super::record::OnBehalf;
+use crate::decisions::views_status::RecorderView;
+
+/// Something that a user recorded on behalf of a post.
+#[dto]
+pub struct OnBehalfView {
+    /// The post, a code of the list `roles`.
+    #[rule(len(1, 80))]
+    #[schema(example = "team_manager")]
+    pub post: String,
+    /// The user who recorded it.
+    pub recorded_by: RecorderView,
+    /// The warning `post_not_held`; null if it is the user's job to record for others.
+    pub finding: Option<Finding>,
+}
+
+impl From<&OnBehalf> for OnBehalfView {
+    fn from(note: &OnBehalf) -> Self {
+        Self {
+            post: note.post.to_string(),
+            recorded_by: note.recorded_by.clone().into(),
+            finding: note.finding(),
+        }
+    }
+}
+
+impl OnBehalfView {
+    /// The views of these notes.
+    pub fn all<'a>(notes: impl IntoIterator<Item = &'a OnBehalf>) -> Vec<Self> {
+        notes.into_iter().map(Self::from).collect()
+    }
+
+    /// The views of the notes in the details of a record.
+    #[must_use]
+    pub fn all_in(details: &Value) -> Vec<Self> {
+        Self::all(&OnBehalf::all_in(details))
+    }
+}
+
+/// What the caller of a request may read of privileged text.
+pub(crate) async fn privilege<S: Scope>(who: &Authz<S>) -> Reply<Privilege> {
+    let is_held = !who.principal().reach(Right::PrivilegedRead).is_none();
+    let permitted = is_held.then(|| who.scope_of(Right::PrivilegedRead));
+    Ok(Privilege::of(&who.context()?, permitted, who.scope_of(Right::CasesRead)).await?)
+}
