@@ -1,15 +1,17 @@
 //! Documents to read and print, as HTML or PDF, and tables as CSV.
 
 use actix_web::body::BoxBody;
-use actix_web::http::header::{CONTENT_DISPOSITION, CONTENT_SECURITY_POLICY, HeaderValue};
+use actix_web::http::header::{
+    CONTENT_DISPOSITION, CONTENT_SECURITY_POLICY, HeaderName, HeaderValue,
+};
 use actix_web::{HttpRequest, HttpResponse, Responder};
-use permanence_pages::{Document, PdfError, html, pdf};
+use permanence_pages::{Document, PdfFile, html, pdf_file};
 use serde_json::Value;
 use utoipa::openapi::schema::{ObjectBuilder, Schema, SchemaType, Type};
 use utoipa::openapi::{Content, RefOr};
 
 use crate::openapi::{Answers, Sketch, content};
-use crate::problem::{Problem, ProblemCode};
+use crate::problem::Problem;
 use crate::request_checks::preferred;
 
 const HTML: &str = "text/html";
@@ -63,12 +65,15 @@ impl Responder for Printed {
             let text = html(&self.document).into_bytes();
             return file("text/html; charset=utf-8", &format!("{}.html", self.name), text);
         }
-        match pdf(&self.document) {
-            Ok(bytes) => file(PDF, &format!("{}.pdf", self.name), bytes),
-            Err(PdfError::Characters(_)) => HttpResponse::from_error(Problem::new(
-                ProblemCode::NotAcceptable,
-                "The text has characters that the fonts for PDF do not have. Request text/html.",
-            )),
+        match pdf_file(&self.document) {
+            Ok(PdfFile { bytes, unprintable }) => {
+                let mut response = file(PDF, &format!("{}.pdf", self.name), bytes);
+                if unprintable > 0 {
+                    let name = HeaderName::from_static("unprintable-characters");
+                    response.headers_mut().insert(name, HeaderValue::from(unprintable));
+                }
+                response
+            }
             Err(error) => HttpResponse::from_error(Problem::internal(error)),
         }
     }
@@ -94,7 +99,7 @@ impl Answers for Printed {
     fn describe(sketch: &mut Sketch) {
         let about = "The document. Send `Accept: application/pdf` for PDF.";
         sketch.answer_with(200, about, &[], HTML, body("<!DOCTYPE html>"));
-        sketch.answer_with(200, about, &[], PDF, body("%PDF-1.7"));
+        sketch.answer_with(200, about, &["Unprintable-Characters"], PDF, body("%PDF-1.7"));
     }
 }
 

@@ -116,6 +116,7 @@ fn cors(origins: &[String]) -> Cors {
             "x-request-id",
             "ratelimit",
             "ratelimit-policy",
+            "unprintable-characters",
         ])
         .max_age(3600);
     origins.iter().fold(cors, |cors, origin| cors.allowed_origin(origin))

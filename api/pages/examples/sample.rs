@@ -22,6 +22,20 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     document
         .heading(2, "Notes")
         .list(vec!["Apologies were received.".into(), "A second point.".into()]);
+    document.heading(2, "Names and signs: نور مثال, ሰላም ምሳሌ");
+    document.list(vec![
+        "Arabic: عبد الله علاء مثال, 12 March 2026 (مُحَمَّد)".into(),
+        "Urdu: ننھی چڑیا ٹہنی; Farsi: گل‌پری نمونه ۱۴۰۴; Pashto: ښکلې مرغۍ; Kurdish: ڕۆژین چۆلەکە"
+            .into(),
+        "Amharic and Tigrinya: ሰላም ምሳሌ፣ ቕድስቲ ኣብነት።".into(),
+        "Signs: ✓ ✔ ✅ ✗ ❌ ☐ ☑ ☒ → ⇒ ↔ ➢ £ € ₹ ₦ ≤ ≥ ≠ − ± ½ ⅓ ² • ◦ ▪ ● ★ ⚠ ☎ ① “so” – ™ №"
+            .into(),
+        "Without a font: 王芳".into(),
+    ]);
+    let words = "أريد أن أبقى مع أختي (وعمرها 12 سنة) في البيت نفسه، وأن أرى جدتي كل أسبوع";
+    document.paragraph(format!(
+        "The child was asked where she would like to live, and wrote: {words}. 3 people read it."
+    ));
     let bar = |label: &str, count| Bar { label: label.into(), count };
     let bars = vec![bar("Approved", Some(12)), bar("Deferred", Some(5)), bar("Refused", None)];
     document.blocks.push(Block::Chart { title: "Decisions".into(), bars });

@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use super::direction::{is_direction_control, right_to_left};
 use super::model::{Bar, Block, Document, Run, Text};
 
 const STYLE: &str = "\
@@ -53,7 +54,7 @@ fn render(document: &Document, more_style: &str) -> String {
     out.push_str("</main>\n");
     if !document.footer.is_empty() {
         out.push_str("<footer>");
-        escape(&mut out, &document.footer);
+        isolated(&mut out, &document.footer);
         out.push_str("</footer>\n");
     }
     out.push_str("</body>\n</html>\n");
@@ -99,12 +100,12 @@ fn write_block(out: &mut String, block: &Block) {
 
 fn chart(out: &mut String, title: &str, bars: &[Bar]) {
     out.push_str("<figure><figcaption>");
-    escape(out, title);
+    isolated(out, title);
     out.push_str("</figcaption><table class=\"chart\">");
     let most = bars.iter().filter_map(|bar| bar.count).max().unwrap_or_default().max(1);
     for bar in bars {
         out.push_str("<tr><th scope=\"row\">");
-        escape(out, &bar.label);
+        isolated(out, &bar.label);
         out.push_str("</th><td>");
         match bar.count {
             Some(count) => {
@@ -127,15 +128,28 @@ fn element(out: &mut String, tag: &str, text: &Text) {
 fn runs(out: &mut String, text: &Text) {
     for run in &text.0 {
         match run {
-            Run::Plain(text) => escape(out, text),
+            Run::Plain(text) => isolated(out, text),
             Run::Bold(text) => {
                 out.push_str("<strong>");
-                escape(out, text);
+                isolated(out, text);
                 out.push_str("</strong>");
             }
             Run::Break => out.push_str("<br>\n"),
         }
     }
+}
+
+/// Writes a text so that a right-to-left name does not move the dates and numbers beside it.
+fn isolated(out: &mut String, text: &str) {
+    let mut end = 0;
+    for part in right_to_left(text) {
+        escape(out, text.get(end..part.start).unwrap_or_default());
+        end = part.end;
+        out.push_str("<bdi>");
+        escape(out, text.get(part).unwrap_or_default());
+        out.push_str("</bdi>");
+    }
+    escape(out, text.get(end..).unwrap_or_default());
 }
 
 fn escape(out: &mut String, text: &str) {
@@ -147,6 +161,7 @@ fn escape(out: &mut String, text: &str) {
             '"' => out.push_str("&quot;"),
             '\'' => out.push_str("&#39;"),
             c if c.is_control() => out.push(' '),
+            c if is_direction_control(c) => {}
             c => out.push(c),
         }
     }
@@ -167,6 +182,15 @@ mod tests {
         let page = html(&document);
         assert!(!page.contains("<script") && !page.contains("<b>"), "{page}");
         assert_eq!(page.matches("&lt;script&gt;alert(&#39;x&#39;)").count(), 9, "{page}");
+    }
+
+    #[test]
+    fn a_right_to_left_name_does_not_move_the_date_after_it() {
+        let mut document = Document::default();
+        document.paragraph("For نور <مثال, 12 March").paragraph("Wren\u{202E}, 12 March");
+        let page = html(&document);
+        assert!(page.contains("<p>For <bdi>نور &lt;مثال</bdi>, 12 March</p>"), "{page}");
+        assert!(page.contains("<p>Wren, 12 March</p>"), "{page}");
     }
 
     #[test]

@@ -3,6 +3,7 @@
 //! A [`Document`] is written once and rendered as HTML or PDF. Its texts are plain texts, so nothing that people typed can
 //! become markup.
 
+mod direction;
 mod html;
 mod model;
 mod pdf;
@@ -12,7 +13,7 @@ mod workbook;
 
 pub use html::{html, html_overview};
 pub use model::{Bar, Block, Document, Run, Text};
-pub use pdf::{PdfError, pdf};
+pub use pdf::{PdfError, PdfFile, pdf, pdf_file};
 pub use spreadsheet::{Cell, csv};
 pub use template::{TemplateError, fill};
 pub use workbook::{Sheet, WorkbookError, workbook};

@@ -296,6 +296,10 @@ pub(crate) fn header(name: &str) -> utoipa::openapi::header::Header {
             "`false` if children may be missing, because the caller's scope is not the whole council or some cases are hidden.",
             "true",
         ),
+        "Unprintable-Characters" => (
+            "Number of different characters that the PDF file shows as a mark, because its fonts lack them; absent if there are none. The HTML page has the full text.",
+            "2",
+        ),
         "Retry-After" => ("Seconds to wait before the next attempt.", "1"),
         "WWW-Authenticate" => ("Authentication scheme (RFC 6750).", "Bearer"),
         _ => ("Id of the request.", "01980f0e-8a70-7c55-9d36-1b1f5a8f0c11"),

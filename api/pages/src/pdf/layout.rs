@@ -1,9 +1,8 @@
-//! Divides a document into lines and pages.
+//! Divides a document into pages.
 
-use std::collections::BTreeSet;
-
-use super::super::model::{Bar, Block, Document, Run, Text};
-use super::fonts::Fonts;
+use super::super::model::{Bar, Block, Document, Text};
+use super::lines::{self, Line, Piece};
+use super::shape::{MARK, Shaper, printable};
 
 /// Size of a page and of its margins, in points.
 pub(super) const WIDTH: f32 = 595.28;
@@ -13,6 +12,8 @@ const BOTTOM: f32 = HEIGHT - 68.0;
 const USABLE: f32 = WIDTH - 2.0 * MARGIN;
 
 const SIZE: f32 = 10.5;
+/// Size of the text at the bottom of a page.
+pub(super) const SMALL: f32 = 8.0;
 const INDENT: f32 = 16.0;
 const PADDING: f32 = 4.0;
 
@@ -43,7 +44,7 @@ pub(super) struct Node {
 #[derive(Debug)]
 pub(super) enum Mark {
     /// A text, with the node to which it belongs.
-    Text { x: f32, baseline: f32, size: f32, bold: bool, text: String, node: usize },
+    Text { x: f32, baseline: f32, size: f32, piece: Piece, node: usize },
     /// A filled rectangle: a rule or a bar.
     Filled { x: f32, y: f32, width: f32, height: f32, strong: bool },
 }
@@ -55,31 +56,39 @@ pub(super) struct LaidOut {
     pub(super) nodes: Vec<Node>,
     /// Nodes that have no parent, in reading order.
     pub(super) roots: Vec<usize>,
-    /// Characters that the fonts do not have.
-    pub(super) missing: BTreeSet<char>,
+    /// Lines at the bottom of every page.
+    pub(super) footer: Vec<Line>,
+    /// The number of each page, such as "1 of 3".
+    pub(super) numbers: Vec<Line>,
 }
 
-/// A piece of a line with the same font, and its distance from the start of the line.
-type Piece = (f32, bool, String);
-
 struct Writer<'a> {
-    fonts: &'a Fonts,
+    shaper: &'a mut Shaper,
     out: LaidOut,
     y: f32,
 }
 
-pub(super) fn pages(document: &Document, fonts: &Fonts) -> LaidOut {
+pub(super) fn pages(document: &Document, shaper: &mut Shaper) -> LaidOut {
     let out = LaidOut { pages: vec![Vec::new()], ..LaidOut::default() };
-    let mut writer = Writer { fonts, out, y: MARGIN };
-    writer.check(&document.title);
-    writer.check(&document.footer);
+    let mut writer = Writer { shaper, out, y: MARGIN };
+    writer.out.footer = writer.lines(&document.footer.as_str().into(), USABLE - 50.0, SMALL, false);
     for block in &document.blocks {
         writer.block(block);
     }
+    if !writer.shaper.missing.is_empty() {
+        let warning = format!(
+            "{MARK} marks a character that could not be printed. Ask the sender for the full text."
+        );
+        writer.space(12.0);
+        writer.block(&Block::Paragraph(Text::bold(&warning)));
+    }
+    let count = writer.out.pages.len();
+    let number = |page: usize| writer.label(&format!("{page} of {count}"), SMALL);
+    writer.out.numbers = (1..=count).map(number).collect();
     writer.out
 }
 
-fn line_height(size: f32) -> f32 {
+pub(super) fn line_height(size: f32) -> f32 {
     size * 1.42
 }
 
@@ -97,7 +106,7 @@ impl Writer<'_> {
                 self.need(line_height(size) + 3.0 * line_height(SIZE));
                 let node = self.node(None, Role::Heading((*level).clamp(1, 6)));
                 if let Some(node) = self.out.nodes.get_mut(node) {
-                    node.title = text.plain().replace('\n', " ");
+                    node.title = printable(&text.plain());
                 }
                 self.text(text, (MARGIN, USABLE), size, true, node);
                 self.space(5.0);
@@ -127,8 +136,8 @@ impl Writer<'_> {
         let (mark, body) =
             (self.node(Some(entry), Role::Label), self.node(Some(entry), Role::Body));
         self.need(line_height(SIZE));
-        let piece = (0.0, false, label.to_owned());
-        self.draw(&[piece], MARGIN + 4.0, self.y, SIZE, mark);
+        let label = self.label(label, SIZE);
+        self.draw(&label, MARGIN + 4.0, self.y, SIZE, mark);
         self.text(text, (MARGIN + INDENT + 4.0, USABLE - INDENT - 4.0), SIZE, false, body);
         self.space(2.0);
     }
@@ -172,7 +181,7 @@ impl Writer<'_> {
         &mut self,
         row: usize,
         role: Role,
-        cells: Vec<Vec<Vec<Piece>>>,
+        cells: Vec<Vec<Line>>,
         widths: &[f32],
         head: Option<&[Text]>,
     ) {
@@ -202,28 +211,24 @@ impl Writer<'_> {
         self.y += PADDING - 1.0;
     }
 
-    fn cells(&mut self, row: &[Text], widths: &[f32], bold: bool) -> Vec<Vec<Vec<Piece>>> {
+    fn cells(&mut self, row: &[Text], widths: &[f32], bold: bool) -> Vec<Vec<Line>> {
         let widths = widths.iter().map(|width| width - 2.0 * PADDING);
         row.iter().zip(widths).map(|(text, width)| self.lines(text, width, SIZE, bold)).collect()
     }
 
     #[expect(clippy::cast_precision_loss, reason = "a table has few lines")]
-    fn height(&self, cells: &[Vec<Vec<Piece>>]) -> f32 {
+    fn height(&self, cells: &[Vec<Line>]) -> f32 {
         let lines = cells.iter().map(Vec::len).max().unwrap_or_default().max(1);
         lines as f32 * line_height(SIZE) + 2.0 * PADDING
     }
 
     /// Divides the page between the columns: short columns get the width of their texts, and the others share the rest.
     #[expect(clippy::cast_precision_loss, reason = "a table has few columns")]
-    fn column_widths(&self, head: &[Text], rows: &[Vec<Text>]) -> Vec<f32> {
+    fn column_widths(&mut self, head: &[Text], rows: &[Vec<Text>]) -> Vec<f32> {
         let widest = |index: usize| {
             let texts = rows.iter().filter_map(|row| row.get(index)).chain(head.get(index));
-            let lines = texts.flat_map(|text| {
-                let plain = text.plain();
-                let widths = plain.lines().map(|line| self.fonts.one(true).width(line, SIZE));
-                widths.collect::<Vec<_>>()
-            });
-            lines.fold(0.0_f32, f32::max) + 3.0 * PADDING
+            let all = texts.flat_map(|text| self.lines(text, f32::INFINITY, SIZE, true));
+            all.map(|line| lines::width(&line)).fold(0.0_f32, f32::max) + 3.0 * PADDING
         };
         let wanted: Vec<f32> = (0..head.len()).map(widest).collect();
         let mut widths: Vec<Option<f32>> = vec![None; wanted.len()];
@@ -269,8 +274,8 @@ impl Writer<'_> {
             }
             let count = bar.count.map_or("not shown".to_owned(), |count| count.to_string());
             let x = MARGIN + labels + width + if width > 0.0 { 6.0 } else { 0.0 };
-            self.check(&count);
-            self.draw(&[(0.0, false, count)], x, self.y, SIZE, value);
+            let count = self.label(&count, SIZE);
+            self.draw(&count, x, self.y, SIZE, value);
             for text in lines {
                 self.draw(&text, MARGIN, self.y, SIZE, label);
                 self.y += line;
@@ -287,48 +292,24 @@ impl Writer<'_> {
         }
     }
 
-    /// Divides a text into lines of a width.
-    fn lines(&mut self, text: &Text, width: f32, size: f32, all_bold: bool) -> Vec<Vec<Piece>> {
-        let mut lines: Vec<Vec<Piece>> = vec![Vec::new()];
-        let mut end = 0.0;
-        for run in &text.0 {
-            let (part, bold) = match run {
-                Run::Plain(part) => (part, all_bold),
-                Run::Bold(part) => (part, true),
-                Run::Break => {
-                    lines.push(Vec::new());
-                    end = 0.0;
-                    continue;
-                }
-            };
-            self.check(part);
-            let font = self.fonts.one(bold);
-            for word in part.split_inclusive(' ') {
-                for word in pieces(word, |text| font.width(text, size) <= width) {
-                    let own = font.width(word.trim_end(), size);
-                    if end > 0.0 && end + own > width {
-                        lines.push(Vec::new());
-                        end = 0.0;
-                    }
-                    let Some(line) = lines.last_mut() else { continue };
-                    match line.last_mut() {
-                        Some((_, is_bold, last)) if *is_bold == bold => last.push_str(word),
-                        _ => line.push((end, bold, word.to_owned())),
-                    }
-                    end += font.width(word, size);
-                }
-            }
-        }
-        lines
+    fn lines(&mut self, text: &Text, width: f32, size: f32, all_bold: bool) -> Vec<Line> {
+        lines::lines(self.shaper, text, width, size, all_bold)
+    }
+
+    /// A short text on one line.
+    fn label(&mut self, text: &str, size: f32) -> Line {
+        self.lines(&text.into(), f32::INFINITY, size, false).concat()
     }
 
     fn draw(&mut self, line: &[Piece], x: f32, y: f32, size: f32, node: usize) {
-        for (offset, bold, text) in line {
-            let text = text.trim_end().to_owned();
-            if !text.is_empty() {
-                let (x, baseline) = (x + offset, y + size * 1.07);
-                self.mark(Mark::Text { x, baseline, size, bold: *bold, text, node });
-            }
+        for piece in line {
+            self.mark(Mark::Text {
+                x,
+                baseline: y + size * 1.07,
+                size,
+                piece: piece.clone(),
+                node,
+            });
         }
     }
 
@@ -353,11 +334,6 @@ impl Writer<'_> {
         id
     }
 
-    fn check(&mut self, text: &str) {
-        let font = self.fonts.one(false);
-        self.out.missing.extend(text.chars().filter(|c| !c.is_control() && !font.has(*c)));
-    }
-
     /// Adds space, but not at the top of a page.
     fn space(&mut self, height: f32) {
         if self.y > MARGIN {
@@ -377,28 +353,4 @@ impl Writer<'_> {
         }
         self.y = MARGIN;
     }
-}
-
-/// Divides a word that is too long for a line.
-fn pieces(word: &str, fits: impl Fn(&str) -> bool) -> Vec<&str> {
-    let mut parts = Vec::new();
-    let mut rest = word;
-    while !fits(rest.trim_end()) {
-        let mut end = 0;
-        for (at, c) in rest.char_indices() {
-            let next = at + c.len_utf8();
-            if at > 0 && !rest.get(..next).is_some_and(&fits) {
-                break;
-            }
-            end = next;
-        }
-        let (part, after) = rest.split_at_checked(end).unwrap_or((rest, ""));
-        if part.is_empty() || after.is_empty() {
-            break;
-        }
-        parts.push(part);
-        rest = after;
-    }
-    parts.push(rest);
-    parts
 }

@@ -2,13 +2,23 @@
 
 mod fonts;
 mod layout;
+mod lines;
 mod paint;
+mod shape;
 
 use super::model::Document;
 
+/// A PDF file, and what it could not show.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PdfFile {
+    pub bytes: Vec<u8>,
+    /// Number of different characters that no font has.
+    pub unprintable: usize,
+}
+
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum PdfError {
-    /// The fonts do not have some of its characters.
+    /// Never returned: see [`PdfFile::unprintable`]. It remains for callers that name it.
     #[error("the fonts do not have {0} of the characters")]
     Characters(usize),
     #[error("the file could not be written: {0}")]
@@ -17,15 +27,23 @@ pub enum PdfError {
 
 /// Renders a document as a PDF file with pages in A4.
 ///
+/// No name may silently lose a letter: a character that no font has is printed as a mark, which a last paragraph explains.
+///
 /// # Errors
-/// If the fonts do not have all characters of the document: no name may silently lose a letter.
-pub fn pdf(document: &Document) -> Result<Vec<u8>, PdfError> {
+/// If the file cannot be written. No text causes that.
+pub fn pdf_file(document: &Document) -> Result<PdfFile, PdfError> {
     let fonts = fonts::fonts().ok_or_else(|| PdfError::Writing("a font is damaged".into()))?;
-    let laid_out = layout::pages(document, fonts);
-    match laid_out.missing.len() {
-        0 => paint::file(document, fonts, laid_out),
-        count => Err(PdfError::Characters(count)),
-    }
+    let mut shaper = shape::Shaper::new(fonts);
+    let laid_out = layout::pages(document, &mut shaper);
+    Ok(PdfFile { bytes: paint::file(document, &laid_out)?, unprintable: shaper.missing.len() })
+}
+
+/// The bytes of [`pdf_file`].
+///
+/// # Errors
+/// If the file cannot be written.
+pub fn pdf(document: &Document) -> Result<Vec<u8>, PdfError> {
+    pdf_file(document).map(|file| file.bytes)
 }
 
 #[cfg(test)]
@@ -65,12 +83,5 @@ mod tests {
         long.table(&["All"], vec![vec!["word ".repeat(2_000).into()]]);
         assert!(pdf(&long).is_ok());
         assert!(pdf(&Document { title: "Empty".into(), ..Document::default() }).is_ok());
-    }
-
-    #[test]
-    fn a_character_without_a_glyph_is_an_error() {
-        let mut document = Document { title: "Letter".into(), ..Document::default() };
-        document.paragraph("王芳");
-        assert_eq!(pdf(&document), Err(PdfError::Characters(2)));
     }
 }

@@ -15,21 +15,15 @@ use krilla::tagging::{
     Artifact, ArtifactType, ContentTag, Identifier, ListNumbering, SpanTag, TableHeaderScope, Tag,
     TagGroup, TagKind, TagTree,
 };
-use krilla::text::TextDirection;
 use krilla::{Document as File, SerializeSettings};
 
 use super::super::model::Document;
 use super::PdfError;
-use super::fonts::Fonts;
-use super::layout::{HEIGHT, LaidOut, MARGIN, Mark, Role, WIDTH};
+use super::layout::{HEIGHT, LaidOut, MARGIN, Mark, Role, SMALL, WIDTH, line_height};
+use super::lines::{Line, Piece, width};
+use super::shape::printable;
 
-const SMALL: f32 = 8.0;
-
-pub(super) fn file(
-    document: &Document,
-    fonts: &Fonts,
-    laid_out: LaidOut,
-) -> Result<Vec<u8>, PdfError> {
+pub(super) fn file(document: &Document, laid_out: &LaidOut) -> Result<Vec<u8>, PdfError> {
     let fault = |cause: &dyn std::fmt::Debug| PdfError::Writing(format!("{cause:?}"));
     let accessible = ConfigurationBuilder::new().with_accessibility_validator(Accessibility::UA1);
     let configuration = accessible.finish().map_err(|cause| fault(&cause))?;
@@ -40,9 +34,8 @@ pub(super) fn file(
     });
     let mut leaves: Vec<Vec<Identifier>> = laid_out.nodes.iter().map(|_| Vec::new()).collect();
     let mut outline = Outline::new();
-    let count = laid_out.pages.len();
     let mut titled = vec![false; laid_out.nodes.len()];
-    for (index, marks) in laid_out.pages.iter().enumerate() {
+    for (index, (marks, number)) in laid_out.pages.iter().zip(&laid_out.numbers).enumerate() {
         let settings = PageSettings::from_wh(WIDTH, HEIGHT)
             .ok_or_else(|| PdfError::Writing("the size of a page".into()))?;
         let mut page = file.start_page_with(settings);
@@ -57,36 +50,37 @@ pub(super) fn file(
                 let place = XyzDestination::new(index, Point::from_xy(0.0, baseline - 2.0 * size));
                 outline.push_child(OutlineNode::new(heading.title.clone(), place));
             }
-            draw(&mut surface, fonts, mark, &mut leaves);
+            draw(&mut surface, mark, &mut leaves);
         }
-        footer(&mut surface, fonts, &document.footer, &format!("{} of {count}", index + 1));
+        footer(&mut surface, &laid_out.footer, number);
         surface.finish();
         page.finish();
     }
     let mut tree = TagTree::new().with_lang(Some("en-GB".to_owned()));
     for root in &laid_out.roots {
-        if let Some(group) = group(&laid_out, &mut leaves, *root) {
+        if let Some(group) = group(laid_out, &mut leaves, *root) {
             tree.push(group);
         }
     }
     file.set_tag_tree(tree);
     file.set_outline(outline);
-    let title = if document.title.is_empty() { "Document" } else { &document.title };
+    let title = printable(&document.title);
+    let title = if title.trim().is_empty() { "Document" } else { &title };
     let metadata = Metadata::new().title(title.to_owned()).language("en-GB".to_owned());
     file.set_metadata(metadata.creator("Permanence".to_owned()));
     file.finish().map_err(|cause| fault(&cause))
 }
 
-fn draw(surface: &mut Surface<'_>, fonts: &Fonts, mark: &Mark, leaves: &mut [Vec<Identifier>]) {
+fn draw(surface: &mut Surface<'_>, mark: &Mark, leaves: &mut [Vec<Identifier>]) {
     match mark {
-        Mark::Text { x, baseline, size, bold, text, node } => {
+        Mark::Text { x, baseline, size, piece, node } => {
             // A heading that is repeated on the next page belongs to no node.
             let tag = match leaves.get(*node) {
                 Some(_) => ContentTag::Span(SpanTag::empty()),
                 None => ContentTag::Artifact(Artifact::with_kind(ArtifactType::PaginationOther)),
             };
             let id = surface.start_tagged(tag);
-            write(surface, fonts, (*x, *baseline), *size, *bold, text);
+            write(surface, (*x, *baseline), *size, piece);
             surface.end_tagged();
             if let Some(leaves) = leaves.get_mut(*node) {
                 leaves.push(id);
@@ -108,28 +102,26 @@ fn draw(surface: &mut Surface<'_>, fonts: &Fonts, mark: &Mark, leaves: &mut [Vec
     }
 }
 
-fn footer(surface: &mut Surface<'_>, fonts: &Fonts, text: &str, number: &str) {
+fn footer(surface: &mut Surface<'_>, lines: &[Line], number: &[Piece]) {
     let artifact = Artifact::with_kind(ArtifactType::Footer);
     surface.start_tagged(ContentTag::Artifact(artifact));
-    let baseline = HEIGHT - 34.0;
-    write(surface, fonts, (MARGIN, baseline), SMALL, false, text);
-    let x = WIDTH - MARGIN - fonts.one(false).width(number, SMALL);
-    write(surface, fonts, (x, baseline), SMALL, false, number);
+    let first = HEIGHT - 34.0;
+    let mut baseline = first;
+    for line in lines {
+        line.iter().for_each(|piece| write(surface, (MARGIN, baseline), SMALL, piece));
+        baseline += line_height(SMALL);
+    }
+    let x = WIDTH - MARGIN - width(number);
+    number.iter().for_each(|piece| write(surface, (x, first), SMALL, piece));
     surface.end_tagged();
 }
 
-fn write(
-    surface: &mut Surface<'_>,
-    fonts: &Fonts,
-    (x, baseline): (f32, f32),
-    size: f32,
-    bold: bool,
-    text: &str,
-) {
-    let text: String = text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect();
-    if !text.trim().is_empty() {
-        let (at, font) = (Point::from_xy(x, baseline), fonts.one(bold).font.clone());
-        surface.draw_text(at, font, size, &text, false, TextDirection::Auto);
+/// Writes a piece of the line that begins at `x`.
+fn write(surface: &mut Surface<'_>, (x, baseline): (f32, f32), size: f32, piece: &Piece) {
+    let at = Point::from_xy(x + piece.x, baseline);
+    surface.draw_glyphs(at, &piece.glyphs, piece.font.clone(), &piece.text, size, false);
+    if !piece.signs.is_empty() {
+        surface.draw_glyphs(at, &piece.signs, piece.font.clone(), "", size, true);
     }
 }
 

@@ -18,6 +18,7 @@ mod members_named;
 mod minutes;
 mod notices;
 mod people;
+mod printed_names;
 mod races;
 mod random_calls;
 mod reports;
