@@ -65,6 +65,7 @@ pub fn configure(routes: &mut Routes) {
         .configure(drift::trackers::routes_moves::configure)
         .configure(drift::exception_reports::routes::configure)
         .configure(policy::councils::routes::configure)
+        .configure(policy::dictionary::routes::configure)
         .configure(auth::routes::configure)
         .configure(policy::clauses::routes::configure)
         .configure(policy::evaluations::routes::configure)

@@ -16,9 +16,11 @@ pub mod evaluation;
 pub mod evaluator;
 pub mod facts;
 pub mod ids;
+pub mod labels;
 pub mod life_cycle;
 pub mod mechanism;
 pub mod option;
+pub mod outcomes;
 #[expect(missing_docs, reason = "a comment on these fields would repeat the name")]
 pub mod panel;
 pub mod rejection;

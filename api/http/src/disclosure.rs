@@ -9,6 +9,7 @@ use actix_web::{HttpRequest, HttpResponse, Responder};
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::case::CaseStatus;
 use permanence_core::coverage::By;
+use permanence_core::outcomes::AllowedOutcome;
 use permanence_core::panel::{
     BookingStatus, Capacity, DecisionKind, DecisionStatus, FollowUpKind, FollowUpState,
     FollowUpStatus, SittingStatus,
@@ -117,7 +118,7 @@ names_no_case!(bool, u8, u16, u32, u64, i32, i64, String, Uuid, NaiveDate, DateT
 names_no_case!(Value, Map<String, Value>, Patch<String>, FieldError, NoContent);
 names_no_case!(BookingStatus, Capacity, CaseStatus, DecisionKind, DecisionStatus);
 names_no_case!(FollowUpKind, FollowUpState, FollowUpStatus, SittingStatus);
-names_no_case!(Answer, Basis, By, Capability, Certainty, Finding);
+names_no_case!(AllowedOutcome, Answer, Basis, By, Capability, Certainty, Finding);
 
 impl Discloses for Operations {
     fn disclose(&self, _: &mut Disclosure) {}

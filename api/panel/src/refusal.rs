@@ -2,24 +2,28 @@
 
 use std::collections::BTreeSet;
 
+use permanence_core::code::camel;
+use permanence_core::contract::code::RECOMMENDATION_MISSING;
 use permanence_core::contract::fact;
 use permanence_core::mechanism::Mechanism;
 use permanence_core::rulebook::{Policy, Rule};
 use permanence_core::{Answer, Effect, FactName, Finding};
 use permanence_service::ask::fault;
 use permanence_service::{Fault, ServiceError};
+use serde_json::Value;
 
-/// A fact, with the member of the request that sets it.
+/// A fact, with the member of the request that sets it. The entry for `fact::FACTS` is the member with all other facts.
 pub(crate) type Member = (&'static str, &'static str);
 
 /// Errors of the shared vocabulary that are always about the same fact.
-const ALWAYS_ABOUT: [(&str, &str); 2] = [
+const ALWAYS_ABOUT: [(&str, &str); 3] = [
+    (RECOMMENDATION_MISSING, fact::OUTCOME),
     ("role_not_authorised", fact::REQUESTED_BY),
     ("decision_maker_not_authorised", fact::DECIDED_BY),
 ];
 
-/// Returns an error if an answer forbids the request. Each entry names the member with the fact that caused it, a member of
-/// `/facts`, or else the pointer `otherwise`.
+/// Returns an error if an answer forbids the request. There is one entry for each member or member of `/facts` that is
+/// wrong or missing; if none is known, the entry has the pointer `otherwise`.
 pub(crate) fn refuse(
     policy: &Policy,
     answers: &[&Answer],
@@ -29,37 +33,55 @@ pub(crate) fn refuse(
     let findings = answers.iter().flat_map(|answer| &answer.findings);
     let mut faults: Vec<Fault> = Vec::new();
     for finding in findings.filter(|finding| finding.effect == Effect::Block) {
-        let pointer = pointer(policy, finding, members);
-        let fault = fault(finding, pointer.as_deref().unwrap_or(otherwise));
-        if !faults.contains(&fault) {
-            faults.push(fault);
+        let mut pointers = pointers(policy, finding, members);
+        if pointers.is_empty() {
+            pointers.push(otherwise.to_owned());
+        }
+        for fault in pointers.iter().map(|pointer| fault(finding, pointer)) {
+            if !faults.contains(&fault) {
+                faults.push(fault);
+            }
         }
     }
     if faults.is_empty() { Ok(()) } else { Err(ServiceError::Refused(faults)) }
 }
 
-fn pointer(policy: &Policy, finding: &Finding, members: &[Member]) -> Option<String> {
+fn pointers(policy: &Policy, finding: &Finding, members: &[Member]) -> Vec<String> {
     let member = |fact: &str| {
         let known = members.iter().find(|(name, _)| *name == fact);
         known.map(|(_, pointer)| (*pointer).to_owned())
     };
     let always = ALWAYS_ABOUT.iter().find(|(code, _)| finding.code == **code);
     if let Some(pointer) = always.and_then(|(_, fact)| member(fact)) {
-        return Some(pointer);
+        return vec![pointer];
     }
     // What is missing may be set by a member of its own, or is a fact.
-    if let Some(missing) = finding.missing.first() {
-        let name = FactName::new(missing.clone()).ok()?;
-        return member(name.as_str()).or_else(|| Some(format!("/facts/{}", name.camel())));
+    let place = |name: &FactName| {
+        member(name.as_str()).or_else(|| Some(format!("{}/{}", member(fact::FACTS)?, name.camel())))
+    };
+    let missing = missing_facts(policy, finding);
+    if !missing.is_empty() {
+        return missing.iter().filter_map(place).collect();
     }
     let clauses = finding.clauses.iter();
-    let rules = clauses.flat_map(|clause| policy.rules_of(clause));
-    let facts = rules.filter_map(|rule| checked(rule, finding)).next()?;
+    let mut rules = clauses.flat_map(|clause| policy.rules_of(clause));
+    let facts = rules.find_map(|rule| checked(rule, finding)).unwrap_or_default();
     // A member of its own is what the caller has most likely sent.
-    facts.iter().find_map(|fact| member(fact.as_str())).or_else(|| {
-        let fact = facts.iter().next()?;
-        Some(format!("/facts/{}", fact.camel()))
-    })
+    let own = facts.iter().find_map(|fact| member(fact.as_str()));
+    own.or_else(|| facts.first().and_then(place)).into_iter().collect()
+}
+
+/// The entries that a checklist misses, otherwise the facts that would settle the finding.
+fn missing_facts(policy: &Policy, finding: &Finding) -> Vec<FactName> {
+    let entries = finding.evidence.get("missing").and_then(Value::as_array);
+    let names: Vec<&str> = match entries {
+        Some(entries) => entries.iter().filter_map(Value::as_str).collect(),
+        None => finding.missing.iter().map(String::as_str).collect(),
+    };
+    // Of several alternatives the first is named.
+    let names = names.into_iter().filter_map(|name| name.split('|').next());
+    let known = names.filter_map(|name| policy.dictionary().by_wire_name(&camel(name)));
+    known.map(|(name, _)| name.clone()).collect()
 }
 
 /// The facts that a rule checks, if it is the one that gives the finding.
@@ -72,6 +94,13 @@ fn checked(rule: &Rule, finding: &Finding) -> Option<BTreeSet<FactName>> {
             (record.flag.as_ref() == Some(&finding.code)).then(|| {
                 let mut facts = BTreeSet::new();
                 record.requires.facts(&mut facts);
+                facts
+            })
+        }
+        Mechanism::Requirements(all) => {
+            all.all.iter().find(|one| one.reason == finding.code).map(|one| {
+                let mut facts = BTreeSet::new();
+                one.requires.facts(&mut facts);
                 facts
             })
         }

@@ -2,6 +2,7 @@
 
 pub mod clauses;
 pub mod councils;
+pub mod dictionary;
 pub mod evaluations;
 pub mod guidance;
 pub mod statute;

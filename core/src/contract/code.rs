@@ -9,6 +9,10 @@ pub const RATIFY: &str = "ratify_urgent_decision";
 pub const MINUTES: &str = "minutes";
 /// The role that confirms a decision which turns out to have lacked a quorum.
 pub const PANEL_CHAIR: &str = "panel_chair";
+/// The decision maker if the panel decides as a whole.
+pub const PANEL: &str = "panel";
+/// The refusal of a decision that the panel has to recommend first.
+pub const RECOMMENDATION_MISSING: &str = "recommendation_missing";
 /// The status of a booking on the list of its sitting.
 pub const LISTED: &str = "listed";
 /// The status of a booking that was removed from that list, and the notice about it.

@@ -37,6 +37,24 @@ pub fn is_of_case(name: &FactName) -> bool {
     *name == fact::DATE_OF_BIRTH || *name == fact::SERVICE
 }
 
+/// The names of all records from which the server takes a fact: the kinds of [`records_giving`], `case` and `sitting`.
+pub fn places(policy: &Policy, name: &FactName) -> Vec<String> {
+    let is_in = |names: &[&str]| names.contains(&name.as_str());
+    let of_request = [
+        (is_of_case(name), "case"),
+        (is_in(fact::OF_SITTING), "sitting"),
+        (is_in(fact::OF_BOOKING), "booking"),
+        (is_in(fact::OF_DECISION), "decision"),
+    ];
+    let own = of_request.into_iter().filter(|(gives, _)| *gives).map(|(_, it)| it.to_owned());
+    let kinds = records_giving(policy, name).into_iter();
+    let kinds = kinds.filter_map(|kind| serde_json::json!(kind).as_str().map(str::to_owned));
+    let mut places: Vec<String> = own.chain(kinds).collect();
+    places.sort();
+    places.dedup();
+    places
+}
+
 /// The kinds of record that give a fact about a child. If there is none and the fact is not [of the
 /// case](is_of_case), a user sets it by name, or sends it with a request.
 pub fn records_giving(policy: &Policy, name: &FactName) -> Vec<RecordKind> {

@@ -9,6 +9,7 @@ use serde_json::{Map, Value};
 
 use super::{Finding, FollowUp};
 use crate::code::{ClauseId, CouncilCode};
+use crate::outcomes::AllowedOutcome;
 
 /// The answer to a policy question.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -49,6 +50,10 @@ pub struct Answer {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "openapi", schema(max_items = 10000))]
     pub follow_ups: Vec<FollowUp>,
+    /// The outcomes that the policy allows, each with what it needs; only in answers of `evaluateDecision`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "openapi", schema(max_items = 200))]
+    pub outcomes: Vec<AllowedOutcome>,
 }
 
 impl Answer {

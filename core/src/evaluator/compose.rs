@@ -89,6 +89,7 @@ pub(super) fn compose(
         edition: policy.rulebook.edition.id.clone(),
         as_of: question.as_of,
         unused_facts: Vec::new(),
+        outcomes: Vec::new(),
         results,
         because,
         findings,

@@ -11,7 +11,7 @@ use crate::code::{Code, FactName};
 impl Dictionary {
     /// The JSON Schema of an object with these facts, for clients that want to know what to send.
     pub fn schema<'a>(&self, names: impl IntoIterator<Item = &'a FactName>) -> Value {
-        let writer = Writer { dictionary: self, lists: RefCell::default() };
+        let writer = Writer { dictionary: self, lists: RefCell::default(), labelled: false };
         let mut schema = json!({
             "$schema": "https://json-schema.org/draft/2020-12/schema",
             "type": "object",
@@ -26,12 +26,37 @@ impl Dictionary {
         }
         schema
     }
+
+    /// The JSON Schema of a value of this type for a form: members have titles, and codes are written with their labels.
+    pub fn labelled_schema(&self, kind: &FactType) -> Value {
+        Writer { dictionary: self, lists: RefCell::default(), labelled: true }.of(kind)
+    }
+
+    /// The JSON Schema of one of these codes, each with its label. Without codes it accepts any.
+    pub(crate) fn choice(&self, codes: &[Code]) -> Value {
+        if codes.is_empty() {
+            return any_code();
+        }
+        json!({ "type": "string", "oneOf": self.titled(codes) })
+    }
+
+    /// The label of a fact or a result.
+    pub fn label(&self, name: &FactName) -> String {
+        Code::new(name.as_str()).map_or_else(|_| name.camel(), |code| code.label())
+    }
+
+    fn titled<'a>(&self, codes: impl IntoIterator<Item = &'a Code>) -> Vec<Value> {
+        let titled = |code: &Code| json!({ "const": code, "title": self.vocabulary().label(code) });
+        codes.into_iter().map(titled).collect()
+    }
 }
 
 /// Writes one schema, and remembers the code lists that it refers to.
 struct Writer<'a> {
     dictionary: &'a Dictionary,
     lists: RefCell<BTreeMap<String, Value>>,
+    /// Whether members get titles, and code lists are written in place with their labels.
+    labelled: bool,
 }
 
 impl Writer<'_> {
@@ -136,8 +161,16 @@ impl Writer<'_> {
     }
 
     fn record(&self, members: &BTreeMap<FactName, FactType>) -> Value {
-        let properties: Map<String, Value> =
-            members.iter().map(|(name, kind)| (name.camel(), nullable(self.of(kind)))).collect();
+        let member = |(name, kind): (&FactName, &FactType)| {
+            let mut schema = nullable(self.of(kind));
+            if let Value::Object(schema) = &mut schema
+                && self.labelled
+            {
+                schema.insert("title".into(), self.dictionary.label(name).into());
+            }
+            (name.camel(), schema)
+        };
+        let properties: Map<String, Value> = members.iter().map(member).collect();
         json!({ "type": "object", "properties": properties, "additionalProperties": false })
     }
 
@@ -145,6 +178,14 @@ impl Writer<'_> {
     fn code(&self, list: Option<&Code>) -> Value {
         let known = list.and_then(|name| Some((name, self.dictionary.vocabulary().list(name)?)));
         match known {
+            Some((_, list)) if self.labelled => {
+                let mut codes = self.dictionary.titled(list.codes.keys());
+                if !list.open {
+                    return json!({ "type": "string", "oneOf": codes });
+                }
+                codes.push(any_code());
+                json!({ "type": "string", "anyOf": codes })
+            }
             Some((name, list)) if !list.open => {
                 // `|` is the only character of a code that is not allowed in a URI.
                 let name = name.as_str().replace('|', "-");
@@ -155,9 +196,13 @@ impl Writer<'_> {
                 });
                 json!({ "$ref": reference })
             }
-            _ => json!({ "type": "string", "pattern": "^[a-z0-9_|]{1,80}$" }),
+            _ => any_code(),
         }
     }
+}
+
+fn any_code() -> Value {
+    json!({ "type": "string", "pattern": "^[a-z0-9_|]{1,80}$" })
 }
 
 fn nullable(schema: Value) -> Value {

@@ -68,10 +68,17 @@ pub struct Returns {
     pub in_list: Option<FactName>,
 }
 
+impl ClosedList {
+    /// The codes that are allowed on the facts of a question.
+    pub(crate) fn allowed_in(&self, context: &Context<'_>) -> &[Code] {
+        let listed = self.allowed_by.as_ref().and_then(|by| by.lists.get(context.code(&by.fact)?));
+        listed.unwrap_or(&self.allowed)
+    }
+}
+
 impl Works for ClosedList {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
-        let listed = self.allowed_by.as_ref().and_then(|by| by.lists.get(context.code(&by.fact)?));
-        let allowed = listed.unwrap_or(&self.allowed);
+        let allowed = self.allowed_in(context);
         let given: Vec<&Code> =
             context.entries(&self.fact).into_iter().filter_map(FactValue::as_code).collect();
         let lacking = given.is_empty()

@@ -121,6 +121,11 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
                 Some(_) => add(format!("it cites {id}, which is not of kind rule")),
             }
         }
+        for code in &rule.book_as {
+            if !rulebook.panels.iter().any(|panel| panel.request_types.contains(code)) {
+                add(format!("book_as names {code}, which no panel hears"));
+            }
+        }
         let mut facts: BTreeSet<FactName> = BTreeSet::new();
         rule.facts(&mut facts);
         for fact in facts {

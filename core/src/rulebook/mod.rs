@@ -321,6 +321,9 @@ pub struct Rule {
     /// What the responsible role does about a finding, in one imperative sentence.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub next_step: Option<String>,
+    /// If the next step is to bring the case to a panel: the types of request to choose from.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub book_as: Vec<Code>,
     /// Marks a step of the council's own process, which the setting `steps_tracked_from` applies to.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub step: Option<Step>,

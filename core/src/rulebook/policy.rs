@@ -211,6 +211,15 @@ impl Policy {
         self.rulebook.rules.iter().filter(move |rule| rule.clauses.contains(clause))
     }
 
+    /// The types of request as which a case is booked because of a finding with these clauses and this matter.
+    pub fn requests_to_book(&self, clauses: &[ClauseId], matter: Option<&Code>) -> &[Code] {
+        let booking = self.rulebook.rules.iter().filter(|rule| !rule.book_as.is_empty());
+        let mut of_matter =
+            booking.filter(|rule| rule.matter.is_none() || rule.matter.as_ref() == matter);
+        let rule = of_matter.find(|rule| rule.clauses.iter().any(|id| clauses.contains(id)));
+        rule.map_or(&[], |rule| rule.book_as.as_slice())
+    }
+
     /// The entry for a rule of this edition, if it is about due dates or drift.
     pub(crate) fn limit(&self, rule: &Rule) -> Option<&Limit> {
         let at = self.rulebook.rules.iter().position(|own| std::ptr::eq(own, rule))?;

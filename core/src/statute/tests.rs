@@ -20,6 +20,7 @@ fn ask(capability: Capability, as_of: &str, facts: Value) -> Answer {
         council: "anytown".parse().unwrap(),
         edition: "1".into(),
         unused_facts: Vec::new(),
+        outcomes: Vec::new(),
         as_of: question.as_of,
         results: Map::new(),
         because: Default::default(),

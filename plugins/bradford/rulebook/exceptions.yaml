@@ -133,6 +133,7 @@ rules:
     message: The child has been on a Placement Order for over 26 weeks and is not placed for adoption.
     matter: adoption_match
     next_step: Write an exception report for the panel on the search for adopters.
+    book_as: [exception_report]
     settled_by: [option, placement_type]
     when:
       all:
@@ -170,6 +171,7 @@ rules:
     message: The child has been on a Placement Order for over 40 weeks and is not placed for adoption.
     matter: adoption_match
     next_step: Write an exception report for the panel on the search for adopters.
+    book_as: [exception_report]
     settled_by: [option, placement_type]
     when:
       all:
@@ -198,6 +200,7 @@ rules:
     message: The child has been on a Placement Order for over 12 months, and adoption is no longer the plan.
     matter: placement_order_revocation
     next_step: Write an exception report for the panel on whether to revoke the order.
+    book_as: [exception_report]
     settled_by: [option]
     when:
       all:
@@ -223,6 +226,7 @@ rules:
     message: The child has lived with adopters for over 26 weeks, and no adoption application has been lodged.
     matter: adoption_application
     next_step: Write an exception report for the panel on the adoption application.
+    book_as: [exception_report]
     concerns: {fact: placement_type, absent: false}
     settled_by: [placement_type, adoption_application_lodged_on]
     when:
@@ -252,6 +256,7 @@ rules:
     message: The child has lived with adopters for over 40 weeks, and no adoption application has been lodged.
     matter: adoption_application
     next_step: Write an exception report for the panel on the adoption application.
+    book_as: [exception_report]
     concerns: {fact: placement_type, absent: false}
     settled_by: [placement_type, adoption_application_lodged_on]
     when:
@@ -276,6 +281,7 @@ rules:
     message: The child is still in pre-proceedings, over four months after the letter on avoiding proceedings.
     matter: pre_proceedings
     next_step: Write an exception report for the panel on whether to issue proceedings.
+    book_as: [exception_report]
     settled_by: [proceedings_issued_on]
     certain_when: {any: [{fact: in_pre_proceedings, is: true}, {fact: legal_status, is: plo}]}
     when:
@@ -305,6 +311,7 @@ rules:
     message: The child has lived with parents under a care order for over 12 months.
     matter: placement_with_parents
     next_step: Write an exception report for the panel on whether to discharge the care order.
+    book_as: [exception_report]
     concerns: {fact: placement_type, absent: false}
     settled_by: [placement_type, legal_status]
     # A list of the orders says what the legal status would.

@@ -112,6 +112,7 @@ rules:
     message: Permanent fostering is the agreed plan, and the case is not booked onto the first panel it can reach.
     matter: permanent_fostering_panel
     next_step: Book the case onto the next Permanence Panel.
+    book_as: [permanent_fostering_match]
     rule:
       target_sitting:
         earliest: { papers_due_from: care_plan_agreed_on }

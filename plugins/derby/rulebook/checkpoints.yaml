@@ -453,6 +453,7 @@ rules:
     message: The case missed the first panel after the twelve weeks of its Special Guardianship assessment.
     matter: special_guardianship_assessment
     next_step: Book the case onto the next Permanence Panel.
+    book_as: [special_guardianship_support]
     rule:
       target_sitting:
         earliest: { after_offset: { fact: formal_request_received_on, offset: 84 calendar_days } }
@@ -522,6 +523,7 @@ rules:
     message: The panel has not had the carers' assessment, over six months after the Placement Order was revoked.
     matter: planning_after_revocation
     next_step: Present the carers' assessment to the Permanence Panel.
+    book_as: [permanent_fostering_match, special_guardianship_support]
     rule:
       due_date:
         from: [{ fact: placement_order_revoked_on, offset: 6 calendar_months }]
@@ -553,6 +555,7 @@ rules:
     message: The panel has not had the plan for the new placement, over twelve months after the move.
     matter: planning_after_revocation
     next_step: Present the permanence plan to the Permanence Panel.
+    book_as: [permanent_fostering_match, special_guardianship_support]
     rule:
       due_date:
         from: [{ fact: alternative_placement_started_on, offset: 12 calendar_months }]

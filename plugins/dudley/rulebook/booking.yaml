@@ -53,6 +53,7 @@ rules:
     message: The early permanence panel has not heard the child within two weeks of becoming looked after.
     matter: early_permanence_panel
     next_step: Book the child onto the next early permanence panel.
+    book_as: [early_permanence_consideration]
     settled_by: [early_permanence_panel_on]
     certain_when: {fact: panel_date, absent: false}
     rule:

@@ -8,8 +8,10 @@ clauses:
     says: The panel's record holds what options were talked over, which plan is right, what comes next, and the day of the
       first planning meeting. All four belong to it.
     reading: The guide shows outcomes for three plans. Any other option may be recorded as the plan, but only those three
-      bring actions with them.
+      bring actions with them. The guide has no words for what the panel says; ours are that it agrees a plan, does not, only
+      sets next steps, or puts the child off. Any other outcome is recorded and flagged.
     values:
+      outcomes: &of_the_panel [agreed, not_agreed, actions_set, deferred]
       required_fields: [options_discussed, plan_determined, next_steps, first_planning_meeting_on]
       options: [permanent_fostering, adoption, special_guardianship]
   - id: DUD-DECISION-02
@@ -41,8 +43,10 @@ clauses:
     says: The fostering panel recommends a match and a Head of Service ratifies it. It is final only then; nobody else can
       ratify, and not before the recommendation.
     reading: Any Head of Service will do. Both on one day are in order. Where it is not known who ratified, the match is not
-      taken as ratified.
+      taken as ratified. A match that is not ratified is refused or put off, which needs no recommendation. Any other
+      outcome is recorded and flagged; if it is a yes, it counts as a ratification.
     values:
+      outcomes: &of_a_match [ratified, refused, deferred]
       recommended_by: fostering_panel
       ratified_by: &ratifiers [head_of_service, head_of_service_lac]
   - id: DUD-DECISION-05
@@ -59,7 +63,23 @@ clauses:
         - service_manager_fostering_adoption
         - service_manager_children_in_care_care_leavers
 
+recorded:
+  - fact: recommended_on
+    from: recommendation
+    where: {request_type: permanent_fostering_match, favourable: true, this_booking: true}
+    member: date
+
 rules:
+  - clauses: [DUD-DECISION-01]
+    when: {fact: request_type, is: early_permanence_consideration}
+    rule:
+      closed_list: {fact: outcome, allowed: *of_the_panel, error: outcome_not_allowed, effect: flag}
+
+  - clauses: [DUD-DECISION-04]
+    when: {fact: request_type, is: permanent_fostering_match}
+    rule:
+      closed_list: {fact: outcome, allowed: *of_a_match, error: outcome_not_allowed, effect: flag}
+
   - clauses: [DUD-DECISION-01]
     concerns:
       any:
@@ -124,18 +144,23 @@ rules:
 
   # A recommendation by somebody else is none, and one that came after is none yet.
   - clauses: [DUD-DECISION-04]
-    certain_when: {fact: decided_by, absent: false}
+    certain_when: {any: [{fact: decided_by, absent: false}, {fact: outcome, known: true}]}
     concerns: &about_the_match
       any:
         - {fact: recommended_on, absent: false}
         - {fact: ratified_on, absent: false}
         - {fact: ratified_by, absent: false}
         - {fact: match_recommended, absent: false}
+        - &says_yes
+          all:
+            - {fact: request_type, is: permanent_fostering_match}
+            - {fact: outcome, one_of: [ratified, approved, agreed, supported]}
     responsible: head_of_service
     when: &ratifying
       any:
         - {fact: ratified_on, yes: true}
         - {fact: match_ratified, yes: true}
+        - *says_yes
         - {all: [{fact: ratified_on, absent: true}, {fact: ratified_by, known: true}]}
     rule:
       requirements:

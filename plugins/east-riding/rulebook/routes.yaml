@@ -77,6 +77,7 @@ rules:
     message: The plan rests on an order that the carer applies for, and the Permanency Panel has not had it.
     matter: carers_order_panel
     next_step: Present the plan to the Permanency Panel.
+    book_as: [special_guardianship_application, child_arrangements_application]
     rule:
       coded:
         name: carers_order_presented

@@ -53,6 +53,7 @@ rules:
     message: The child has not been matched with adopters, over six months after the Placement Order.
     matter: adoption_match
     next_step: Bring the adoption plan to the next panel for review.
+    book_as: [adoption_review]
     rule:
       due_date:
         from: [{ fact: placement_order_on, offset: 6 calendar_months }]
@@ -93,6 +94,7 @@ rules:
     message: The child has been with the adopters for more than six months and no application was made.
     matter: adoption_application
     next_step: Bring the case to the next panel, with the reasons why the adopters have not applied.
+    book_as: [adoption_review]
     rule:
       due_date:
         from: [{ fact: placed_for_adoption_on, offset: 6 calendar_months }]
@@ -134,6 +136,7 @@ rules:
     message: The child lives with parents, and the panel has not monitored this for over three months.
     matter: placement_with_parents
     next_step: Book the placement onto the next panel for monitoring.
+    book_as: [placed_with_parents_review]
     rule:
       due_date:
         from:

@@ -431,6 +431,7 @@ rules:
     message: No sitting by the agreed day has an update on this Legal Gateway decision.
     matter: legal_gateway_decision
     next_step: Timetable an update at panel.
+    book_as: [legal_gateway_decision_review]
     rule:
       must_be_recorded:
         requires:
@@ -462,6 +463,7 @@ rules:
     message: No sitting by the agreed day has an update on this Legal Gateway decision.
     matter: legal_gateway_decision
     next_step: Timetable an update at panel.
+    book_as: [legal_gateway_decision_review]
     rule:
       must_be_recorded:
         requires: { fact: update_timetabled_on, known: true }
@@ -478,6 +480,7 @@ rules:
     message: The Legal Gateway decision was not carried out by the agreed day.
     matter: legal_gateway_decision
     next_step: Carry out the decision and update the panel.
+    book_as: [legal_gateway_decision_review]
     rule:
       due_date:
         from: [{ fact: agreed_timescale_on, offset: 0 calendar_days }]

@@ -6,6 +6,7 @@ use chrono::{Datelike as _, NaiveDate};
 use permanence_core::Finding;
 use permanence_host::plugins::Council;
 use permanence_panel::due_work::{About, Extent, catch_up};
+use permanence_panel::people::names::Names;
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::Conn;
 use permanence_store::ids::CaseId;
@@ -33,11 +34,22 @@ pub async fn exceptions(
     question: ExceptionQuestion,
 ) -> Result<(Vec<DriftException>, Option<ExceptionCursor>), ServiceError> {
     let about = question.filter.case_id.map_or(About::Council, About::Case);
-    catch_up(&services.context(caller.clone())?, about, Extent::Status).await?;
-    match question.sort {
-        ExceptionSort::Created => by_case(services, council, caller, &question).await,
-        _ => by_time_limit(services, council, caller, &question).await,
+    let context = services.context(caller.clone())?;
+    catch_up(&context, about, Extent::Status).await?;
+    let (mut page, next) = match question.sort {
+        ExceptionSort::Created => by_case(services, council, caller, &question).await?,
+        _ => by_time_limit(services, council, caller, &question).await?,
+    };
+    let workers: Vec<String> = page.iter().filter_map(|it| it.case.social_worker.clone()).collect();
+    let names = Names::load(&context, [], [], workers).await?;
+    let policy = context.policy(question.as_of)?;
+    for row in &mut page {
+        let worker = row.case.social_worker.as_deref();
+        row.worker_name = worker.and_then(|it| names.by_reference(it)).map(str::to_owned);
+        let (clauses, matter) = (&row.finding.clauses, row.finding.matter.as_ref());
+        row.request_types = policy.requests_to_book(clauses, matter).to_vec();
     }
+    Ok((page, next))
 }
 
 type FoundPage = (Vec<DriftException>, Option<ExceptionCursor>);
@@ -158,6 +170,8 @@ async fn admitted(
                 edition: Arc::clone(&judged.edition),
                 finding: finding.clone(),
                 report_id: report.map(|report| report.id),
+                worker_name: None,
+                request_types: Vec::new(),
             }
         });
         let wanted = with_report

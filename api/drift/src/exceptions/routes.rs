@@ -1,5 +1,5 @@
 //! Drift: overdue children, and the due dates of a case. Permission: `exceptions.read`, within the caller's scope; the
-//! summary, which identifies no child, requires only `reports.read`.
+//! summary, which identifies no child, requires only `exceptions.count`.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use permanence_core::evaluation::Severity;
 use permanence_core::{Answer, Certainty, Finding};
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::filters::Filters;
-use permanence_http::values::number;
+use permanence_http::values::{number, texts};
 use permanence_http::{Json, Listing, Operations, Page, Path, Query, Reply, Routes};
 use permanence_service::CouncilContext;
 use permanence_service::small_numbers::coarse;
@@ -107,6 +107,10 @@ pub struct ExceptionView {
     #[rule(len(1, 200))]
     #[schema(example = "sw-104")]
     pub social_worker: Option<String>,
+    /// Name of the social worker; null unless a person has that reference.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub social_worker_name: Option<String>,
     /// Team of the child.
     #[rule(len(1, 200))]
     #[schema(example = "north")]
@@ -122,6 +126,10 @@ pub struct ExceptionView {
     pub as_of: NaiveDate,
     /// The finding: clauses, start and end of the time limit, responsible role and certainty.
     pub finding: Finding,
+    /// If the next step is to bring the case to a panel: the types of request for `createBooking` to choose from.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["exception_report"]))]
+    pub request_types: Vec<String>,
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["createExceptionReport"]))]
@@ -145,7 +153,7 @@ pub struct ExceptionSummary {
     /// The counts of `listOverdueChildren`, with the last day of the data.
     pub children: OverdueSummary,
     /// True for callers without `exceptions.read`: numbers from 1 to 4 are given as 5. If the server has strict access, it is
-    /// true for callers who read only some cases or none, and all numbers are rounded up to a multiple of 5.
+    /// true for callers who count cases that they do not read, and all numbers are rounded up to a multiple of 5.
     pub rounded: bool,
 }
 
@@ -220,19 +228,27 @@ async fn list_exceptions(
 /// Count overdue children
 ///
 /// Returns the number of findings of `listExceptions` by clause and certainty, and the counts of
-/// `listOverdueChildren`, without identifying a child.
+/// `listOverdueChildren`, without identifying a child. Callers with `reports.read` get the numbers of the whole council, others
+/// those of the cases within their scope.
 #[op(get "/v1/councils/{council}/exceptions/summary", tag = "Drift", also(422, 503))]
 async fn get_exception_summary(
-    who: Authz<scope::ReportsRead>,
+    who: Authz<scope::ExceptionsCount>,
     query: Query<OnDay>,
 ) -> Reply<Json<ExceptionSummary>> {
-    let context = who.context()?;
+    // Within a smaller scope a number must not give away a restricted case, so it is counted as the list is read.
+    let reader = match who.reach().council {
+        true => None,
+        false => who.if_permitted::<scope::ExceptionsRead>().await?,
+    };
+    let context = reader.as_ref().map_or_else(|| who.context(), Authz::context)?;
     let CouncilContext { services, caller, council } = &context;
     let as_of = query.as_of.unwrap_or_else(|| services.today());
     let counts = service::count_exceptions(services, council, caller, as_of).await?;
     let lists = weekly(&context, WeeklyQuestion::on(as_of)).await?;
     let mut summary = summary(counts, OverdueSummary::from(&lists), as_of);
-    if !caller.rights.has(Right::ExceptionsRead) || who.needs_rounding().await? {
+    if reader.is_none()
+        && (!caller.rights.has(Right::ExceptionsRead) || who.needs_rounding().await?)
+    {
         summary.round(services.access.strict);
     }
     Ok(Json(summary))
@@ -278,6 +294,7 @@ pub fn view(exception: DriftException, as_of: NaiveDate) -> ExceptionView {
         given_name: case.given_name,
         family_name: case.family_name,
         social_worker: case.social_worker,
+        social_worker_name: exception.worker_name,
         team: case.team,
         exception_report_id: exception.report_id.map(Uuid::from),
         edition: exception.edition.to_string(),
@@ -288,6 +305,7 @@ pub fn view(exception: DriftException, as_of: NaiveDate) -> ExceptionView {
             exception.finding.certainty != Certainty::CannotBeKnown,
         )]),
         finding: exception.finding,
+        request_types: texts(&exception.request_types),
     }
 }
 

@@ -80,6 +80,10 @@ pub struct DriftException {
     pub finding: Finding,
     /// The latest report on the finding, if it was made since the time limit ran out.
     pub report_id: Option<ExceptionReportId>,
+    /// Name of the child's social worker, if a person has their reference.
+    pub worker_name: Option<String>,
+    /// The types of request as which the policy wants the case booked.
+    pub request_types: Vec<Code>,
 }
 
 /// Number of findings for each clause.

@@ -6,6 +6,7 @@ use permanence_core::weekly::{Rank, Window};
 use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::Problem;
 use permanence_http::{Listing, Query, Reply, Routes};
+use permanence_panel::people::names::Names;
 
 use super::lists::{ListKind, Row};
 use super::service::{WeeklyQuestion, weekly};
@@ -87,6 +88,10 @@ async fn list_overdue_children(
     let mut rest = rows.iter().filter(|row| Some(row.key()) > after);
     let shown: Vec<&Row<'_>> = rest.by_ref().take(usize::from(query.limit)).collect();
     let next = rest.next().and(shown.last()).map(|row| row.key());
-    let page = listing.page(shown.iter().map(|row| OverdueChild::new(row, list, &lists)), next)?;
+    let workers: Vec<String> =
+        shown.iter().filter_map(|row| row.child.case.social_worker.clone()).collect();
+    let (names, policy) = (Names::load(&context, [], [], workers).await?, context.policy(as_of)?);
+    let view = |row: &&Row<'_>| OverdueChild::new(row, list, &lists, policy, &names);
+    let page = listing.page(shown.iter().map(view), next)?;
     Ok(OverduePage::new(page, &lists))
 }

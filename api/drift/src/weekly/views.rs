@@ -3,9 +3,11 @@
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_core::Certainty;
+use permanence_core::rulebook::Policy;
 use permanence_core::weekly::{Basis, Reason};
 use permanence_http::Operations;
 use permanence_http::values::texts;
+use permanence_panel::people::names::Names;
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
@@ -47,6 +49,10 @@ pub struct OverdueChild {
     #[rule(len(1, 200))]
     #[schema(example = "sw-104")]
     pub social_worker: Option<String>,
+    /// Name of the social worker; null unless a person has that reference.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub social_worker_name: Option<String>,
     /// The main reason, which determines the child's place on the list.
     pub reason: OverdueReason,
     /// The other reasons, one for each matter.
@@ -98,6 +104,10 @@ pub struct OverdueReason {
     #[rule(len(1, 80))]
     #[schema(example = "social_worker")]
     pub responsible_role: String,
+    /// If the next step is to bring the case to a panel: the types of request for `createBooking` to choose from.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["exception_report"]))]
+    pub request_types: Vec<String>,
     /// The facts that would settle it.
     #[rule(items(0, 200))]
     #[schema(example = json!([]))]
@@ -107,7 +117,13 @@ pub struct OverdueReason {
 }
 
 impl OverdueChild {
-    pub(super) fn new(row: &Row<'_>, list: ListKind, lists: &Weekly) -> Self {
+    pub(super) fn new(
+        row: &Row<'_>,
+        list: ListKind,
+        lists: &Weekly,
+        policy: &Policy,
+        names: &Names,
+    ) -> Self {
         let (case, child, as_of) = (&row.child.case, &row.child.situation, lists.window.as_of);
         let is_late = matches!(list, ListKind::Overdue | ListKind::New | ListKind::Accepted);
         let view = |reason: &Reason| OverdueReason {
@@ -122,6 +138,7 @@ impl OverdueChild {
             known_to: reason.known_to,
             next_step: (list != ListKind::Resolved).then(|| reason.next_step.clone()),
             responsible_role: owner(reason).to_owned(),
+            request_types: texts(policy.requests_to_book(&reason.clauses, Some(&reason.matter))),
             missing: reason.missing.clone(),
             accepted_until: reason.accepted_until,
         };
@@ -135,6 +152,11 @@ impl OverdueChild {
             placement_type: child.placement.as_ref().map(ToString::to_string),
             team: case.team.clone(),
             social_worker: case.social_worker.clone(),
+            social_worker_name: case
+                .social_worker
+                .as_deref()
+                .and_then(|it| names.by_reference(it))
+                .map(str::to_owned),
             reason: view(row.main),
             further_reasons: row.further.iter().copied().map(view).collect(),
             is_new: lists.since.map(|_| row.child.is_new()),

@@ -3,7 +3,7 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
-use permanence_http::auth::{Authz, scope};
+use permanence_http::auth::{Authz, Role, scope};
 use permanence_http::filters::Filters;
 use permanence_http::outcome::{admits, created, once};
 use permanence_http::values::{Reason, code, optional_code, time};
@@ -11,6 +11,7 @@ use permanence_http::{
     Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
 };
 use permanence_service::external::record::ExternalRef;
+use permanence_service::{Caller, ServiceError};
 use permanence_store::ids::BookingId;
 use serde_json::{Map, Value};
 use uuid::Uuid;
@@ -88,10 +89,11 @@ pub struct BookingCreate {
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "permanent_fostering_match")]
     pub request_type: String,
-    /// Role that requests the booking, a code of the list `roles`.
+    /// Role that requests the booking, a code of the list `roles`. Default: the caller's role; required for an
+    /// `integration_client`.
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "social_worker")]
-    pub requested_by: String,
+    pub requested_by: Option<String>,
     /// Whether to put the booking on the waiting list if the sitting or session is full. It is then `deferred` with the
     /// reason `waiting_list`, and gets the next free place. Default: false, and a full sitting returns 409.
     #[schema(example = false)]
@@ -197,12 +199,18 @@ async fn create_booking(
     let context = who.context()?;
     let council = context.caller.council.clone();
     let answer = move |judged: &Judged| Ok(BookingView::created(&council, judged));
-    let new = new_booking(body.0)?;
+    let new = new_booking(&context.caller, body.0)?;
     let made = service::create(&context, new, once(&key, &context.caller, answer.clone())).await?;
     created(made, answer)
 }
 
-pub(super) fn new_booking(body: BookingCreate) -> Reply<NewBooking> {
+pub(super) fn new_booking(caller: &Caller, body: BookingCreate) -> Reply<NewBooking> {
+    // A system books for somebody, and has to say for whom.
+    let own = caller.actor.role.as_ref().filter(|role| *role != Role::IntegrationClient.as_str());
+    let Some(requested_by) = body.requested_by.as_ref().or(own) else {
+        let message = "Your token has no role of a person, so the role that requests the booking is required.";
+        return Err(ServiceError::invalid("/requestedBy", "missing_member", message).into());
+    };
     Ok(NewBooking {
         case_id: body.case_id.into(),
         place: Place {
@@ -215,7 +223,7 @@ pub(super) fn new_booking(body: BookingCreate) -> Reply<NewBooking> {
         },
         continues: body.continues_id.map(Into::into),
         request_type: code("/requestType", &body.request_type)?,
-        requested_by: code("/requestedBy", &body.requested_by)?,
+        requested_by: code("/requestedBy", requested_by)?,
         facts: body.facts,
         external_refs: body.external_refs,
     })
@@ -224,7 +232,7 @@ pub(super) fn new_booking(body: BookingCreate) -> Reply<NewBooking> {
 /// Get a booking
 ///
 /// Returns the booking with its checklist of papers, its dates, and the policy's status and findings. With `asOf` the
-/// policy assesses it for another day, past or future.
+/// policy assesses it for another day, past or future. `outcomes` has all that a form for `recordDecision` needs.
 #[op(get "/v1/councils/{council}/bookings/{bookingId}", tag = "Panel", also(503))]
 async fn get_booking(
     who: Authz<scope::PanelRead>,
@@ -233,7 +241,7 @@ async fn get_booking(
 ) -> Reply<Tagged<BookingView>> {
     let context = who.context()?;
     let judged = service::get(&context, path.booking_id.into(), query.as_of).await?;
-    Ok(BookingView::tagged(&judged))
+    BookingView::with_outcomes(&context, &judged)
 }
 
 /// Withdraw a booking

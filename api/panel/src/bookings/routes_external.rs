@@ -21,8 +21,9 @@ async fn get_external_booking(
     who: Authz<scope::PanelRead>,
     path: Path<ExternalPath>,
 ) -> Reply<Tagged<BookingView>> {
-    let judged = external::get_by(&who.context()?, &path.key()?).await?;
-    Ok(BookingView::tagged(&judged))
+    let context = who.context()?;
+    let judged = external::get_by(&context, &path.key()?).await?;
+    BookingView::with_outcomes(&context, &judged)
 }
 
 /// Create or move a booking by its id in another system
@@ -36,7 +37,8 @@ async fn put_external_booking(
     version: PutCondition,
     body: Json<BookingCreate>,
 ) -> Reply<Tagged<BookingView>> {
-    let (context, key, new) = (who.context()?, path.key()?, new_booking(body.0)?);
+    let context = who.context()?;
+    let (key, new) = (path.key()?, new_booking(&context.caller, body.0)?);
     let judged = external::put(&context, &key, version.admits(), new).await?;
     Ok(BookingView::tagged(&judged))
 }

@@ -6,9 +6,11 @@ use permanence_cases::assessment::Assessment;
 use permanence_cases::record::Case;
 use permanence_cases::views::ChildName;
 use permanence_core::life_cycle::BookingMove;
+use permanence_core::outcomes::AllowedOutcome;
 use permanence_core::{CouncilCode, Finding};
 use permanence_http::values::{texts, time_text};
-use permanence_http::{Created, Operations, Tagged};
+use permanence_http::{Created, Operations, Reply, Tagged};
+use permanence_service::CouncilContext;
 use permanence_service::external::record::{ExternalRef, refs_in};
 use permanence_service::rights::Right;
 use permanence_store::ids::DecisionId;
@@ -19,6 +21,7 @@ use super::adjournment::{Adjournment, adjournments};
 use super::judgement::ChecklistEntry;
 use super::record::{Booking, BookingStatus};
 use super::service::Judged;
+use crate::decisions::outcomes::outcomes_of;
 use crate::follow_ups::views::FollowUpView;
 use crate::papers::views::PaperView;
 use crate::posts::record::OnBehalf;
@@ -199,6 +202,11 @@ pub struct BookingView {
     #[rule(items(0, 500))]
     #[schema(example = json!([]))]
     pub on_behalf: Vec<OnBehalfView>,
+    /// The outcomes that the policy allows, each with the form of its decision; empty if the booking cannot be decided. Only
+    /// in the response of `getBooking` and `getExternalBooking`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(items(0, 200))]
+    pub outcomes: Option<Vec<AllowedOutcome>>,
     /// Sitting to which a deferred booking should move.
     pub target: Option<TargetSitting>,
     /// Notices about the booking that are or were due, such as reminders. They are open until they are sent.
@@ -309,6 +317,7 @@ impl From<&Judged> for BookingView {
             route: Assessment::of(&[&judgement.routing]),
             silent: judgement.silent.clone(),
             on_behalf: OnBehalfView::all(&notes),
+            outcomes: None,
             target,
             notices: item
                 .notices
@@ -329,5 +338,11 @@ impl BookingView {
     /// The current state of the booking, with its version.
     pub fn tagged(judged: &Judged) -> Tagged<Self> {
         Tagged::computed(Self::from(judged), judged.item.booking.version)
+    }
+
+    /// The same with the outcomes, which are derived only for a request that reads one booking.
+    pub(super) fn with_outcomes(context: &CouncilContext, judged: &Judged) -> Reply<Tagged<Self>> {
+        let outcomes = Some(outcomes_of(context, &judged.item)?);
+        Ok(Tagged::computed(Self { outcomes, ..Self::from(judged) }, judged.item.booking.version))
     }
 }

@@ -39,7 +39,8 @@ const PANEL: &str = "panel";
 const REVIEW: &str = "review_decision";
 
 /// The facts that members of a decision set.
-pub(crate) const MEMBERS: [Member; 5] = [
+pub(crate) const MEMBERS: [Member; 6] = [
+    (fact::FACTS, "/facts"),
     (fact::OUTCOME, "/outcome"),
     (fact::DECIDED_BY, "/decidedBy"),
     (fact::RATIONALE, "/rationale"),

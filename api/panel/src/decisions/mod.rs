@@ -1,6 +1,7 @@
 //! Decisions of panels, and urgent decisions outside panel.
 
 pub mod judgement;
+pub(crate) mod outcomes;
 pub mod ratification;
 pub mod recommendation;
 pub mod record;

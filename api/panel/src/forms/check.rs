@@ -119,6 +119,7 @@ async fn ask(
                 because: BTreeMap::new(),
                 statute: BTreeMap::new(),
                 unused_facts: Vec::new(),
+                outcomes: Vec::new(),
                 follow_ups: Vec::new(),
                 findings,
                 silent: Vec::new(),

@@ -1,4 +1,4 @@
-//! The councils on this server, with their panels and code lists.
+//! The councils on this server, with their panels.
 
 pub mod routes;
 mod views_page;

@@ -1,11 +1,8 @@
-//! The councils on this server, with their panels and code lists. Permission: `policy.read`.
-
-use std::collections::BTreeSet;
+//! The councils on this server, with their panels. Permission: `policy.read`.
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_core::rulebook::Policy;
-use permanence_core::vocabulary::CodeList;
 use permanence_core::{Code, rulebook};
 use permanence_host::plugins::Council;
 use permanence_http::app::State;
@@ -14,25 +11,15 @@ use permanence_http::values::texts;
 use permanence_http::{ETag, Listing, Page, Query, Reply, Routes, Tagged};
 
 use super::views_page::CouncilPage;
-use crate::clauses::routes::policy_of;
 use crate::evaluations::service as evaluations;
 
 pub fn configure(routes: &mut Routes) {
-    routes.add(list_councils).add(get_council).add(list_codes);
+    routes.add(list_councils).add(get_council);
 }
 
 /// Paging of the list of councils.
 #[dto(query, paged)]
 pub struct ListCouncils {}
-
-/// Filters for code lists.
-#[dto(query, paged)]
-pub struct ListCodes {
-    /// Edition id; defaults to the edition in force today.
-    #[rule(len(1, 80))]
-    #[schema(example = "1")]
-    pub edition: Option<String>,
-}
 
 /// Summary of a council.
 #[dto]
@@ -124,6 +111,14 @@ pub struct PanelView {
     #[rule(items(0, 100))]
     #[schema(example = json!(["permanence_plan"]))]
     pub request_types: Vec<String>,
+    /// Roles that have a post on the panel, codes of the list `roles`; empty if the policy names none.
+    #[rule(items(0, 100))]
+    #[schema(example = json!(["head_of_service", "iro_manager"]))]
+    pub posts: Vec<String>,
+    /// Roles that can chair, in order of preference, unless a session names its own; empty if the policy names none.
+    #[rule(items(0, 20))]
+    #[schema(example = json!(["head_of_service"]))]
+    pub chair: Vec<String>,
     /// Sessions of a sitting; empty if sittings are not divided.
     #[rule(items(0, 50))]
     pub sessions: Vec<PanelSessionView>,
@@ -169,43 +164,6 @@ pub struct PluginView {
     pub sha256: String,
 }
 
-/// A code list.
-#[dto]
-pub struct CodeListView {
-    /// Name of the list.
-    #[rule(len(1, 80))]
-    #[schema(example = "outcomes")]
-    pub name: String,
-    /// Purpose of the list.
-    #[rule(len(0, 500))]
-    #[schema(example = "Outcomes of a panel")]
-    pub title: String,
-    /// Whether codes outside the list are accepted.
-    pub open: bool,
-    /// The codes.
-    #[rule(items(0, 1000))]
-    pub codes: Vec<CodeView>,
-}
-
-/// A code of a code list.
-#[dto]
-pub struct CodeView {
-    /// The code.
-    #[rule(len(1, 80))]
-    #[schema(example = "approved")]
-    pub code: String,
-    /// Display name.
-    #[rule(len(1, 500))]
-    #[schema(example = "Approved")]
-    pub label: String,
-    /// Group within the list, if the list has groups.
-    #[rule(len(1, 80))]
-    #[schema(example = "favourable")]
-    pub group: Option<String>,
-    /// Whether this council's policy mentions the code. Lists also contain the codes of other councils.
-    pub used: bool,
-}
-
 /// List councils
 ///
 /// Returns the councils on this server that the caller has access to, sorted by code. `missing` lists those whose plugin
@@ -237,25 +195,6 @@ async fn get_council(who: Authz<scope::PolicyRead>) -> Reply<Tagged<CouncilView>
     let policy = evaluations::edition(council, None, who.services().today())?;
     let etag = ETag::named(&format!("{}-{}", council.plugin().digest, policy.rulebook.edition.id));
     Ok(Tagged::with_tag(CouncilView::of(council, policy), etag))
-}
-
-/// List code lists
-///
-/// Returns every code list used by the facts, outcomes and findings of this council, with display names.
-/// New codes can be added at any time.
-#[op(get "/v1/councils/{council}/codes", tag = "Councils")]
-async fn list_codes(
-    who: Authz<scope::PolicyRead>,
-    query: Query<ListCodes>,
-    listing: Listing,
-) -> Reply<Page<CodeListView>> {
-    let after: Option<String> = listing.after(&query.0)?;
-    let policy = policy_of(&who, query.edition.as_deref())?;
-    let lists = policy.dictionary().vocabulary().lists().iter();
-    let rest = lists.filter(|(name, _)| after.as_deref().is_none_or(|after| name.as_str() > after));
-    let mentioned = policy.rulebook.mentioned_codes();
-    let views = rest.map(|(name, list)| CodeListView::of(name, list, &mentioned));
-    listing.keyed(views, query.limit, |view| view.name.clone())
 }
 
 impl CouncilSummary {
@@ -314,6 +253,8 @@ impl PanelView {
             code: panel.code.to_string(),
             label,
             request_types: texts(&panel.request_types),
+            posts: panel.members.iter().map(|post| post.role.to_string()).collect(),
+            chair: texts(&panel.chair),
             sessions: panel.sessions.iter().map(PanelSessionView::from).collect(),
             clauses: texts(&panel.clauses),
         }
@@ -327,23 +268,6 @@ impl From<&rulebook::Session> for PanelSessionView {
             request_types: texts(&session.request_types),
             chair: texts(&session.chair),
             slot_minutes: session.slot_minutes.map(i32::from),
-        }
-    }
-}
-
-impl CodeListView {
-    fn of(name: &Code, list: &CodeList, mentioned: &BTreeSet<String>) -> Self {
-        let codes = list.codes.iter().map(|(code, entry)| CodeView {
-            code: code.to_string(),
-            label: if entry.label.is_empty() { code.label() } else { entry.label.clone() },
-            group: entry.group.as_ref().map(Code::to_string),
-            used: mentioned.contains(code.as_str()),
-        });
-        Self {
-            name: name.to_string(),
-            title: list.title.clone(),
-            open: list.open,
-            codes: codes.collect(),
         }
     }
 }

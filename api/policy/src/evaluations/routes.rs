@@ -40,7 +40,7 @@ pub struct EvaluationRequest {
     #[rule(len(1, 80))]
     #[schema(example = json!(null))]
     pub edition: Option<String>,
-    /// Facts, by the names of the council's fact dictionary. `getClause` lists the facts that a clause reads, with their types.
+    /// Facts, by the names of the council's fact dictionary (`listFacts`). `getClause` lists those that a clause reads.
     ///
     /// An absent fact is unknown; null means that there is known to be none.
     /// A period has the members `from` and `to`; `to` defaults to `asOf` and can be at most 40 years (14,610 days) after `from`.
@@ -150,7 +150,8 @@ async fn evaluate_paperwork(
 
 /// Evaluate a decision
 ///
-/// Returns the possible outcomes, who decides, when the chair can decide alone and what must be recorded with each outcome.
+/// Returns whether the policy accepts a decision on these facts. `outcomes` lists the outcomes that it allows for the type of
+/// request, each with who decides and what must be recorded; `results.outcomes` has their codes.
 #[op(
     post "/v1/councils/{council}/evaluations/decision",
     tag = "Policy",

@@ -6,7 +6,8 @@ use std::sync::Arc;
 use chrono::NaiveDate;
 use permanence_core::rulebook::Policy;
 use permanence_core::{
-    Answer, Capability, ClauseId, Code, CouncilCode, Effect, FactError, Finding, Request, unused,
+    Answer, Capability, ClauseId, Code, CouncilCode, Effect, FactError, Finding, Request, outcomes,
+    unused,
 };
 use permanence_host::plugins::{Asked, Council, Councils, EvaluateError, QuestionError};
 use permanence_service::fact_sheet::sentence;
@@ -38,8 +39,13 @@ pub async fn evaluate(
     request: &Request,
     today: NaiveDate,
 ) -> Result<Answer, ServiceError> {
-    let mut answer = put(council, capability, read(council, request, today)?).await?;
+    let asked = read(council, request, today)?;
+    let of_decision = (capability == Capability::Decision).then(|| asked.question.clone());
+    let mut answer = put(council, capability, asked).await?;
     if let Some(policy) = council.policy().edition(&answer.edition) {
+        if let Some(question) = &of_decision {
+            outcomes::add_to(&mut answer, policy, question);
+        }
         answer.unused_facts =
             unused::by_capability(policy, capability, answer.as_of, &request.facts);
     }
@@ -123,6 +129,7 @@ fn answer(
                 silent: Vec::new(),
                 statute: BTreeMap::new(),
                 unused_facts: Vec::new(),
+                outcomes: Vec::new(),
                 follow_ups: Vec::new(),
             })
         }

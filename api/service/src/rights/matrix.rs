@@ -54,6 +54,7 @@ rights! {
     ExceptionsAccept = "exceptions.accept", "accept a delay until a review date, which takes it off the list of overdue children";
     TrackersWrite = "trackers.write", "add children to trackers, move them between sections, and record reports on them";
     ReportsRead = "reports.read", "read aggregated figures without personal data";
+    ExceptionsCount = "exceptions.count", "count overdue children; it follows from each of `reports.read` and `exceptions.read`";
     ImportsRead = "imports.read", "read imports and their reports";
     ImportsWrite = "imports.write", "import returns and other data from the council's systems";
     AuditRead = "audit.read", "read the audit trail";
@@ -69,6 +70,7 @@ impl Right {
             self,
             Self::PolicyRead
                 | Self::ReportsRead
+                | Self::ExceptionsCount
                 | Self::AuditRead
                 | Self::WebhooksManage
                 | Self::AccessManage
@@ -161,6 +163,9 @@ impl Role {
 
 /// The cases covered by a permission for a role. A permission missing from the table is denied.
 pub fn reach(role: Role, right: Right) -> Reach {
+    if right == Right::ExceptionsCount {
+        return reach(role, Right::ReportsRead).and(reach(role, Right::ExceptionsRead));
+    }
     rights_of(role).iter().find(|(held, _)| *held == right).map_or(Reach::NONE, |(_, reach)| *reach)
 }
 

@@ -173,7 +173,7 @@ impl World {
         }
         let right = match own {
             Some(Right::PolicyRead) => Right::ExceptionsRead,
-            Some(Right::ReportsRead) => Right::CasesRead,
+            Some(Right::ReportsRead | Right::ExceptionsCount) => Right::CasesRead,
             other => other.unwrap_or(Right::PanelRead),
         };
         // The address of a calendar gives the access of the person who made it.

@@ -1,0 +1,3 @@
+//! A council's code lists and facts, with their labels.
+
+pub mod routes;

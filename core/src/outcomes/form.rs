@@ -1,0 +1,174 @@
+//! The JSON Schema of the body of `recordDecision` for one outcome.
+
+use serde_json::{Map, Value, json};
+
+use super::distinct;
+use super::needs::Need;
+use crate::code::{Code, FactName};
+use crate::contract::fact;
+use crate::evaluation::Capability;
+use crate::facts::{Dictionary, FactType};
+use crate::mechanism::Context;
+
+/// The facts that a member of the body sets, with that member.
+const MEMBERS: [(&str, &str); 9] = [
+    (fact::RATIONALE, "rationale"),
+    (fact::ACTION_PLAN_TIMESCALE, "timescale"),
+    (fact::CONDITIONS, "conditions"),
+    (fact::CONSENSUS, "consensus"),
+    (fact::MEMBER_VIEWS, "memberViews"),
+    (fact::VIEWS_RECORDED, "memberViews"),
+    (fact::CHAIR_DECISION, "chairDecision"),
+    (fact::DECIDED_ON, "decidedOn"),
+    (fact::DECIDED_BY, "decidedBy"),
+];
+
+/// The roles that a decision may name as its maker.
+pub(super) struct Deciders<'a> {
+    /// Empty if the policy names none.
+    pub(super) roles: &'a [Code],
+    pub(super) is_required: bool,
+}
+
+pub(super) fn schema(
+    context: &Context<'_>,
+    outcome: &Code,
+    deciders: &Deciders<'_>,
+    needs: &[Need],
+) -> Value {
+    let dictionary = context.policy().dictionary();
+    let mut members = usual_members(context, outcome);
+    let mut required: Vec<&str> = vec!["outcome", "rationale"];
+    if !deciders.roles.is_empty() {
+        let roles = dictionary.choice(deciders.roles);
+        members.insert("decidedBy".into(), titled("Decided by", roles));
+        required.extend(deciders.is_required.then_some("decidedBy"));
+    }
+    let mut facts: Map<String, Value> = Map::new();
+    let mut required_facts: Vec<String> = Vec::new();
+    for need in needs {
+        match MEMBERS.iter().find(|(name, _)| need.fact == *name) {
+            Some((_, member)) => required.extend(need.is_required.then_some(*member)),
+            None => {
+                facts.extend(field(dictionary, need).map(|field| (need.fact.camel(), field)));
+                required_facts.extend(need.is_required.then(|| need.fact.camel()));
+            }
+        }
+    }
+    if !facts.is_empty() {
+        required.extend((!required_facts.is_empty()).then_some("facts"));
+        let facts = json!({ "type": "object", "properties": facts, "required": required_facts });
+        members.insert("facts".into(), titled("What the policy asks for", facts));
+    }
+    json!({
+        "$schema": "https://json-schema.org/draft/2020-12/schema",
+        "title": dictionary.vocabulary().label(outcome),
+        "type": "object",
+        "properties": members,
+        "required": distinct(required),
+    })
+}
+
+/// The members that a decision can have in every council.
+fn usual_members(context: &Context<'_>, outcome: &Code) -> Map<String, Value> {
+    let policy = context.policy();
+    let dictionary = policy.dictionary();
+    let posts = context.panel().into_iter().flat_map(|panel| &panel.members);
+    let posts: Vec<Code> = distinct(posts.map(|post| post.role.clone()));
+    let responsible = policy.rulebook.rules.iter().filter_map(|rule| rule.responsible.clone());
+    let known = |role: &Code| {
+        let roles = Code::new("roles").ok().and_then(|name| dictionary.vocabulary().list(&name));
+        roles.is_some_and(|roles| roles.codes.contains_key(role))
+    };
+    let acting: Vec<Code> = distinct(responsible.chain(posts.iter().cloned()).filter(known));
+    let agreement = json!({ "type": "string", "oneOf": [
+        { "const": "reached", "title": "All members agreed" },
+        { "const": "not_reached", "title": "Not all members agreed" },
+    ] });
+    let view = json!({ "type": "object", "required": ["role", "dissents"], "properties": {
+        "role": titled("Member", dictionary.choice(if posts.is_empty() { &acting } else { &posts })),
+        "view": titled("View", text(4000)),
+        "dissents": { "title": "Dissents", "type": "boolean" },
+    } });
+    let action = json!({ "type": "object", "required": ["action"], "properties": {
+        "action": { "title": "Code of the action", "type": "string", "pattern": "^[a-z0-9_]{1,80}$" },
+        "description": titled("What is to be done", text(2000)),
+        "responsibleRole": titled("Responsible", dictionary.choice(&acting)),
+        "dueOn": titled("Due on", day()),
+    } });
+    let own = json!({ "type": "string", "const": outcome, "default": outcome });
+    let mut members: Vec<(&str, &str, Value)> = vec![
+        ("outcome", "Outcome", own),
+        ("rationale", "Reasons", text(20000)),
+        ("conditions", "Conditions", list(&text(4000), 50)),
+        ("timescale", "Timescale", text(500)),
+        ("consensus", "Agreement", agreement),
+        ("memberViews", "Views of the members", list(&view, 100)),
+        ("actions", "Further actions", list(&action, 50)),
+        ("decidedOn", "Date of the decision, if after the sitting", day()),
+        ("reviewOn", "Date of a review", day()),
+        ("onBehalfOf", "Who decided, if you record it for them", text(200)),
+    ];
+    let is_read = |name: FactName| policy.capability_reads(Capability::Decision, &name);
+    if FactName::new(fact::CHAIR_DECISION).is_ok_and(is_read) {
+        let title = "Decision of the chair, if the members did not agree";
+        members.push(("chairDecision", title, dictionary.choice(std::slice::from_ref(outcome))));
+    }
+    members.into_iter().map(|(name, title, it)| (name.to_owned(), titled(title, it))).collect()
+}
+
+/// The field for a fact: its simplest form, with only the values that the rule accepts.
+fn field(dictionary: &Dictionary, need: &Need) -> Option<Value> {
+    let definition = dictionary.get(need.fact.as_str())?;
+    let mut schema = of_kind(dictionary, &definition.kind, &need.values);
+    if let Value::Object(schema) = &mut schema
+        && !definition.means.is_empty()
+    {
+        schema.insert("description".into(), definition.means.clone().into());
+    }
+    Some(titled(&dictionary.label(&need.fact), schema))
+}
+
+fn of_kind(dictionary: &Dictionary, kind: &FactType, values: &[Value]) -> Value {
+    let codes: Option<Vec<Code>> = values.iter().map(|it| Code::new(it.as_str()?).ok()).collect();
+    match (kind, values) {
+        (FactType::OneOf(kinds), _) => {
+            kinds.first().map_or_else(|| json!({}), |kind| of_kind(dictionary, kind, values))
+        }
+        (FactType::List(of), _) => {
+            let items = of_kind(dictionary, of, values);
+            json!({ "type": "array", "items": items, "minItems": 1, "maxItems": 1000 })
+        }
+        (FactType::Text | FactType::Answer, []) => text(4000),
+        (FactType::Code(Some(name)), []) => match dictionary.vocabulary().list(name) {
+            Some(list) => dictionary.choice(&list.codes.keys().cloned().collect::<Vec<Code>>()),
+            None => dictionary.labelled_schema(kind),
+        },
+        (_, []) => dictionary.labelled_schema(kind),
+        (FactType::Entries { .. }, _) => {
+            let items = of_kind(dictionary, &FactType::Code(None), values);
+            json!({ "type": "array", "items": items, "minItems": 1, "maxItems": 1000 })
+        }
+        (_, [Value::Bool(answer)]) => json!({ "type": "boolean", "const": answer }),
+        _ => codes.map_or_else(|| json!({ "enum": values }), |codes| dictionary.choice(&codes)),
+    }
+}
+
+fn titled(title: &str, mut schema: Value) -> Value {
+    if let Value::Object(members) = &mut schema {
+        members.insert("title".into(), title.into());
+    }
+    schema
+}
+
+fn text(longest: u32) -> Value {
+    json!({ "type": "string", "minLength": 1, "maxLength": longest })
+}
+
+fn day() -> Value {
+    json!({ "type": "string", "format": "date" })
+}
+
+fn list(items: &Value, most: u32) -> Value {
+    json!({ "type": "array", "items": items, "maxItems": most })
+}

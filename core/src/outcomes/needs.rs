@@ -1,0 +1,255 @@
+//! What the rules on decisions refuse and miss, given an outcome and the role that decides.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Value, json};
+
+use super::{distinct, rules};
+use crate::code::{ClauseId, Code, FactName};
+use crate::condition::{Condition, Literal, Test};
+use crate::contract::code::RECOMMENDATION_MISSING;
+use crate::contract::fact;
+use crate::contract::record::RecordKind;
+use crate::evaluation::Effect;
+use crate::mechanism::{Checklist, ClosedList, Context, Mechanism};
+use crate::rulebook::{Policy, Recorded, Rule};
+
+/// A fact that a decision lacks.
+#[derive(Debug, Clone, PartialEq)]
+pub(super) struct Need {
+    pub(super) fact: FactName,
+    /// The values that the rule accepts; empty if it accepts any.
+    pub(super) values: Vec<Value>,
+    /// Whether the decision is refused without it.
+    pub(super) is_required: bool,
+}
+
+/// What the rules say about one outcome and one decision maker.
+#[derive(Debug, Clone)]
+pub(super) struct Verdict {
+    /// Whether every list of outcomes that applies has it; `None` if none applies.
+    pub(super) is_listed: Option<bool>,
+    pub(super) may_decide: bool,
+    pub(super) lacks_recommendation: bool,
+    pub(super) needs: Vec<Need>,
+    pub(super) clauses: Vec<ClauseId>,
+}
+
+impl Verdict {
+    pub(super) fn of(context: &Context<'_>) -> Self {
+        let mut verdict = Self {
+            is_listed: None,
+            may_decide: true,
+            lacks_recommendation: false,
+            needs: Vec::new(),
+            clauses: Vec::new(),
+        };
+        let applies =
+            |rule: &&Rule| rule.concerns.iter().chain(&rule.when).all(|it| it.holds(context));
+        for rule in rules(context.policy()).filter(applies) {
+            match &rule.rule {
+                Mechanism::ClosedList(list) => verdict.closed_list(context, rule, list),
+                Mechanism::Checklist(list) => verdict.checklist(context, rule, list),
+                Mechanism::MustBeRecorded(it) if it.flag.is_some() => {
+                    verdict.condition(context, rule, &it.requires, it.flag.as_ref(), it.effect);
+                }
+                Mechanism::Requirements(it) => {
+                    for one in &it.all {
+                        let code = Some(&one.reason);
+                        verdict.condition(context, rule, &one.requires, code, it.effect);
+                    }
+                }
+                _ => {}
+            }
+        }
+        verdict
+    }
+
+    fn closed_list(&mut self, context: &Context<'_>, rule: &Rule, list: &ClosedList) {
+        let allowed = list.allowed_in(context);
+        let given = context.code(&list.fact);
+        let is_needed = || list.needed_when.as_ref().is_some_and(|when| when.holds(context));
+        let is_met = match given {
+            Some(code) => allowed.contains(code),
+            None => context.value(&list.fact).is_some() || !is_needed(),
+        };
+        let blocks = list.effect == Effect::Block;
+        if list.fact == fact::OUTCOME {
+            self.is_listed = Some(is_met && self.is_listed != Some(false));
+            self.clauses.extend(rule.clauses.iter().cloned());
+        } else if list.fact == fact::DECIDED_BY {
+            self.may_decide &= is_met || !blocks;
+        } else if !is_met {
+            let values = allowed.iter().map(|code| json!(code)).collect();
+            self.add(context, rule, Need { fact: list.fact.clone(), values, is_required: blocks });
+        }
+    }
+
+    fn checklist(&mut self, context: &Context<'_>, rule: &Rule, list: &Checklist) {
+        // Papers and people are records of their own.
+        if list.given.iter().any(is_of_other_record) {
+            return;
+        }
+        let is_required = list.effect == Effect::Block && list.flag.is_some();
+        for entry in list.missing(context) {
+            // Of several alternatives the first is asked for.
+            if let Ok(fact) = FactName::new(entry.split('|').next().unwrap_or_default()) {
+                self.add(context, rule, Need { fact, values: Vec::new(), is_required });
+            }
+        }
+    }
+
+    fn condition(
+        &mut self,
+        context: &Context<'_>,
+        rule: &Rule,
+        requires: &Condition,
+        code: Option<&Code>,
+        effect: Effect,
+    ) {
+        if requires.holds(context) {
+            return;
+        }
+        let blocks = effect == Effect::Block;
+        let mut read: BTreeSet<FactName> = BTreeSet::new();
+        requires.facts(&mut read);
+        if read.contains(fact::DECIDED_BY) {
+            self.may_decide &= !blocks;
+        } else if code.is_some_and(|code| *code == RECOMMENDATION_MISSING)
+            && gives_recommendations(context.policy())
+        {
+            self.lacks_recommendation |= blocks;
+            self.clauses.extend(rule.clauses.iter().cloned());
+        } else {
+            for need in wanted(requires, context).unwrap_or_default() {
+                self.add(context, rule, Need { is_required: blocks, ..need });
+            }
+        }
+    }
+
+    fn add(&mut self, context: &Context<'_>, rule: &Rule, need: Need) {
+        let policy = context.policy();
+        if is_of_other_record(&need.fact) || policy.dictionary().get(need.fact.as_str()).is_none() {
+            return;
+        }
+        self.clauses.extend(rule.clauses.iter().cloned());
+        let recommends = |it: &&Recorded| it.from == RecordKind::Recommendation;
+        let mut recorded = policy.dictionary().recorded().iter().filter(recommends);
+        if recorded.any(|it| it.fact.as_ref() == Some(&need.fact)) {
+            self.lacks_recommendation |= need.is_required;
+        } else if let Some(known) = self.needs.iter_mut().find(|it| it.fact == need.fact) {
+            known.is_required |= need.is_required;
+            if known.values.is_empty() {
+                known.values = need.values;
+            }
+        } else {
+            self.needs.push(need);
+        }
+    }
+}
+
+/// Whether the rules see recommendations. If they do not, the decision has to state the facts of one.
+fn gives_recommendations(policy: &Policy) -> bool {
+    policy.dictionary().recorded().iter().any(|it| it.from == RecordKind::Recommendation)
+}
+
+/// Whether the server takes a fact from the sitting or the booking, so that a decision cannot supply it.
+fn is_of_other_record(name: &FactName) -> bool {
+    [fact::OF_SITTING, fact::OF_BOOKING, &[fact::FORUM, fact::OUTCOME, fact::SIGNATURES]]
+        .into_iter()
+        .any(|names| names.contains(&name.as_str()))
+}
+
+/// The facts with which a condition would hold; `None` if stating facts cannot make it hold.
+fn wanted(condition: &Condition, context: &Context<'_>) -> Option<Vec<Need>> {
+    if condition.holds(context) {
+        return Some(Vec::new());
+    }
+    match condition {
+        Condition::All(all) => {
+            let each: Option<Vec<Vec<Need>>> = all.iter().map(|it| wanted(it, context)).collect();
+            each.map(|needs| needs.concat())
+        }
+        // The first way is asked for. Other ways that need only the same fact add their values.
+        Condition::Any(any) => {
+            let mut ways = any.iter().filter_map(|it| wanted(it, context));
+            let mut first = ways.next()?;
+            if let [need] = first.as_mut_slice() {
+                for way in ways {
+                    match way.as_slice() {
+                        [other] if other.fact == need.fact && !need.values.is_empty() => {
+                            need.values.extend(other.values.iter().cloned());
+                        }
+                        _ => {}
+                    }
+                }
+            }
+            Some(first)
+        }
+        Condition::Not(_) => None,
+        Condition::Fact(name, test) => {
+            let values: Vec<Value> = match test {
+                Test::Absent(true) | Test::Known(false) | Test::Yes(false) => return None,
+                Test::Is(value) => vec![json!(value)],
+                Test::OneOf(values) => values.iter().map(|value| json!(value)).collect(),
+                Test::Contains(code) => vec![json!(code)],
+                _ => Vec::new(),
+            };
+            Some(vec![Need { fact: name.clone(), values, is_required: false }])
+        }
+    }
+}
+
+/// The codes that the rules on decisions name as values of a fact.
+#[derive(Debug, Default)]
+pub(super) struct Named {
+    /// Those of closed lists.
+    listed: Vec<Code>,
+    /// Those that conditions test for.
+    pub(super) tested: Vec<Code>,
+}
+
+impl Named {
+    pub(super) fn all(self) -> Vec<Code> {
+        distinct(self.listed.into_iter().chain(self.tested))
+    }
+}
+
+pub(super) fn named_codes(policy: &Policy, fact: &str) -> Named {
+    let mut named = Named::default();
+    for rule in rules(policy) {
+        let mut conditions: Vec<&Condition> = rule.when.iter().chain(&rule.concerns).collect();
+        match &rule.rule {
+            Mechanism::ClosedList(list) if list.fact == fact => {
+                let by = list.allowed_by.iter().flat_map(|by| by.lists.values().flatten());
+                named.listed.extend(list.allowed.iter().chain(by).cloned());
+            }
+            Mechanism::MustBeRecorded(it) => conditions.push(&it.requires),
+            Mechanism::Requirements(it) => {
+                conditions.extend(it.all.iter().map(|one| &one.requires));
+            }
+            _ => {}
+        }
+        for condition in conditions {
+            tested(condition, fact, &mut named.tested);
+        }
+    }
+    named
+}
+
+fn tested(condition: &Condition, fact: &str, into: &mut Vec<Code>) {
+    let values: &[Literal] = match condition {
+        Condition::All(all) | Condition::Any(all) => {
+            return all.iter().for_each(|it| tested(it, fact, into));
+        }
+        Condition::Not(not) => return tested(not, fact, into),
+        Condition::Fact(name, Test::Is(value)) if *name == fact => std::slice::from_ref(value),
+        Condition::Fact(name, Test::OneOf(values)) if *name == fact => values,
+        Condition::Fact(..) => &[],
+    };
+    for value in values {
+        if let Literal::Code(code) = value {
+            into.push(code.clone());
+        }
+    }
+}
