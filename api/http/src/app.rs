@@ -86,6 +86,7 @@ impl AppState {
             weekly: Arc::default(),
             settled: Arc::default(),
             settled_for_good: Arc::default(),
+            followed_up: Arc::default(),
             imports: Arc::default(),
             webhooks: Arc::new(config.webhooks.clone()),
             access: config.access,

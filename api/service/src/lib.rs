@@ -80,6 +80,8 @@ pub struct Services {
     pub settled: Arc<Board<Vec<BookingId>>>,
     /// Undecided bookings on past sittings for which nothing was due, so that the passing of time changes nothing.
     pub settled_for_good: Arc<Mutex<BTreeSet<BookingVersion>>>,
+    /// Cases whose follow-ups agree with their records today, kept until the records change.
+    pub followed_up: Arc<Board<()>>,
     pub imports: Arc<Queue>,
     /// Settings for the delivery of changes to other systems.
     pub webhooks: Arc<Webhooks>,

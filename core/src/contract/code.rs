@@ -13,6 +13,12 @@ pub const PANEL_CHAIR: &str = "panel_chair";
 pub const PANEL: &str = "panel";
 /// The refusal of a decision that the panel has to recommend first.
 pub const RECOMMENDATION_MISSING: &str = "recommendation_missing";
+/// The role that sends notices, and has the tasks that no other user has.
+pub const PANEL_ADMINISTRATOR: &str = "panel_administrator";
+/// The role of the person who is responsible for a case.
+pub const SOCIAL_WORKER: &str = "social_worker";
+/// The role that gives a case to a social worker.
+pub const TEAM_MANAGER: &str = "team_manager";
 /// The status of a booking on the list of its sitting.
 pub const LISTED: &str = "listed";
 /// The status of a booking that was removed from that list, and the notice about it.
@@ -21,6 +27,33 @@ pub const REMOVED_FROM_LIST: &str = "removed_from_list";
 pub const TRANSFERRED: &str = "transferred";
 /// The outcome of a move off a tracker.
 pub const ARCHIVED: &str = "archived";
+
+/// The tasks that the server creates under every policy.
+pub mod task {
+    /// A sitting is over, and an item on its list has no decision.
+    pub const NOT_REACHED: &str = "move_item_not_reached";
+    /// An item was deferred, adjourned or removed from the list, and has no new sitting.
+    pub const FIND_SITTING: &str = "find_new_sitting";
+    /// The panel postponed a case, or its booking ended with a closure that was undone.
+    pub const BOOK_AGAIN: &str = "book_case_again";
+    /// A recommendation has no decision.
+    pub const OBTAIN_DECISION: &str = "obtain_decision";
+    /// A social worker's task is open, and the child has none.
+    pub const ALLOCATE_WORKER: &str = "allocate_social_worker";
+    /// A decision was withdrawn after its letter or another document was sent.
+    pub const TELL_OF_WITHDRAWAL: &str = "tell_of_withdrawn_decision";
+    /// A decision was withdrawn after some of its actions were carried out.
+    pub const REVIEW_ACTIONS: &str = "review_completed_actions";
+    /// A decision was withdrawn after its minutes were approved.
+    pub const CORRECT_MINUTES: &str = "correct_minutes";
+    /// The notice that a sitting was cancelled, to those who had been told of it.
+    pub const SITTING_CANCELLED: &str = "sitting_cancelled";
+    /// The notice that an item left its sitting, to those who had been told of it.
+    pub const ITEM_TAKEN_OFF: &str = "item_taken_off";
+    /// The actions that only chase a next step. Reports do not count them.
+    pub const CHASING: [&str; 5] =
+        [NOT_REACHED, FIND_SITTING, BOOK_AGAIN, OBTAIN_DECISION, ALLOCATE_WORKER];
+}
 
 /// Whether an outcome only postpones the item, so that it still needs a decision.
 pub fn postpones(dictionary: &Dictionary, outcome: &Code) -> bool {

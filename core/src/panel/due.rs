@@ -15,6 +15,9 @@ use crate::life_cycle::BookingMove;
 /// Member of the notice about a removal that lists the missing papers.
 const MISSING: &str = Output::MissingPapers.name();
 
+/// Why a notice was cancelled that had not been sent by the end of its sitting.
+pub const SITTING_OVER: &str = "sitting_over";
+
 /// A notice to one role that is not stored yet.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Notice {
@@ -50,7 +53,7 @@ impl Notice {
     pub fn is_new<I: Ids>(&self, known: &[FollowUp<I>], booking: &Booking<I>) -> bool {
         !known.iter().any(|known| {
             known.kind == FollowUpKind::Notice
-                && known.status != FollowUpState::Cancelled
+                && !known.is_void()
                 && known.sitting_id == Some(booking.sitting_id)
                 && (&known.code, &known.responsible_role, known.due_on)
                     == (&self.code, &self.to, self.due_on)
@@ -132,6 +135,14 @@ impl Due {
 }
 
 impl<I: Ids> FollowUp<I> {
+    /// Whether it was cancelled because its booking changed, so that it can become due again.
+    fn is_void(&self) -> bool {
+        let details = self.details();
+        self.status == FollowUpState::Cancelled
+            && details.cancelled_by.is_none()
+            && details.cancelled_because.as_deref() != Some(SITTING_OVER)
+    }
+
     /// Whether it is a notice about the removal of its booking from the list.
     pub fn is_about_removal(&self) -> bool {
         self.kind == FollowUpKind::Notice && self.details.get(MISSING).is_some()

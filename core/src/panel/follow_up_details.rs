@@ -5,8 +5,9 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::{Map, Value, json};
 
-use super::{FollowUp, FollowUpKind};
+use super::{FollowUp, FollowUpKind, FollowUpState};
 use crate::code::Code;
+use crate::contract::record::RecordKind;
 use crate::ids::Ids;
 
 /// The known members of a follow-up's `details`. `Some(None)` is written as null.
@@ -63,6 +64,27 @@ pub struct FollowUpDetails<I: Ids> {
     /// Documents that show that an action was done.
     #[serde(deserialize_with = "own", skip_serializing_if = "Option::is_none")]
     pub evidence: Option<Value>,
+    /// Date of what caused it, if the server creates and cancels it as the records change.
+    #[serde(deserialize_with = "own", skip_serializing_if = "Option::is_none")]
+    pub occasion_on: Option<NaiveDate>,
+    /// Operation of the API that resolves it, if completing it is not enough.
+    #[serde(deserialize_with = "own", skip_serializing_if = "Option::is_none")]
+    pub operation: Option<String>,
+    /// Kind of the record that completed it, if no user did.
+    #[serde(deserialize_with = "own", skip_serializing_if = "Option::is_none")]
+    pub completed_by_record: Option<RecordKind>,
+    /// Date on which a user opened it again. Only later records complete it.
+    #[serde(deserialize_with = "own", skip_serializing_if = "Option::is_none")]
+    pub reopened_on: Option<NaiveDate>,
+    /// User who cancelled it, if the server did not.
+    #[serde(deserialize_with = "own", skip_serializing_if = "Option::is_none")]
+    pub cancelled_by: Option<String>,
+    /// User who set the due date, because the policy gives none.
+    #[serde(deserialize_with = "own", skip_serializing_if = "Option::is_none")]
+    pub due_set_by: Option<String>,
+    /// Whether it was assigned to the child's social worker, and so passes to the next one.
+    #[serde(deserialize_with = "own", skip_serializing_if = "Option::is_none")]
+    pub follows_worker: Option<bool>,
 }
 
 fn own<'de, D: Deserializer<'de>, T: DeserializeOwned>(member: D) -> Result<Option<T>, D::Error> {
@@ -88,6 +110,13 @@ impl<I: Ids> Default for FollowUpDetails<I> {
             sent_to: None,
             reference: None,
             evidence: None,
+            occasion_on: None,
+            operation: None,
+            completed_by_record: None,
+            reopened_on: None,
+            cancelled_by: None,
+            due_set_by: None,
+            follows_worker: None,
         }
     }
 }
@@ -142,6 +171,11 @@ impl<I: Ids> FollowUp<I> {
         add_members(&mut self.details, more);
     }
 
+    /// Whether a record completed it, and no user.
+    pub fn is_completed_by_record(&self) -> bool {
+        self.status == FollowUpState::Completed && self.details().completed_by_record.is_some()
+    }
+
     /// Removes all that its completion recorded.
     pub fn forget_completion(&mut self) {
         self.completed_on = None;
@@ -149,7 +183,10 @@ impl<I: Ids> FollowUp<I> {
         self.note = None;
         if let Value::Object(details) = &mut self.details {
             details.retain(|name, _| {
-                !matches!(name.as_str(), "sentTo" | "reference" | "evidence" | "onBehalf")
+                !matches!(
+                    name.as_str(),
+                    "sentTo" | "reference" | "evidence" | "completedByRecord" | "onBehalf"
+                )
             });
         }
     }

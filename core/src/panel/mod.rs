@@ -20,7 +20,7 @@ pub use decision::{Decision, DecisionKind, DecisionStatus, MemberView};
 pub use decision_details::{
     DecisionDetails, Ratification, RatificationState, Recorder, Withdrawal,
 };
-pub use due::{Assessment, Due, Notice};
+pub use due::{Assessment, Due, Notice, SITTING_OVER};
 pub use follow_up::{FollowUp, FollowUpKind, FollowUpState, FollowUpStatus};
 pub use follow_up_details::{DraftedLetter, Escalation, FollowUpDetails};
 pub use hours::{Hours, SessionSettings, sessions_of};

@@ -133,6 +133,7 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
                 add(format!("it reads the fact {fact}, which no dictionary defines"));
             }
         }
+        rule.occasion_problem(dictionary).into_iter().for_each(&mut add);
         let of_mechanism = rule.rule.works().problems(rulebook).into_iter();
         of_mechanism.chain(rule.result_problems()).chain(rule.step_problem()).for_each(add);
     }

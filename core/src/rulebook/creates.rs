@@ -7,6 +7,8 @@ use super::{Rule, Rulebook};
 use crate::code::{Code, FactName};
 use crate::condition::Condition;
 use crate::evaluation::FollowUpKind;
+use crate::facts::{Dictionary, FactType};
+use crate::mechanism::Mechanism;
 
 /// The follow-up that a rule creates when it applies.
 ///
@@ -38,6 +40,10 @@ pub struct Creates {
     /// Whether the case is removed from the list of its sitting at the same time.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub removes_from_list: bool,
+    /// A date among a child's facts. The server then stores the follow-up for the child without any booking or decision, once
+    /// for each day that this fact has.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub occasion: Option<FactName>,
 }
 
 impl Creates {
@@ -65,6 +71,10 @@ impl Creates {
         {
             problems.push("creates: a notice needs a due date".into());
         }
+        if self.occasion.is_some() && (self.kind == FollowUpKind::Notice || self.removes_from_list)
+        {
+            problems.push("creates: a notice belongs to a booking, so it has no occasion".into());
+        }
         problems
     }
 }
@@ -73,6 +83,20 @@ impl Rule {
     /// Whether it returns a result with this name when it applies.
     fn gives(&self, name: &FactName) -> bool {
         self.states.contains_key(name) || self.rule.returns().contains(name)
+    }
+
+    /// The error in the occasion of its follow-up.
+    pub(super) fn occasion_problem(&self, dictionary: &Dictionary) -> Option<String> {
+        let name = self.creates.as_ref()?.occasion.as_ref()?;
+        let is_date = dictionary.get(name.as_str()).is_some_and(|fact| fact.kind == FactType::Date);
+        (!is_date).then(|| format!("creates: the occasion {name} is not a fact of the type date"))
+    }
+
+    /// Whether it states a follow-up or an action with this code.
+    pub fn can_create(&self, code: &Code) -> bool {
+        let is_action = matches!(&self.rule, Mechanism::CreateActions(it)
+            if it.actions.iter().any(|one| one.action == *code));
+        is_action || self.creates.as_ref().is_some_and(|it| it.code.as_ref() == Some(code))
     }
 
     /// Errors in what it states about its own results.

@@ -5,7 +5,7 @@
 use chrono::NaiveDate;
 use diesel::prelude::*;
 use permanence_core::{Code, CouncilCode};
-use permanence_store::ids::{BookingId, SittingId};
+use permanence_store::ids::{BookingId, CaseId, SittingId};
 use permanence_store::schema::bookings;
 use permanence_store::{CaseScope, Conn, Row as _, StoreError, on, page_by_id, row, within_scope};
 
@@ -57,6 +57,25 @@ pub async fn booking_list(
             }
             query
         })
+    )?;
+    Ok(BookingRow::records(rows))
+}
+
+/// Lists all bookings of these cases, oldest first.
+pub(crate) async fn booking_list_of_cases(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[CaseId],
+) -> Result<Vec<Booking>, StoreError> {
+    let rows: Vec<BookingRow> = on!(
+        conn,
+        load(
+            bookings::table
+                .filter(bookings::council.eq(council.as_str()))
+                .filter(bookings::case_id.eq_any(cases))
+                .order(bookings::id.asc())
+                .select(BookingRow::as_select())
+        )
     )?;
     Ok(BookingRow::records(rows))
 }

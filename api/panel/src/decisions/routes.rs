@@ -226,7 +226,7 @@ async fn get_decision(
     path: Path<DecisionPath>,
 ) -> Reply<Tagged<DecisionView>> {
     let context = who.context()?;
-    let decided = service::get(&context, path.decision_id.into()).await?;
+    let decided = service::get_settled(&context, path.decision_id.into()).await?;
     Ok(Tagged::computed(
         DecisionView::new(&decided, context.services.today()),
         decided.decision.version,

@@ -26,6 +26,7 @@ use crate::attendance::store::attendance_list_of_sitting;
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::record::Booking;
 use crate::bookings::service::load;
+use crate::due_work::{About, Extent, catch_up};
 use crate::follow_ups::record::FollowUp;
 use crate::follow_ups::service::{self as follow_ups, Draft, Origin};
 use crate::follow_ups::store::follow_up_list_of_decision;
@@ -259,6 +260,16 @@ pub async fn get(context: &CouncilContext, id: DecisionId) -> Result<Decided, Se
         Ok::<_, ServiceError>(Decided { decision, follow_ups, case })
     };
     context.services.store.read(read).await
+}
+
+/// As [`get`], after the due work on its follow-ups.
+pub(super) async fn get_settled(
+    context: &CouncilContext,
+    id: DecisionId,
+) -> Result<Decided, ServiceError> {
+    let case_id = get(context, id).await?.case.id;
+    catch_up(context, About::Case(case_id), Extent::Status).await?;
+    get(context, id).await
 }
 
 /// Lists decisions in date order. Also returns the cursor of the next page, if there is one.

@@ -17,6 +17,7 @@ use super::store::decision_get;
 use crate::bookings::service::load;
 use crate::bookings::store::booking_get;
 use crate::follow_ups::cancellation::cancel_in_txn;
+use crate::follow_ups::corrections::put_right_in_txn;
 use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::sittings::store::sitting_lock_in_txn;
 
@@ -29,7 +30,7 @@ pub fn corrects(decision: &Decision) -> Option<DecisionId> {
 }
 
 /// Withdraws a decision. Its booking is on the agenda again, its open follow-ups are cancelled, and an urgent decision that
-/// it ratified or refused awaits ratification again.
+/// it ratified or refused awaits ratification again. What was already sent or approved gets a task to put it right.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if it is already withdrawn, or if the
@@ -136,6 +137,7 @@ async fn withdraw_in_txn(
     decision.note(|details| details.withdrawal = Some(withdrawal));
     let decision = unit.update(decision, why.clone()).await?;
     let follow_ups = follow_up_list_of_decision(unit.tx, unit.council, decision.id).await?;
+    put_right_in_txn(unit, &decision, &follow_ups).await?;
     cancel_in_txn(unit, follow_ups, "decision_withdrawn").await?;
     if let Some(id) = decision.booking_id {
         let found = booking_get(unit.tx, unit.council, id).await?;

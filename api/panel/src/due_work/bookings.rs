@@ -10,7 +10,7 @@ use permanence_store::{CaseScope, StoreError};
 
 use super::item::{assess, carry_out_in_txn};
 use super::memory::Memory;
-use super::{Done, Extent};
+use super::{Done, Extent, closed};
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::item::Item;
 use crate::bookings::judgement::Judgement;
@@ -31,6 +31,10 @@ pub(crate) async fn settled_item(
 ) -> Result<(Item, Option<Judgement>), ServiceError> {
     let (scope, today) = (&context.caller.scope, context.services.today());
     let item = Item::load(context, scope, id).await?;
+    if closed::leaves(&item) {
+        closed::withdraw(context, id).await?;
+        return Ok((Item::load(context, scope, id).await?, None));
+    }
     let place = (item.sitting.panel.as_str(), item.sitting.held_on);
     if !may_be_due(context.policy(today)?, &item.booking, place, today, Extent::All) {
         return Ok((item, None));

@@ -1,16 +1,21 @@
-//! The work that becomes due as time passes: notices, and the removal of bookings from the list of their sitting.
+//! The work that becomes due as time passes: notices, the removal of bookings from the list of their sitting, and
+//! the tasks that records start and clear.
 //!
 //! A request does the due work of what it is about before anything else, and `permanence jobs run` does that of the whole
 //! council. So no answer depends on when the job ran.
 
 mod bookings;
+mod children;
+mod closed;
 pub(crate) mod item;
 mod memory;
+mod minutes;
 pub(crate) mod overdue;
+mod store;
 
 use chrono::NaiveDate;
 use permanence_core::Code;
-use permanence_service::{CouncilContext, ServiceError};
+use permanence_service::{Caller, CouncilContext, ServiceError, Work};
 use permanence_store::ids::{BookingId, CaseId, SittingId};
 
 use crate::bookings::item::Item;
@@ -36,7 +41,7 @@ pub enum About<'a> {
 pub enum Extent {
     /// Only what changes the status of bookings, from which facts about children follow.
     Status,
-    /// Also notices.
+    /// Also notices and tasks.
     All,
     /// The same as of another day than today.
     AllAsOf(NaiveDate),
@@ -71,8 +76,16 @@ pub async fn catch_up(
         About::FollowUps(filter) => (filter.case_id, filter.sitting_id),
     };
     let filter = BookingFilter { case_id, sitting_id, ..BookingFilter::default() };
+    closed::settle(context, &filter).await?;
     let mut done = bookings::settle(context, &filter, as_of, extent).await?;
+    // A child's completed follow-ups are among their facts.
+    if extent != Extent::Status || matches!(about, About::Case(_)) {
+        children::settle(context, case_id).await?;
+    }
     if extent != Extent::Status {
+        if case_id.is_none() {
+            minutes::settle(context).await?;
+        }
         let filter = match about {
             About::FollowUps(filter) => filter.clone(),
             _ => FollowUpFilter { case_id, sitting_id, ..FollowUpFilter::default() },
@@ -88,5 +101,15 @@ pub(crate) async fn settled_item_with_notices(
     id: BookingId,
 ) -> Result<(Item, Option<Judgement>), ServiceError> {
     overdue::notify_of_booking(context, id).await?;
-    settled_item(context, id).await
+    let (item, judgement) = settled_item(context, id).await?;
+    if !children::settle(context, Some(item.booking.case_id)).await? {
+        return Ok((item, judgement));
+    }
+    Ok((Item::load(context, &context.caller.scope, id).await?, None))
+}
+
+/// Runs a transaction of the server itself, for the request of this context.
+fn own_work(context: &CouncilContext) -> Work {
+    let request_id = context.caller.request_id.clone();
+    context.services.work(&Caller { request_id, ..Caller::of_jobs(&context.caller.council) })
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use permanence_core::Code;
-use permanence_service::{Caller, CouncilContext, ServiceError};
+use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, FollowUpId};
 use permanence_store::{CaseScope, Conn};
 use serde_json::json;
@@ -139,9 +139,7 @@ async fn one(
     let (Some(due_on), Ok(code)) = (day, Code::new(job)) else {
         return Ok(false);
     };
-    let request_id = context.caller.request_id.clone();
-    let caller = Caller { request_id, ..Caller::of_jobs(&context.caller.council) };
-    let work = context.services.work(&caller);
+    let work = super::own_work(context);
     let run = JobRun {
         job: job.into(),
         subject: subject(&late),

@@ -5,10 +5,13 @@ use chrono::NaiveDate;
 use permanence_core::Capability;
 use permanence_core::contract::code::MINUTES;
 use permanence_core::contract::fact;
+use permanence_core::contract::record::RecordKind;
 use permanence_core::facts::FactValue;
 use permanence_service::{Admits, CouncilContext, ServiceError, Unit, current};
 use permanence_store::ids::FollowUpId;
 
+use super::cancellation::cancel_overdue_in_txn;
+use super::completion::complete_by_record;
 use super::judgement::{Known, insert, is_approved, known, load};
 use super::record::{FollowUp, FollowUpKind, FollowUpState};
 use super::service::{Draft, Origin, create_in_txn};
@@ -57,6 +60,11 @@ impl Approval {
     ) -> Result<FollowUp, ServiceError> {
         let on = self.on;
         self.minutes.set_details(|details| details.approved_by_chair_on = Some(on));
+        // The due work completes the minutes on a child.
+        if self.minutes.case_id.is_none() && self.minutes.status == FollowUpState::Open {
+            complete_by_record(&mut self.minutes, RecordKind::MinutesApproval, on);
+            cancel_overdue_in_txn(unit, &self.minutes).await?;
+        }
         let minutes = unit.update(self.minutes, None).await?;
         create_in_txn(unit, Origin::from(&minutes), self.new).await?;
         Ok(minutes)

@@ -5,11 +5,9 @@ use permanence_core::life_cycle::FollowUpMove;
 use permanence_service::{ServiceError, Unit};
 use permanence_store::CaseScope;
 
-use super::management::ESCALATED;
-use super::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
+use super::record::{ABOUT_TASKS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
 use super::store::{follow_up_list, follow_up_list_of_booking};
 use crate::bookings::record::Booking;
-use crate::due_work::overdue::{OVERDUE, REMINDER};
 
 /// Cancels those of the follow-ups that are open, with the reason as a code.
 pub(crate) async fn cancel_in_txn(
@@ -54,10 +52,7 @@ pub(crate) async fn cancel_overdue_in_txn(
         sitting_id: late.sitting_id,
         decision_id: late.decision_id,
         status: vec![FollowUpStanding::Open],
-        code: [OVERDUE, REMINDER, ESCALATED]
-            .into_iter()
-            .filter_map(|code| Code::new(code).ok())
-            .collect(),
+        code: ABOUT_TASKS.into_iter().filter_map(|code| Code::new(code).ok()).collect(),
         ..FollowUpFilter::default()
     };
     // Each follow-up has one for each of its due dates, so a decision has no more than this.

@@ -4,11 +4,12 @@
 
 use chrono::NaiveDate;
 use permanence_core::Code;
+use permanence_core::contract::record::RecordKind;
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_service::codes::known_code;
-use permanence_service::{Admits, CouncilContext, ServiceError, Unit, current};
+use permanence_service::{Admits, CouncilContext, JOBS_ACTOR, ServiceError, Unit, current};
 use permanence_store::ids::FollowUpId;
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 
 use super::cancellation::cancel_overdue_in_txn;
 use super::judgement::{load, refuse_forbidden};
@@ -192,13 +193,28 @@ pub(crate) async fn change(
     .await
 }
 
+/// Marks a follow-up as completed by a record of this kind and date.
+pub(crate) fn complete_by_record(follow_up: &mut FollowUp, kind: RecordKind, on: NaiveDate) {
+    let name = json!(kind).as_str().unwrap_or_default().replace('_', " ");
+    follow_up.status = FollowUpState::Completed;
+    follow_up.completed_on = Some(on);
+    follow_up.completed_by = Some(JOBS_ACTOR.to_owned());
+    follow_up.note = Some(format!("Completed by the {name} of {}.", on.format("%-d %B %Y")));
+    follow_up.set_details(|details| details.completed_by_record = Some(kind));
+}
+
 /// Loads a follow-up of any kind within the caller's scope.
 pub(crate) async fn load_in_txn(
     unit: &mut Unit<'_>,
     id: FollowUpId,
     admits: &Admits,
 ) -> Result<FollowUp, ServiceError> {
-    current(Some(visible(unit.tx, unit.caller, id).await?), admits)
+    let found = visible(unit.tx, unit.caller, id).await?;
+    // A client that completes each follow-up itself does not expect a record to have been faster.
+    if found.is_completed_by_record() && admits(found.version - 1) {
+        return Ok(found);
+    }
+    current(Some(found), admits)
 }
 
 /// Changes a follow-up by a move of its life cycle, and records the audit event.
@@ -212,6 +228,11 @@ pub(crate) async fn change_in_txn(
     why: Option<String>,
     edit: impl FnOnce(&mut FollowUp) -> Result<(), ServiceError>,
 ) -> Result<FollowUp, ServiceError> {
+    // What a user says about a completion replaces what followed from a record.
+    if wanted == FollowUpMove::Complete && follow_up.is_completed_by_record() {
+        follow_up.forget_completion();
+        follow_up.status = FollowUpState::Open;
+    }
     let Some(status) = follow_up.status.after(wanted) else {
         let reason = match wanted {
             FollowUpMove::Reopen => "This is not completed.",

@@ -1,6 +1,7 @@
 //! Giving a follow-up to a person, reminding them of it, escalating it, and cancelling it.
 
 use chrono::NaiveDate;
+use permanence_cases::store::case_get;
 use permanence_core::Code;
 use permanence_core::contract::code::RATIFY;
 use permanence_core::life_cycle::FollowUpMove;
@@ -26,7 +27,7 @@ pub struct FollowUpChanges {
     pub assignee: Option<Option<Named>>,
     /// Date on which they are reminded.
     pub remind_on: Option<Option<NaiveDate>>,
-    /// Due date of an action that the panel set.
+    /// Due date, where the policy gives none.
     pub due_on: Option<Option<NaiveDate>>,
 }
 
@@ -35,6 +36,15 @@ pub struct FollowUpChanges {
 #[must_use]
 pub(crate) fn is_cancellable(one: &FollowUp) -> bool {
     matches!(one.kind, FollowUpKind::Action | FollowUpKind::Notice) && one.code != *RATIFY
+}
+
+/// Whether the policy gave the due date, and not the panel, a user or the server.
+fn has_date_of_policy(one: &FollowUp) -> bool {
+    let details = one.details();
+    one.due_on.is_some()
+        && !one.clauses.is_empty()
+        && details.set_by_panel != Some(true)
+        && details.due_set_by.is_none()
 }
 
 /// Changes who does a follow-up, and when.
@@ -54,7 +64,7 @@ pub async fn update(
                 Named::Id(_) => "/assigneeId",
                 Named::Reference(_) => "/assigneeRef",
             };
-            Some(Some(find(context, named, pointer).await?.id))
+            Some(Some(find(context, named, pointer).await?))
         }
         Some(None) => Some(None),
         None => None,
@@ -63,13 +73,26 @@ pub async fn update(
     let work = context.work();
     work.write(async move |unit| {
         let follow_up = load_in_txn(unit, id, &admits).await?;
+        let case = match follow_up.case_id {
+            Some(case_id) => case_get(unit.tx, unit.council, unit.scope, case_id).await?,
+            None => None,
+        };
+        let worker = case.as_ref().and_then(|case| case.social_worker.clone());
+        let by = unit.caller.actor.id.clone();
         let edit = |one: &mut FollowUp| {
-            let by_panel = one.details().set_by_panel == Some(true);
-            if due_on.is_some_and(|due_on| due_on != one.due_on) && !by_panel {
-                let message = "The council's policy sets the due date of this follow-up.";
-                return Err(ServiceError::invalid("/dueOn", "set_by_policy", message));
+            if due_on.is_some_and(|due_on| due_on != one.due_on) {
+                if has_date_of_policy(one) {
+                    let message = "The council's policy sets the due date of this follow-up.";
+                    return Err(ServiceError::invalid("/dueOn", "set_by_policy", message));
+                }
+                one.set_details(|details| details.due_set_by = Some(by));
             }
-            one.assignee_id = assignee.unwrap_or(one.assignee_id);
+            if let Some(person) = &assignee {
+                one.assignee_id = person.as_ref().map(|person| person.id);
+                let is_worker =
+                    worker.is_some() && person.as_ref().is_some_and(|it| it.reference == worker);
+                one.set_details(|details| details.follows_worker = Some(is_worker));
+            }
             one.remind_on = remind_on.unwrap_or(one.remind_on);
             one.due_on = due_on.unwrap_or(one.due_on);
             one.due_key = one.due_on.unwrap_or(NO_DAY);
@@ -98,9 +121,12 @@ pub async fn cancel(
             let reason = "The decision requires this. Withdraw the decision instead.";
             return Err(ServiceError::Conflict(reason.into()));
         }
-        let why = Some(reason.clone());
+        let (why, by) = (Some(reason.clone()), unit.caller.actor.id.clone());
         let edit = |one: &mut FollowUp| {
-            one.set_details(|details| details.cancelled_because = Some(reason));
+            one.set_details(|details| {
+                details.cancelled_because = Some(reason);
+                details.cancelled_by = Some(by);
+            });
             Ok(())
         };
         change_in_txn(unit, follow_up, FollowUpMove::Cancel, why, edit).await

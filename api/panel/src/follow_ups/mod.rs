@@ -3,6 +3,7 @@
 pub mod approval;
 pub(crate) mod cancellation;
 pub mod completion;
+pub(crate) mod corrections;
 pub mod creation;
 mod for_post;
 pub mod job_run;

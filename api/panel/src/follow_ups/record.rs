@@ -7,6 +7,9 @@ pub use permanence_core::panel::{FollowUpKind, FollowUpState};
 use permanence_service::records::RecordIds;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, PersonId, SittingId};
 
+use super::management::ESCALATED;
+use crate::due_work::overdue::{OVERDUE, REMINDER};
+
 pub use permanence_service::records::FollowUp;
 
 pub(crate) type FollowUpDetails = permanence_core::panel::FollowUpDetails<RecordIds>;
@@ -14,6 +17,9 @@ pub(crate) type FollowUpDetails = permanence_core::panel::FollowUpDetails<Record
 /// The kinds of follow-up that a person has to do, and that can be overdue.
 pub(crate) const TASKS: [FollowUpKind; 4] =
     [FollowUpKind::Action, FollowUpKind::Letter, FollowUpKind::Record, FollowUpKind::Distribution];
+
+/// The codes of the notices that a follow-up is overdue, has a reminder or was escalated.
+pub(crate) const ABOUT_TASKS: [&str; 3] = [OVERDUE, REMINDER, ESCALATED];
 
 /// Status by which a list of follow-ups is filtered. It has the statuses of the responses, and `completed` for both kinds of
 /// completion.
@@ -34,6 +40,7 @@ pub enum FollowUpStanding {
 }
 
 /// Follow-ups for a person: those assigned to them, and those that are assigned to nobody and for one of their roles.
+/// The panel administrator also has the notices to send, and the tasks whose role no user can have.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Whose {
     /// The person, if the council has a record of them.

@@ -19,7 +19,7 @@ pub async fn reopen(
     admits: Admits,
     reason: String,
 ) -> Result<FollowUp, ServiceError> {
-    let work = context.work();
+    let (work, today) = (context.work(), context.services.today());
     work.write(async move |unit| {
         let follow_up = load_in_txn(unit, id, &admits).await?;
         if follow_up.code == *RATIFY {
@@ -28,6 +28,7 @@ pub async fn reopen(
         }
         let undo = |follow_up: &mut FollowUp| {
             follow_up.forget_completion();
+            follow_up.set_details(|details| details.reopened_on = Some(today));
             Ok(())
         };
         change_in_txn(unit, follow_up, FollowUpMove::Reopen, Some(reason), undo).await

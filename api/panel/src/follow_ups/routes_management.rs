@@ -34,7 +34,7 @@ pub struct FollowUpUpdate {
     /// Date on which a notice reminds the person or the responsible role.
     #[schema(example = "2026-03-27")]
     pub remind_on: Patch<NaiveDate>,
-    /// Due date of an action that the panel set. The council's policy sets all others.
+    /// Due date. One that the council's policy gives cannot be changed.
     #[schema(example = "2026-04-10")]
     pub due_on: Patch<NaiveDate>,
 }
@@ -54,8 +54,9 @@ pub struct Escalation {
 
 /// Change who does a follow-up
 ///
-/// Applies a JSON merge patch to an open action, letter, record, distribution or notice: the person who does it, and the date
-/// on which they are reminded. The person finds it with `listTasks`.
+/// Applies a JSON merge patch to an open action, letter, record, distribution or notice: the person who does it, the date on
+/// which they are reminded, and a due date where the policy gives none. The person finds it with `listTasks`. What is assigned
+/// to the child's social worker passes to the next one.
 #[op(patch "/v1/councils/{council}/follow-ups/{followUpId}", tag = "Panel", also(409))]
 async fn update_follow_up(
     who: Authz<scope::ActionsWrite>,

@@ -60,6 +60,25 @@ pub struct Draft {
 }
 
 impl Draft {
+    /// A task of the server's own, with a code of [`task`](permanence_core::contract::code::task).
+    pub(crate) fn own(code: &str, role: &str, due_on: NaiveDate) -> Option<Self> {
+        Some(Self {
+            kind: FollowUpKind::Action,
+            code: Code::new(code).ok()?,
+            responsible_role: Code::new(role).ok(),
+            due_on: Some(due_on),
+            clauses: Vec::new(),
+            details: Map::new(),
+        })
+    }
+
+    /// Adds the members that `set` gives a value to its details.
+    #[must_use]
+    pub(crate) fn with(mut self, set: impl FnOnce(&mut FollowUpDetails)) -> Self {
+        self.details.extend(FollowUpDetails::members(set));
+        self
+    }
+
     #[must_use]
     pub fn into_follow_up(self, origin: Origin, now: chrono::DateTime<chrono::Utc>) -> FollowUp {
         FollowUp {
@@ -104,7 +123,7 @@ pub(crate) async fn create_in_txn(
 
 /// Lists follow-ups of one kind, earliest due date first. Also returns the cursor of the next page, if there is one.
 ///
-/// Notices that have become due are created first.
+/// The due work is done first.
 pub async fn list(
     context: &CouncilContext,
     kind: FollowUpKind,
@@ -112,9 +131,7 @@ pub async fn list(
     after: Option<(NaiveDate, FollowUpId)>,
     limit: u16,
 ) -> Result<(Vec<FollowUp>, Option<(NaiveDate, FollowUpId)>), ServiceError> {
-    if kind == FollowUpKind::Notice {
-        catch_up(context, About::FollowUps(&filter), Extent::All).await?;
-    }
+    catch_up(context, About::FollowUps(&filter), Extent::All).await?;
     let work = context.work();
     let follow_ups = work
         .list(async move |conn, caller| {

@@ -3,16 +3,21 @@
 //! Table `follow_ups`. Lists are sorted by due date; follow-ups without one come last.
 
 use chrono::NaiveDate;
+use diesel::dsl::not;
 use diesel::prelude::*;
+use permanence_core::contract::code::PANEL_ADMINISTRATOR;
 use permanence_core::{Code, CouncilCode};
-use permanence_store::ids::{BookingId, DecisionId, FollowUpId};
+use permanence_service::rights::Role;
+use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId};
 use permanence_store::keyset::after;
 use permanence_store::schema::follow_ups;
 use permanence_store::{
     CaseScope, Conn, Row as _, StoreError, Tx, on, page_by_id, row, within_scope,
 };
 
-use super::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState};
+use super::record::{
+    ABOUT_TASKS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState,
+};
 
 /// Replaces a missing due date when sorting.
 pub const NO_DAY: NaiveDate = match NaiveDate::from_ymd_opt(9999, 12, 31) {
@@ -33,6 +38,45 @@ row! {
     update follow_up_update_in_txn;
     list follow_up_list_of_decision(decision_id: DecisionId);
     list follow_up_list_of_booking(booking_id: BookingId);
+}
+
+/// Lists all follow-ups of these cases, oldest first.
+pub(crate) async fn follow_up_list_of_cases(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[CaseId],
+) -> Result<Vec<FollowUp>, StoreError> {
+    let rows: Vec<FollowUpRow> = on!(
+        conn,
+        load(
+            follow_ups::table
+                .filter(follow_ups::council.eq(council.as_str()))
+                .filter(follow_ups::case_id.eq_any(cases))
+                .order(follow_ups::id.asc())
+                .select(FollowUpRow::as_select())
+        )
+    )?;
+    Ok(FollowUpRow::records(rows))
+}
+
+/// Lists the follow-ups with this code that belong to these sittings.
+pub(crate) async fn follow_up_list_of_sittings(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    sittings: &[SittingId],
+    code: &str,
+) -> Result<Vec<FollowUp>, StoreError> {
+    let rows: Vec<FollowUpRow> = on!(
+        conn,
+        load(
+            follow_ups::table
+                .filter(follow_ups::council.eq(council.as_str()))
+                .filter(follow_ups::sitting_id.eq_any(sittings))
+                .filter(follow_ups::code.eq(code))
+                .select(FollowUpRow::as_select())
+        )
+    )?;
+    Ok(FollowUpRow::records(rows))
 }
 
 pub async fn follow_up_create_in_txn(
@@ -119,8 +163,21 @@ pub async fn follow_up_list(
             }
             if let Some(whose) = &filter.whose {
                 let roles: Vec<&str> = whose.roles.iter().map(Code::as_str).collect();
-                let by_role = dsl::assignee_id.is_null().and(dsl::responsible_role.eq_any(roles));
-                query = query.filter(dsl::assignee_id.eq(whose.person).or(by_role));
+                let own = dsl::assignee_id.eq(whose.person);
+                let free = dsl::assignee_id.is_null();
+                // The role of a notice receives it, and the administrator sends it, unless it is about another task.
+                let to_send =
+                    dsl::kind.eq(FollowUpKind::Notice.as_str()).and(dsl::code.ne_all(ABOUT_TASKS));
+                if roles.contains(&PANEL_ADMINISTRATOR) {
+                    let users: Vec<&str> = Role::ALL.iter().map(|role| role.as_str()).collect();
+                    let of_no_user =
+                        dsl::responsible_role.is_null().or(dsl::responsible_role.ne_all(users));
+                    let by_role = dsl::responsible_role.eq_any(roles).or(of_no_user).or(to_send);
+                    query = query.filter(own.or(free.and(by_role)));
+                } else {
+                    let by_role = dsl::responsible_role.eq_any(roles).and(not(to_send));
+                    query = query.filter(own.or(free.and(by_role)));
+                }
             }
             if !role.is_empty() {
                 query = query.filter(dsl::responsible_role.eq_any(&role));

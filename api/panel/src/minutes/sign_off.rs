@@ -15,6 +15,7 @@ use super::service::{Shown, load, shown, update_in_txn};
 use super::store::minutes_list_of_sitting;
 use crate::follow_ups::approval::Approval;
 use crate::follow_ups::completion::Completion;
+use crate::follow_ups::corrections::corrected_in_txn;
 use crate::follow_ups::judgement::{is_approved, refuse_forbidden};
 use crate::follow_ups::record::{
     FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState,
@@ -79,6 +80,7 @@ pub async fn approve(
         for approval in approvals {
             approval.store_in_txn(unit).await?;
         }
+        corrected_in_txn(unit, &minutes).await?;
         Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?)
     })
     .await

@@ -67,6 +67,9 @@ pub(crate) async fn keep_due_days_in_txn(
     for (id, due_on) in due {
         let found = follow_up_get(unit.tx, unit.council, id).await?.filter(is_open_since_booking);
         let Some(mut follow_up) = found else { continue };
+        if due_on.is_none() && follow_up.details().due_set_by.is_some() {
+            continue;
+        }
         follow_up.due_on = due_on;
         follow_up.due_key = due_on.unwrap_or(NO_DAY);
         unit.update(follow_up, why.clone()).await?;

@@ -29,7 +29,8 @@ pub struct ListTasks {
     /// Only tasks assigned to this person.
     pub assignee_id: Option<Uuid>,
     /// Only the caller's own tasks: those assigned to them, and those assigned to nobody for which one of their roles is
-    /// responsible. The caller is the person whose `reference` is the `sub` claim of the token.
+    /// responsible. The caller is the person whose `reference` is the `sub` claim of the token. The panel administrator also
+    /// has the notices to send, and the tasks whose role no token can have.
     #[serde(default)]
     #[schema(default = false, example = false)]
     pub mine: bool,
@@ -46,7 +47,7 @@ pub struct ListTasks {
 pub struct TaskView {
     /// The follow-up to complete.
     pub follow_up: FollowUpView,
-    /// Operation that completes it.
+    /// Operation that completes it, or takes the step that it waits for.
     #[rule(len(1, 80))]
     #[schema(example = "completeAction")]
     pub operation: String,
@@ -67,7 +68,8 @@ pub struct TaskView {
 /// List open tasks
 ///
 /// Returns the open actions, letters, records, distributions and notices within the caller's scope, earliest due date
-/// first. Each names its child and the operation that completes it.
+/// first. Each names its child and the operation that completes it. The server adds a task for whatever waits for a next
+/// step, such as an item that was not reached, and clears it when that step is taken.
 #[op(get "/v1/councils/{council}/tasks", tag = "Panel")]
 async fn list_tasks(
     who: Authz<scope::PanelRead>,
@@ -108,9 +110,10 @@ async fn list_tasks(
 impl TaskView {
     fn new(task: &Task, today: NaiveDate, names: &Names) -> Self {
         let case = task.case.as_ref();
+        let operation = task.follow_up.details().operation;
         Self {
             follow_up: FollowUpView::new(&task.follow_up, today).naming(&task.follow_up, names),
-            operation: completed_by(task.follow_up.kind).to_owned(),
+            operation: operation.unwrap_or_else(|| completed_by(task.follow_up.kind).to_owned()),
             reference: case.map(|case| case.reference.clone()),
             given_name: case.and_then(|case| case.given_name.clone()),
             family_name: case.and_then(|case| case.family_name.clone()),

@@ -41,6 +41,14 @@ pub(in crate::rulebook) fn problems(
     if let Some(paper) = entry.paper.as_ref().filter(|paper| !is_paper(paper, dictionary)) {
         problems.push(format!("{paper} is not in the code list documents"));
     }
+    // A panel can set any listed action, and coded rules do not declare theirs.
+    let actions = dictionary.vocabulary().lists().get("actions");
+    for code in &entry.completes {
+        let is_listed = actions.is_some_and(|list| list.codes.contains_key(code));
+        if !is_listed && !rulebook.rules.iter().any(|rule| rule.can_create(code)) {
+            problems.push(format!("it completes {code}, which no rule creates and which is not in the code list actions"));
+        }
+    }
     if ways(entry) > 1 {
         problems.push("only one of member, members and value can be stated".to_owned());
     }

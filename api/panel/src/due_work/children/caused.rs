@@ -1,0 +1,71 @@
+//! Follow-ups that exist while their cause lasts: each is created once for an occasion, and cancelled when the cause is gone.
+
+use chrono::{DateTime, NaiveDate, Utc};
+
+use super::file::File;
+use crate::due_work::closed::CASE_CLOSED;
+use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::follow_ups::service::{Draft, Origin};
+
+/// Why a task was cancelled whose cause is gone.
+const NO_LONGER_NEEDED: &str = "no_longer_needed";
+
+/// A follow-up that the records call for.
+pub(super) struct Wanted {
+    pub(super) draft: Draft,
+    pub(super) origin: Origin,
+    /// Date of its cause.
+    pub(super) on: NaiveDate,
+}
+
+impl Wanted {
+    /// Whether a follow-up was created for this cause, on whatever date.
+    fn is(&self, one: &FollowUp) -> bool {
+        (one.kind, &one.code) == (self.draft.kind, &self.draft.code)
+            && Origin::from(one) == self.origin
+            && (one.kind != FollowUpKind::Notice
+                || one.responsible_role == self.draft.responsible_role)
+            && one.details().occasion_on.is_some()
+    }
+
+    /// Whether a follow-up that is not open has dealt with this occasion. One that was completed later than the occasion
+    /// has, so the correction of a date does not repeat it.
+    fn is_settled_by(&self, one: &FollowUp) -> bool {
+        let details = one.details();
+        let is_closed = one.status == FollowUpState::Completed || details.cancelled_by.is_some();
+        let is_later = self.origin.booking_id.is_none() && one.completed_on > Some(self.on);
+        self.is(one) && is_closed && (details.occasion_on == Some(self.on) || is_later)
+    }
+}
+
+/// Adds the wanted follow-ups that do not exist, and updates the dates of those that are open.
+pub(super) fn create(tasks: &mut Vec<FollowUp>, wanted: &[Wanted], now: DateTime<Utc>) {
+    for it in wanted {
+        let open = tasks.iter_mut().find(|one| one.status == FollowUpState::Open && it.is(one));
+        if let Some(open) = open {
+            open.set_details(|details| details.occasion_on = Some(it.on));
+            // The dates of a policy follow the facts. Those of the server stay, or a task would never be overdue.
+            if let Some(due_on) = it.draft.due_on.filter(|_| !it.draft.clauses.is_empty()) {
+                (open.due_on, open.due_key) = (Some(due_on), due_on);
+            }
+        } else if !tasks.iter().any(|one| it.is_settled_by(one)) {
+            let draft = it.draft.clone().with(|details| details.occasion_on = Some(it.on));
+            tasks.push(draft.into_follow_up(it.origin, now));
+        }
+    }
+}
+
+/// Cancels the open follow-ups of this sort that are not wanted any more.
+pub(super) fn cancel_others(tasks: &mut [FollowUp], wanted: &[Wanted], file: &File) {
+    let because = if file.is_open() { NO_LONGER_NEEDED } else { CASE_CLOSED };
+    for one in tasks.iter_mut().filter(|one| one.status == FollowUpState::Open) {
+        if one.details().occasion_on.is_some() && !wanted.iter().any(|it| it.is(one)) {
+            cancel(one, because);
+        }
+    }
+}
+
+pub(super) fn cancel(one: &mut FollowUp, because: &str) {
+    one.status = FollowUpState::Cancelled;
+    one.set_details(|details| details.cancelled_because = Some(because.to_owned()));
+}

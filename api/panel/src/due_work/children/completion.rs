@@ -1,0 +1,109 @@
+//! Completes follow-ups by the records that a rulebook names under `completes`, and opens them again when the record is gone.
+
+use chrono::NaiveDate;
+use permanence_cases::child::Child;
+use permanence_core::contract::code::MINUTES;
+use permanence_core::contract::record::{Record, RecordKind, THIS_BOOKING};
+use permanence_core::rulebook::Policy;
+use permanence_service::fact_sheet::local_day;
+use permanence_store::ids::BookingId;
+
+use super::file::{File, Shared};
+use crate::follow_ups::completion::complete_by_record;
+use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+
+pub(super) fn follow_records(
+    tasks: &mut [FollowUp],
+    file: &File,
+    shared: &Shared,
+    policy: &Policy,
+) {
+    let records = file.child.as_ref().map(Child::records).unwrap_or_default();
+    for task in tasks {
+        if task.status != FollowUpState::Open && !task.is_completed_by_record() {
+            continue;
+        }
+        let details = task.details();
+        let (from, mut found) = (required_on(task, file, shared), Vec::new());
+        if task.kind == FollowUpKind::Record && task.code == *MINUTES {
+            found.extend(details.approved_by_chair_on.map(|on| (on, RecordKind::MinutesApproval)));
+        }
+        let entries = policy.rulebook.recorded.iter();
+        let entries = entries.filter(|entry| entry.completes.contains(&task.code));
+        let is_named = entries.clone().next().is_some();
+        for entry in entries {
+            for (booking, record) in records.iter().filter(|(_, it)| it.kind == entry.from) {
+                let is_own = booking.is_some() && *booking == task.booking_id;
+                let record = record.clone().with(THIS_BOOKING, is_own);
+                if record.date >= from
+                    && entry.selects(&record, policy.dictionary(), shared.today)
+                    && is_about(task, *booking, &record, file)
+                {
+                    found.push((record.date, record.kind));
+                }
+            }
+        }
+        let first = found.into_iter().filter(|(on, _)| Some(*on) > details.reopened_on).min();
+        match first {
+            Some((on, kind)) => {
+                if task.completed_on.zip(details.completed_by_record) != first {
+                    complete_by_record(task, kind, on);
+                }
+            }
+            // What followed from a withdrawn decision is not wanted again, and neither is the work on a closed case.
+            None if task.status == FollowUpState::Completed
+                && is_named
+                && still_matters(task, file, shared) =>
+            {
+                task.forget_completion();
+                task.status = FollowUpState::Open;
+            }
+            None => {}
+        }
+    }
+}
+
+/// The date of the decision, the booking or the occasion that required a follow-up.
+fn required_on(task: &FollowUp, file: &File, shared: &Shared) -> NaiveDate {
+    let decided_on = task.decision_id.and_then(|id| shared.decided_on.get(&id).copied());
+    let booked_on = file.booking(task.booking_id).map(|booking| booking.booked_on);
+    let created_on = local_day(task.created_at);
+    let on = decided_on.or(task.details().occasion_on).or(booked_on);
+    on.map_or(created_on, |on| on.min(created_on))
+}
+
+fn still_matters(task: &FollowUp, file: &File, shared: &Shared) -> bool {
+    file.is_open() && task.decision_id.is_none_or(|id| shared.decided_on.contains_key(&id))
+}
+
+/// Whether a record of this booking can be the answer to a follow-up.
+fn is_about(task: &FollowUp, booking: Option<BookingId>, record: &Record, file: &File) -> bool {
+    let is_decided = task.decision_id.is_some();
+    let is_own = booking.is_none() || task.booking_id.is_none() || booking == task.booking_id;
+    let of_same_decision = |other: &&FollowUp| {
+        other.id != task.id
+            && other.booking_id == booking
+            && (!is_decided || other.decision_id.is_none() || other.decision_id == task.decision_id)
+    };
+    let mut others = file.follow_ups.iter().filter(of_same_decision);
+    match record.kind {
+        // Ids grow with time, so this is a later booking.
+        RecordKind::Booking => booking > task.booking_id,
+        RecordKind::Decision | RecordKind::Recommendation if is_decided => {
+            booking != task.booking_id
+        }
+        RecordKind::Paper | RecordKind::LegalAdvice => is_decided || is_own,
+        // The letter about a withdrawn decision is not the letter about the one that corrects it.
+        RecordKind::FollowUp => {
+            let code = record.members.get("code").and_then(|code| code.as_str());
+            let is_it = |other: &FollowUp| {
+                other.completed_on == Some(record.date) && Some(other.code.as_str()) == code
+            };
+            is_own && others.any(is_it)
+        }
+        RecordKind::MinutesApproval => {
+            is_own && others.any(|other| other.details().approved_by_chair_on == Some(record.date))
+        }
+        _ => true,
+    }
+}

@@ -1,0 +1,133 @@
+//! Loads what the follow-ups of some children depend on, with a few queries for all of them.
+
+use std::collections::{BTreeSet, HashMap};
+
+use chrono::NaiveDate;
+use permanence_cases::child::{Child, children_load};
+use permanence_cases::record::{Case, CaseStatus};
+use permanence_cases::store_list::case_list_by_ids;
+use permanence_core::Code;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::StoreError;
+use permanence_store::ids::{BookingId, CaseId, DecisionId, PersonId, SittingId};
+
+use super::occasions::rules_with_occasion;
+use crate::bookings::record::Booking;
+use crate::bookings::store::booking_list_of_cases;
+use crate::due_work::store::{SittingDay, decision_days, sitting_days};
+use crate::follow_ups::record::{FollowUp, FollowUpState};
+use crate::follow_ups::store::follow_up_list_of_cases;
+use crate::people::record::Person;
+use crate::people::store::person_list_known;
+
+/// The records of one child.
+pub(super) struct File {
+    pub(super) case: Case,
+    /// Oldest first.
+    pub(super) bookings: Vec<Booking>,
+    /// Oldest first.
+    pub(super) follow_ups: Vec<FollowUp>,
+    /// Loaded only if the rulebook can start or complete one of the child's tasks.
+    pub(super) child: Option<Child>,
+}
+
+/// The records to which several files refer.
+pub(super) struct Shared {
+    pub(super) today: NaiveDate,
+    pub(super) sittings: HashMap<SittingId, SittingDay>,
+    /// Without withdrawn decisions.
+    pub(super) decided_on: HashMap<DecisionId, NaiveDate>,
+    /// The assignees and the children's social workers.
+    pub(super) people: Vec<Person>,
+}
+
+impl File {
+    pub(super) fn is_open(&self) -> bool {
+        self.case.status == CaseStatus::Open
+    }
+
+    pub(super) fn booking(&self, id: Option<BookingId>) -> Option<&Booking> {
+        self.bookings.iter().find(|booking| Some(booking.id) == id)
+    }
+}
+
+impl Shared {
+    /// The record of a child's social worker, if the council keeps one.
+    pub(super) fn worker(&self, case: &Case) -> Option<&Person> {
+        case.social_worker.as_ref()?;
+        self.people.iter().find(|person| person.reference == case.social_worker)
+    }
+
+    pub(super) fn has_left(&self, person: &Person) -> bool {
+        person.left_on.is_some_and(|day| day < self.today)
+    }
+}
+
+/// Loads the files of those cases that can have a task.
+pub(super) async fn load(
+    context: &CouncilContext,
+    mut ids: Vec<CaseId>,
+) -> Result<(Vec<File>, Shared), ServiceError> {
+    let today = context.services.today();
+    let policy = context.policy(today)?;
+    let has_occasions = rules_with_occasion(policy).next().is_some();
+    let completed: Vec<Code> =
+        policy.rulebook.recorded.iter().flat_map(|entry| entry.completes.clone()).collect();
+    let work = context.work();
+    work.list(async move |conn, caller| {
+        let council = &caller.council;
+        let bookings = booking_list_of_cases(conn, council, &ids).await?;
+        let follow_ups = follow_up_list_of_cases(conn, council, &ids).await?;
+        let sittings = bookings.iter().map(|booking| booking.sitting_id);
+        let sittings = distinct(sittings.chain(follow_ups.iter().filter_map(|one| one.sitting_id)));
+        let assignees: Vec<PersonId> = distinct(follow_ups.iter().filter_map(|it| it.assignee_id));
+        let mut bookings = by_case(bookings, |booking| Some(booking.case_id));
+        let mut follow_ups = by_case(follow_ups, |one| one.case_id);
+        ids.retain(|id| has_occasions || bookings.contains_key(id) || follow_ups.contains_key(id));
+        let cases = case_list_by_ids(conn, council, &ids).await?;
+        let workers = distinct(cases.iter().filter_map(|case| case.social_worker.clone()));
+        let shared = Shared {
+            today,
+            sittings: sitting_days(conn, council, &sittings).await?,
+            decided_on: decision_days(conn, council, &ids).await?,
+            people: person_list_known(conn, council, &assignees, &workers).await?,
+        };
+        let follows_records = |one: &FollowUp| {
+            completed.contains(&one.code)
+                && (one.status == FollowUpState::Open || one.is_completed_by_record())
+        };
+        let is_needed = |case: &&Case| {
+            (has_occasions && case.status == CaseStatus::Open)
+                || follow_ups.get(&case.id).is_some_and(|all| all.iter().any(follows_records))
+        };
+        let needed: Vec<Case> = cases.iter().filter(is_needed).cloned().collect();
+        let children = match needed.is_empty() {
+            true => Vec::new(),
+            false => children_load(conn, council, needed).await?,
+        };
+        let mut children: HashMap<CaseId, Child> =
+            children.into_iter().map(|child| (child.case.id, child)).collect();
+        let file = |case: Case| File {
+            bookings: bookings.remove(&case.id).unwrap_or_default(),
+            follow_ups: follow_ups.remove(&case.id).unwrap_or_default(),
+            child: children.remove(&case.id),
+            case,
+        };
+        Ok::<_, StoreError>((cases.into_iter().map(file).collect::<Vec<File>>(), shared))
+    })
+    .await
+}
+
+fn distinct<T: Ord>(all: impl Iterator<Item = T>) -> Vec<T> {
+    all.collect::<BTreeSet<T>>().into_iter().collect()
+}
+
+fn by_case<T>(all: Vec<T>, case_of: impl Fn(&T) -> Option<CaseId>) -> HashMap<CaseId, Vec<T>> {
+    let mut grouped: HashMap<CaseId, Vec<T>> = HashMap::new();
+    for one in all {
+        if let Some(case) = case_of(&one) {
+            grouped.entry(case).or_default().push(one);
+        }
+    }
+    grouped
+}

@@ -1,0 +1,167 @@
+//! Brings the follow-ups of children into agreement with their records.
+//!
+//! Each step looks at the records as they are, and not at what changed. So corrections, withdrawals and imports need no code
+//! of their own, and the result does not depend on the order of requests.
+
+mod assignment;
+mod caused;
+mod completion;
+mod file;
+mod occasions;
+mod waiting;
+
+use permanence_cases::store::case_lock_in_txn;
+use permanence_service::store::changes_since;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::StoreError;
+use permanence_store::ids::CaseId;
+
+use super::own_work;
+use super::store::case_ids;
+use crate::follow_ups::record::FollowUp;
+use crate::follow_ups::store::{follow_up_create_in_txn, follow_up_list_of_cases};
+use file::{File, Shared};
+
+const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
+
+/// Number of cases read at a time.
+const PAGE: usize = 200;
+
+/// Records of the council on which no follow-up of a child depends.
+const APART: [&str; 9] = [
+    "action",
+    "attendance",
+    "form_submission",
+    "import",
+    "import_undo",
+    "minutes",
+    "notice",
+    "panel_member",
+    "record",
+];
+
+/// Does the work for one case, or for all that changed since it was last done today. Returns whether it changed anything.
+pub(super) async fn settle(
+    context: &CouncilContext,
+    only: Option<CaseId>,
+) -> Result<bool, ServiceError> {
+    let (board, council) = (&context.services.followed_up, &context.caller.council);
+    let today = context.services.today();
+    let since = board.seq(council, today);
+    let (mark, ids) = context
+        .work()
+        .list(async move |conn, caller| {
+            let mark = changes_since(conn, &caller.council, since, &APART).await?;
+            let ids = match only {
+                Some(id) => vec![id],
+                None => case_ids(conn, &caller.council).await?,
+            };
+            Ok::<_, StoreError>((mark, ids))
+        })
+        .await?;
+    let known = board.find(council, today, &mark, ids.iter().copied());
+    let unknown = ids.into_iter().zip(known).filter(|(_, known)| known.is_none());
+    let unknown: Vec<CaseId> = unknown.map(|(id, _)| id).collect();
+    let mut changed = false;
+    for page in unknown.chunks(PAGE) {
+        let outcomes = match settle_page(context, page).await {
+            // A damaged record must not keep the tasks of other children from being listed.
+            Err(ServiceError::Internal(StoreError::Document(_))) => singly(context, page).await?,
+            other => other?,
+        };
+        changed |= !outcomes.is_empty();
+        let settled = page.iter().filter(|id| !outcomes.contains(id));
+        board.keep(council, today, &mark, settled.map(|id| (*id, ())));
+    }
+    Ok(changed)
+}
+
+async fn singly(context: &CouncilContext, ids: &[CaseId]) -> Result<Vec<CaseId>, ServiceError> {
+    let mut changed = Vec::new();
+    for id in ids {
+        match settle_page(context, &[*id]).await {
+            Err(ServiceError::Internal(StoreError::Document(cause))) => {
+                tracing::error!(target: LOG_TARGET, %cause, "the tasks of a child were left out: a record is damaged");
+            }
+            other => changed.extend(other?),
+        }
+    }
+    Ok(changed)
+}
+
+/// Returns the cases for which something was due.
+async fn settle_page(
+    context: &CouncilContext,
+    ids: &[CaseId],
+) -> Result<Vec<CaseId>, ServiceError> {
+    let (files, shared) = file::load(context, ids.to_vec()).await?;
+    let mut changed = Vec::new();
+    for file in files {
+        let tasks = match planned(context, &file, &shared).await {
+            Err(ServiceError::Invalid(_) | ServiceError::Refused(_)) => {
+                tracing::warn!(target: LOG_TARGET, council = %context.caller.council, "the tasks of a child were left out: their facts cannot be read");
+                continue;
+            }
+            other => other?,
+        };
+        if tasks == file.follow_ups {
+            continue;
+        }
+        changed.push(file.case.id);
+        match store(context, file.case.id, file.follow_ups, tasks).await {
+            // Another request is doing the same, or has changed a follow-up. The next one looks again.
+            Ok(()) | Err(ServiceError::Stale | ServiceError::Busy(_)) => {}
+            Err(other) => return Err(other),
+        }
+    }
+    Ok(changed)
+}
+
+/// The follow-ups of a child as they should be: the stored ones in their order, then the new ones.
+async fn planned(
+    context: &CouncilContext,
+    file: &File,
+    shared: &Shared,
+) -> Result<Vec<FollowUp>, ServiceError> {
+    let (policy, now) = (context.policy(shared.today)?, context.services.now());
+    let mut tasks = file.follow_ups.clone();
+    let mut wanted = occasions::wanted(context, file, shared.today).await?;
+    caused::create(&mut tasks, &wanted, now);
+    // A record that completes a task often removes its cause too, so completion comes before cancellation.
+    completion::follow_records(&mut tasks, file, shared, policy);
+    assignment::follow_people(&mut tasks, file, shared);
+    let waiting = waiting::wanted(&tasks, file, shared, policy);
+    caused::create(&mut tasks, &waiting, now);
+    wanted.extend(waiting);
+    caused::cancel_others(&mut tasks, &wanted, file);
+    waiting::cancel_outdated_notices(&mut tasks, file, shared);
+    Ok(tasks)
+}
+
+/// Stores the difference, unless the follow-ups have changed since they were read.
+async fn store(
+    context: &CouncilContext,
+    case: CaseId,
+    seen: Vec<FollowUp>,
+    mut tasks: Vec<FollowUp>,
+) -> Result<(), ServiceError> {
+    let new = tasks.split_off(seen.len());
+    let work = own_work(context);
+    work.write(async move |unit| {
+        case_lock_in_txn(unit.tx, unit.council, case).await?;
+        if follow_up_list_of_cases(unit.tx, unit.council, &[case]).await? != seen {
+            return Err(ServiceError::Stale);
+        }
+        for (task, before) in tasks.into_iter().zip(&seen) {
+            if task != *before {
+                unit.update(task, None).await?;
+            }
+        }
+        follow_up_create_in_txn(unit.tx, unit.council, &new).await?;
+        for task in &new {
+            unit.audit(task, None)?;
+        }
+        Ok(())
+    })
+    .await
+}

@@ -1,0 +1,81 @@
+//! The follow-ups that rules create for a child outside any booking or decision: those with an `occasion`.
+
+use chrono::{Days, NaiveDate};
+use permanence_core::Effect;
+use permanence_core::evaluation::FollowUp as Asked;
+use permanence_core::rulebook::{Creates, Policy, Rule, Step};
+use permanence_service::fact_sheet::local_day;
+use permanence_service::{CouncilContext, ServiceError};
+
+use super::caused::Wanted;
+use super::file::File;
+use crate::follow_ups::record::{FollowUp, FollowUpState};
+use crate::follow_ups::service::{Draft, Origin};
+
+/// Without `steps_tracked_from`, an occasion is history if it was longer than this before the case was entered.
+const HISTORY: Days = Days::new(60);
+
+pub(super) fn rules_with_occasion(policy: &Policy) -> impl Iterator<Item = (&Rule, &Creates)> {
+    let rules = policy.rulebook.rules.iter();
+    let stated = rules.filter_map(|rule| Some((rule, rule.creates.as_ref()?)));
+    stated.filter(|(_, creates)| creates.occasion.is_some())
+}
+
+/// Asks the rules whose occasion has come for this child.
+pub(super) async fn wanted(
+    context: &CouncilContext,
+    file: &File,
+    today: NaiveDate,
+) -> Result<Vec<Wanted>, ServiceError> {
+    let policy = context.policy(today)?;
+    let mut wanted: Vec<Wanted> = Vec::new();
+    let can_apply = file.is_open() && rules_with_occasion(policy).next().is_some();
+    let Some(child) = file.child.as_ref().filter(|_| can_apply) else { return Ok(wanted) };
+    let asked = context.council.ask(today, child.facts(policy.dictionary(), today)?);
+    let facts = &asked.question.facts;
+    let entered_on = local_day(file.case.created_at);
+    let from = facts.date(Step::TRACKED_FROM).or(entered_on.checked_sub_days(HISTORY));
+    let origin = Origin { case_id: Some(file.case.id), ..Origin::default() };
+    for (rule, creates) in rules_with_occasion(policy) {
+        let on = creates.occasion.as_ref().and_then(|name| facts.date(name.as_str()));
+        let (Some(on), Some(clause)) = (on.filter(|_| on >= from), rule.clauses.first()) else {
+            continue;
+        };
+        let answer = context.council.evaluate_clause(clause, asked.clone()).await?;
+        let is_action = |one: &Asked| {
+            let mut findings = answer.findings.iter();
+            findings.any(|it| it.effect == Effect::CreateAction && it.code == one.code)
+                && (rule.rule.coded().is_some() || rule.can_create(&one.code))
+        };
+        let is_own = |one: &&Asked| {
+            one.kind == creates.kind
+                && creates.code.as_ref().map_or_else(|| is_action(one), |code| one.code == *code)
+        };
+        for one in answer.follow_ups.iter().filter(is_own) {
+            let mut draft = Draft::from(one);
+            draft.clauses.clone_from(&rule.clauses);
+            if file.follow_ups.iter().any(|known| is_required_by_panel(known, &draft, on)) {
+                continue;
+            }
+            let is_same =
+                |it: &&mut Wanted| it.draft.kind == draft.kind && it.draft.code == draft.code;
+            match wanted.iter_mut().find(is_same) {
+                Some(known) => {
+                    known.on = known.on.max(on);
+                    known.draft.add(draft);
+                }
+                None => wanted.push(Wanted { draft, origin, on }),
+            }
+        }
+    }
+    Ok(wanted)
+}
+
+/// Whether a booking or a decision already has the same follow-up for this occasion.
+fn is_required_by_panel(known: &FollowUp, draft: &Draft, on: NaiveDate) -> bool {
+    let details = known.details();
+    let was_cancelled = details.cancelled_by.is_some() && local_day(known.updated_at) >= on;
+    (known.kind, &known.code) == (draft.kind, &draft.code)
+        && details.occasion_on.is_none()
+        && (known.status == FollowUpState::Open || known.completed_on >= Some(on) || was_cancelled)
+}

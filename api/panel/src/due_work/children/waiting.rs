@@ -1,0 +1,171 @@
+//! The server's own tasks: whatever waits for a next step is on somebody's list, under every policy.
+
+use chrono::{Days, NaiveDate};
+use permanence_core::Code;
+use permanence_core::contract::code::{PANEL_ADMINISTRATOR, TEAM_MANAGER, task};
+use permanence_core::contract::record::RecordKind;
+use permanence_core::panel::SITTING_OVER;
+use permanence_core::rulebook::Policy;
+use permanence_service::codes::postpones;
+use permanence_service::fact_sheet::local_day;
+use permanence_store::ids::FollowUpId;
+use serde_json::json;
+
+use super::assignment::is_for_worker;
+use super::caused::{Wanted, cancel};
+use super::file::{File, Shared};
+use crate::bookings::record::{Booking, BookingStatus};
+use crate::decisions::recommendation::recommendation_of;
+use crate::due_work::closed::CASE_CLOSED;
+use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::follow_ups::service::{Draft, Origin, notice};
+use crate::follow_ups::upgraded::is_upgraded;
+use crate::sittings::record::SittingStatus;
+
+/// The time for each of these steps.
+const A_WEEK: Days = Days::new(7);
+
+pub(super) fn wanted(
+    tasks: &[FollowUp],
+    file: &File,
+    shared: &Shared,
+    policy: &Policy,
+) -> Vec<Wanted> {
+    let mut wanted: Vec<Wanted> =
+        tasks.iter().filter_map(|sent| recall(sent, file, shared)).collect();
+    if file.is_open() {
+        let of_booking = |booking: &Booking| next_step(booking, tasks, file, shared, policy);
+        wanted.extend(file.bookings.iter().filter_map(of_booking));
+        wanted.extend(allocation(tasks, file, shared));
+    }
+    wanted
+}
+
+/// The step without which a booking would never lead to a decision.
+fn next_step(
+    booking: &Booking,
+    tasks: &[FollowUp],
+    file: &File,
+    shared: &Shared,
+    policy: &Policy,
+) -> Option<Wanted> {
+    let (held_on, _) = *shared.sittings.get(&booking.sitting_id)?;
+    let (is_over, changed_on) = (held_on < shared.today, local_day(booking.updated_at));
+    let reason = booking.status_reason.as_deref().unwrap_or_default();
+    let is_postponed = || Code::new(reason).is_ok_and(|outcome| postpones(policy, &outcome));
+    let (code, operation, since) = match booking.status {
+        BookingStatus::Listed if recommendation_of(booking).is_some() => {
+            (task::OBTAIN_DECISION, "recordDecision", held_on)
+        }
+        BookingStatus::Listed if is_over => (task::NOT_REACHED, "moveBooking", held_on),
+        _ if is_booked_again(booking, file) => return None,
+        BookingStatus::RemovedFromList if is_over => (task::FIND_SITTING, "moveBooking", held_on),
+        BookingStatus::Deferred if is_over || !booking.is_waiting() => {
+            let since = if booking.is_waiting() { held_on } else { changed_on };
+            (task::FIND_SITTING, "moveBooking", since)
+        }
+        BookingStatus::Decided if is_postponed() && !policy_asks(booking, tasks, policy) => {
+            (task::BOOK_AGAIN, "createBooking", held_on)
+        }
+        BookingStatus::Withdrawn if reason == CASE_CLOSED => {
+            (task::BOOK_AGAIN, "createBooking", local_day(file.case.updated_at))
+        }
+        _ => return None,
+    };
+    let draft = own(code, PANEL_ADMINISTRATOR, operation, since)?;
+    Some(Wanted { draft, origin: Origin::from(booking), on: held_on })
+}
+
+/// Whether a later booking has taken over the request. If that one is withdrawn, somebody chose to end it.
+fn is_booked_again(booking: &Booking, file: &File) -> bool {
+    file.bookings.iter().any(|it| it.id > booking.id && it.request_type == booking.request_type)
+}
+
+/// Whether the policy has its own open task to book the case again.
+fn policy_asks(booking: &Booking, tasks: &[FollowUp], policy: &Policy) -> bool {
+    let entries = policy.rulebook.recorded.iter().filter(|it| it.from == RecordKind::Booking);
+    entries.flat_map(|entry| &entry.completes).any(|code| {
+        tasks.iter().any(|one| {
+            one.code == *code
+                && one.booking_id == Some(booking.id)
+                && one.status == FollowUpState::Open
+        })
+    })
+}
+
+/// A social worker's task is on nobody's list while the child has none.
+fn allocation(tasks: &[FollowUp], file: &File, shared: &Shared) -> Option<Wanted> {
+    let case = &file.case;
+    let has_left = shared.worker(case).is_some_and(|person| shared.has_left(person));
+    let waits = |one: &FollowUp| {
+        one.status == FollowUpState::Open
+            && one.kind != FollowUpKind::Notice
+            && one.assignee_id.is_none()
+            && is_for_worker(one)
+    };
+    if (case.social_worker.is_some() && !has_left) || !tasks.iter().any(waits) {
+        return None;
+    }
+    // A team manager sees only the cases of their teams.
+    let role = if case.team.is_some() { TEAM_MANAGER } else { PANEL_ADMINISTRATOR };
+    Some(Wanted {
+        draft: own(task::ALLOCATE_WORKER, role, "updateCase", shared.today)?,
+        origin: Origin { case_id: Some(case.id), ..Origin::default() },
+        on: local_day(case.updated_at),
+    })
+}
+
+fn own(code: &str, role: &str, operation: &str, since: NaiveDate) -> Option<Draft> {
+    let draft = Draft::own(code, role, since.checked_add_days(A_WEEK)?)?;
+    Some(draft.with(|details| details.operation = Some(operation.to_owned())))
+}
+
+/// Whoever was told of an item is told that it will not be heard at that sitting.
+fn recall(sent: &FollowUp, file: &File, shared: &Shared) -> Option<Wanted> {
+    if sent.status != FollowUpState::Completed || !is_about_place(sent) || sent.is_about_removal() {
+        return None;
+    }
+    let booking = file.booking(sent.booking_id)?;
+    let (held_on, status) = *shared.sittings.get(&sent.sitting_id?)?;
+    let has_left = Some(booking.sitting_id) != sent.sitting_id
+        || matches!(booking.status, BookingStatus::Deferred | BookingStatus::Withdrawn);
+    let code = match status {
+        _ if !has_left || held_on < shared.today => return None,
+        SittingStatus::Cancelled => task::SITTING_CANCELLED,
+        SittingStatus::Scheduled => task::ITEM_TAKEN_OFF,
+        SittingStatus::Held => return None,
+    };
+    let (to, due_on) = (sent.responsible_role.clone(), Some(local_day(booking.updated_at)));
+    let draft = notice(Code::new(code).ok()?, to, due_on, Vec::new(), json!({ "heldOn": held_on }));
+    Some(Wanted { draft, origin: Origin::from(sent), on: held_on })
+}
+
+/// Whether the policy requires this notice because a booking is on a sitting.
+fn is_about_place(one: &FollowUp) -> bool {
+    let details = one.details();
+    one.kind == FollowUpKind::Notice
+        && one.decision_id.is_none()
+        && details.follow_up_id.is_none()
+        && details.occasion_on.is_none()
+}
+
+/// Cancels the notices that come too late: about a sitting that is over, or about a follow-up that is no longer open.
+pub(super) fn cancel_outdated_notices(tasks: &mut [FollowUp], file: &File, shared: &Shared) {
+    let closed = tasks.iter().filter(|one| one.status != FollowUpState::Open);
+    let closed: Vec<FollowUpId> = closed.map(|one| one.id).collect();
+    let is_open =
+        |one: &FollowUp| one.kind == FollowUpKind::Notice && one.status == FollowUpState::Open;
+    for one in tasks.iter_mut().filter(|one| is_open(one)) {
+        let is_decided =
+            file.booking(one.booking_id).is_some_and(|it| it.status == BookingStatus::Decided);
+        let sitting = one.sitting_id.and_then(|id| shared.sittings.get(&id));
+        let is_over = is_decided || sitting.is_some_and(|(held_on, _)| *held_on < shared.today);
+        // A removal is news after the sitting too, and an upgraded notice may have been sent.
+        let can_lapse = is_about_place(one) && !one.is_about_removal() && !is_upgraded(one);
+        if one.details().follow_up_id.is_some_and(|id| closed.contains(&id)) {
+            cancel(one, "follow_up_closed");
+        } else if is_over && can_lapse {
+            cancel(one, SITTING_OVER);
+        }
+    }
+}

@@ -1,0 +1,103 @@
+//! Finds the records for which work may be due.
+
+use std::collections::HashMap;
+
+use chrono::NaiveDate;
+use diesel::prelude::*;
+use permanence_cases::record::CaseStatus;
+use permanence_core::CouncilCode;
+use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId};
+use permanence_store::schema::{bookings, cases, decisions, sittings};
+use permanence_store::{Conn, StoreError, on};
+
+use crate::bookings::record::{BookingFilter, BookingStatus};
+use crate::sittings::record::SittingStatus;
+
+/// The day and the status of a sitting.
+pub(super) type SittingDay = (NaiveDate, SittingStatus);
+
+/// The ids of all cases of the council.
+pub(super) async fn case_ids(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<CaseId>, StoreError> {
+    Ok(on!(conn, load(cases::table.filter(cases::council.eq(council.as_str())).select(cases::id)))?)
+}
+
+/// The day and the status of these sittings.
+pub(super) async fn sitting_days(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[SittingId],
+) -> Result<HashMap<SittingId, SittingDay>, StoreError> {
+    let rows: Vec<(SittingId, NaiveDate, String)> = on!(
+        conn,
+        load(
+            sittings::table
+                .filter(sittings::council.eq(council.as_str()))
+                .filter(sittings::id.eq_any(ids))
+                .select((sittings::id, sittings::held_on, sittings::status))
+        )
+    )?;
+    let read = |(id, on, status): (SittingId, NaiveDate, String)| {
+        Some((id, (on, SittingStatus::from_code(&status)?)))
+    };
+    Ok(rows.into_iter().filter_map(read).collect())
+}
+
+/// The dates of the decisions on these cases that are not withdrawn.
+pub(super) async fn decision_days(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[CaseId],
+) -> Result<HashMap<DecisionId, NaiveDate>, StoreError> {
+    let rows: Vec<(DecisionId, NaiveDate)> = on!(
+        conn,
+        load(
+            decisions::table
+                .filter(decisions::council.eq(council.as_str()))
+                .filter(decisions::case_id.eq_any(cases))
+                .filter(decisions::withdrawn_on.is_null())
+                .select((decisions::id, decisions::decided_on))
+        )
+    )?;
+    Ok(rows.into_iter().collect())
+}
+
+/// The active bookings of closed cases on sittings that have not taken place, for the case and the sitting of a filter.
+pub(super) async fn bookings_of_closed_cases(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    filter: &BookingFilter,
+) -> Result<Vec<BookingId>, StoreError> {
+    let active = [BookingStatus::Listed.as_str(), BookingStatus::RemovedFromList.as_str()];
+    Ok(on!(
+        conn,
+        load({
+            let mut query =
+                bookings::table
+                    .inner_join(
+                        sittings::table.on(sittings::council
+                            .eq(bookings::council)
+                            .and(sittings::id.eq(bookings::sitting_id))),
+                    )
+                    .inner_join(cases::table.on(
+                        cases::council.eq(bookings::council).and(cases::id.eq(bookings::case_id)),
+                    ))
+                    .filter(bookings::council.eq(council.as_str()))
+                    .filter(bookings::status.eq_any(active))
+                    .filter(cases::status.eq(CaseStatus::Closed.as_str()))
+                    .filter(sittings::status.eq(SittingStatus::Scheduled.as_str()))
+                    .filter(cases::closed_on.le(sittings::held_on.nullable()))
+                    .select(bookings::id)
+                    .into_boxed::<Db>();
+            if let Some(case_id) = filter.case_id {
+                query = query.filter(bookings::case_id.eq(case_id));
+            }
+            if let Some(sitting_id) = filter.sitting_id {
+                query = query.filter(bookings::sitting_id.eq(sitting_id));
+            }
+            query
+        })
+    )?)
+}

@@ -1,0 +1,93 @@
+//! What cannot be undone by withdrawing a decision gets a task: letters that went out, completed actions, approved minutes.
+
+use chrono::Days;
+use permanence_core::Code;
+use permanence_core::contract::code::{MINUTES, PANEL_ADMINISTRATOR, task};
+use permanence_core::contract::record::RecordKind;
+use permanence_service::fact_sheet::local_day;
+use permanence_service::{ServiceError, Unit};
+use serde_json::json;
+
+use super::cancellation::cancel_overdue_in_txn;
+use super::completion::complete_by_record;
+use super::judgement::is_approved;
+use super::record::{FollowUp, FollowUpKind, FollowUpState};
+use super::service::{Draft, Origin, create_in_txn};
+use super::store::follow_up_list_of_sittings;
+use crate::decisions::record::Decision;
+use crate::minutes::record::Minutes;
+use crate::minutes::store::minutes_list_of_sitting;
+
+/// Creates the tasks for a withdrawn decision with these follow-ups. They do not belong to the decision, which requires
+/// nothing any more.
+pub(crate) async fn put_right_in_txn(
+    unit: &mut Unit<'_>,
+    decision: &Decision,
+    follow_ups: &[FollowUp],
+) -> Result<(), ServiceError> {
+    let today = local_day(unit.now);
+    let due_on = today.checked_add_days(Days::new(7)).unwrap_or(today);
+    let own = |code: &str| {
+        let mut draft = Draft::own(code, PANEL_ADMINISTRATOR, due_on)?;
+        draft.details.insert("withdrawnDecisionId".to_owned(), json!(decision.id));
+        Some(draft)
+    };
+    let by_user = |one: &&FollowUp| one.completed_on.is_some() && !one.is_completed_by_record();
+    let done = || follow_ups.iter().filter(by_user);
+    let is_sent =
+        |one: &&FollowUp| matches!(one.kind, FollowUpKind::Letter | FollowUpKind::Distribution);
+    let mut drafts = Vec::new();
+    if done().any(|one| is_sent(&one)) {
+        let told = done().filter(is_sent).flat_map(|one| one.details().sent_to.unwrap_or_default());
+        let mut told: Vec<Code> = told.collect();
+        told.sort();
+        told.dedup();
+        drafts.extend(own(task::TELL_OF_WITHDRAWAL).map(|mut draft| {
+            draft.details.insert("recipients".to_owned(), json!(told));
+            draft
+        }));
+    }
+    let is_step = |one: &FollowUp| matches!(one.kind, FollowUpKind::Action | FollowUpKind::Record);
+    if done().any(|one| is_step(one) && one.code != *MINUTES) {
+        drafts.extend(own(task::REVIEW_ACTIONS));
+    }
+    let revisions = match decision.sitting_id {
+        Some(id) => minutes_list_of_sitting(unit.tx, unit.council, id).await?,
+        None => Vec::new(),
+    };
+    let has_it = |minutes: &Minutes| {
+        let mut items = minutes.content.items.iter();
+        items.any(|item| Some(item.booking_id) == decision.booking_id && item.decision.is_some())
+    };
+    if revisions.iter().any(|minutes| minutes.approved_on.is_some() && has_it(minutes)) {
+        let draft = own(task::CORRECT_MINUTES);
+        drafts.extend(draft.map(|it| it.with(|it| it.operation = Some("draftMinutes".to_owned()))));
+    } else if follow_ups.iter().any(is_approved) {
+        // These minutes are kept in another system.
+        drafts.extend(own(task::CORRECT_MINUTES));
+    }
+    let origin = Origin {
+        case_id: Some(decision.case_id),
+        booking_id: decision.booking_id,
+        sitting_id: decision.sitting_id,
+        decision_id: None,
+    };
+    create_in_txn(unit, origin, drafts).await.map(drop)
+}
+
+/// Completes the tasks to correct the minutes of a sitting, when the chair has approved a new revision.
+pub(crate) async fn corrected_in_txn(
+    unit: &mut Unit<'_>,
+    minutes: &Minutes,
+) -> Result<(), ServiceError> {
+    let Some(on) = minutes.approved_on else { return Ok(()) };
+    let (sittings, code) = ([minutes.sitting_id], task::CORRECT_MINUTES);
+    for mut one in follow_up_list_of_sittings(unit.tx, unit.council, &sittings, code).await? {
+        if one.status == FollowUpState::Open {
+            complete_by_record(&mut one, RecordKind::MinutesApproval, on);
+            let one = unit.update(one, None).await?;
+            cancel_overdue_in_txn(unit, &one).await?;
+        }
+    }
+    Ok(())
+}
