@@ -17,6 +17,7 @@ mod lists;
 mod papers;
 mod quorum;
 mod reading_facts;
+mod recorded;
 mod sessions;
 mod steps_and_shares;
 mod trial;
