@@ -9,6 +9,7 @@ use clap::{Args, Subcommand};
 use permanence_core::CouncilCode;
 use permanence_host::plugins::check::Check;
 use permanence_host::plugins::{examine, export, probe, template};
+use permanence_panel::letters::sample::rulebook_errors;
 
 use super::Failure;
 
@@ -93,7 +94,8 @@ pub fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure> {
             Ok(())
         }
         Command::Probe { name, check } => {
-            probe::answer(std::io::stdin().as_fd().try_clone_to_owned()?, name, *check);
+            let library = std::io::stdin().as_fd().try_clone_to_owned()?;
+            probe::answer_with(library, name, *check, rulebook_errors);
             Ok(())
         }
     }

@@ -8,6 +8,7 @@ use permanence_core::{Answer, Capability, Code, Finding};
 use permanence_service::{CouncilContext, ServiceError};
 
 use super::item::Item;
+use crate::papers::unknown;
 
 /// The policy's assessment of an item as of a day.
 #[derive(Debug, Clone)]
@@ -121,6 +122,7 @@ impl Item {
         let papers = Papers::of(policy, &paperwork);
         let mut findings = paperwork.findings.clone();
         add_new(&mut findings, &booking.findings);
+        findings.extend(unknown::warning(policy, &self.papers));
         add_new(&mut findings, routing.findings.iter().filter(|finding| is_problem(finding)));
         Ok(Judgement {
             as_of,

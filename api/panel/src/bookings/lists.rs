@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use chrono::NaiveTime;
 use permanence_cases::record::Case;
 use permanence_cases::store::case_get;
 use permanence_core::{Code, CouncilCode};
@@ -20,7 +19,8 @@ use crate::decisions::store_list::decision_ids_of_bookings;
 use crate::due_work::{About, Extent, catch_up};
 use crate::papers::store::paper_list_of_booking;
 use crate::people::names::Names;
-use crate::sittings::record::{Sitting, SittingSession};
+use crate::sittings::order::numbers;
+use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_get;
 
 #[derive(Debug, Clone, PartialEq)]
@@ -60,6 +60,8 @@ async fn listed(
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct AgendaItem {
+    /// Number of the item, which the minutes use too.
+    pub number: u32,
     pub listed: Listed,
     pub case: Case,
     pub papers: Vec<Code>,
@@ -68,7 +70,7 @@ pub struct AgendaItem {
     pub social_worker_name: Option<String>,
 }
 
-/// Returns the agenda of a sitting in the order of sessions and slots. Cases outside the caller's scope are left out.
+/// Returns the agenda of a sitting in the order of time. Cases outside the caller's scope are left out.
 pub async fn agenda(
     context: &CouncilContext,
     id: SittingId,
@@ -81,13 +83,16 @@ pub async fn agenda(
             let sitting = sitting_get(conn, council, id).await?.ok_or(ServiceError::NotFound)?;
             let mut entries = Vec::new();
             let bookings = booking_list_of_sitting(conn, council, id).await?;
+            let numbers = numbers(&sitting, &bookings);
             for listed in listed(conn, council, bookings).await? {
+                let Some(&number) = numbers.get(&listed.booking.id) else { continue };
                 let case_id = listed.booking.case_id;
                 if let Some(case) = case_get(conn, council, scope, case_id).await? {
                     let papers = paper_list_of_booking(conn, council, listed.booking.id).await?;
                     let papers = papers.into_iter().map(|paper| paper.document).collect();
                     let (presenters, social_worker_name) = (Vec::new(), None);
-                    let item = AgendaItem { listed, case, papers, presenters, social_worker_name };
+                    let item =
+                        AgendaItem { number, listed, case, papers, presenters, social_worker_name };
                     entries.push(item);
                 }
             }
@@ -97,7 +102,7 @@ pub async fn agenda(
         })
         .await?;
     entries.retain(|item| item.listed.booking.holds_place());
-    entries.sort_by_key(|item| running_order(&sitting, &item.listed.booking));
+    entries.sort_by_key(|item| (item.number, item.listed.booking.id));
     let names = names(context, &attendance).await?;
     let workers = entries.iter().filter_map(|item| item.case.social_worker.clone());
     let people = Names::load(context, [], [], workers).await?;
@@ -111,16 +116,6 @@ pub async fn agenda(
             worker.and_then(|worker| people.by_reference(worker)).map(str::to_owned);
     }
     Ok((sitting, entries))
-}
-
-/// Sorts the bookings of a sitting by session and slot.
-pub(crate) fn running_order(
-    sitting: &Sitting,
-    booking: &Booking,
-) -> (Option<usize>, bool, Option<NaiveTime>, BookingId) {
-    let is_own = |session: &SittingSession| Some(&session.session) == booking.session.as_ref();
-    let session = sitting.sessions.iter().position(is_own);
-    (session, booking.slot_starts_at.is_none(), booking.slot_starts_at, booking.id)
 }
 
 /// Returns the decision on each booking. Only bookings with status `decided` are looked up, so that the status and the

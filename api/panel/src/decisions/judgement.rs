@@ -30,6 +30,7 @@ use crate::attendance::terms::InOffice;
 use crate::bookings::item::Item;
 use crate::follow_ups::creation::arising;
 use crate::follow_ups::service::Draft;
+use crate::letters::people::without_known_names;
 use crate::refusal::{Member, refuse};
 
 /// Recorded as the decision maker if the policy names no role.
@@ -289,6 +290,7 @@ async fn prepare(
         details.recommendation_id = Some(recommendation_of(&item.booking));
     });
     note_posts(context, &mut decision, &item.child.case, item.chairing()).await?;
+    let drafts = without_known_names(context, &decision, drafts).await?;
     Ok((decision, drafts))
 }
 

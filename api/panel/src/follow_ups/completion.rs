@@ -4,6 +4,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::Code;
+use permanence_core::contract::code::MINUTES;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_service::codes::known_code;
@@ -12,6 +13,7 @@ use permanence_store::ids::FollowUpId;
 use serde_json::{Map, Value, json};
 
 use super::cancellation::cancel_overdue_in_txn;
+use super::distribution::{Disclosure, Sending};
 use super::judgement::{load, refuse_forbidden};
 use super::record::{FollowUp, FollowUpDetails, FollowUpKind, FollowUpState};
 use super::service::visible;
@@ -98,7 +100,7 @@ pub async fn complete_record(
     complete_allowed(context, (FollowUpKind::Record, id), admits, done).await
 }
 
-/// Marks a document as distributed, with its recipients.
+/// Marks a document as distributed, with its recipients. A distribution of minutes stays open while a required one is missing.
 ///
 /// # Errors
 /// Any error of [`complete`]; [`ServiceError::Invalid`] for an unknown role.
@@ -110,7 +112,17 @@ pub async fn complete_distribution(
     sent_to: Vec<Code>,
 ) -> Result<FollowUp, ServiceError> {
     done.sent_to(context, &sent_to)?;
-    complete_allowed(context, (FollowUpKind::Distribution, id), admits, done).await
+    let (one, today) = ((FollowUpKind::Distribution, id), context.services.today());
+    let (follow_up, on) = (load(context, one).await?, done.on.unwrap_or(today));
+    let is_due = admits(follow_up.version) && follow_up.status == FollowUpState::Open;
+    if follow_up.code != *MINUTES || !is_due || on > today {
+        return complete_allowed(context, one, admits, done).await;
+    }
+    refuse_forbidden(context, &follow_up, on).await?;
+    Disclosure::of(&done).check(context, on, &sent_to).await?;
+    let done = done.for_post(context, &follow_up).await?;
+    let sending = Sending::of(context, follow_up, done, &sent_to).await?;
+    context.work().write(async move |unit| sending.store_in_txn(unit, today).await).await
 }
 
 /// Marks a notice as sent. Without recipients it was sent to the role for which it is.

@@ -2,6 +2,7 @@
 //!
 //! The council's policy determines the required content; the edition that assessed the decision applies.
 
+use permanence_core::code::camel;
 use permanence_core::contract::Output;
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_core::panel::DraftedLetter;
@@ -15,6 +16,7 @@ use serde_json::{Map, Value};
 use super::completion::{Completion, change, load_in_txn};
 use super::judgement::{Known, known, load, only_about};
 use super::record::{FollowUp, FollowUpKind};
+use crate::letters::people::People;
 use crate::letters::record::IssuedLetter;
 use crate::letters::store::issued_letter_create_in_txn;
 use crate::letters::text;
@@ -72,7 +74,8 @@ pub async fn issue(
     let done = done.for_post(context, &letter).await?;
     let facts = letter.details().draft.unwrap_or_default().facts;
     if let Some(answer) = ask(context, &letter, &facts).await? {
-        refuse_blocked([&answer], "")?;
+        let lacking = missing(context, &letter, &answer)?;
+        refuse_blocked([&answer], "").map_err(|error| naming(error, &lacking))?;
     }
     let content = text::letter(context, &letter).await?;
     let (work, today) = (context.work(), context.services.today());
@@ -97,11 +100,13 @@ async fn ask(
     letter: &FollowUp,
     facts: &Map<String, Value>,
 ) -> Result<Option<Answer>, ServiceError> {
-    let Some(Known { decision, facts: mut asked, .. }) = known(context, letter).await? else {
+    let Some(Known { decision, facts: asked, .. }) = known(context, letter).await? else {
         return Ok(None);
     };
     let as_of = decision.decided_on;
     let dictionary = context.policy(as_of)?.dictionary();
+    let people = People::load(context, &decision, &letter.code, &letter.details).await?;
+    let mut asked = people.added_to(asked, dictionary);
     for (name, value) in read_sent("/facts", facts, dictionary)?.iter() {
         asked.insert(name.clone(), value.clone());
     }
@@ -119,4 +124,16 @@ fn missing(
     let all = Output::MissingContent.by_clause(context.policy(answer.as_of)?, answer);
     let own = all.iter().filter(|(clause, _)| letter.clauses.contains(clause));
     Ok(own.filter_map(|(_, list)| list.as_array()).flatten().cloned().collect())
+}
+
+/// Adds to a refusal the fields of the draft that would supply what is missing.
+fn naming(mut error: ServiceError, missing: &[Value]) -> ServiceError {
+    let names = missing.iter().filter_map(Value::as_str);
+    let fields: Vec<String> = names.map(|name| format!("facts.{}", camel(name))).collect();
+    if let ServiceError::Refused(faults) = &mut error
+        && let Some(first) = faults.first_mut().filter(|_| !fields.is_empty())
+    {
+        first.message = format!("{} Send {} with draftLetter.", first.message, fields.join(", "));
+    }
+    error
 }

@@ -5,6 +5,7 @@ pub(crate) mod cancellation;
 pub mod completion;
 pub(crate) mod corrections;
 pub mod creation;
+pub mod distribution;
 mod for_post;
 pub mod job_run;
 pub(crate) mod judgement;

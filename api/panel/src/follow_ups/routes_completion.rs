@@ -14,6 +14,7 @@ use uuid::Uuid;
 use super::completion::{
     Completion, complete_action as complete_one, complete_distribution as hand_round,
 };
+use super::distribution::Disclosure;
 use super::letters::LetterDraft as Draft;
 use super::record::{FollowUp, FollowUpDetails};
 use super::routes::names;
@@ -114,6 +115,12 @@ pub struct SendingRecord {
     #[rule(len(1, 2000))]
     #[schema(example = "By secure mail.")]
     pub note: Option<String>,
+    /// Whether legal advice was taken on sending it to a recipient outside the panel.
+    #[schema(example = false)]
+    pub legal_advice_taken: Option<bool>,
+    /// Whether the chair consented to sending it to a recipient outside the panel.
+    #[schema(example = false)]
+    pub chair_consent: Option<bool>,
 }
 
 /// Completion of a record.
@@ -144,7 +151,9 @@ pub(super) async fn shown(
 impl SendingRecord {
     fn read(self) -> Reply<(Completion, Vec<permanence_core::Code>)> {
         let sent_to = codes("/sentTo", &self.sent_to)?;
-        let done = Completion { on: self.completed_on, note: self.note, details: Map::new() };
+        let Self { legal_advice_taken, chair_consent, .. } = self;
+        let details = Disclosure { legal_advice_taken, chair_consent }.details();
+        let done = Completion { on: self.completed_on, note: self.note, details };
         Ok((done, sent_to))
     }
 }
@@ -171,7 +180,8 @@ async fn complete_action(
 /// Draft a letter
 ///
 /// Stores a draft of the letter and replaces any earlier one. `details.draft.missing` in the response lists the content
-/// that the council's policy still requires; the letter cannot be issued until it is complete.
+/// that the council's policy still requires; the letter cannot be issued until it is complete. The names of the child, the
+/// chair and the addressees come from the records; state them only if they are missing or wrong.
 #[op(put "/v1/councils/{council}/letters/{letterId}/draft", tag = "Panel", also(409, 503))]
 async fn draft_letter(
     who: Authz<scope::ActionsWrite>,
@@ -227,7 +237,9 @@ async fn complete_record(
 ///
 /// Marks the document as distributed, with the date and recipients. Distribution after the due date is accepted and
 /// reported as late. If the council's policy does not allow it yet, for example because the chair has not approved the
-/// minutes, the response is 422 with the clause; see `approveMinutes`.
+/// minutes, the response is 422 with the clause; see `approveMinutes`. The same applies to a recipient who may not have
+/// them. While a recipient whom the policy requires is missing, a distribution of minutes stays open and names them in
+/// `details.missingRecipients`; the next request adds to the recipients.
 #[op(post "/v1/councils/{council}/distribution/{distributionId}/completion", tag = "Panel", also(409, 503))]
 async fn complete_distribution(
     who: Authz<scope::ActionsWrite>,

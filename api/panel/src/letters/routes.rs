@@ -54,7 +54,7 @@ pub struct LetterTemplateView {
     #[rule(len(1, 50000))]
     #[schema(example = "# Decision about {{ child.name }}\n\n{{ decision.rationale }}")]
     pub text: String,
-    /// Whether it is the council's own. Otherwise it is the one that applies to every letter without an own template.
+    /// Whether the council stored it with `putLetterTemplate`. Otherwise it comes with the council's policy, or is the default.
     #[schema(example = true)]
     pub own: bool,
     /// Operations that the caller may call next.

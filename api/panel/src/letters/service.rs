@@ -23,7 +23,7 @@ pub async fn list(context: &CouncilContext) -> Result<Vec<LetterTemplate>, Servi
     let policy = context.council.policy().on(context.services.today());
     for code in policy.map(letters).unwrap_or_default() {
         if all.iter().all(|known| known.code != code) {
-            all.push(default(context, code));
+            all.push(default(context, code)?);
         }
     }
     all.sort_by(|one, other| one.code.as_str().cmp(other.code.as_str()));
@@ -42,24 +42,19 @@ fn letters(policy: &Policy) -> Vec<Code> {
     stated.filter_map(|one| one.code.clone()).collect()
 }
 
-/// Returns the template of a letter; without one of the council's own, the one that applies to all.
+/// Returns the template of a letter; without a stored one, that of the rulebook or the default.
 pub async fn get(context: &CouncilContext, code: Code) -> Result<LetterTemplate, ServiceError> {
     let council = &context.caller.council;
     let read = async |conn: &mut Conn| letter_template_get(conn, council, &code).await;
     let own = context.services.store.read(read).await?;
-    Ok(own.unwrap_or_else(|| default(context, code)))
+    own.map_or_else(|| default(context, code), Ok)
 }
 
-fn default(context: &CouncilContext, code: Code) -> LetterTemplate {
+fn default(context: &CouncilContext, code: Code) -> Result<LetterTemplate, ServiceError> {
     let now = context.services.now();
-    LetterTemplate {
-        id: TemplateId::generate(),
-        code,
-        text: text::DEFAULT.to_owned(),
-        version: 0,
-        created_at: now,
-        updated_at: now,
-    }
+    let text = text::standard(context.policy(context.services.today())?, &code).to_owned();
+    let id = TemplateId::generate();
+    Ok(LetterTemplate { id, code, text, version: 0, created_at: now, updated_at: now })
 }
 
 /// Sets the council's own template for a letter. It is checked with invented values first.

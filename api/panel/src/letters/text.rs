@@ -10,18 +10,25 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::{CaseScope, StoreError};
 use serde_json::{Map, Value, json};
 
+use super::people::People;
 use super::record::LetterTemplate;
+use super::sample::filled;
 use super::store::letter_template_get;
 use crate::bookings::store::booking_get;
 use crate::decisions::record::Decision;
-use crate::decisions::recorder::on_behalf_of;
 use crate::decisions::store::decision_get;
 use crate::follow_ups::record::FollowUp;
+use crate::sittings::page::in_words;
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_get;
 
-/// The template of a letter for which the council has none of its own.
-pub(super) const DEFAULT: &str = include_str!("default.md");
+/// The template of a letter for which the council has none.
+const DEFAULT: &str = include_str!("default.md");
+
+/// The template that applies unless the council has stored one: that of its rulebook, or the default.
+pub(super) fn standard<'a>(policy: &'a Policy, code: &Code) -> &'a str {
+    policy.rulebook.letter(code).map_or(DEFAULT, |letter| letter.template.as_str())
+}
 
 /// What a letter is about.
 struct About {
@@ -43,9 +50,14 @@ pub(crate) async fn letter(
     let about = about(context, letter).await?;
     let today = context.services.today();
     let policy = context.policy(about.decision.as_ref().map_or(today, |it| it.decided_on))?;
-    let values = values(context, policy, letter, &about);
-    let template = about.template.map_or_else(|| DEFAULT.to_owned(), |template| template.text);
-    let blocks = fill(&template, &values).map_err(|error| {
+    let people = match &about.decision {
+        Some(decision) => People::load(context, decision, &letter.code, &letter.details).await?,
+        None => People::default(),
+    };
+    let values = values(context, policy, letter, &about, people);
+    let stored = about.template.as_ref().map(|template| template.text.as_str());
+    let template = stored.unwrap_or_else(|| standard(policy, &letter.code));
+    let blocks = fill(template, &values).map_err(|error| {
         let reason =
             format!("The council's template for this letter cannot be filled. {}", said(&error));
         ServiceError::Conflict(reason)
@@ -62,18 +74,13 @@ pub(crate) async fn letter(
 /// [`ServiceError::Invalid`] if the template is not valid, with the line.
 pub(super) fn sample(context: &CouncilContext, template: &str) -> Result<Document, ServiceError> {
     let policy = context.policy(context.services.today())?;
-    let mut blocks = Vec::new();
-    // Values that a letter may not have are absent the first time.
-    for is_complete in [false, true] {
-        let values = sample_values(context, policy, is_complete);
-        blocks = fill(template, &values)
-            .map_err(|error| ServiceError::invalid("/text", "invalid_template", said(&error)))?;
-    }
+    let blocks = filled(policy, template)
+        .map_err(|error| ServiceError::invalid("/text", "invalid_template", error))?;
     let footer = "Example with invented values".to_owned();
     Ok(Document { title: "Example".to_owned(), footer, blocks })
 }
 
-fn said(error: &TemplateError) -> String {
+pub(super) fn said(error: &TemplateError) -> String {
     match error.line {
         Some(line) => format!("Line {line}: {}", error.message),
         None => error.message.clone(),
@@ -109,22 +116,34 @@ async fn about(context: &CouncilContext, letter: &FollowUp) -> Result<About, Ser
     .await
 }
 
-fn values(context: &CouncilContext, policy: &Policy, letter: &FollowUp, about: &About) -> Value {
+fn values(
+    context: &CouncilContext,
+    policy: &Policy,
+    letter: &FollowUp,
+    about: &About,
+    mut people: People,
+) -> Value {
     let text = |code: &str| label(policy, code);
     let draft = letter.details().draft.unwrap_or_default();
     let mut facts = no_facts(policy);
+    people.state(&draft.facts);
+    facts.extend(people.facts());
     facts.extend(draft.facts);
     let decision = about.decision.as_ref();
     let panel = about.sitting.as_ref().map(|sitting| text(sitting.panel.as_str()));
-    let chair = decision.and_then(|decision| {
-        let role = decision.details().chair.flatten().map(|role| text(role.as_str()));
-        on_behalf_of(decision).or(role).or_else(|| Some(text(&decision.decided_by)))
-    });
+    let post = people.chair_post.as_ref().map(|role| text(role.as_str()));
+    let decided_by = decision.map(|decision| text(&decision.decided_by));
+    let chair = people.chair.clone().or_else(|| post.clone()).or_else(|| decided_by.clone());
+    let copy = |(role, names): &(Code, Vec<String>)| json!({ "post": text(role.as_str()), "name": listed(names) });
+    let timescale = decision.and_then(|decision| decision.timescale.clone());
+    let case = about.case.as_ref();
+    let named = case.filter(|case| case.given_name.is_some() || case.family_name.is_some());
+    let child = named.map(Case::full_name).or(people.child.take());
     json!({
         "council": { "name": context.council.policy().council.name },
         "today": context.services.today(),
         "child": {
-            "name": about.case.as_ref().map(Case::full_name),
+            "name": child.or_else(|| case.map(Case::full_name)),
             "givenName": about.case.as_ref().and_then(|case| case.given_name.clone()),
             "familyName": about.case.as_ref().and_then(|case| case.family_name.clone()),
             "reference": about.case.as_ref().map(|case| case.reference.clone()),
@@ -134,49 +153,35 @@ fn values(context: &CouncilContext, policy: &Policy, letter: &FollowUp, about: &
             "heldOn": about.sitting.as_ref().map(|sitting| sitting.held_on),
             "requestType": about.request_type.as_ref().map(|code| text(code.as_str())),
             "outcome": decision.map(|decision| text(decision.outcome.as_str())),
+            "outcomeCode": decision.map(|decision| decision.outcome.as_str()),
             "decidedOn": decision.map(|decision| decision.decided_on),
-            "decidedBy": decision.map(|decision| text(&decision.decided_by)),
+            "decidedBy": decided_by,
             "rationale": decision.map(|decision| decision.rationale.clone()),
             "conditions": decision.map(|it| it.conditions.clone()).unwrap_or_default(),
-            "timescale": decision.and_then(|decision| decision.timescale.clone()),
+            "timescale": timescale.as_deref().and_then(in_words).or(timescale),
             "reviewOn": decision.and_then(|decision| decision.details().review_on),
             "chair": chair,
+            "chairName": people.chair,
+            "chairPost": post,
         },
-        "letter": { "text": draft.text, "facts": facts },
+        "letter": {
+            "addressee": listed(&people.addressees),
+            "copies": people.copies.iter().map(copy).collect::<Vec<_>>(),
+            "text": draft.text,
+            "facts": facts,
+        },
     })
+}
+
+/// Names as a sentence has them, such as `Ash, Robin and Sam`.
+fn listed(names: &[String]) -> Option<String> {
+    match names.split_last()? {
+        (last, []) => Some(last.clone()),
+        (last, others) => Some(format!("{} and {last}", others.join(", "))),
+    }
 }
 
 /// Every fact that a draft may state, without a value.
-fn no_facts(policy: &Policy) -> Map<String, Value> {
+pub(super) fn no_facts(policy: &Policy) -> Map<String, Value> {
     policy.dictionary().iter().map(|(name, _)| (name.camel(), Value::Null)).collect()
-}
-
-fn sample_values(context: &CouncilContext, policy: &Policy, is_complete: bool) -> Value {
-    let text = |text: &str| is_complete.then(|| text.to_owned());
-    let conditions: &[&str] =
-        if is_complete { &["Contact is reviewed in six months."] } else { &[] };
-    json!({
-        "council": { "name": context.council.policy().council.name },
-        "today": "2026-03-27",
-        "child": {
-            "name": "Wren Finch",
-            "givenName": text("Wren"),
-            "familyName": text("Finch"),
-            "reference": "CH-20417",
-        },
-        "decision": {
-            "panel": "Permanence panel",
-            "heldOn": text("2026-03-25"),
-            "requestType": text("Permanent fostering match"),
-            "outcome": "Approved",
-            "decidedOn": "2026-03-25",
-            "decidedBy": "Panel",
-            "rationale": "The carers meet the child's needs, and the child wants to stay.",
-            "conditions": conditions,
-            "timescale": text("Before the summer."),
-            "reviewOn": text("2026-08-26"),
-            "chair": text("Rowan Ashdown"),
-        },
-        "letter": { "text": text("Thank you for coming to the panel."), "facts": no_facts(policy) },
-    })
 }

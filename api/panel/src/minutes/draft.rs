@@ -4,29 +4,43 @@ use std::collections::HashMap;
 
 use permanence_cases::record::Case;
 use permanence_cases::store_list::case_list_by_ids;
+use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::rulebook::Policy;
+use permanence_core::{Code, CouncilCode};
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::StoreError;
-use permanence_store::ids::{CaseId, SittingId};
+use permanence_store::ids::{CaseId, DecisionId, SittingId};
+use permanence_store::{Conn, StoreError};
 
+use super::facts;
 use super::record::{MinutesAction, MinutesContent, MinutesDecision, MinutesItem, MinutesPerson};
 use crate::attendance::service::{Attended, of_sitting};
 use crate::bookings::adjournment::adjournments;
-use crate::bookings::lists::{decisions_of, running_order};
+use crate::bookings::lists::decisions_of;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::store::booking_list_of_sitting;
 use crate::decisions::recommendation::recommendation_of;
 use crate::decisions::record::Decision;
+use crate::decisions::recorder::on_behalf_of;
 use crate::decisions::store::decision_get;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::people::names::Names;
 use crate::posts::record::OnBehalf;
+use crate::sittings::chair::chair_of;
+use crate::sittings::order::numbers;
 use crate::sittings::record::Sitting;
 
-/// A booking with what the panel decided or recommended on it.
-type Heard = (Booking, Option<(Decision, Vec<FollowUp>)>);
+/// A decision or recommendation with its follow-ups.
+type Made = (Decision, Vec<FollowUp>);
+
+/// An item with what the panel decided and recommended on it.
+struct Heard {
+    number: u32,
+    booking: Booking,
+    decision: Option<Made>,
+    recommendation: Option<Made>,
+}
 
 /// Returns a sitting with the content of its minutes. Typed text of an earlier draft is kept.
 pub(super) async fn drafted(
@@ -35,15 +49,15 @@ pub(super) async fn drafted(
     before: Option<&MinutesContent>,
 ) -> Result<(Sitting, MinutesContent), ServiceError> {
     let attended = of_sitting(context, id).await?;
-    let (mut heard, cases) = heard(context, id).await?;
+    let (mut heard, cases) = heard(context, attended.sitting.clone()).await?;
     let sitting = &attended.sitting;
-    heard.sort_by_key(|(booking, _)| running_order(sitting, booking));
+    heard.sort_by_key(|heard| (heard.number, heard.booking.id));
     let policy = context.policy(sitting.held_on)?;
-    let items = heard.into_iter().filter_map(|(booking, decided)| {
-        let case = cases.get(&booking.case_id)?;
-        let known = before
-            .and_then(|before| before.items.iter().find(|item| item.booking_id == booking.id));
-        Some(item(policy, &attended, case, &booking, decided, known))
+    let items = heard.into_iter().filter_map(|heard| {
+        let (case, id) = (cases.get(&heard.booking.case_id)?, heard.booking.id);
+        let known =
+            before.and_then(|before| before.items.iter().find(|item| item.booking_id == id));
+        Some(item(policy, &attended, case, heard, known))
     });
     let present =
         attended.attendance.iter().filter(|entry| !entry.is_absent()).map(|entry| MinutesPerson {
@@ -75,32 +89,22 @@ pub(super) async fn drafted(
 /// Loads the bookings that the panel heard or postponed, whoever may see them.
 async fn heard(
     context: &CouncilContext,
-    id: SittingId,
+    sitting: Sitting,
 ) -> Result<(Vec<Heard>, HashMap<CaseId, Case>), ServiceError> {
     let work = context.work();
     work.list(async move |conn, caller| {
         let council = &caller.council;
-        let mut bookings = booking_list_of_sitting(conn, council, id).await?;
-        bookings.retain(|booking| {
-            matches!(
-                booking.status,
-                BookingStatus::Listed | BookingStatus::Decided | BookingStatus::Deferred
-            )
-        });
+        let bookings = booking_list_of_sitting(conn, council, sitting.id).await?;
+        let numbers = numbers(&sitting, &bookings);
         let ids: Vec<CaseId> = bookings.iter().map(|booking| booking.case_id).collect();
         let cases = case_list_by_ids(conn, council, &ids).await?;
         let decisions = decisions_of(conn, council, &bookings).await?;
         let mut heard: Vec<Heard> = Vec::with_capacity(bookings.len());
         for booking in bookings {
-            let made = decisions.get(&booking.id).copied().or_else(|| recommendation_of(&booking));
-            let decided = match made {
-                Some(id) => {
-                    let follow_ups = follow_up_list_of_decision(conn, council, id).await?;
-                    decision_get(conn, council, id).await?.map(|decision| (decision, follow_ups))
-                }
-                None => None,
-            };
-            heard.push((booking, decided));
+            let Some(&number) = numbers.get(&booking.id) else { continue };
+            let decision = load_made(conn, council, decisions.get(&booking.id).copied()).await?;
+            let recommendation = load_made(conn, council, recommendation_of(&booking)).await?;
+            heard.push(Heard { number, booking, decision, recommendation });
         }
         let cases: HashMap<CaseId, Case> = cases.into_iter().map(|case| (case.id, case)).collect();
         Ok::<_, StoreError>((heard, cases))
@@ -108,19 +112,36 @@ async fn heard(
     .await
 }
 
+async fn load_made(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    id: Option<DecisionId>,
+) -> Result<Option<Made>, StoreError> {
+    let Some(id) = id else { return Ok(None) };
+    let follow_ups = follow_up_list_of_decision(conn, council, id).await?;
+    Ok(decision_get(conn, council, id).await?.map(|decision| (decision, follow_ups)))
+}
+
 fn item(
     policy: &Policy,
     attended: &Attended,
     case: &Case,
-    booking: &Booking,
-    decided: Option<(Decision, Vec<FollowUp>)>,
+    heard: Heard,
     known: Option<&MinutesItem>,
 ) -> MinutesItem {
+    let booking = &heard.booking;
+    let chair = chair_of(&attended.sitting, booking, &attended.attendance, &attended.names);
+    let chair = chair.map(|(role, name)| MinutesPerson { role, name, booking_id: None });
+    let minuted = |one: Made| made(policy, one, chair.as_ref());
+    let mut recommendation = heard.recommendation.map(minuted);
+    let decision = heard.decision.map(minuted).or_else(|| recommendation.take());
     let adjourned = adjournments(booking);
     let here = adjourned.into_iter().rfind(|one| one.sitting_id == booking.sitting_id);
     let typed = known.and_then(|known| known.discussion.clone());
     let deferred = booking.status == BookingStatus::Deferred;
     MinutesItem {
+        number: Some(heard.number),
+        chair,
         booking_id: booking.id,
         case_id: case.id,
         reference: case.reference.clone(),
@@ -129,7 +150,8 @@ fn item(
         starts_at: booking.slot_starts_at,
         interests: interests(policy, attended, booking),
         discussion: typed.or_else(|| here.and_then(|one| one.heard)),
-        decision: decided.map(|(decision, follow_ups)| made(decision, &follow_ups)),
+        decision,
+        recommendation,
         postponed: booking.status_reason.clone().filter(|_| deferred),
         privileged: known.and_then(|known| known.privileged.clone()),
     }
@@ -149,7 +171,11 @@ fn interests(policy: &Policy, attended: &Attended, booking: &Booking) -> Vec<Str
     lines
 }
 
-fn made(decision: Decision, follow_ups: &[FollowUp]) -> MinutesDecision {
+fn made(
+    policy: &Policy,
+    (decision, follow_ups): Made,
+    chair: Option<&MinutesPerson>,
+) -> MinutesDecision {
     let is_open = |one: &&FollowUp| {
         one.kind == FollowUpKind::Action && one.status != FollowUpState::Cancelled
     };
@@ -159,7 +185,12 @@ fn made(decision: Decision, follow_ups: &[FollowUp]) -> MinutesDecision {
         responsible_role: one.responsible_role.clone(),
         due_on: one.due_on,
     };
+    let details = decision.details();
     MinutesDecision {
+        decided_by: decider(&decision, chair),
+        decided_on: Some(decision.decided_on),
+        review_on: details.review_on.flatten(),
+        facts: facts::minuted(policy, details.facts.unwrap_or_default()),
         kind: decision.kind,
         on_behalf: OnBehalf::all_in(&decision.details),
         outcome: decision.outcome,
@@ -169,4 +200,14 @@ fn made(decision: Decision, follow_ups: &[FollowUp]) -> MinutesDecision {
         member_views: decision.dissent,
         actions: follow_ups.iter().filter(is_open).map(action).collect(),
     }
+}
+
+/// The role that decided, with the name of the person if a record gives it.
+fn decider(decision: &Decision, chair: Option<&MinutesPerson>) -> Option<MinutesPerson> {
+    let role = Code::new(decision.decided_by.as_str()).ok()?;
+    let chair = chair.filter(|chair| chair.role == role || role == *PANEL_CHAIR);
+    let recorder = decision.details().recorded_by;
+    let holder = recorder.filter(|recorder| recorder.role.as_deref() == Some(role.as_str()));
+    let name = on_behalf_of(decision).or_else(|| holder?.name).or_else(|| chair?.name.clone());
+    Some(MinutesPerson { role, name, booking_id: None })
 }

@@ -1,6 +1,8 @@
 //! The minutes of sittings: drafted from the records, approved by the chair, distributed, and corrected by a new revision.
 
 mod draft;
+mod extract;
+mod facts;
 pub(crate) mod page;
 pub mod record;
 pub mod routes;
@@ -9,3 +11,4 @@ pub mod service;
 pub mod sign_off;
 pub mod store;
 pub(crate) mod views;
+pub(crate) mod views_decision;

@@ -5,10 +5,11 @@ use permanence_pages::{Document, Text};
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 
+use super::facts;
 use super::record::{MinutesDecision, MinutesItem, MinutesPerson, MinutesStatus};
 use super::service::Shown;
 use crate::decisions::record::DecisionKind;
-use crate::sittings::page::{day_text, opened};
+use crate::sittings::page::{date_text, day_text, in_words, opened};
 use crate::sittings::record::Sitting;
 
 /// The main part of minutes, or the part with restricted cases and privileged text.
@@ -17,6 +18,7 @@ pub(crate) fn minutes(
     sitting: &Sitting,
     shown: &Shown,
     restricted: bool,
+    is_extract: bool,
 ) -> Result<Document, ServiceError> {
     let policy = context.policy(sitting.held_on)?;
     let kind = if restricted { "Restricted minutes" } else { "Minutes" };
@@ -26,30 +28,40 @@ pub(crate) fn minutes(
         document.paragraph(note.sentence(policy));
     }
     let content = &shown.minutes.content;
+    if let Some(item) = content.items.first().filter(|_| is_extract) {
+        document.paragraph(format!("Extract for {} ({})", item.child_name, item.reference));
+    }
+    // One chair for all items is named at the top; otherwise each item names its own.
+    let first = items(shown, restricted).next().and_then(|item| item.chair.as_ref());
+    let has_one_chair = !restricted && items(shown, false).all(|item| item.chair.as_ref() == first);
     if !restricted {
-        if let Some(chair) = &content.chair {
-            document.paragraph(format!("Chair: {}", label(policy, chair.as_str())));
+        let planned = || content.chair.as_ref().map(|role| label(policy, role.as_str()));
+        let chair = first.map(|chair| named(policy, chair)).or_else(planned);
+        if let Some(chair) = chair.filter(|_| has_one_chair) {
+            document.paragraph(format!("Chair: {chair}"));
         }
         let is_here = |id| items(shown, false).any(|item| item.booking_id == id);
         let mut present = content.present.clone();
         present.retain(|person| person.booking_id.is_none_or(is_here));
         people(&mut document, policy, "Present", &present);
         people(&mut document, policy, "Apologies", &content.apologies);
-        document.paragraph(content.opening.clone().unwrap_or_default());
+        if let Some(opening) = &content.opening {
+            document.heading(2, "Opening").paragraph(opening.clone());
+        }
     }
-    let mut count = 0;
+    let mut count: u32 = 0;
     for item in items(shown, restricted) {
         let is_restricted = shown.restricted.contains(&item.case_id);
         count += 1;
-        let title = format!("{count}. {} ({})", item.child_name, item.reference);
-        document.heading(2, title);
+        let number = item.number.unwrap_or(count);
+        document.heading(2, format!("{number}. {} ({})", item.child_name, item.reference));
         if is_restricted {
             let mut present = content.present.clone();
             present.retain(|person| person.booking_id == Some(item.booking_id));
             people(&mut document, policy, "Present for this case", &present);
         }
         if is_restricted || !restricted {
-            case(&mut document, policy, item);
+            case(&mut document, policy, item, !has_one_chair);
         }
         if let Some(text) = &item.privileged {
             document.heading(3, "Legally privileged").paragraph(text.clone());
@@ -76,21 +88,27 @@ fn standing(shown: &Shown) -> Text {
     Text::bold(&if revision > 1 { format!("{text} (revision {revision})") } else { text })
 }
 
-fn people(document: &mut Document, policy: &Policy, title: &str, people: &[MinutesPerson]) {
-    let line = |person: &MinutesPerson| {
-        let role = label(policy, person.role.as_str());
-        match &person.name {
-            Some(name) => format!("{name}, {role}").into(),
-            None => role.into(),
-        }
-    };
-    if !people.is_empty() {
-        document.heading(2, title).list(people.iter().map(line).collect());
+fn named(policy: &Policy, person: &MinutesPerson) -> String {
+    let role = label(policy, person.role.as_str());
+    match &person.name {
+        Some(name) => format!("{name}, {role}"),
+        None => role,
     }
 }
 
-fn case(document: &mut Document, policy: &Policy, item: &MinutesItem) {
-    document.paragraph(format!("Request: {}", label(policy, item.request_type.as_str())));
+fn people(document: &mut Document, policy: &Policy, title: &str, people: &[MinutesPerson]) {
+    if !people.is_empty() {
+        let lines = people.iter().map(|person| Text::from(named(policy, person)));
+        document.heading(2, title).list(lines.collect());
+    }
+}
+
+fn case(document: &mut Document, policy: &Policy, item: &MinutesItem, names_chair: bool) {
+    let mut lines = vec![format!("Request: {}", label(policy, item.request_type.as_str()))];
+    lines.extend(item.starts_at.map(|time| format!("Time: {}", time.format("%H:%M"))));
+    let chair = item.chair.as_ref().filter(|_| names_chair);
+    lines.extend(chair.map(|chair| format!("Chair: {}", named(policy, chair))));
+    document.paragraph(lines.join("\n"));
     if !item.interests.is_empty() {
         document.heading(3, "Interests");
         document.list(item.interests.iter().map(|line| line.as_str().into()).collect());
@@ -98,32 +116,37 @@ fn case(document: &mut Document, policy: &Policy, item: &MinutesItem) {
     if let Some(text) = &item.discussion {
         document.heading(3, "Discussion").paragraph(text.clone());
     }
-    match (&item.decision, &item.postponed) {
-        (Some(made), _) => decision(document, policy, made),
-        (None, Some(reason)) => {
-            document.heading(3, "Postponed").paragraph(reason.clone());
-        }
-        (None, None) => {
-            document.paragraph("No decision is recorded.");
-        }
+    for made in item.recommendation.iter().chain(&item.decision) {
+        decision(document, policy, made);
+    }
+    if let Some(reason) = &item.postponed {
+        document.heading(3, "Postponed").paragraph(reason.clone());
+    } else if item.decision.is_none() {
+        document.paragraph("No decision is recorded.");
     }
 }
 
 fn decision(document: &mut Document, policy: &Policy, made: &MinutesDecision) {
-    let title = match made.kind {
-        DecisionKind::Recommendation => "Recommendation",
-        _ => "Decision",
+    let (title, verb) = match made.kind {
+        DecisionKind::Recommendation => ("Recommendation", "Recommended"),
+        _ => ("Decision", "Decided"),
     };
     document
         .heading(3, title)
         .paragraph(Text::bold(&label(policy, made.outcome.as_str())))
-        .paragraph(made.rationale.clone());
-    for note in &made.on_behalf {
-        document.paragraph(note.sentence(policy));
+        .paragraph(format!("Reasons: {}", made.rationale));
+    let mut lines: Vec<String> = Vec::new();
+    if let (Some(who), Some(on)) = (&made.decided_by, made.decided_on) {
+        let who = if who.role == *"panel" { "the panel".to_owned() } else { named(policy, who) };
+        lines.push(format!("{verb} on {} by {who}", date_text(on)));
     }
+    lines.extend(made.on_behalf.iter().map(|note| note.sentence(policy)));
     if let Some(timescale) = &made.timescale {
-        document.paragraph(format!("Timescale: {timescale}"));
+        lines.push(format!("Timescale: {}", in_words(timescale).as_ref().unwrap_or(timescale)));
     }
+    lines.extend(made.review_on.map(|on| format!("To be reviewed on {}", date_text(on))));
+    document.paragraph(lines.join("\n"));
+    document.table(&["Also recorded", "Details"], facts::rows(policy, &made.facts));
     if !made.conditions.is_empty() {
         document.heading(3, "Conditions");
         document.list(made.conditions.iter().map(|line| line.as_str().into()).collect());
@@ -144,8 +167,8 @@ fn decision(document: &mut Document, policy: &Policy, made: &MinutesDecision) {
             None => what,
         };
         let who = action.responsible_role.as_ref().map(|role| label(policy, role.as_str()));
-        let due = action.due_on.map(|day| day.format("%-d %B %Y").to_string());
-        vec![what.into(), who.unwrap_or_default().into(), due.unwrap_or_default().into()]
+        let due = action.due_on.map_or_else(|| "No date set".to_owned(), date_text);
+        vec![what.into(), who.unwrap_or_default().into(), due.into()]
     });
     let rows: Vec<Vec<Text>> = rows.collect();
     if !rows.is_empty() {

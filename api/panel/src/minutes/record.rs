@@ -6,8 +6,10 @@ use permanence_core::Code;
 use permanence_core::life_cycle::{LifeCycle as _, MinutesMove, MinutesState};
 use permanence_store::ids::{BookingId, CaseId, MinutesId, SittingId};
 use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
 
 use crate::decisions::record::{DecisionKind, MemberView};
+use crate::follow_ups::distribution::{Disclosure, joined};
 use crate::posts::record::OnBehalf;
 
 /// Status of minutes.
@@ -71,6 +73,9 @@ pub struct MinutesDetails {
     pub reason: Option<String>,
     /// Roles to which they were sent.
     pub sent_to: Vec<Code>,
+    /// What was obtained for recipients outside the panel.
+    #[serde(flatten)]
+    pub disclosure: Disclosure,
     /// Only if somebody recorded the approval for the chair.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub on_behalf: Option<OnBehalf>,
@@ -108,6 +113,9 @@ pub struct MinutesPerson {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MinutesItem {
+    /// Number of the item on the agenda. Minutes of earlier versions have none.
+    pub number: Option<u32>,
+    pub chair: Option<MinutesPerson>,
     pub booking_id: BookingId,
     pub case_id: CaseId,
     /// The council's reference for the case.
@@ -122,6 +130,8 @@ pub struct MinutesItem {
     pub discussion: Option<String>,
     /// The decision or recommendation; `None` if the panel postponed the case before either.
     pub decision: Option<MinutesDecision>,
+    /// The recommendation on which the decision was made.
+    pub recommendation: Option<MinutesDecision>,
     /// Reason why it was postponed without a decision.
     pub postponed: Option<String>,
     /// Legally privileged text.
@@ -140,6 +150,13 @@ pub struct MinutesDecision {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub on_behalf: Vec<OnBehalf>,
     pub actions: Vec<MinutesAction>,
+    /// Who decided; the role `panel` stands for the whole panel.
+    pub decided_by: Option<MinutesPerson>,
+    pub decided_on: Option<NaiveDate>,
+    pub review_on: Option<NaiveDate>,
+    /// The facts that were sent with it, by their API names.
+    #[serde(default)]
+    pub facts: Map<String, Value>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -153,6 +170,23 @@ pub struct MinutesAction {
 }
 
 impl Minutes {
+    /// The status after they are sent to these roles; `None` if that is not possible. They can be sent again to somebody new.
+    pub(super) fn after_sending(&self, sent_to: &[Code]) -> Option<MinutesStatus> {
+        let is_new = sent_to.iter().any(|role| !self.details.sent_to.contains(role));
+        let again = (self.status == MinutesStatus::Distributed && is_new).then_some(self.status);
+        self.status.after(MinutesMove::Distribute).or(again)
+    }
+
+    /// Adds recipients. The date stays that of the first sending.
+    pub(super) fn note_sending(&mut self, on: NaiveDate, sent_to: &[Code], stated: Disclosure) {
+        self.distributed_on = self.distributed_on.or(Some(on));
+        self.details.sent_to = joined(std::mem::take(&mut self.details.sent_to), sent_to);
+        // A later sending within the panel does not undo what was obtained for an earlier one.
+        let known = &mut self.details.disclosure;
+        known.legal_advice_taken = known.legal_advice_taken.max(stated.legal_advice_taken);
+        known.chair_consent = known.chair_consent.max(stated.chair_consent);
+    }
+
     /// The minutes without legally privileged text.
     #[must_use]
     pub fn without_privileged(mut self) -> Self {

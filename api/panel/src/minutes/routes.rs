@@ -54,6 +54,15 @@ pub enum MinutesPart {
 pub struct GetMinutesPage {
     /// Part to print. Default: `main`.
     pub part: Option<MinutesPart>,
+    /// Id of a case. Returns only the minutes on this child, to file on the child's record.
+    pub case_id: Option<Uuid>,
+}
+
+/// Which cases of the minutes to return.
+#[dto(query)]
+pub struct GetMinutes {
+    /// Id of a case. Returns only the minutes on this child, to file on the child's record.
+    pub case_id: Option<Uuid>,
 }
 
 /// New minutes.
@@ -163,10 +172,12 @@ async fn draft_minutes(
 async fn get_minutes(
     who: Authz<scope::PanelRead>,
     path: Path<MinutesPath>,
+    query: Query<GetMinutes>,
 ) -> Reply<Tagged<MinutesView>> {
     let privileged = privileged(&who).await?;
     let id = path.minutes_id.into();
-    Ok(tagged(&service::get(&who.context()?, id, privileged).await?))
+    let shown = service::get(&who.context()?, id, privileged).await?;
+    Ok(tagged(&shown.only(query.case_id.map(Into::into))?))
 }
 
 /// Update minutes
@@ -198,7 +209,7 @@ async fn update_minutes(
 /// Get minutes as a page
 ///
 /// Returns the minutes as a page to print and to send. Restricted cases and privileged text are separate: `part=restricted`
-/// returns them, as far as the caller may see them.
+/// returns them, as far as the caller may see them. With `caseId` the page has only that child, also if the case is restricted.
 #[op(get "/v1/councils/{council}/minutes/{minutesId}/page", tag = "Panel")]
 async fn get_minutes_page(
     who: Authz<scope::PanelRead>,
@@ -208,13 +219,20 @@ async fn get_minutes_page(
     let context = who.context()?;
     let restricted = matches!(query.part, Some(MinutesPart::Restricted));
     let privileged = privileged(&who).await?.filter(|_| restricted);
-    let mut shown = service::get(&context, path.minutes_id.into(), privileged.clone()).await?;
+    let shown = service::get(&context, path.minutes_id.into(), privileged.clone()).await?;
+    let mut shown = shown.only(query.case_id.map(Into::into))?;
+    let is_extract = query.case_id.is_some();
+    if is_extract && !restricted {
+        // The extract goes on the record of this child alone, so a restricted case need not be kept apart.
+        shown.restricted.clear();
+    }
     add_to_minutes(&context, privileged.as_ref(), &mut shown).await?;
     let sitting = sitting(&context, shown.minutes.sitting_id).await?;
     let part = if restricted { "-restricted" } else { "" };
-    let name = format!("minutes-{}{part}", sitting.held_on);
+    let extract = if is_extract { "-extract" } else { "" };
+    let name = format!("minutes-{}{part}{extract}", sitting.held_on);
     Ok(About::cases(
         page::items(&shown, restricted).map(|item| item.case_id),
-        Printed::new(name, page::minutes(&context, &sitting, &shown, restricted)?),
+        Printed::new(name, page::minutes(&context, &sitting, &shown, restricted, is_extract)?),
     ))
 }

@@ -10,6 +10,7 @@ use permanence_http::{IfMatch, Json, Path, Reply, Routes, Tagged};
 use super::routes::{MinutesPath, privileged, tagged};
 use super::sign_off;
 use super::views::MinutesView;
+use crate::follow_ups::distribution::Disclosure;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(approve_sitting_minutes).add(distribute_minutes);
@@ -37,6 +38,12 @@ pub struct MinutesDistribution {
     #[rule(items(1, 50))]
     #[schema(example = json!(["social_worker"]))]
     pub sent_to: Vec<String>,
+    /// Whether legal advice was taken on sending them to a recipient outside the panel.
+    #[schema(example = false)]
+    pub legal_advice_taken: Option<bool>,
+    /// Whether the chair consented to sending them to a recipient outside the panel.
+    #[schema(example = false)]
+    pub chair_consent: Option<bool>,
 }
 
 /// Approve the minutes of a sitting
@@ -60,6 +67,8 @@ async fn approve_sitting_minutes(
 ///
 /// Records to whom the approved minutes were sent. This also completes the open distributions with the code `minutes` that
 /// the decisions of the sitting require. If the policy does not allow it yet, the response is 422 with the clause.
+/// The same applies to a recipient who may not have them. While a required recipient is missing, the distributions stay open
+/// and `missingRecipients` names the role and the clause. A later request can add recipients.
 #[op(post "/v1/councils/{council}/minutes/{minutesId}/distribution", tag = "Panel", also(409, 503))]
 async fn distribute_minutes(
     who: Authz<scope::PanelRecord>,
@@ -70,6 +79,11 @@ async fn distribute_minutes(
     let privileged = privileged(&who).await?;
     let (context, id) = (who.context()?, path.minutes_id.into());
     let (on, sent_to) = (body.distributed_on, codes("/sentTo", &body.sent_to)?);
-    let shown = sign_off::distribute(&context, id, admits(version), on, sent_to, privileged);
+    let disclosure = Disclosure {
+        legal_advice_taken: body.legal_advice_taken,
+        chair_consent: body.chair_consent,
+    };
+    let sent = (on, sent_to, disclosure);
+    let shown = sign_off::disclose(&context, id, admits(version), sent, privileged);
     Ok(tagged(&shown.await?))
 }

@@ -16,12 +16,14 @@ use permanence_store::{CaseScope, Conn, StoreError, Tx};
 use serde_json::Value;
 
 use super::draft::drafted;
+use super::extract::unsent;
 use super::record::{Minutes, MinutesDetails, MinutesItem, MinutesPerson, MinutesStatus};
 use super::store::{
     minutes_create_in_txn, minutes_get, minutes_list_of_sitting, minutes_update_in_txn,
 };
 use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
+use crate::follow_ups::record::FollowUp;
 use crate::sittings::service::get as sitting;
 use crate::sittings::store::sitting_lock_in_txn;
 use crate::sittings::texts::SittingTexts;
@@ -33,6 +35,8 @@ pub struct Shown {
     pub minutes: Minutes,
     /// The restricted cases among them.
     pub restricted: BTreeSet<CaseId>,
+    /// The distributions that are still open although the minutes were sent.
+    pub unsent: Vec<FollowUp>,
 }
 
 /// Changes to a draft: `None` keeps a text, `Some(None)` removes it.
@@ -178,7 +182,8 @@ pub(super) async fn shown(
     let is_shown = |id: BookingId| items.iter().any(|item: &MinutesItem| item.booking_id == id);
     present.retain(|person| person.booking_id.is_none_or(is_shown));
     minutes.content.items = items;
-    Ok(Shown { minutes, restricted })
+    let unsent = unsent(conn, caller, &minutes).await?;
+    Ok(Shown { minutes, restricted, unsent })
 }
 
 pub async fn get(

@@ -16,6 +16,7 @@ use super::store::minutes_list_of_sitting;
 use crate::follow_ups::approval::Approval;
 use crate::follow_ups::completion::Completion;
 use crate::follow_ups::corrections::corrected_in_txn;
+use crate::follow_ups::distribution::{Disclosure, Sending};
 use crate::follow_ups::judgement::{is_approved, refuse_forbidden};
 use crate::follow_ups::record::{
     FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState,
@@ -99,8 +100,19 @@ pub async fn distribute(
     sent_to: Vec<Code>,
     privileged: Option<CaseScope>,
 ) -> Result<Shown, ServiceError> {
+    disclose(context, id, admits, (on, sent_to, Disclosure::default()), privileged).await
+}
+
+/// The same, with what was obtained for recipients outside the panel.
+pub(super) async fn disclose(
+    context: &CouncilContext,
+    id: MinutesId,
+    admits: Admits,
+    (on, sent_to, disclosure): (Option<NaiveDate>, Vec<Code>, Disclosure),
+    privileged: Option<CaseScope>,
+) -> Result<Shown, ServiceError> {
     let mut minutes = load(context, id, &admits).await?;
-    let Some(status) = minutes.status.after(MinutesMove::Distribute) else {
+    let Some(status) = minutes.after_sending(&sent_to) else {
         let reason = match minutes.status {
             MinutesStatus::Draft => "The chair has not approved these minutes yet.",
             _ => "These minutes were already sent, or a corrected revision replaces them.",
@@ -109,21 +121,23 @@ pub async fn distribute(
     };
     minutes.status = status;
     let on = dated(context, &minutes, on, "/distributedOn").await?;
-    let mut done = Completion { on: Some(on), ..Completion::default() };
+    let mut done = Completion { on: Some(on), note: None, details: disclosure.details() };
     done.sent_to(context, &sent_to)?;
+    disclosure.check(context, on, &sent_to).await?;
     let mut open = of_sitting(context, minutes.sitting_id, FollowUpKind::Distribution).await?;
     open.retain(|one| one.status == FollowUpState::Open);
-    for one in &open {
-        refuse_forbidden(context, one, on).await?;
+    let mut sendings = Vec::new();
+    for one in open {
+        refuse_forbidden(context, &one, on).await?;
+        sendings.push(Sending::of(context, one, done.clone(), &sent_to).await?);
     }
-    minutes.distributed_on = Some(on);
-    minutes.details.sent_to = sent_to;
+    minutes.note_sending(on, &sent_to, disclosure);
     let today = context.services.today();
     let work = context.work();
     work.write(async move |unit| {
         let minutes = update_in_txn(unit, minutes).await?;
-        for one in open {
-            done.clone().store_in_txn(unit, one, today).await?;
+        for sending in sendings {
+            sending.store_in_txn(unit, today).await?;
         }
         Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?)
     })

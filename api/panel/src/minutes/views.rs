@@ -3,18 +3,17 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_core::Code;
+use permanence_core::contract::Output;
 use permanence_core::life_cycle::MinutesMove;
 use permanence_http::Operations;
 use permanence_http::values::{texts, time_text};
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
-use super::record::{
-    Minutes, MinutesAction, MinutesDecision, MinutesItem, MinutesPerson, MinutesStatus,
-};
+use super::record::{Minutes, MinutesItem, MinutesPerson, MinutesStatus};
 use super::service::Shown;
-use crate::decisions::record::DecisionKind;
-use crate::decisions::views::MemberViewRecord;
+use super::views_decision::MinutesDecisionView;
+use crate::follow_ups::distribution::roles_in;
 use crate::posts::views::OnBehalfView;
 
 /// A revision of a sitting's minutes in a list.
@@ -47,6 +46,12 @@ pub struct MinutesSummary {
     #[rule(items(0, 50))]
     #[schema(example = json!([]))]
     pub sent_to: Vec<String>,
+    /// Whether legal advice was taken on sending them to a recipient outside the panel; null if it was not stated.
+    #[schema(example = false)]
+    pub legal_advice_taken: Option<bool>,
+    /// Whether the chair consented to that; null if it was not stated.
+    #[schema(example = false)]
+    pub chair_consent: Option<bool>,
     /// Reason for a corrected revision.
     #[rule(len(1, 2000))]
     #[schema(example = "A name was spelt wrong.")]
@@ -88,6 +93,23 @@ pub struct MinutesView {
     #[rule(len(1, 20000))]
     #[schema(example = "The next meeting is on 29 April.")]
     pub closing: Option<String>,
+    /// Recipients whom the policy requires, and to whom distributed minutes have not been sent.
+    #[rule(items(0, 200))]
+    #[schema(example = json!([]))]
+    pub missing_recipients: Vec<MissingRecipient>,
+}
+
+/// A required recipient who has not been sent the minutes.
+#[dto]
+pub struct MissingRecipient {
+    /// Role.
+    #[rule(len(1, 80))]
+    #[schema(example = "team_manager")]
+    pub role: String,
+    /// Clauses that require it.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["ANY-DISTRIBUTION-01"]))]
+    pub clauses: Vec<String>,
 }
 
 /// A person in minutes.
@@ -106,6 +128,11 @@ pub struct MinutesPersonView {
 /// A case in minutes.
 #[dto]
 pub struct MinutesItemView {
+    /// Number of the item, as on the agenda; null in minutes of earlier versions.
+    #[schema(minimum = 1, example = 1)]
+    pub number: Option<u32>,
+    /// Who chaired the item.
+    pub chair: Option<MinutesPersonView>,
     /// Id of the booking.
     pub booking_id: Uuid,
     /// Id of the case.
@@ -136,6 +163,8 @@ pub struct MinutesItemView {
     pub discussion: Option<String>,
     /// The decision or recommendation; null if the panel made none.
     pub decision: Option<MinutesDecisionView>,
+    /// The panel's recommendation, if `decision` was made on it.
+    pub recommendation: Option<MinutesDecisionView>,
     /// Reason why the case was postponed without a decision.
     #[rule(len(1, 2000))]
     #[schema(example = "The carers asked for more time.")]
@@ -149,61 +178,14 @@ pub struct MinutesItemView {
     pub restricted: bool,
 }
 
-/// A decision or recommendation in minutes.
-#[dto]
-pub struct MinutesDecisionView {
-    /// Type.
-    pub kind: DecisionKind,
-    /// Outcome.
-    #[rule(len(1, 80))]
-    #[schema(example = "approved")]
-    pub outcome: String,
-    /// Reasons.
-    #[rule(len(1, 20000))]
-    #[schema(example = "The carers meet the child's needs, and the child wants to stay.")]
-    pub rationale: String,
-    /// Conditions.
-    #[rule(items(0, 50))]
-    #[schema(example = json!([]))]
-    pub conditions: Vec<String>,
-    /// Timescale.
-    #[rule(len(1, 500))]
-    #[schema(example = "Before the summer.")]
-    pub timescale: Option<String>,
-    /// Views of the members.
-    #[rule(items(0, 100))]
-    pub member_views: Vec<MemberViewRecord>,
-    /// The posts that decided or ratified, if somebody else recorded it on their behalf.
-    #[rule(items(0, 2))]
-    #[schema(example = json!([]))]
-    pub on_behalf: Vec<OnBehalfView>,
-    /// Actions that follow.
-    #[rule(items(0, 200))]
-    pub actions: Vec<MinutesActionView>,
-}
-
-/// An action in minutes.
-#[dto]
-pub struct MinutesActionView {
-    /// What is to be done, a code.
-    #[rule(len(1, 80))]
-    #[schema(example = "update_care_plan")]
-    pub action: String,
-    /// Description.
-    #[rule(len(1, 2000))]
-    #[schema(example = "Bring the care plan in line with the decision.")]
-    pub description: Option<String>,
-    /// Role responsible for it.
-    #[rule(len(1, 80))]
-    #[schema(example = "social_worker")]
-    pub responsible_role: Option<String>,
-    /// Due date.
-    #[schema(example = "2026-04-10")]
-    pub due_on: Option<NaiveDate>,
-}
-
 impl From<&Minutes> for MinutesSummary {
     fn from(minutes: &Minutes) -> Self {
+        Self::new(minutes, false)
+    }
+}
+
+impl MinutesSummary {
+    fn new(minutes: &Minutes, lacks_recipients: bool) -> Self {
         let can = |wanted| minutes.status.after(wanted).is_some();
         let record = Right::PanelRecord;
         Self {
@@ -216,11 +198,13 @@ impl From<&Minutes> for MinutesSummary {
             on_behalf: OnBehalfView::all(&minutes.details.on_behalf),
             distributed_on: minutes.distributed_on,
             sent_to: texts(&minutes.details.sent_to),
+            legal_advice_taken: minutes.details.disclosure.legal_advice_taken,
+            chair_consent: minutes.details.disclosure.chair_consent,
             reason: minutes.details.reason.clone(),
             operations: Operations::of([
                 ("updateMinutes", record, can(MinutesMove::Edit)),
                 ("approveSittingMinutes", record, can(MinutesMove::Approve)),
-                ("distributeMinutes", record, can(MinutesMove::Distribute)),
+                ("distributeMinutes", record, can(MinutesMove::Distribute) || lacks_recipients),
                 ("draftMinutes", record, can(MinutesMove::Supersede)),
             ]),
             created_at: minutes.created_at,
@@ -235,8 +219,18 @@ impl From<&Shown> for MinutesView {
         let item = |item: &MinutesItem| {
             MinutesItemView::new(item, shown.restricted.contains(&item.case_id))
         };
+        let mut missing: Vec<MissingRecipient> = Vec::new();
+        for one in &shown.unsent {
+            for role in roles_in(&one.details, Output::MissingRecipients) {
+                if missing.iter().all(|known| known.role != role.as_str()) {
+                    missing
+                        .push(MissingRecipient { role: role.into(), clauses: texts(&one.clauses) });
+                }
+            }
+        }
         Self {
-            minutes: (&shown.minutes).into(),
+            minutes: MinutesSummary::new(&shown.minutes, !missing.is_empty()),
+            missing_recipients: missing,
             chair: content.chair.as_ref().map(Code::to_string),
             present: content.present.iter().map(MinutesPersonView::from).collect(),
             apologies: content.apologies.iter().map(MinutesPersonView::from).collect(),
@@ -256,6 +250,9 @@ impl From<&MinutesPerson> for MinutesPersonView {
 impl MinutesItemView {
     fn new(item: &MinutesItem, restricted: bool) -> Self {
         Self {
+            number: item.number,
+            chair: item.chair.as_ref().map(MinutesPersonView::from),
+            recommendation: item.recommendation.as_ref().map(MinutesDecisionView::from),
             booking_id: item.booking_id.into(),
             case_id: item.case_id.into(),
             reference: item.reference.clone(),
@@ -268,32 +265,6 @@ impl MinutesItemView {
             postponed: item.postponed.clone(),
             privileged: item.privileged.clone(),
             restricted,
-        }
-    }
-}
-
-impl From<&MinutesDecision> for MinutesDecisionView {
-    fn from(decision: &MinutesDecision) -> Self {
-        Self {
-            kind: decision.kind,
-            on_behalf: OnBehalfView::all(&decision.on_behalf),
-            outcome: decision.outcome.to_string(),
-            rationale: decision.rationale.clone(),
-            conditions: decision.conditions.clone(),
-            timescale: decision.timescale.clone(),
-            member_views: decision.member_views.iter().map(MemberViewRecord::from).collect(),
-            actions: decision.actions.iter().map(MinutesActionView::from).collect(),
-        }
-    }
-}
-
-impl From<&MinutesAction> for MinutesActionView {
-    fn from(action: &MinutesAction) -> Self {
-        Self {
-            action: action.action.to_string(),
-            description: action.description.clone(),
-            responsible_role: action.responsible_role.as_ref().map(Code::to_string),
-            due_on: action.due_on,
         }
     }
 }

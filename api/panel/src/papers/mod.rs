@@ -7,5 +7,6 @@ pub mod routes;
 pub mod routes_external;
 pub mod service;
 pub mod store;
+pub(crate) mod unknown;
 pub(crate) mod views;
 pub mod withdrawal;

@@ -1,11 +1,13 @@
 //! Sittings: the meetings of a panel.
 
 pub(crate) mod calendar;
+pub(crate) mod chair;
 pub mod changes;
 pub mod creation;
 pub mod deadlines;
 pub(crate) mod dependents;
 pub mod free;
+pub(crate) mod order;
 pub mod page;
 pub mod places;
 pub(crate) mod ratifications;

@@ -1,19 +1,35 @@
 //! The agenda of a sitting as a page to print.
 
-use chrono::{NaiveDate, NaiveTime};
+use chrono::{DateTime, NaiveDate, NaiveTime};
 use permanence_core::Code;
+use permanence_core::calendar::london;
 use permanence_core::rulebook::Policy;
 use permanence_pages::{Document, Text};
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 
+use super::chair::chair_role;
 use super::record::Sitting;
 use crate::bookings::lists::AgendaItem;
+use crate::papers::unknown::is_known;
 
 /// A date as people write it, such as `Wednesday 25 March 2026`.
 #[must_use]
 pub fn day_text(day: NaiveDate) -> String {
     day.format("%A %-d %B %Y").to_string()
+}
+
+/// A date without its weekday, such as `25 March 2026`.
+pub(crate) fn date_text(day: NaiveDate) -> String {
+    day.format("%-d %B %Y").to_string()
+}
+
+/// A text that is only a date or a moment, in words; `None` for any other text.
+pub(crate) fn in_words(text: &str) -> Option<String> {
+    if let Ok(moment) = DateTime::parse_from_rfc3339(text) {
+        return Some(london::local(moment.to_utc()).format("%-d %B %Y, %H:%M").to_string());
+    }
+    text.trim().parse().ok().map(date_text)
 }
 
 /// Times as people write them, such as `13:30 to 14:00`.
@@ -57,43 +73,35 @@ pub(crate) fn agenda(
 ) -> Result<Document, ServiceError> {
     let policy = context.policy(sitting.held_on)?;
     let mut document = opened(context, policy, sitting, "Agenda");
-    if let Some(chair) = &sitting.chair_role {
-        document.paragraph(format!("Chair: {}", label(policy, chair.as_str())));
-    }
+    let chair = |document: &mut Document, session: Option<&Code>| {
+        if let Some(chair) = chair_role(sitting, session) {
+            document.paragraph(format!("Chair: {}", label(policy, chair.as_str())));
+        }
+    };
     if entries.is_empty() {
+        chair(&mut document, None);
         document.paragraph("No cases are listed.");
     }
-    let mut sessions: Vec<Option<&Code>> = Vec::new();
-    for item in entries {
-        let session = item.listed.booking.session.as_ref();
-        if !sessions.contains(&session) {
-            sessions.push(session);
-        }
-    }
-    for session in sessions {
+    // A session whose times alternate with those of another has its heading more than once.
+    for run in
+        entries.chunk_by(|one, next| one.listed.booking.session == next.listed.booking.session)
+    {
+        let session = run.first().and_then(|item| item.listed.booking.session.as_ref());
         if let Some(code) = session {
             document.heading(2, label(policy, code.as_str()));
         }
-        let own: Vec<&AgendaItem> =
-            entries.iter().filter(|item| item.listed.booking.session.as_ref() == session).collect();
-        let mut rows = Vec::new();
-        let (mut number, mut before): (usize, Option<&AgendaItem>) = (0, None);
-        for item in own {
-            let is_with = before
-                .is_some_and(|before| item.listed.booking.is_heard_with(&before.listed.booking));
-            if !is_with {
-                number += 1;
-            }
-            rows.push(row(policy, item, number, is_with));
-            before = Some(item);
-        }
-        document.table(&["Item", "Child", "Request", "Presented by", "Papers"], rows);
+        chair(&mut document, session);
+        let mut before: Option<u32> = None;
+        let rows = run
+            .iter()
+            .map(|item| row(policy, item, before.replace(item.number) == Some(item.number)));
+        document.table(&["Item", "Child", "Request", "Presented by", "Papers"], rows.collect());
     }
     Ok(document)
 }
 
 /// The row of a case. Brothers and sisters who are heard together share the number and the time of the first one.
-fn row(policy: &Policy, item: &AgendaItem, number: usize, is_with: bool) -> Vec<Text> {
+fn row(policy: &Policy, item: &AgendaItem, is_with: bool) -> Vec<Text> {
     let booking = &item.listed.booking;
     let time = match is_with {
         true => "together".to_owned(),
@@ -112,13 +120,16 @@ fn row(policy: &Policy, item: &AgendaItem, number: usize, is_with: bool) -> Vec<
             })
             .collect(),
     };
-    let papers: Vec<String> =
-        item.papers.iter().map(|paper| label(policy, paper.as_str())).collect();
+    let paper = |paper: &Code| match is_known(policy, paper) {
+        true => label(policy, paper.as_str()),
+        false => format!("{} (unknown type)", label(policy, paper.as_str())),
+    };
+    let papers: Vec<String> = item.papers.iter().map(paper).collect();
     vec![
-        Text::bold(&format!("{number}\n{time}")),
+        Text::bold(&format!("{}\n{time}", item.number)),
         format!("{}\n{}", item.case.full_name(), item.case.reference).into(),
         label(policy, booking.request_type.as_str()).into(),
         presenters.join("\n").into(),
-        if papers.is_empty() { "none yet".into() } else { papers.join("\n").into() },
+        if papers.is_empty() { "None yet".into() } else { papers.join("\n").into() },
     ]
 }

@@ -248,7 +248,7 @@ async fn get_sitting(
 
 /// Get a sitting's agenda
 ///
-/// Returns the bookings that are listed or decided, in the order of sessions and slots. Each has the child's name and
+/// Returns the bookings that are listed or decided, in the order of time. Each has the child's name and
 /// social worker, and the papers that were received.
 #[op(get "/v1/councils/{council}/sittings/{sittingId}/agenda", tag = "Panel")]
 async fn get_agenda(

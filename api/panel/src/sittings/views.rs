@@ -162,6 +162,9 @@ pub struct Agenda {
 /// A booking on the agenda.
 #[dto]
 pub struct AgendaEntry {
+    /// Number of the item, as in the minutes. Siblings who are heard together share it.
+    #[schema(minimum = 1, example = 1)]
+    pub number: u32,
     /// Id of the booking.
     pub booking_id: Uuid,
     /// Id of the case.
@@ -340,6 +343,7 @@ impl AgendaEntry {
         let booking = &listed.booking;
         let decided = booking.status == crate::bookings::record::BookingStatus::Decided;
         Self {
+            number: item.number,
             booking_id: booking.id.into(),
             case_id: booking.case_id.into(),
             reference: case.reference.clone(),

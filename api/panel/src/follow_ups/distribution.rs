@@ -1,0 +1,173 @@
+//! Checks a distribution of minutes against the council's policy: who may receive them, and who has still to.
+
+use chrono::NaiveDate;
+use permanence_core::code::camel;
+use permanence_core::contract::code::PANEL_CHAIR;
+use permanence_core::contract::{Output, Reading, fact};
+use permanence_core::life_cycle::FollowUpMove;
+use permanence_core::rulebook::{Part, Policy};
+use permanence_core::{Capability, Code};
+use permanence_service::fact_sheet::{FactSheet, code_list, sentence};
+use permanence_service::{CouncilContext, Fault, ServiceError, Unit};
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value, json};
+
+use super::completion::{Completion, change_in_txn};
+use super::judgement::{Known, known};
+use super::record::{FollowUp, FollowUpDetails};
+
+/// What was obtained before minutes went to somebody outside the panel.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct Disclosure {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub legal_advice_taken: Option<bool>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub chair_consent: Option<bool>,
+}
+
+impl Disclosure {
+    /// Reads it from the details of a completion.
+    pub(crate) fn of(done: &Completion) -> Self {
+        let stated = |name: &str| done.details.get(&camel(name)).and_then(Value::as_bool);
+        Self {
+            legal_advice_taken: stated(fact::LEGAL_ADVICE_TAKEN),
+            chair_consent: stated(fact::CHAIR_CONSENT),
+        }
+    }
+
+    /// What was stated, as details of a completion.
+    pub(crate) fn details(self) -> Map<String, Value> {
+        json!(self).as_object().cloned().unwrap_or_default()
+    }
+
+    /// Refuses the recipients to whom the policy does not let minutes be disclosed, with its clauses.
+    pub(crate) async fn check(
+        self,
+        context: &CouncilContext,
+        on: NaiveDate,
+        sent_to: &[Code],
+    ) -> Result<(), ServiceError> {
+        let policy = context.policy(on)?;
+        let Some(capability) = confidentiality(policy) else { return Ok(()) };
+        let mut faults: Vec<Fault> = Vec::new();
+        for (index, role) in sent_to.iter().enumerate() {
+            if is_of_panel(policy, role) {
+                continue;
+            }
+            let mut sheet = FactSheet::default();
+            sheet
+                .code(fact::REQUESTED_BY, Some(role))
+                .answer(fact::LEGAL_ADVICE_TAKEN, Some(self.legal_advice_taken == Some(true)))
+                .answer(fact::CHAIR_CONSENT, Some(self.chair_consent == Some(true)));
+            let answer = context.ask(capability, on, sheet.into_facts()).await?;
+            let allowed = Output::DisclosureAllowed.value(policy, &answer);
+            if matches!(allowed, Reading::NoRule | Reading::Known(Value::Bool(true))) {
+                continue;
+            }
+            let clauses = Output::DisclosureAllowed.clauses(policy, &answer);
+            let mut message =
+                "The policy does not allow this recipient to have the minutes.".to_owned();
+            for finding in &answer.findings {
+                if finding.clauses.iter().any(|id| clauses.contains(id)) {
+                    message = format!("{message} {}", sentence(&finding.message));
+                }
+            }
+            message.push_str(" State what was obtained in legalAdviceTaken and chairConsent.");
+            let fault = Fault::new(format!("/sentTo/{index}"), "disclosure_not_allowed", message);
+            faults.push(fault.citing(clauses));
+        }
+        if faults.is_empty() { Ok(()) } else { Err(ServiceError::Refused(faults)) }
+    }
+}
+
+/// The capability that answers who may have minutes, if the policy has a rule on it.
+fn confidentiality(policy: &Policy) -> Option<Capability> {
+    let clauses = policy.rulebook.clauses.iter();
+    clauses.filter(|clause| clause.topic == *"confidentiality").find_map(|it| it.capability())
+}
+
+/// The chair, the members and the staff of a panel are never outside it.
+fn is_of_panel(policy: &Policy, role: &Code) -> bool {
+    let mut posts = policy.rulebook.panels.iter().flat_map(|panel| &panel.members);
+    *role == *PANEL_CHAIR || posts.any(|post| post.role == *role && post.part != Part::Invited)
+}
+
+/// One sending of minutes for a follow-up. It completes the follow-up once all required recipients have them.
+#[derive(Debug, Clone)]
+pub(crate) struct Sending {
+    follow_up: FollowUp,
+    done: Completion,
+    is_complete: bool,
+}
+
+impl Sending {
+    /// Adds the recipients to those of earlier sendings, and asks the policy who is missing.
+    pub(crate) async fn of(
+        context: &CouncilContext,
+        follow_up: FollowUp,
+        mut done: Completion,
+        sent_to: &[Code],
+    ) -> Result<Self, ServiceError> {
+        let on = done.on.unwrap_or_else(|| context.services.today());
+        let all = joined(follow_up.details().sent_to.unwrap_or_default(), sent_to);
+        let missing = ask_missing(context, &follow_up, on, &all).await?;
+        let is_complete = missing.is_empty();
+        done.details.extend(FollowUpDetails::members(|details| details.sent_to = Some(all)));
+        done.details.insert(Output::MissingRecipients.name().to_owned(), Value::Array(missing));
+        done.details.insert("lastSentOn".to_owned(), json!(on));
+        done.note = done.note.or_else(|| follow_up.note.clone());
+        Ok(Self { follow_up, done, is_complete })
+    }
+
+    /// Stores it if the follow-up has not changed since.
+    pub(crate) async fn store_in_txn(
+        self,
+        unit: &mut Unit<'_>,
+        today: NaiveDate,
+    ) -> Result<FollowUp, ServiceError> {
+        let Self { follow_up, done, is_complete } = self;
+        if is_complete {
+            return done.store_in_txn(unit, follow_up, today).await;
+        }
+        let edit = |one: &mut FollowUp| {
+            one.note = done.note;
+            one.add_details(done.details);
+            Ok(())
+        };
+        change_in_txn(unit, follow_up, FollowUpMove::Edit, None, edit).await
+    }
+}
+
+/// The earlier recipients with the new ones, each once.
+pub(crate) fn joined(mut earlier: Vec<Code>, more: &[Code]) -> Vec<Code> {
+    for role in more {
+        if !earlier.contains(role) {
+            earlier.push(role.clone());
+        }
+    }
+    earlier
+}
+
+/// The roles that a result of the policy lists in the details of a follow-up.
+pub(crate) fn roles_in(details: &Value, output: Output) -> Vec<Code> {
+    let listed = details.get(output.name()).and_then(Value::as_array).into_iter().flatten();
+    listed.filter_map(|role| Code::new(role.as_str()?).ok()).collect()
+}
+
+async fn ask_missing(
+    context: &CouncilContext,
+    follow_up: &FollowUp,
+    on: NaiveDate,
+    sent_to: &[Code],
+) -> Result<Vec<Value>, ServiceError> {
+    let Some(Known { facts, .. }) = known(context, follow_up).await? else {
+        return Ok(Vec::new());
+    };
+    let mut sheet = FactSheet::from(facts);
+    sheet.day(fact::DISTRIBUTED_ON, Some(on)).set(fact::SENT_TO, Some(code_list(sent_to)));
+    let answer = context.ask(Capability::FollowUp, on, sheet.into_facts()).await?;
+    let all = Output::MissingRecipients.by_clause(context.policy(on)?, &answer);
+    let own = all.iter().filter(|(clause, _)| follow_up.clauses.contains(clause));
+    Ok(own.filter_map(|(_, list)| list.as_array()).flatten().cloned().collect())
+}

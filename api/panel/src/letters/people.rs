@@ -1,0 +1,176 @@
+//! The people whom a letter names: the child, the addressees, the chair and those who get a copy. They come from the records,
+//! so that nobody types them again.
+
+use std::collections::BTreeMap;
+
+use permanence_cases::child::child_load;
+use permanence_core::code::camel;
+use permanence_core::contract::code::PANEL_CHAIR;
+use permanence_core::contract::{Output, fact};
+use permanence_core::facts::{Dictionary, FactValue};
+use permanence_core::{Code, Facts};
+use permanence_service::fact_sheet::FactSheet;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::{CaseScope, Conn};
+use serde_json::{Map, Value, json};
+
+use crate::attendance::quorum::names;
+use crate::bookings::item::Item;
+use crate::decisions::record::Decision;
+use crate::decisions::recorder::on_behalf_of;
+use crate::follow_ups::distribution::roles_in;
+use crate::follow_ups::record::FollowUpKind;
+use crate::follow_ups::service::Draft;
+use crate::people::names::Names;
+use crate::sittings::chair::chair_of;
+
+const SOCIAL_WORKER: &str = "social_worker";
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct People {
+    pub(super) child: Option<String>,
+    pub(super) addressees: Vec<String>,
+    pub(super) chair: Option<String>,
+    pub(super) chair_post: Option<Code>,
+    /// The roles that get a copy, each with the names that are on record.
+    pub(super) copies: Vec<(Code, Vec<String>)>,
+}
+
+impl People {
+    /// The people of the letter with this code and these details.
+    pub(crate) async fn load(
+        context: &CouncilContext,
+        decision: &Decision,
+        code: &Code,
+        details: &Value,
+    ) -> Result<Self, ServiceError> {
+        let (policy, today) = (context.policy(decision.decided_on)?, context.services.today());
+        let (council, all) = (&context.caller.council, CaseScope::all());
+        let mut people = Self::default();
+        let mut by_role: BTreeMap<String, Vec<String>> = BTreeMap::new();
+        let (case, facts) = if let Some(id) = decision.booking_id {
+            let item = Item::load(context, &all, id).await?;
+            let names = names(context, &item.attendance).await?;
+            let chair = chair_of(&item.sitting, &item.booking, &item.attendance, &names);
+            if let Some((post, name)) = chair {
+                (people.chair_post, people.chair) = (Some(post), name);
+            }
+            // Somebody who attends the whole sitting need not be this child's carer or worker.
+            for entry in item.attended().filter(|entry| entry.booking_id.is_some()) {
+                let known = by_role.entry(entry.role.to_string()).or_default();
+                known.extend(names.get(&entry.id).cloned());
+            }
+            let facts = item.facts(policy, today)?.into_facts();
+            (item.child.case, facts)
+        } else {
+            let id = decision.case_id;
+            let read = async |conn: &mut Conn| child_load(conn, council, &all, id).await;
+            let child = context.services.store.read(read).await?.ok_or(ServiceError::NotFound)?;
+            let facts = child.facts(policy.dictionary(), today)?;
+            (child.case, facts)
+        };
+        for (role, name) in policy.rulebook.letter(code).into_iter().flat_map(|it| &it.names) {
+            let found = named(&facts, name.as_str());
+            if !found.is_empty() {
+                by_role.insert(role.to_string(), found);
+            }
+        }
+        if let Some(worker) = &case.social_worker {
+            let known = Names::load(context, [], [], [worker.clone()]).await?;
+            if let Some(name) = known.by_reference(worker) {
+                by_role.insert(SOCIAL_WORKER.to_owned(), vec![name.to_owned()]);
+            }
+        }
+        let of = |role: &Code| by_role.get(role.as_str()).cloned().unwrap_or_default();
+        people.addressees = roles_in(details, Output::Addressees).iter().flat_map(of).collect();
+        people.copies =
+            roles_in(details, Output::Copies).iter().map(|it| (it.clone(), of(it))).collect();
+        people.child =
+            (case.given_name.is_some() || case.family_name.is_some()).then(|| case.full_name());
+        people.chair = people.chair.take().or_else(|| chair_who_decided(decision));
+        people.fill_gaps(&facts);
+        people.state(&decision.details().facts.unwrap_or_default());
+        Ok(people)
+    }
+
+    /// Takes the names that no record has from the child's facts, such as those of a form.
+    fn fill_gaps(&mut self, facts: &Facts) {
+        if self.addressees.is_empty() {
+            self.addressees = named(facts, fact::ADDRESSEE_NAMES);
+        }
+        self.chair = self.chair.take().or_else(|| named(facts, fact::PANEL_CHAIR_NAME).pop());
+        self.child = self.child.take().or_else(|| named(facts, fact::CHILD_NAME).pop());
+    }
+
+    /// Takes the names that a request states, which override the records. They may be members of a fact for the whole letter.
+    pub(crate) fn state(&mut self, facts: &Map<String, Value>) {
+        let stated = |name: &str| {
+            let name = camel(name);
+            let value = facts.get(&name).or_else(|| facts.values().find_map(|it| it.get(&name)));
+            value.map(texts).unwrap_or_default()
+        };
+        let addressees = stated(fact::ADDRESSEE_NAMES);
+        if !addressees.is_empty() {
+            self.addressees = addressees;
+        }
+        self.chair = stated(fact::PANEL_CHAIR_NAME).pop().or(self.chair.take());
+        self.child = stated(fact::CHILD_NAME).pop().or(self.child.take());
+    }
+
+    /// The names that are known, as facts by their API names.
+    pub(crate) fn facts(&self) -> Map<String, Value> {
+        let addressees = Some(&self.addressees).filter(|names| !names.is_empty());
+        let all = [
+            (fact::CHILD_NAME, json!(self.child)),
+            (fact::ADDRESSEE_NAMES, json!(addressees)),
+            (fact::PANEL_CHAIR_NAME, json!(self.chair)),
+        ];
+        let known = all.into_iter().filter(|(_, value)| !value.is_null());
+        known.map(|(name, value)| (camel(name), value)).collect()
+    }
+
+    /// The facts of a question about the letter, with these names.
+    pub(crate) fn added_to(&self, facts: Facts, dictionary: &Dictionary) -> Facts {
+        let mut sheet = FactSheet::from(facts);
+        sheet.read(&self.facts(), dictionary);
+        sheet.into_facts()
+    }
+}
+
+/// Takes the names that are on record off the list of what the letters of a new decision lack.
+pub(crate) async fn without_known_names(
+    context: &CouncilContext,
+    decision: &Decision,
+    mut drafts: Vec<Draft>,
+) -> Result<Vec<Draft>, ServiceError> {
+    for draft in &mut drafts {
+        if draft.kind != FollowUpKind::Letter {
+            continue;
+        }
+        let details = Value::Object(draft.details.clone());
+        let known = People::load(context, decision, &draft.code, &details).await?.facts();
+        if let Some(Value::Array(missing)) = draft.details.get_mut(Output::MissingContent.name()) {
+            missing.retain(|name| !name.as_str().is_some_and(|it| known.contains_key(&camel(it))));
+        }
+    }
+    Ok(drafts)
+}
+
+/// The person for whom a decision was recorded, or the chair who recorded it.
+fn chair_who_decided(decision: &Decision) -> Option<String> {
+    let recorder = decision.details().recorded_by;
+    let chair = recorder.filter(|it| it.role.as_deref() == Some(PANEL_CHAIR));
+    on_behalf_of(decision).or_else(|| chair?.name)
+}
+
+fn named(facts: &Facts, name: &str) -> Vec<String> {
+    facts.get(name).map(FactValue::to_json).as_ref().map(texts).unwrap_or_default()
+}
+
+fn texts(value: &Value) -> Vec<String> {
+    match value {
+        Value::String(text) if !text.trim().is_empty() => vec![text.clone()],
+        Value::Array(entries) => entries.iter().flat_map(texts).collect(),
+        _ => Vec::new(),
+    }
+}

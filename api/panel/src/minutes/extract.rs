@@ -1,0 +1,58 @@
+//! The parts of minutes that depend on the reader: the distributions that are left, and the extract for one child's record.
+
+use permanence_core::Code;
+use permanence_core::contract::code::MINUTES;
+use permanence_service::{Caller, ServiceError};
+use permanence_store::ids::CaseId;
+use permanence_store::{Conn, StoreError};
+
+use super::record::{Minutes, MinutesStatus};
+use super::service::Shown;
+use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
+use crate::follow_ups::store::follow_up_list;
+
+/// Maximum number of distributions of one sitting.
+const MAX_DISTRIBUTIONS: i64 = 1_000;
+
+/// The open distributions of minutes that were sent, within the caller's scope.
+pub(super) async fn unsent(
+    conn: &mut Conn,
+    caller: &Caller,
+    minutes: &Minutes,
+) -> Result<Vec<FollowUp>, StoreError> {
+    if minutes.status != MinutesStatus::Distributed {
+        return Ok(Vec::new());
+    }
+    let filter = FollowUpFilter {
+        sitting_id: Some(minutes.sitting_id),
+        code: Code::new(MINUTES).into_iter().collect(),
+        status: vec![FollowUpStanding::Open],
+        ..FollowUpFilter::default()
+    };
+    let (kind, page) = (FollowUpKind::Distribution, (None, MAX_DISTRIBUTIONS));
+    follow_up_list(conn, &caller.council, &caller.scope, kind, &filter, page).await
+}
+
+impl Shown {
+    /// The minutes on one case, if one is named. Text about the whole sitting is left out, because it can name any child.
+    ///
+    /// # Errors
+    /// [`ServiceError::NotFound`] if the caller sees no item on this case.
+    pub(super) fn only(mut self, case_id: Option<CaseId>) -> Result<Self, ServiceError> {
+        let Some(id) = case_id else { return Ok(self) };
+        let content = &mut self.minutes.content;
+        content.items.retain(|item| item.case_id == id);
+        if content.items.is_empty() {
+            return Err(ServiceError::NotFound);
+        }
+        let items = &content.items;
+        content.present.retain(|person| {
+            person.booking_id.is_none_or(|id| items.iter().any(|item| item.booking_id == id))
+        });
+        (content.opening, content.closing) = (None, None);
+        self.minutes.details.reason = None;
+        self.restricted.retain(|other| *other == id);
+        self.unsent.retain(|one| one.case_id == Some(id));
+        Ok(self)
+    }
+}

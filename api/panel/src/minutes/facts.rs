@@ -1,0 +1,48 @@
+//! The facts that were sent with a decision, in words.
+
+use permanence_core::code::snake;
+use permanence_core::contract::fact;
+use permanence_core::rulebook::Policy;
+use permanence_pages::Text;
+use permanence_service::codes::label;
+use serde_json::{Map, Value};
+
+use crate::sittings::page::in_words;
+
+/// The facts that belong in minutes, under their present names. Legal advice does not: it is privileged.
+pub(super) fn minuted(policy: &Policy, sent: Map<String, Value>) -> Map<String, Value> {
+    let named = |(wire, value): (String, Value)| match policy.dictionary().by_wire_name(&wire) {
+        Some((name, _)) if *name == fact::LEGAL_ADVICE => None,
+        Some((name, _)) => Some((name.camel(), value)),
+        None => Some((wire, value)),
+    };
+    sent.into_iter().filter_map(named).collect()
+}
+
+/// A row for each fact, with its label and its value.
+pub(super) fn rows(policy: &Policy, facts: &Map<String, Value>) -> Vec<Vec<Text>> {
+    let row = |(name, value): (&String, &Value)| {
+        vec![Text::from(label(policy, &snake(name))), Text::from(text(policy, value, "\n"))]
+    };
+    facts.iter().map(row).collect()
+}
+
+fn text(policy: &Policy, value: &Value, between: &str) -> String {
+    match value {
+        Value::Null => "None".to_owned(),
+        Value::Bool(answer) => if *answer { "Yes" } else { "No" }.to_owned(),
+        Value::Number(number) => number.to_string(),
+        Value::String(text) => in_words(text).unwrap_or_else(|| label(policy, text)),
+        Value::Array(entries) if entries.is_empty() => "None".to_owned(),
+        Value::Array(entries) => {
+            let entries = entries.iter().map(|entry| text(policy, entry, ", "));
+            entries.collect::<Vec<_>>().join(between)
+        }
+        Value::Object(members) => {
+            let member = |(name, value): (&String, &Value)| {
+                format!("{}: {}", label(policy, &snake(name)), text(policy, value, ", "))
+            };
+            members.iter().map(member).collect::<Vec<_>>().join("; ")
+        }
+    }
+}

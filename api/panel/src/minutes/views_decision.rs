@@ -1,0 +1,106 @@
+//! Decisions in minutes as the API returns them.
+
+use chrono::NaiveDate;
+use permanence_api_macros::dto;
+use permanence_core::Code;
+use serde_json::{Map, Value};
+
+use super::record::{MinutesAction, MinutesDecision};
+use super::views::MinutesPersonView;
+use crate::decisions::record::DecisionKind;
+use crate::decisions::views::MemberViewRecord;
+use crate::posts::views::OnBehalfView;
+
+/// A decision or recommendation in minutes.
+#[dto]
+pub struct MinutesDecisionView {
+    /// Type.
+    pub kind: DecisionKind,
+    /// Outcome.
+    #[rule(len(1, 80))]
+    #[schema(example = "approved")]
+    pub outcome: String,
+    /// Reasons.
+    #[rule(len(1, 20000))]
+    #[schema(example = "The carers meet the child's needs, and the child wants to stay.")]
+    pub rationale: String,
+    /// Conditions.
+    #[rule(items(0, 50))]
+    #[schema(example = json!([]))]
+    pub conditions: Vec<String>,
+    /// Timescale.
+    #[rule(len(1, 500))]
+    #[schema(example = "Before the summer.")]
+    pub timescale: Option<String>,
+    /// Views of the members.
+    #[rule(items(0, 100))]
+    pub member_views: Vec<MemberViewRecord>,
+    /// The posts that decided or ratified, if somebody else recorded it on their behalf.
+    #[rule(items(0, 2))]
+    #[schema(example = json!([]))]
+    pub on_behalf: Vec<OnBehalfView>,
+    /// Actions that follow.
+    #[rule(items(0, 200))]
+    pub actions: Vec<MinutesActionView>,
+    /// Who decided; the role `panel` stands for the whole panel.
+    pub decided_by: Option<MinutesPersonView>,
+    /// Date of the decision.
+    #[schema(example = "2026-03-25")]
+    pub decided_on: Option<NaiveDate>,
+    /// Date on which it is reviewed.
+    #[schema(example = "2026-08-26")]
+    pub review_on: Option<NaiveDate>,
+    /// Facts that were sent with it, such as the plan that was chosen. Legal advice is left out.
+    #[schema(value_type = Object, example = json!({}))]
+    pub facts: Map<String, Value>,
+}
+
+/// An action in minutes.
+#[dto]
+pub struct MinutesActionView {
+    /// What is to be done, a code.
+    #[rule(len(1, 80))]
+    #[schema(example = "update_care_plan")]
+    pub action: String,
+    /// Description.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Bring the care plan in line with the decision.")]
+    pub description: Option<String>,
+    /// Role responsible for it.
+    #[rule(len(1, 80))]
+    #[schema(example = "social_worker")]
+    pub responsible_role: Option<String>,
+    /// Due date.
+    #[schema(example = "2026-04-10")]
+    pub due_on: Option<NaiveDate>,
+}
+
+impl From<&MinutesDecision> for MinutesDecisionView {
+    fn from(decision: &MinutesDecision) -> Self {
+        Self {
+            kind: decision.kind,
+            on_behalf: OnBehalfView::all(&decision.on_behalf),
+            outcome: decision.outcome.to_string(),
+            rationale: decision.rationale.clone(),
+            conditions: decision.conditions.clone(),
+            timescale: decision.timescale.clone(),
+            member_views: decision.member_views.iter().map(MemberViewRecord::from).collect(),
+            actions: decision.actions.iter().map(MinutesActionView::from).collect(),
+            decided_by: decision.decided_by.as_ref().map(MinutesPersonView::from),
+            decided_on: decision.decided_on,
+            review_on: decision.review_on,
+            facts: decision.facts.clone(),
+        }
+    }
+}
+
+impl From<&MinutesAction> for MinutesActionView {
+    fn from(action: &MinutesAction) -> Self {
+        Self {
+            action: action.action.to_string(),
+            description: action.description.clone(),
+            responsible_role: action.responsible_role.as_ref().map(Code::to_string),
+            due_on: action.due_on,
+        }
+    }
+}

@@ -1,0 +1,44 @@
+//! Papers of a type that the council does not know. They are accepted, because the list of types is open, but a misspelt type
+//! would leave a required paper missing without anyone noticing why.
+
+use permanence_core::evaluation::Severity;
+use permanence_core::rulebook::Policy;
+use permanence_core::{Certainty, Code, Effect, Finding};
+use serde_json::{Map, json};
+
+use super::record::Paper;
+
+/// Whether the list `documents` has a type, or a checklist of the policy names it.
+pub(crate) fn is_known(policy: &Policy, document: &Code) -> bool {
+    let dictionary = policy.dictionary();
+    let list = Code::new("documents").ok().and_then(|name| dictionary.vocabulary().list(&name));
+    // Every entry of a checklist is a fact too.
+    list.is_some_and(|list| list.codes.contains_key(document))
+        || dictionary.get(document.as_str()).is_some()
+}
+
+/// A warning about the papers of a booking whose type is not known.
+pub(crate) fn warning(policy: &Policy, papers: &[Paper]) -> Option<Finding> {
+    let types = papers.iter().map(|paper| &paper.document);
+    let unknown: Vec<&Code> = types.filter(|document| !is_known(policy, document)).collect();
+    if unknown.is_empty() {
+        return None;
+    }
+    Some(Finding {
+        code: Code::new("unknown_document").ok()?,
+        effect: Effect::Flag,
+        severity: Severity::Warning,
+        clauses: Vec::new(),
+        message: "The type of a paper is not in the list of documents, so it counts for no required paper.".into(),
+        since: None,
+        due_on: None,
+        ran_out_on: None,
+        responsible_role: None,
+        evidence: Map::from_iter([("documents".to_owned(), json!(unknown))]),
+        certainty: Certainty::Certain,
+        missing: Vec::new(),
+        known_to: None,
+        matter: None,
+        next_step: Some("If the type is wrong, withdraw the paper and submit it again.".into()),
+    })
+}
