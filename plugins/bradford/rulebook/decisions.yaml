@@ -195,7 +195,7 @@ rules:
         fact: requested_by
         one_of: [head_of_service, through_care_service_manager, iro_manager, social_work_service_manager, court_consultant,
           placement_finding_hub, connected_persons_team_manager, local_authority_lawyer, panel_administrator, social_worker,
-          team_manager, service_manager]
+          team_manager, service_manager, resources_service_manager, panel_chair, chair, minute_taker]
     rule:
       requirements:
         all:

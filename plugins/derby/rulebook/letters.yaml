@@ -105,6 +105,89 @@ forms:
           items: { type: string, maxLength: 200 }
           description: "Who receives copies, roles"
 
+facts:
+  foster_carers_of_placement:
+    type: answer
+    means: "The names of the carers with whom the child lives."
+  supervisor_of_carers:
+    type: text
+    means: "The name of the social worker who supervises these carers."
+
+# A report on an earlier placement names other carers, who must not get the letter.
+recorded:
+  - fact: foster_carers_of_placement
+    from: form
+    where: { form: agency_ssw_report }
+    since: placement_started_on
+    member: foster_carer_names
+  - fact: supervisor_of_carers
+    from: form
+    where: { form: agency_ssw_report }
+    since: placement_started_on
+    member: supervising_social_worker_name
+
+letters:
+  - code: decision_letter
+    clauses: [DER-LETTER-01, DER-LETTER-02, DER-LETTER-03, DER-LETTER-04]
+    names:
+      foster_carer: foster_carers_of_placement
+      supervising_social_worker: supervisor_of_carers
+    template: |
+      **{{ council.name }}**\
+      Permanency Panel
+
+      {{ today | date }}\
+      Our reference: {{ child.reference }}
+
+      **Private and confidential**{% if letter.addressee %}\
+      {{ letter.addressee }}{% endif %}
+
+      # Permanent fostering: the panel's decision
+
+      Dear {{ letter.addressee or "carers" }}
+
+      **Re: {{ child.name }}**
+
+      The Permanency Panel made its decision on {{ decision.decidedOn | date }}, and this letter tells you the outcome.
+      The case came to the panel because the looked-after review had recommended it.
+
+      We took account of the reports and of the views that were put to us. Our decision is to
+      {% if decision.outcomeCode == "approved" %}**approve**{% elif decision.outcomeCode == "rejected" %}**reject**{% else %}**defer**{% endif %}
+      the application for permanent fostering.
+
+      ## Our reasons
+
+      {{ decision.rationale }}
+
+      {% if decision.conditions %}
+      ## Conditions
+
+      {% for condition in decision.conditions %}
+      - {{ condition }}
+      {% endfor %}
+      {% endif %}
+
+      {% if decision.timescale %}
+      Timescale: {{ decision.timescale }}
+      {% endif %}
+
+      {% if decision.reviewOn %}
+      We will review this decision on {{ decision.reviewOn | date }}.
+      {% endif %}
+
+      {{ letter.text }}
+
+      Yours sincerely
+
+      {% if decision.chairName %}**{{ decision.chairName }}**\
+      {% endif %}Panel Chair{% if decision.chairPost and decision.chairPost != "Panel chair" %}\
+      {{ decision.chairPost }}{% endif %}
+
+      {% if letter.copies %}
+      cc:{% for copy in letter.copies %}\
+      {% if copy.name %}{{ copy.name }}, {% endif %}{{ copy.post }}{% endfor %}
+      {% endif %}
+
 rules:
   # Only for permanent fostering, and for its three outcomes.
   - clauses: [DER-LETTER-01]

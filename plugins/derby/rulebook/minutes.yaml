@@ -106,9 +106,11 @@ rules:
       recipients:
         to: [panel_chair, social_worker, team_manager]
         plus: attended
+        plus_called: panel_attendees
+        sent: sent_to
         posts: { panel_chair: chair }
         also_called: { panel_chair: [chair] }
-        returns: { recipients: recipients }
+        returns: { recipients: recipients, missing: missing_recipients }
 
   # Where it was told who was present at the panel, and not who came to the item.
   - clauses: [DER-DISTRIBUTION-01]
@@ -124,9 +126,11 @@ rules:
       recipients:
         to: [panel_chair, social_worker, team_manager]
         plus: present
+        plus_called: panel_attendees
+        sent: sent_to
         posts: { panel_chair: chair }
         also_called: { panel_chair: [chair] }
-        returns: { recipients: recipients }
+        returns: { recipients: recipients, missing: missing_recipients }
 
   # Not before the Chair has approved them.
   - clauses: [DER-DISTRIBUTION-01]
