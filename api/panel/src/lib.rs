@@ -7,6 +7,7 @@ pub mod calendars;
 pub mod days;
 pub mod decisions;
 pub mod due_work;
+pub mod duties;
 pub mod follow_ups;
 pub mod forms;
 pub mod legal_advice;

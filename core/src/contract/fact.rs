@@ -133,6 +133,12 @@ names! {
         ADMISSIONS = "admissions",
         PLACEMENTS = "placements",
         REPORTS = "reports",
+        UNDECIDED_REASON = "undecided_reason",
+    ;
+    /// Facts of the members of a panel.
+    OF_MEMBERSHIP:
+        APPOINTMENTS = "appointments",
+        APPOINTED_ON = "appointed_on",
     ;
     /// Members of the entries of lists, where no fact has the same name.
     MEMBERS:
@@ -217,4 +223,14 @@ pub fn outcome_of(kind: &str) -> String {
 /// The facts with the day and the time at which a role signed an exception report.
 pub fn signed_by(role: impl Display) -> [String; 2] {
     [format!("{role}_signed_on"), format!("{role}_signed_at")]
+}
+
+/// The fact that lists who is in office on a panel.
+pub fn members_of(panel: impl Display) -> String {
+    format!("{panel}_members")
+}
+
+/// The fact that lists all submissions of a form about the council.
+pub fn submissions_of(form: impl Display) -> String {
+    format!("{form}_forms")
 }

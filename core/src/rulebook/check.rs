@@ -101,6 +101,11 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
     for role in unknown_holders(rulebook, dictionary) {
         add("holders".to_owned(), format!("{role} is not in the code list roles"));
     }
+    for duty in &rulebook.duties {
+        for text in duty.problems(rulebook, dictionary) {
+            add(format!("duty {}", duty.code), text);
+        }
+    }
     for (index, entry) in rulebook.recorded.iter().enumerate() {
         for text in recorded::problems(entry, rulebook, dictionary) {
             add(format!("recorded {}", index + 1), text);
@@ -165,6 +170,9 @@ fn entries(rulebook: &Rulebook) -> Vec<(String, &[crate::ClauseId])> {
     }
     for report in &rulebook.reports {
         all.push((format!("report {}", report.code), &report.clauses));
+    }
+    for duty in &rulebook.duties {
+        all.push((format!("duty {}", duty.code), &duty.clauses));
     }
     for panel in &rulebook.panels {
         for post in &panel.members {

@@ -18,6 +18,7 @@ impl Rulebook {
         collect(&self.forms, &mut found);
         collect(&self.trackers, &mut found);
         collect(&self.reports, &mut found);
+        collect(&self.duties, &mut found);
         collect(&self.codes, &mut found);
         found
     }

@@ -4,6 +4,7 @@
 
 mod check;
 mod creates;
+mod duty;
 mod held;
 mod letter;
 mod limits;
@@ -23,6 +24,7 @@ use serde_json::Value;
 
 pub use check::Problem;
 pub use creates::Creates;
+pub use duty::Duty;
 pub use letter::Letter;
 pub(crate) use limits::Limit;
 pub use limits::Step;
@@ -105,6 +107,9 @@ pub struct Rulebook {
     /// The reports that it requires.
     #[serde(default)]
     pub reports: Vec<Report>,
+    /// What the council has to do again and again.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub duties: Vec<Duty>,
     /// Which record gives which fact, and completes which follow-up.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub recorded: Vec<Recorded>,

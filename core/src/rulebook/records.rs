@@ -148,6 +148,12 @@ pub struct Report {
     /// Its indicators, each with its meaning.
     #[serde(default)]
     pub indicators: BTreeMap<Code, String>,
+    /// The labels of results that are not indicators, and of the members of results.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub labels: BTreeMap<Code, String>,
+    /// Whether it is a list of children, so that its page names those whom the reader may see.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub names_children: bool,
     /// Roles that write it.
     #[serde(default)]
     pub written_by: Vec<Code>,

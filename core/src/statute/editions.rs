@@ -89,6 +89,7 @@ impl Law {
                 letters: Vec::new(),
                 trackers: Vec::new(),
                 reports: Vec::new(),
+                duties: Vec::new(),
                 recorded: Vec::new(),
                 holders: BTreeMap::new(),
                 codes: BTreeMap::new(),

@@ -55,7 +55,20 @@ reports:
     title: Weekly list of children who became looked after
     clauses: [DUD-REPORT-01]
     every: 1 weeks
+    labels:
+      children_admitted: Children who became looked after
+      children_to_invite: Children to invite to the early permanence panel
+      weeks_unchecked: Weeks in which the list was not checked, by their Mondays
+    names_children: true
     recipients: [permanency_coordinator]
+
+duties:
+  - code: check_weekly_admissions
+    clauses: [DUD-REPORT-01]
+    next_step: Go through this week's list of admissions, and invite each child's social worker and team manager.
+    responsible: permanency_coordinator
+    every: 1 weeks
+    fact: report_checked_on
 
 rules:
   # The gateway's date stands where a child comes both ways; a child known not to come from the gateway is found on the list.
@@ -109,8 +122,8 @@ rules:
       coded:
         name: admissions_check
         reads: [admissions, admissions_reports, admissions_report_on, children_with_gateway_date, report_checked_on, report_weeks,
-          week_starting, from, to, period, year, month]
-        returns: [children_to_invite, weeks_unchecked]
+          week_starting, from, to, period, year, month, gateway_panel_date]
+        returns: [children_admitted, children_to_invite, weeks_unchecked]
 
   # The fostering panel has its own list: DUD-ATTENDANCE-02.
   - clauses: [DUD-ATTENDANCE-01]

@@ -190,11 +190,12 @@ rules:
 
   # By name where names are known, else by post: src/rules/chair.rs.
   - clauses: [ERY-CHAIR-01]
-    message: The meeting was not led by the Chair or a Vice Chair of the Adoption Panel.
+    message: The person in the chair is not the Chair or a Vice Chair of the Adoption Panel.
     rule:
       coded:
         name: chair
-        reads: [chair, adoption_panel_chair, adoption_panel_deputy_chairs, adoption_panel, permanence_panel]
+        reads: [chair, adoption_panel_chair, adoption_panel_deputy_chairs, adoption_panel, permanence_panel, appointments,
+          adoption_panel_members]
 
   # Person by person: src/rules/independence.rs.
   - clauses: [ERY-CHAIR-02]
@@ -204,6 +205,7 @@ rules:
         name: independence
         reads:
           - appointments
+          - employment_declaration_forms
           - panel_role
           - appointed_on
           - employed_by
@@ -260,6 +262,7 @@ rules:
           - starts_at
           - adoption_panel
           - permanence_panel
+          - adoption_panel_meeting_forms
           - adoption_panel_on
           - adoption_panel_starts_at
           - adoption_panel_ends_at

@@ -11,7 +11,7 @@ use permanence_service::fact_sheet::local_day;
 use permanence_service::records::RecordIds;
 use permanence_store::columns::code;
 use permanence_store::ids::{BookingId, CaseId, DecisionId};
-use permanence_store::schema::{bookings, decisions, form_submissions, sittings};
+use permanence_store::schema::{bookings, decisions, form_submissions, sittings, tracker_entries};
 use permanence_store::{Conn, Document, Moment, StoreError, on};
 use serde_json::{Map, Value};
 
@@ -41,6 +41,32 @@ pub async fn stated_list_for_cases(
         reports(conn, council, chunk, &mut found).await?;
     }
     Ok(found.all)
+}
+
+/// Lists the entries, feedback and moves of all trackers of a council.
+pub async fn tracker_record_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<Record>, StoreError> {
+    let mut cases: Vec<CaseId> = on!(
+        conn,
+        load(
+            tracker_entries::table
+                .filter(tracker_entries::council.eq(council.as_str()))
+                .select(tracker_entries::case_id)
+        )
+    )?;
+    cases.sort_unstable();
+    cases.dedup();
+    let mut found = Found::default();
+    for chunk in cases.chunks(CASES) {
+        trackers(conn, council, chunk, &mut found).await?;
+    }
+    let records = found.all.into_iter().filter_map(|(_, stated)| match stated {
+        Stated::Record(named) => Some(named.record),
+        _ => None,
+    });
+    Ok(records.collect())
 }
 
 /// The records that have been read.

@@ -59,7 +59,8 @@ pub(super) async fn notify(
             let full = i64::try_from(page.len()).is_ok_and(|count| count == PAGE);
             after = page.last().map(|last| (last.due_key, last.id));
             let claimed: BTreeSet<(String, NaiveDate)> = claimed.into_iter().collect();
-            for late in page {
+            // The action for the next period reminds of a duty.
+            for late in page.into_iter().filter(|late| !crate::duties::actions::is_duty(late)) {
                 if !claimed.contains(&(subject(&late), late.due_key)) {
                     made += usize::from(one(context, late, OVERDUE, as_of).await?);
                 }

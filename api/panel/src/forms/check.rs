@@ -13,6 +13,7 @@ use serde_json::{Map, Value};
 
 use super::record::FormSubmission;
 use crate::bookings::record::Booking;
+use crate::duties::findings::on_form;
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct FormCheck {
@@ -67,7 +68,11 @@ pub(crate) async fn check(
     }
     sheet.read(&submission.content, policy.dictionary());
     let answer = ask(context, as_of, sheet.into_facts()).await?;
-    Ok(about(answer, &concerned(form, &fields, policy)))
+    let mut check = about(answer, &concerned(form, &fields, policy));
+    if submission.case_id.is_none() {
+        check.findings.extend(on_form(context, submission).await?);
+    }
+    Ok(check)
 }
 
 /// The fields of a form that are facts.

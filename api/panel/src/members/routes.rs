@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
+use permanence_core::Finding;
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::filters::Filters;
 use permanence_http::outcome::{admits, created, once};
@@ -15,6 +16,7 @@ use uuid::Uuid;
 use super::record::{MemberFilter, PanelMember};
 use super::service;
 use super::service::{Appointment, MemberChange};
+use crate::duties::findings::on_members;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(list_members).add(appoint_member).add(get_member).add(update_member);
@@ -133,6 +135,9 @@ pub struct MemberView {
     #[rule(len(1, 2000))]
     #[schema(example = "Until the post is filled.")]
     pub note: Option<String>,
+    /// Findings of the policy on this appointment and on who else is in office, as the records are today; none after the term.
+    #[rule(items(0, 200))]
+    pub findings: Vec<Finding>,
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["updateMember"]))]
@@ -143,8 +148,8 @@ pub struct MemberView {
     pub updated_at: DateTime<Utc>,
 }
 
-impl From<&PanelMember> for MemberView {
-    fn from(member: &PanelMember) -> Self {
+impl MemberView {
+    fn new(member: &PanelMember, findings: Vec<Finding>) -> Self {
         Self {
             id: member.id.into(),
             panel: member.panel.to_string(),
@@ -155,6 +160,7 @@ impl From<&PanelMember> for MemberView {
             from_on: member.from_on,
             to_on: member.to_on,
             note: member.note.clone(),
+            findings,
             operations: Operations::of([("updateMember", Right::PanelManage, true)]),
             created_at: member.created_at,
             updated_at: member.updated_at,
@@ -166,7 +172,7 @@ impl From<&PanelMember> for MemberView {
 ///
 /// Returns all appointments, past ones included, in the order in which they were recorded. With `on`, returns only the
 /// members in office on that date.
-#[op(get "/v1/councils/{council}/members", tag = "Panel")]
+#[op(get "/v1/councils/{council}/members", tag = "Panel", also(503))]
 async fn list_members(
     who: Authz<scope::PanelRead>,
     query: Query<ListMembers>,
@@ -182,25 +188,21 @@ async fn list_members(
     };
     named.check()?;
     let (found, next) = service::list(&context, filter, after, query.limit).await?;
-    listing.page(found.iter().map(MemberView::from), next)
+    let findings = on_members(&context, &found).await?;
+    listing.page(found.iter().zip(findings).map(|(one, found)| MemberView::new(one, found)), next)
 }
 
 /// Appoint a panel member
 ///
 /// Appoints a member of staff to a post on a panel, or as substitute for the holder of a post. The council's policy
 /// defines the posts; a post that the panel does not have returns 422.
-#[op(post "/v1/councils/{council}/members", tag = "Panel", also(409))]
+#[op(post "/v1/councils/{council}/members", tag = "Panel", also(409, 503))]
 async fn appoint_member(
     who: Authz<scope::PanelManage>,
     key: Idempotency,
     body: Json<MemberAppoint>,
 ) -> Reply<Created<MemberView>> {
     let context = who.context()?;
-    let council = context.caller.council.clone();
-    let answer = move |member: &PanelMember| {
-        let location = format!("/v1/councils/{council}/members/{}", member.id);
-        Ok(Created::new(MemberView::from(member), location, member.version))
-    };
     let body = body.0;
     let new = Appointment {
         panel: optional_code("/panel", body.panel.as_ref())?,
@@ -212,6 +214,15 @@ async fn appoint_member(
         to_on: body.to_on,
         note: body.note,
     };
+    // The response is stored with the appointment, so its findings are needed first. `appoint` reports what is invalid.
+    let planned: Vec<PanelMember> =
+        service::plan(&context, new.clone(), context.work().now).into_iter().collect();
+    let findings = on_members(&context, &planned).await?.concat();
+    let council = context.caller.council.clone();
+    let answer = move |member: &PanelMember| {
+        let location = format!("/v1/councils/{council}/members/{}", member.id);
+        Ok(Created::new(MemberView::new(member, findings.clone()), location, member.version))
+    };
     let once = once(&key, &context.caller, answer.clone());
     created(service::appoint(&context, new, once).await?, answer)
 }
@@ -219,20 +230,22 @@ async fn appoint_member(
 /// Get a panel member
 ///
 /// Returns the current state of the term of office, with its version as `ETag`.
-#[op(get "/v1/councils/{council}/members/{memberId}", tag = "Panel")]
+#[op(get "/v1/councils/{council}/members/{memberId}", tag = "Panel", also(503))]
 async fn get_member(
     who: Authz<scope::PanelRead>,
     path: Path<MemberPath>,
 ) -> Reply<Tagged<MemberView>> {
-    let member = service::get(&who.context()?, path.member_id.into()).await?;
-    Ok(Tagged::new(MemberView::from(&member), member.version))
+    let context = who.context()?;
+    let member = service::get(&context, path.member_id.into()).await?;
+    let findings = on_members(&context, std::slice::from_ref(&member)).await?.concat();
+    Ok(Tagged::new(MemberView::new(&member, findings), member.version))
 }
 
 /// Update a panel member's term
 ///
 /// Applies a JSON merge patch, for example to end the term or to correct a mistake. The panel and the post cannot be
 /// changed; create a new appointment instead.
-#[op(patch "/v1/councils/{council}/members/{memberId}", tag = "Panel")]
+#[op(patch "/v1/councils/{council}/members/{memberId}", tag = "Panel", also(503))]
 async fn update_member(
     who: Authz<scope::PanelManage>,
     path: Path<MemberPath>,
@@ -249,5 +262,6 @@ async fn update_member(
     };
     let (context, id) = (who.context()?, path.member_id.into());
     let member = service::update(&context, id, admits(version), change).await?;
-    Ok(Tagged::new(MemberView::from(&member), member.version))
+    let findings = on_members(&context, std::slice::from_ref(&member)).await?.concat();
+    Ok(Tagged::new(MemberView::new(&member, findings), member.version))
 }

@@ -63,7 +63,7 @@ pub async fn appoint(
     .await
 }
 
-fn plan(
+pub(super) fn plan(
     context: &CouncilContext,
     new: Appointment,
     now: DateTime<Utc>,

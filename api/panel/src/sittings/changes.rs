@@ -9,7 +9,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::SittingId;
 
 use super::calendar::{Unknown, clash_in_txn};
-use super::deadlines::{Draft, is_off_pattern, judge};
+use super::deadlines::{Draft, anchor_on_record, is_off_pattern, judge};
 use super::dependents::{
     cancel_old_notices_in_txn, due_days, keep_due_days_in_txn, shift_slots_in_txn,
 };
@@ -76,7 +76,8 @@ pub async fn update(
         known_code(policy, "roles", "/chairRole", role)?;
     }
     if let Some(panel) = panel {
-        let draft = Draft { held_on: after.held_on, starts_at: after.starts_at, anchor: None };
+        let anchor = anchor_on_record(context, panel, after.held_on).await?;
+        let draft = Draft { held_on: after.held_on, starts_at: after.starts_at, anchor };
         after.off_pattern = is_off_pattern(panel, &draft);
         let said =
             judge(context, panel, std::slice::from_ref(&draft)).await?.pop().unwrap_or_default();

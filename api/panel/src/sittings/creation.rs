@@ -5,7 +5,7 @@ use permanence_core::calendar::{Pattern, Period};
 use permanence_core::contract::fact;
 use permanence_core::panel::{SessionSettings, sessions_of};
 use permanence_core::rulebook::Panel;
-use permanence_core::{Capability, Code};
+use permanence_core::{Capability, ClauseId, Code};
 use permanence_service::ask::refuse_blocked;
 use permanence_service::codes::known_code;
 use permanence_service::fact_sheet::FactSheet;
@@ -15,9 +15,10 @@ use permanence_store::ids::SittingId;
 use serde_json::json;
 
 use super::calendar::{Unknown, clash_in_txn, known_days};
-use super::deadlines::{Draft, is_off_pattern, judge};
+use super::deadlines::{Draft, anchor_on_record, calendar_clauses, is_off_pattern, judge};
 use super::record::{Sitting, SittingStatus};
 use super::store_days::{sitting_day_add_in_txn, sitting_days_lock_in_txn};
+use crate::duties::findings::add_to_sittings;
 
 /// Maximum number of sittings that one request creates.
 const MAX_SITTINGS: usize = 120;
@@ -59,6 +60,18 @@ pub struct SittingsMade {
     pub known: Vec<(NaiveDate, Sitting)>,
     /// Dates of the pattern that were left out because of a bank holiday.
     pub skipped: Vec<NaiveDate>,
+    /// Clauses that say when the panel sits.
+    pub clauses: Vec<ClauseId>,
+}
+
+/// What a request is to create.
+#[derive(Debug, Clone)]
+struct Plan {
+    panel: Code,
+    /// Each sitting as it is stored, and as it is returned.
+    sittings: Vec<(Sitting, Sitting)>,
+    skipped: Vec<NaiveDate>,
+    clauses: Vec<ClauseId>,
 }
 
 /// Creates sittings. A single sitting that does not fit the pattern is created and flagged.
@@ -78,15 +91,15 @@ pub async fn create(
     let planned = plan(context, &new, work.now).await;
     let by_hand = matches!(new.days, Days::ByHand(_));
     work.create(once, async move |unit| {
-        let (panel, planned, skipped) = planned?;
+        let Plan { panel, sittings: planned, skipped, clauses } = planned?;
         sitting_days_lock_in_txn(unit.tx, unit.council, &panel).await?;
         let mut known = Default::default();
         if !by_hand {
-            let days: Vec<NaiveDate> = planned.iter().map(|sitting| sitting.held_on).collect();
+            let days: Vec<NaiveDate> = planned.iter().map(|(sitting, _)| sitting.held_on).collect();
             known = known_days(unit.tx, unit.council, &panel, &days).await?;
         }
-        let mut outcome = SittingsMade { made: Vec::new(), known: Vec::new(), skipped };
-        for sitting in planned {
+        let mut outcome = SittingsMade { made: Vec::new(), known: Vec::new(), skipped, clauses };
+        for (sitting, returned) in planned {
             if let Some(there) = known.remove(&sitting.held_on) {
                 outcome.known.push((sitting.held_on, there));
                 continue;
@@ -98,21 +111,25 @@ pub async fn create(
             }
             unit.create(&sitting, None).await?;
             sitting_day_add_in_txn(unit.tx, unit.council, &sitting).await?;
-            outcome.made.push(sitting);
+            outcome.made.push(returned);
         }
         Ok(outcome)
     })
     .await
 }
 
-/// Returns the panel, the sittings to create, and the dates left out because of a bank holiday.
 async fn plan(
     context: &CouncilContext,
     new: &NewSittings,
     now: DateTime<Utc>,
-) -> Result<(Code, Vec<Sitting>, Vec<NaiveDate>), ServiceError> {
+) -> Result<Plan, ServiceError> {
     let today = context.services.today();
-    let (panel, drafts, skipped) = drafts(context, new, today)?;
+    let (panel, mut drafts, skipped) = drafts(context, new, today)?;
+    if let (Days::ByHand(_), [draft @ Draft { anchor: None, .. }]) =
+        (new.days, drafts.as_mut_slice())
+    {
+        draft.anchor = anchor_on_record(context, panel, draft.held_on).await?;
+    }
     if let (Days::ByPattern(period), Some(anchor)) = (new.days, new.anchor) {
         let mut sheet = FactSheet::default();
         sheet
@@ -153,7 +170,14 @@ async fn plan(
         sitting.set_sessions(&new.sessions, Some(panel))?;
         planned.push(sitting);
     }
-    Ok((panel.code.clone(), planned, skipped))
+    let mut returned = planned.clone();
+    add_to_sittings(context, &mut returned).await?;
+    Ok(Plan {
+        panel: panel.code.clone(),
+        sittings: planned.into_iter().zip(returned).collect(),
+        skipped,
+        clauses: calendar_clauses(context.policy(today)?, panel),
+    })
 }
 
 /// The error for a period in which the panel's pattern has no date. Without it the request would succeed and create

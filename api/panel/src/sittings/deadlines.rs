@@ -1,15 +1,18 @@
 //! The policy's deadlines and findings for a planned sitting, and whether it fits the panel's pattern.
 
-use chrono::{NaiveDate, NaiveTime};
+use chrono::{Months, NaiveDate, NaiveTime};
 use permanence_core::contract::{NamedDay, fact};
 use permanence_core::facts::FactValue;
-use permanence_core::rulebook::Panel;
-use permanence_core::{Capability, Facts};
+use permanence_core::rulebook::{Panel, Policy};
+use permanence_core::{Capability, ClauseId, Facts};
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
 use serde::Serialize;
 use serde_json::Value;
+
+use super::record::SittingFilter;
+use super::service::list;
 
 #[derive(Debug, Clone, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -17,6 +20,7 @@ pub(crate) struct Deadlines {
     dates: Vec<NamedDay>,
     findings: Value,
     edition: String,
+    clauses: Vec<ClauseId>,
 }
 
 /// A planned sitting that is not stored yet.
@@ -37,6 +41,38 @@ pub(crate) fn is_off_pattern(panel: &Panel, draft: &Draft) -> bool {
         || !matches!(panel.sits, permanence_core::calendar::Pattern::EveryDays { .. });
     (dated && !panel.sits.matches(draft.held_on, draft.anchor))
         || draft.starts_at.is_some_and(outside)
+}
+
+/// The clauses that say when a panel sits.
+pub(crate) fn calendar_clauses(policy: &Policy, panel: &Panel) -> Vec<ClauseId> {
+    let capability = |id: &ClauseId| policy.clause(id).and_then(|clause| clause.capability());
+    panel
+        .clauses
+        .iter()
+        .filter(|id| capability(id) == Some(Capability::Sittings))
+        .cloned()
+        .collect()
+}
+
+/// For a pattern with a fixed interval: the nearest sitting on record that fits it, from which it can be counted.
+pub(crate) async fn anchor_on_record(
+    context: &CouncilContext,
+    panel: &Panel,
+    day: NaiveDate,
+) -> Result<Option<NaiveDate>, ServiceError> {
+    if !panel.sits.needs_anchor() {
+        return Ok(None);
+    }
+    let filter = SittingFilter {
+        from: day.checked_sub_months(Months::new(6)),
+        to: day.checked_add_months(Months::new(6)),
+        panel: Some(panel.code.clone()),
+        status: Vec::new(),
+    };
+    let (sittings, _) = list(context, filter, false, None, 200).await?;
+    let fitting =
+        sittings.iter().filter(|it| !it.off_pattern && panel.sits.takes_anchor(it.held_on));
+    Ok(fitting.map(|sitting| sitting.held_on).min_by_key(|held_on| (*held_on - day).abs()))
 }
 
 /// Asks the policy for the deadlines of each date, and for findings on its date and time.
@@ -65,6 +101,7 @@ pub(crate) async fn judge(
         }
     }
     for (deadlines, draft) in all.iter_mut().zip(drafts) {
+        deadlines.clauses = calendar_clauses(context.policy(today)?, panel);
         let own = panel.papers_due(draft.held_on);
         deadlines
             .dates
@@ -74,7 +111,7 @@ pub(crate) async fn judge(
     Ok(all)
 }
 
-fn sitting_facts(panel: &Panel, draft: &Draft) -> Facts {
+pub(crate) fn sitting_facts(panel: &Panel, draft: &Draft) -> Facts {
     let mut sheet = FactSheet::default();
     let day = Some(draft.held_on);
     sheet

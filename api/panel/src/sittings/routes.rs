@@ -24,6 +24,7 @@ use super::views_sessions::{SessionInput, settings};
 use super::{creation, page, service};
 use crate::attendance::service as attendance;
 use crate::bookings::lists;
+use crate::duties::findings::add_to_sittings;
 
 pub fn configure(routes: &mut Routes) {
     routes
@@ -165,7 +166,7 @@ fn period(from: NaiveDate, to: NaiveDate) -> Reply<Period> {
 ///
 /// Returns sittings in date order. Sessions and chairs are those of the council's policy when the sitting was created;
 /// deadlines are recalculated when it changes.
-#[op(get "/v1/councils/{council}/sittings", tag = "Panel")]
+#[op(get "/v1/councils/{council}/sittings", tag = "Panel", also(503))]
 async fn list_sittings(
     who: Authz<scope::PanelRead>,
     query: Query<ListSittings>,
@@ -185,6 +186,7 @@ async fn list_sittings(
     let (mut found, next) = service::list(&context, filter, descending, after, query.limit).await?;
     let texts = SittingTexts::of(&context).await?;
     found.iter_mut().for_each(|sitting| texts.limit_sitting(sitting));
+    add_to_sittings(&context, &mut found).await?;
     listing.page(found.iter().map(SittingView::from), next)
 }
 
@@ -243,6 +245,7 @@ async fn get_sitting(
     let context = who.context()?;
     let mut attended = attendance::of_sitting(&context, path.sitting_id.into()).await?;
     SittingTexts::of(&context).await?.limit_sitting(&mut attended.sitting);
+    add_to_sittings(&context, std::slice::from_mut(&mut attended.sitting)).await?;
     Ok(SittingDetail::tagged(&attended))
 }
 
@@ -250,7 +253,7 @@ async fn get_sitting(
 ///
 /// Returns the bookings that are listed or decided, in the order of time. Each has the child's name and
 /// social worker, and the papers that were received.
-#[op(get "/v1/councils/{council}/sittings/{sittingId}/agenda", tag = "Panel")]
+#[op(get "/v1/councils/{council}/sittings/{sittingId}/agenda", tag = "Panel", also(503))]
 async fn get_agenda(
     who: Authz<scope::PanelRead>,
     path: Path<SittingPath>,
@@ -258,6 +261,7 @@ async fn get_agenda(
     let context = who.context()?;
     let (mut sitting, entries) = lists::agenda(&context, path.sitting_id.into()).await?;
     SittingTexts::of(&context).await?.limit_sitting(&mut sitting);
+    add_to_sittings(&context, std::slice::from_mut(&mut sitting)).await?;
     let agenda = Agenda {
         sitting: SittingView::from(&sitting),
         entries: entries.iter().map(AgendaEntry::new).collect(),

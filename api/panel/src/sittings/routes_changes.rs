@@ -12,6 +12,7 @@ use super::routes::SittingPath;
 use super::views::SittingView;
 use super::views_sessions::{SessionInput, settings};
 use super::{changes, reinstatement};
+use crate::duties::findings::add_to_sittings;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(update_sitting).add(reinstate_sitting);
@@ -106,8 +107,9 @@ async fn update_sitting(
     body: MergePatch<SittingUpdate>,
 ) -> Reply<Tagged<SittingView>> {
     let changes = body.0.read()?;
-    let id = path.sitting_id.into();
-    let sitting = changes::update(&who.context()?, id, admits(version), changes).await?;
+    let (context, id) = (who.context()?, path.sitting_id.into());
+    let mut sitting = changes::update(&context, id, admits(version), changes).await?;
+    add_to_sittings(&context, std::slice::from_mut(&mut sitting)).await?;
     Ok(Tagged::new(SittingView::from(&sitting), sitting.version))
 }
 
@@ -116,7 +118,7 @@ async fn update_sitting(
 /// Undoes the cancellation of a sitting. Its bookings return to their slots, each with an event in the history of its case,
 /// except those that were moved, withdrawn or booked again in the meantime, and those of closed cases. The reason for the
 /// cancellation stays in the history. If the panel now has another sitting at that time, the response is 409.
-#[op(post "/v1/councils/{council}/sittings/{sittingId}/reinstatement", tag = "Panel", also(409))]
+#[op(post "/v1/councils/{council}/sittings/{sittingId}/reinstatement", tag = "Panel", also(409, 503))]
 async fn reinstate_sitting(
     who: Authz<scope::PanelManage>,
     path: Path<SittingPath>,
@@ -124,6 +126,8 @@ async fn reinstate_sitting(
     body: Json<Reason>,
 ) -> Reply<Tagged<SittingView>> {
     let (context, id) = (who.context()?, path.sitting_id.into());
-    let sitting = reinstatement::reinstate(&context, id, admits(version), body.0.reason).await?;
+    let mut sitting =
+        reinstatement::reinstate(&context, id, admits(version), body.0.reason).await?;
+    add_to_sittings(&context, std::slice::from_mut(&mut sitting)).await?;
     Ok(Tagged::new(SittingView::from(&sitting), sitting.version))
 }

@@ -71,7 +71,11 @@ pub struct SittingView {
     /// Deadlines of the sitting, for example for papers and minutes.
     #[rule(items(0, 100))]
     pub dates: Vec<NamedDayView>,
-    /// Findings of the policy on the date and time.
+    /// Clauses that say when the panel sits.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["ANY-FREQUENCY-01"]))]
+    pub clauses: Vec<String>,
+    /// Findings of the policy on the date and time; for a cancelled or moved sitting also on the period that it leaves without one.
     #[rule(items(0, 200))]
     pub findings: Vec<Finding>,
     /// Operations that the caller may call next.
@@ -132,6 +136,10 @@ pub struct SittingsMadeView {
     #[rule(items(0, 120))]
     #[schema(example = json!([]))]
     pub skipped: Vec<NaiveDate>,
+    /// Clauses that say when the panel sits, and which dates are left out.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["ANY-FREQUENCY-01"]))]
+    pub clauses: Vec<String>,
 }
 
 /// The sitting that was already created for a date.
@@ -263,6 +271,7 @@ impl From<&Sitting> for SittingView {
             reason: sitting.off_pattern_reason.clone(),
             moved_from: sitting.moved_from,
             dates: dates.iter().map(NamedDayView::from).collect(),
+            clauses: serde_json::from_value(read("clauses")).unwrap_or_default(),
             findings: serde_json::from_value(read("findings")).unwrap_or_default(),
             operations: operations(sitting.status),
             created_at: sitting.created_at,
@@ -296,6 +305,7 @@ impl From<&SittingsMade> for SittingsMadeView {
             existing: made.known.iter().map(|(day, _)| *day).collect(),
             known: made.known.iter().map(known).collect(),
             skipped: made.skipped.clone(),
+            clauses: texts(&made.clauses),
         }
     }
 }

@@ -35,7 +35,7 @@ pub fn groups(policy: &Policy, records: &Records, period: Period) -> Vec<Group> 
 }
 
 fn group(title: &str, figures: Vec<Figure>) -> Group {
-    Group { title: title.to_owned(), figures }
+    Group { title: title.to_owned(), clauses: Vec::new(), figures }
 }
 
 fn sittings(records: &Records) -> Group {

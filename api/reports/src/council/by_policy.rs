@@ -5,33 +5,28 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use chrono::NaiveDate;
+use chrono::{Months, NaiveDate};
 use permanence_cases::child::Child;
-use permanence_cases::facts::stated::Stated;
 use permanence_core::calendar::Period;
 use permanence_core::code::{camel, snake};
-use permanence_core::contract::code::{is_favourable, is_median};
+use permanence_core::contract::code::is_median;
 use permanence_core::contract::fact;
 use permanence_core::facts::FactValue;
 use permanence_core::rulebook::{Policy, Report};
-use permanence_core::{Answer, Capability, ClauseId, FactName, Facts, Finding};
+use permanence_core::{Answer, Capability, ClauseId, Facts, Finding};
+use permanence_panel::duties::done::duty_facts;
 use permanence_service::codes::label;
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 use serde_json::{Map, Value, json};
 
+use super::arrangements::{decisions, is_long_term, permanence_decision};
 use super::figures::{Figure, Group};
 use super::records::{Records, placements};
 
 /// Number of children in one question to the plugin.
 const BATCH_SIZE: usize = 200;
-
-/// Lists that are complete only for all children together.
-const JOINED: [&str; 1] = [fact::PANEL_DECISIONS];
-
-/// Placements that are recorded as long-term foster care in the statutory return.
-const LONG_TERM: [&str; 2] = ["U1", "U4"];
 
 /// A value in the results of a rule.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -54,20 +49,16 @@ pub async fn groups(
     let by_reference: HashMap<&str, CaseId> =
         records.children.iter().map(|it| (it.case.reference.as_str(), it.case.id)).collect();
     let (mut rows, mut admitted) = (Vec::new(), Vec::new());
-    let mut joined: BTreeMap<FactName, Vec<FactValue>> = BTreeMap::new();
+    let mut decided: Vec<FactValue> = Vec::new();
     let mut questions: Vec<(CaseId, Facts)> = Vec::with_capacity(records.children.len());
     for child in &records.children {
         let facts = child.facts(policy.dictionary(), period.to)?;
-        for name in JOINED {
-            if let (Ok(name), Some(FactValue::List(list))) = (FactName::new(name), facts.get(name))
-            {
-                joined.entry(name).or_default().extend(list.iter().cloned());
-            }
-        }
-        let own = Own::of(policy, records, child, period);
+        let own = Own::of(policy, records, (child, &facts), period);
         let mut sheet = FactSheet::from(facts);
         sheet.read(&own.alone(period), policy.dictionary());
-        questions.push((child.case.id, sheet.into_facts()));
+        let facts = sheet.into_facts();
+        decided.extend(facts.list(fact::PANEL_DECISIONS).iter().cloned());
+        questions.push((child.case.id, facts));
         rows.extend(own.row);
         admitted.extend(own.admission);
     }
@@ -80,9 +71,10 @@ pub async fn groups(
     ]);
     let mut sheet = FactSheet::default();
     sheet.read(&whole, policy.dictionary());
-    for (name, list) in joined {
-        sheet.set(name.as_str(), Some(FactValue::List(list)));
-    }
+    // A rule may look at the whole week or month in which the period begins.
+    let since = period.from.checked_sub_months(Months::new(1)).unwrap_or(period.from);
+    sheet.read(&duty_facts(context, policy, since).await?, policy.dictionary());
+    sheet.set(fact::PANEL_DECISIONS, Some(FactValue::List(decided)));
     let answer = context.ask(Capability::Reports, period.to, sheet.into_facts()).await?;
     let mut alone: Vec<(CaseId, Answer)> = Vec::with_capacity(questions.len());
     for some in questions.chunks(BATCH_SIZE) {
@@ -90,18 +82,39 @@ pub async fn groups(
         let answers = context.council.evaluate_batch(Capability::Reports, asked.collect()).await?;
         alone.extend(some.iter().map(|(case, _)| *case).zip(answers));
     }
-    let mut groups = Vec::new();
+    let mut groups: Vec<Group> = Vec::new();
     for clause in clauses {
+        // What a rule always states, such as the recipients, counts nothing.
+        let stated: Vec<String> = policy
+            .rules_of(clause)
+            .flat_map(|rule| rule.states.keys())
+            .map(|it| it.camel())
+            .collect();
         let results = |answer: &Answer| {
-            answer.results_by_clause().remove(clause).map(|it| leaves(&it, &by_reference))
+            let mut results = answer.results_by_clause().remove(clause)?;
+            results.retain(|name, _| !stated.contains(name));
+            Some(leaves(&results, &by_reference))
         };
         let whole = results(&answer).unwrap_or_default();
         let of_children: Vec<(CaseId, BTreeMap<String, Leaf>)> =
             alone.iter().filter_map(|(case, answer)| Some((*case, results(answer)?))).collect();
-        let figures = figures(policy, report, whole, &of_children);
-        if !figures.is_empty() {
-            let says = policy.clause(clause).map(|clause| clause.says.clone());
-            groups.push(Group { title: says.unwrap_or_else(|| clause.to_string()), figures });
+        for figure in figures(policy, report, whole, &of_children) {
+            // The members of one result are a group of their own.
+            let title = match (figure.code.rsplit_once('.'), report) {
+                (Some((result, _)), _) => titled(policy, report, result),
+                (None, Some(report)) => report.title.clone(),
+                (None, None) => {
+                    policy.clause(clause).map_or_else(|| clause.to_string(), |it| it.says.clone())
+                }
+            };
+            match groups.iter_mut().find(|it| it.title == title && it.clauses.contains(clause)) {
+                Some(group) => group.figures.push(figure),
+                None => groups.push(Group {
+                    title,
+                    clauses: vec![clause.clone()],
+                    figures: vec![figure],
+                }),
+            }
         }
     }
     let is_ours = |finding: &&Finding| finding.clauses.iter().any(|id| clauses.contains(id));
@@ -112,11 +125,18 @@ pub async fn groups(
 struct Own {
     row: Option<Value>,
     admission: Option<Value>,
-    placements: Value,
+    /// `None` for a child who was not looked after in the period.
+    placements: Option<Value>,
+    decisions: Vec<Value>,
 }
 
 impl Own {
-    fn of(policy: &Policy, records: &Records, child: &Child, period: Period) -> Self {
+    fn of(
+        policy: &Policy,
+        records: &Records,
+        (child, facts): (&Child, &Facts),
+        period: Period,
+    ) -> Self {
         let all = placements(child, period.to);
         let reference = &child.case.reference;
         let current = all.last().filter(|last| last.ended_on.is_none());
@@ -125,12 +145,11 @@ impl Own {
             row.insert(camel(fact::CHILD), json!(reference));
             row.insert(
                 camel(fact::IN_LONG_TERM_CARE),
-                LONG_TERM.contains(&current.code.as_str()).into(),
+                is_long_term(facts, current, period.to).into(),
             );
-            let decided = decided_on(policy, child, period.to);
-            let decided = decided.map_or(Value::Bool(false), |day| json!(day));
+            let decided = permanence_decision(policy, child, &all, period.to);
             row.insert(camel(fact::PERMANENCE_DECISION), decided);
-            if let Some(reason) = records.reasons.get(&child.case.id) {
+            if let Some(reason) = records.reason(child, period.to) {
                 row.insert(camel(fact::REASON), json!(reason));
             }
             Value::Object(row)
@@ -144,34 +163,27 @@ impl Own {
             spell.extend(one.ended_on.map(|end| (camel(fact::ENDED_ON), json!(end))));
             Value::Object(spell)
         });
-        Self { row, admission, placements: Value::Array(spells.collect()) }
+        let in_care =
+            all.last().is_some_and(|last| last.ended_on.is_none_or(|end| end >= period.from));
+        let placements = in_care.then(|| Value::Array(spells.collect()));
+        Self { row, admission, placements, decisions: decisions(child, facts, &all) }
     }
 
     /// The facts for a question about this child alone.
     fn alone(&self, period: Period) -> Map<String, Value> {
         let list = |one: &Option<Value>| Value::Array(one.iter().cloned().collect());
-        Map::from_iter([
+        let mut facts = Map::from_iter([
             (camel(fact::FROM), json!(period.from)),
             (camel(fact::TO), json!(period.to)),
             (camel(fact::CHILDREN), list(&self.row)),
             (camel(fact::ADMISSIONS), list(&self.admission)),
-            (camel(fact::PLACEMENTS), self.placements.clone()),
-        ])
+        ]);
+        facts.extend(self.placements.clone().map(|all| (camel(fact::PLACEMENTS), all)));
+        if !self.decisions.is_empty() {
+            facts.insert(camel(fact::PANEL_DECISIONS), json!(self.decisions));
+        }
+        facts
     }
-}
-
-/// The date of the last favourable decision of a panel on a child.
-fn decided_on(policy: &Policy, child: &Child, until: NaiveDate) -> Option<NaiveDate> {
-    let decisions = child.stated.iter().filter_map(|record| match record {
-        Stated::Decision(decision) => Some(decision),
-        _ => None,
-    });
-    decisions
-        .filter(|decision| {
-            decision.decided_on <= until && is_favourable(policy.dictionary(), &decision.outcome)
-        })
-        .map(|decision| decision.decided_on)
-        .max()
 }
 
 /// The numbers and lists among the results of a clause, by their place.
@@ -253,9 +265,13 @@ fn figures(
             Leaf::Number(count) => {
                 Figure { count, ..Figure::of_children(&place, label, behind(&place)) }
             }
-            Leaf::Children(cases) => Figure::of_children(&place, label, cases),
+            // Facts that only the question about one child has can take that child off a list.
+            Leaf::Children(_) => {
+                Figure { is_list: true, ..Figure::of_children(&place, label, behind(&place)) }
+            }
             Leaf::Texts(entries) => Figure {
                 entries: entries.clone(),
+                is_list: true,
                 ..Figure::of_others(&place, label, entries.len())
             },
         });
@@ -283,15 +299,15 @@ impl Leaf {
     }
 }
 
-/// The meaning of a result: that of the report's indicator, or the names as words.
+/// The meaning of the last name in a place: the report's label or indicator, or the name as words.
 fn titled(policy: &Policy, report: Option<&Report>, place: &str) -> String {
     let part = |name: &str| {
         let code = snake(name);
         let means = report.and_then(|report| {
-            let mut indicators = report.indicators.iter();
-            indicators.find(|(indicator, _)| **indicator == *code).map(|(_, means)| means.clone())
+            let mut named = report.labels.iter().chain(&report.indicators);
+            named.find(|(indicator, _)| **indicator == *code).map(|(_, means)| means.clone())
         });
         means.unwrap_or_else(|| label(policy, &code))
     };
-    place.split('.').map(part).collect::<Vec<_>>().join(": ")
+    part(place.rsplit('.').next().unwrap_or(place))
 }

@@ -1,22 +1,21 @@
 //! Calculating a report for a past period.
 
+use std::collections::HashMap;
+
 use chrono::NaiveDate;
 use permanence_core::calendar::Period;
+use permanence_core::contract::fact;
 use permanence_core::rulebook::Policy;
-use permanence_core::{ClauseId, Code};
-use permanence_panel::forms::record::{FormFilter, FormSubmission, FormsAbout};
-use permanence_panel::forms::store::form_submission_list;
-use permanence_service::fact_sheet::local_day;
+use permanence_panel::due_work::{About, Extent, catch_up};
+use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::CaseId;
 
 use super::activity::{ACTIVITY, TITLE, groups as activity};
-use super::by_policy;
 use super::figures::Calculated;
-use super::records::load;
+use super::records::{Records, load, placements};
 use super::service::{Defined, definitions};
-
-/// Maximum number of submitted forms that a report reads.
-const MAX_FORMS: i64 = 1_000;
+use super::{by_policy, written};
 
 /// Calculates a report by the policy in force on the last day of the period.
 pub async fn calculate(
@@ -25,31 +24,72 @@ pub async fn calculate(
     period: Period,
 ) -> Result<Calculated, ServiceError> {
     let policy = context.policy(period.to)?;
-    let edition = policy.rulebook.edition.id.clone();
-    if code == ACTIVITY {
-        let records = load(context, period).await?;
-        return Ok(Calculated {
-            code: ACTIVITY.to_owned(),
-            title: TITLE.to_owned(),
-            period,
-            edition,
-            clauses: Vec::new(),
-            groups: activity(policy, &records, period),
-            findings: Vec::new(),
-        });
-    }
     let all = definitions(&policy.rulebook);
     let defined = all.into_iter().find(|defined| code_of(defined) == code);
-    let defined = defined.ok_or(ServiceError::NotFound)?;
     let (title, clauses, report) = match defined {
-        Defined::Report(report) => (report.title.clone(), report.clauses.clone(), Some(report)),
-        Defined::Clause(clause) => (clause.says.clone(), vec![clause.id.clone()], None),
+        _ if code == ACTIVITY => (TITLE.to_owned(), Vec::new(), None),
+        Some(Defined::Report(report)) => {
+            (report.title.clone(), report.clauses.clone(), Some(report))
+        }
+        Some(Defined::Clause(clause)) => (clause.says.clone(), vec![clause.id.clone()], None),
+        None => return Err(ServiceError::NotFound),
     };
+    if code == ACTIVITY {
+        // Records complete actions in the due work.
+        catch_up(context, About::Council, Extent::All).await?;
+    }
     let records = load(context, period).await?;
-    let forms = reported_on(context, policy, code, &clauses, period).await?;
-    let (groups, findings) =
-        by_policy::groups(context, policy, report, &clauses, &records, &forms, period).await?;
-    Ok(Calculated { code: code.to_owned(), title, period, edition, clauses, groups, findings })
+    let forms = written::forms(context, policy, (code, clauses.as_slice()), period).await?;
+    let (mut groups, findings) = if code == ACTIVITY {
+        (activity(policy, &records, period), Vec::new())
+    } else {
+        let days: Vec<NaiveDate> = forms.iter().map(|(on, _)| *on).collect();
+        by_policy::groups(context, policy, report, &clauses, &records, &days, period).await?
+    };
+    let mut notes = Vec::new();
+    if let Some(report) = report {
+        let (figures, feedback) = written::feedback(context, policy, report, period).await?;
+        groups.extend(figures);
+        notes = written::of_forms(report, &forms, period);
+        notes.extend(feedback);
+    }
+    let mut results = clauses.iter().flat_map(|clause| policy.returns_of(clause));
+    let with_reasons = results.any(|name| name == fact::CHILDREN);
+    let recipients = report.iter().flat_map(|report| &report.recipients);
+    Ok(Calculated {
+        code: code.to_owned(),
+        title,
+        period,
+        edition: policy.rulebook.edition.id.clone(),
+        groups,
+        findings,
+        recipients: recipients.map(|role| label(policy, role.as_str())).collect(),
+        names_children: report.is_some_and(|report| report.names_children),
+        notes,
+        looked_after_since: looked_after_since(&records, period.to),
+        reasons: with_reasons.then(|| reasons(&records, period.to)),
+        clauses,
+    })
+}
+
+/// The first day of the report that ends on a day, if the policy says how often it is due.
+pub(super) fn usual_start(policy: &Policy, code: &str, last: NaiveDate) -> Option<NaiveDate> {
+    let mut every = policy.rulebook.reports.iter().find(|report| report.code == *code)?.every?;
+    every.amount = -every.amount;
+    every.from(last.succ_opt()?).filter(|first| *first <= last)
+}
+
+fn looked_after_since(records: &Records, until: NaiveDate) -> HashMap<CaseId, NaiveDate> {
+    let first_days = records.children.iter().filter_map(|child| {
+        let first = placements(child, until).into_iter().rfind(|one| one.is_first)?;
+        Some((child.case.id, first.started_on))
+    });
+    first_days.collect()
+}
+
+fn reasons(records: &Records, until: NaiveDate) -> HashMap<CaseId, String> {
+    let children = records.children.iter();
+    children.filter_map(|child| Some((child.case.id, records.reason(child, until)?))).collect()
 }
 
 /// The code of a report, as `listReports` returns it.
@@ -59,35 +99,4 @@ pub fn code_of(defined: &Defined<'_>) -> String {
         Defined::Report(report) => report.code.to_string(),
         Defined::Clause(clause) => clause.id.as_str().to_lowercase().replace('-', "_"),
     }
-}
-
-/// The days on which the council submitted the form of a report.
-async fn reported_on(
-    context: &CouncilContext,
-    policy: &Policy,
-    code: &str,
-    clauses: &[ClauseId],
-    period: Period,
-) -> Result<Vec<NaiveDate>, ServiceError> {
-    let is_its = |form: &&permanence_core::rulebook::Form| {
-        form.code == *code || form.clauses.iter().any(|clause| clauses.contains(clause))
-    };
-    let forms: Vec<Code> =
-        policy.rulebook.forms.iter().filter(is_its).map(|form| form.code.clone()).collect();
-    if forms.is_empty() {
-        return Ok(Vec::new());
-    }
-    let (about, filter) = (FormsAbout::Council(None), FormFilter { forms, booking_id: None });
-    let work = context.work();
-    let found = work
-        .list(async move |conn, caller| {
-            form_submission_list(conn, &caller.council, &about, &filter, None, MAX_FORMS).await
-        })
-        .await?;
-    // A form has the day of the report as its first date; otherwise the day of its submission counts.
-    let day = |form: &FormSubmission| {
-        let dates = form.content.values().filter_map(|value| value.as_str()?.parse().ok());
-        dates.min().unwrap_or_else(|| local_day(form.created_at))
-    };
-    Ok(found.iter().map(day).filter(|day| *day <= period.to).collect())
 }

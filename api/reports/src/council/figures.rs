@@ -1,5 +1,8 @@
 //! The figures of a report, and hiding small ones.
 
+use std::collections::HashMap;
+
+use chrono::NaiveDate;
 use permanence_core::calendar::Period;
 use permanence_core::{ClauseId, Finding};
 use permanence_service::small_numbers::SMALLEST;
@@ -17,11 +20,34 @@ pub struct Calculated {
     pub groups: Vec<Group>,
     /// Findings of the policy on the report.
     pub findings: Vec<Finding>,
+    /// Who receives it, in words.
+    pub recipients: Vec<String>,
+    /// Whether its page names children unless the caller declines.
+    pub names_children: bool,
+    pub notes: Vec<Note>,
+    /// The first day of each child's latest period of care.
+    pub looked_after_since: HashMap<CaseId, NaiveDate>,
+    /// Why children have no permanence decision, if the report asks for that.
+    pub reasons: Option<HashMap<CaseId, String>>,
+}
+
+/// A text that somebody wrote for a report.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Note {
+    pub subject: String,
+    pub written_on: NaiveDate,
+    /// The role of its author, in words.
+    pub written_by: Option<String>,
+    /// The child whom it is about; `None` for the text of a form about the council.
+    pub case_id: Option<CaseId>,
+    pub text: String,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Group {
     pub title: String,
+    /// Clauses that give its figures.
+    pub clauses: Vec<ClauseId>,
     pub figures: Vec<Figure>,
 }
 
@@ -32,6 +58,8 @@ pub struct Figure {
     pub count: u64,
     /// What was counted, if it has names of its own, such as the months without a report.
     pub entries: Vec<String>,
+    /// Whether it is the length of a list, which cannot be compared with the other figures of its group.
+    pub is_list: bool,
     /// The children behind it; `None` if it does not count children or their records.
     pub children: Option<Vec<CaseId>>,
 }
@@ -48,13 +76,13 @@ impl Figure {
         children.sort_unstable();
         children.dedup();
         let (code, label) = (code.into(), label.into());
-        Self { code, label, count, entries: Vec::new(), children: Some(children) }
+        Self { code, label, count, entries: Vec::new(), is_list: false, children: Some(children) }
     }
 
     /// A figure that is not about children.
     pub fn of_others(code: impl Into<String>, label: impl Into<String>, count: usize) -> Self {
         let (code, label, count) = (code.into(), label.into(), count as u64);
-        Self { code, label, count, entries: Vec::new(), children: None }
+        Self { code, label, count, entries: Vec::new(), is_list: false, children: None }
     }
 }
 
@@ -90,9 +118,14 @@ mod tests {
             label: String::new(),
             count: *count,
             entries: Vec::new(),
+            is_list: false,
             children: Some(Vec::new()),
         };
-        Group { title: String::new(), figures: counts.iter().map(figure).collect() }
+        Group {
+            title: String::new(),
+            clauses: Vec::new(),
+            figures: counts.iter().map(figure).collect(),
+        }
     }
 
     #[test]

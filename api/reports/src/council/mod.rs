@@ -1,6 +1,7 @@
 //! The periodic reports that a policy requires: their definitions, and their figures for any past period.
 
 pub mod activity;
+mod arrangements;
 pub mod by_policy;
 pub mod calculation;
 pub mod figures;
@@ -11,3 +12,4 @@ pub mod routes_figures;
 pub mod service;
 pub mod store;
 pub(crate) mod views;
+mod written;

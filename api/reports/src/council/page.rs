@@ -1,21 +1,30 @@
 //! A report as a page with charts, and as a table.
 
+use chrono::NaiveDate;
+use permanence_cases::record::Case;
 use permanence_core::calendar::Period;
-use permanence_pages::{Bar, Block, Cell, Document, csv};
+use permanence_core::contract::code::is_median;
+use permanence_pages::{Bar, Block, Cell, Document, Run, Text, csv};
 use permanence_service::CouncilContext;
 
-use super::figures::Calculated;
+use super::figures::{Calculated, Figure, Group, Note};
 use super::views::Reader;
 
 /// Shown instead of a number that could identify a child.
 const HIDDEN: &str = "fewer than 5, or hidden to protect such a number";
 
-fn period_text(period: Period) -> String {
-    let day = |day: chrono::NaiveDate| day.format("%-d %B %Y").to_string();
-    format!("{} to {}", day(period.from), day(period.to))
+/// Number of days or months that a sentence lists; of more it gives the latest.
+const MAX_LISTED: usize = 12;
+
+fn day_text(day: NaiveDate) -> String {
+    day.format("%-d %B %Y").to_string()
 }
 
-/// The report as a page, with a chart for each group of figures.
+fn period_text(period: Period) -> String {
+    format!("{} to {}", day_text(period.from), day_text(period.to))
+}
+
+/// The report as a page: its figures, what people wrote for it, and the children if the reader is to get their names.
 pub(crate) fn page(context: &CouncilContext, report: &Calculated, reader: &Reader) -> Document {
     let (council, period) = (&context.council.policy().council.name, period_text(report.period));
     let mut document = Document {
@@ -23,21 +32,30 @@ pub(crate) fn page(context: &CouncilContext, report: &Calculated, reader: &Reade
         footer: format!("{council}: {}, {period}", report.title),
         blocks: Vec::new(),
     };
-    document.heading(1, report.title.clone()).paragraph(format!("{council}, {period}"));
+    let mut opening = format!("{council}, {period}");
+    if !report.recipients.is_empty() {
+        opening.push_str(&format!("\nFor: {}", report.recipients.join(", ")));
+    }
+    document.heading(1, report.title.clone()).paragraph(opening);
     let mut is_hidden = false;
     for group in &report.groups {
         let counts = reader.counts(group);
         is_hidden |= counts.iter().any(Option::is_none);
-        let bars = group.figures.iter().zip(counts);
-        let bars = bars.map(|(figure, count)| Bar { label: figure.label.clone(), count });
-        document.blocks.push(Block::Chart { title: group.title.clone(), bars: bars.collect() });
-        let listed = group.figures.iter().filter(|figure| !figure.entries.is_empty());
-        for figure in listed {
-            document.paragraph(format!("{}: {}", figure.label, figure.entries.join(", ")));
+        figures(&mut document, report, group, counts);
+    }
+    let notes: Vec<&Note> = report.notes.iter().filter(|note| reader.reads(note)).collect();
+    written(&mut document, &notes, reader);
+    // Where people wrote about the children, their texts name them.
+    if reader.listed && report.notes.is_empty() {
+        for figure in report.groups.iter().flat_map(|group| &group.figures) {
+            children(&mut document, report, figure, reader);
         }
     }
     if report.groups.is_empty() {
         document.paragraph("The records have nothing to count for this report.");
+    }
+    if reader.listed && !reader.all && !reader.cases.is_empty() {
+        document.paragraph("Only the children whose cases you may read are named.");
     }
     if reader.rounded {
         document.paragraph("Numbers of children are rounded up to a multiple of 5.");
@@ -46,6 +64,110 @@ pub(crate) fn page(context: &CouncilContext, report: &Calculated, reader: &Reade
         document.paragraph(format!("A figure without a number is {HIDDEN}."));
     }
     document
+}
+
+/// Figures that can be compared are a chart; a single one, a median and a list are sentences.
+fn figures(document: &mut Document, report: &Calculated, group: &Group, counts: Vec<Option<u64>>) {
+    let all = group.figures.iter().zip(counts);
+    let (mut bars, mut others): (Vec<_>, Vec<_>) =
+        all.partition(|(figure, _)| !figure.is_list && !is_median(&figure.code));
+    let has_title = group.title != report.title;
+    if bars.len() > 1 && bars.iter().any(|(_, count)| *count != Some(0)) {
+        let title = if has_title { group.title.clone() } else { "Figures".to_owned() };
+        let bars =
+            bars.iter().map(|(figure, count)| Bar { label: figure.label.clone(), count: *count });
+        document.blocks.push(Block::Chart { title, bars: bars.collect() });
+    } else if has_title && others.is_empty() && bars.iter().all(|(_, count)| *count == Some(0)) {
+        document.heading(2, group.title.clone()).paragraph("None.");
+    } else {
+        if has_title {
+            document.heading(2, group.title.clone());
+        }
+        bars.append(&mut others);
+        others = bars;
+    }
+    for (figure, count) in others {
+        let value = match count {
+            _ if !figure.entries.is_empty() => entries_text(&figure.entries),
+            Some(0) if figure.is_list => "none".to_owned(),
+            Some(count) => count.to_string(),
+            None => "not shown".to_owned(),
+        };
+        document.paragraph(format!("{}: {value}", figure.label));
+    }
+}
+
+/// A list of days, months or other entries in words.
+fn entries_text(entries: &[String]) -> String {
+    let in_words = |entry: &String| {
+        let month = || format!("{entry}-01").parse::<NaiveDate>().ok();
+        let month = || Some(month()?.format("%B %Y").to_string());
+        entry.parse().ok().map(day_text).or_else(month).unwrap_or_else(|| entry.clone())
+    };
+    let left_out = entries.len().saturating_sub(MAX_LISTED);
+    let last: Vec<String> = entries.iter().skip(left_out).map(in_words).collect();
+    match left_out {
+        0 => last.join(", "),
+        _ => format!("{} in all, the last of them {}", entries.len(), last.join(", ")),
+    }
+}
+
+/// The texts under their subjects, which keep the order in which they first occur.
+fn written(document: &mut Document, notes: &[&Note], reader: &Reader) {
+    let mut subjects: Vec<&str> = Vec::new();
+    for note in notes {
+        if !subjects.contains(&note.subject.as_str()) {
+            subjects.push(&note.subject);
+        }
+    }
+    for subject in subjects {
+        document.heading(2, subject);
+        for note in notes.iter().filter(|note| note.subject == subject) {
+            let child = note.case_id.and_then(|id| reader.cases.get(&id)).map(child_text);
+            let on = Some(day_text(note.written_on));
+            let lead: Vec<String> =
+                [child, on, note.written_by.clone()].into_iter().flatten().collect();
+            let mut text = Text::bold(&lead.join(", "));
+            text.0.push(Run::Break);
+            text.0.extend(Text::from(note.text.as_str()).0);
+            document.paragraph(text);
+        }
+    }
+}
+
+/// The children behind a figure whom the reader may see, longest in care first.
+fn children(document: &mut Document, report: &Calculated, figure: &Figure, reader: &Reader) {
+    let behind = figure.children.iter().flatten();
+    let mut cases: Vec<&Case> = behind.filter_map(|id| reader.cases.get(id)).collect();
+    if cases.is_empty() {
+        return;
+    }
+    let since = |case: &Case| report.looked_after_since.get(&case.id).copied();
+    cases.sort_by_key(|case| (since(case), case.reference.clone()));
+    let row = |case: &Case| {
+        let mut row = vec![child_text(case), since(case).map(day_text).unwrap_or_default()];
+        if let Some(reasons) = &report.reasons {
+            row.push(match reasons.get(&case.id) {
+                Some(reason) if reader.texts.contains(&case.id) => reason.clone(),
+                Some(_) => "Not shown".to_owned(),
+                None => "No reason is recorded".to_owned(),
+            });
+        }
+        row.into_iter().map(Text::from).collect::<Vec<Text>>()
+    };
+    let mut head = vec!["Child", "Looked after since"];
+    head.extend(report.reasons.as_ref().map(|_| "Reason"));
+    document.heading(2, figure.label.clone()).table(&head, cases.into_iter().map(row).collect());
+}
+
+fn child_text(case: &Case) -> String {
+    let names: Vec<&str> =
+        [case.given_name.as_deref(), case.family_name.as_deref()].into_iter().flatten().collect();
+    if names.is_empty() {
+        case.reference.clone()
+    } else {
+        format!("{} ({})", names.join(" "), case.reference)
+    }
 }
 
 /// The figures of a report as CSV.

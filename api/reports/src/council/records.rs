@@ -8,6 +8,7 @@ use permanence_cases::child::{Child, children_load};
 use permanence_cases::record::CaseFilter;
 use permanence_core::CouncilCode;
 use permanence_core::calendar::Period;
+use permanence_core::contract::fact;
 use permanence_drift::exception_reports::record::{ExceptionReport, ReportFilter};
 use permanence_drift::exception_reports::store::exception_report_list;
 use permanence_drift::exceptions::store::cases_after;
@@ -47,6 +48,16 @@ pub struct Placement {
     pub code: String,
     /// Whether a period of care began with it.
     pub is_first: bool,
+}
+
+impl Records {
+    /// Why a child has no permanence decision: the reason set on the case, or else that of the last exception report.
+    pub(super) fn reason(&self, child: &Child, until: NaiveDate) -> Option<String> {
+        let mut said = child.said.iter().filter(|it| it.dated_on.is_none_or(|day| day <= until));
+        let own =
+            said.find(|it| it.name == fact::UNDECIDED_REASON).and_then(|it| it.value.as_str());
+        own.map(str::to_owned).or_else(|| self.reasons.get(&child.case.id).cloned())
+    }
 }
 
 pub async fn load(context: &CouncilContext, period: Period) -> Result<Records, ServiceError> {

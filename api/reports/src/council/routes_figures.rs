@@ -1,7 +1,7 @@
 //! The figures of reports for past periods. Permission: `reports.read`. The children behind them are only for callers who also
 //! have `cases.read`, within their scope; small numbers are hidden from others.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use chrono::{Datelike as _, Months, NaiveDate};
 use permanence_api_macros::{dto, op};
@@ -12,7 +12,7 @@ use permanence_http::problem::Problem;
 use permanence_http::{About, Path, Printed, Query, Reply, Routes, Spreadsheet, Tagged};
 use permanence_store::ids::CaseId;
 
-use super::calculation::calculate;
+use super::calculation::{calculate, usual_start};
 use super::figures::Calculated;
 use super::page;
 use super::views::{Reader, ReportFigures};
@@ -33,7 +33,7 @@ pub struct ReportPath {
 /// Period of a report.
 #[dto(query)]
 pub struct GetReport {
-    /// First day. Default: one year before the day after `periodTo`.
+    /// First day. By default the period is as long as the report's `every`, or else one year.
     #[schema(example = "2025-01-01")]
     pub period_from: Option<NaiveDate>,
     /// Last day, not in the future and at most 40 years (14,610 days) after `periodFrom`. Default: today.
@@ -48,7 +48,21 @@ pub struct GetReport {
 /// Period of a report to print.
 #[dto(query)]
 pub struct GetReportPage {
-    /// First day. Default: one year before the day after `periodTo`.
+    /// First day. By default the period is as long as the report's `every`, or else one year.
+    #[schema(example = "2025-01-01")]
+    pub period_from: Option<NaiveDate>,
+    /// Last day, not in the future and at most 40 years (14,610 days) after `periodFrom`. Default: today.
+    #[schema(example = "2025-12-31")]
+    pub period_to: Option<NaiveDate>,
+    /// Whether to name the children whom the caller may see. Default: only in a report that is a list of children.
+    #[schema(example = false)]
+    pub children: Option<bool>,
+}
+
+/// Period of a report as a table.
+#[dto(query)]
+pub struct GetReportTable {
+    /// First day. By default the period is as long as the report's `every`, or else one year.
     #[schema(example = "2025-01-01")]
     pub period_from: Option<NaiveDate>,
     /// Last day, not in the future and at most 40 years (14,610 days) after `periodFrom`. Default: today.
@@ -56,8 +70,7 @@ pub struct GetReportPage {
     pub period_to: Option<NaiveDate>,
 }
 
-fn period(from: Option<NaiveDate>, to: Option<NaiveDate>, today: NaiveDate) -> Reply<Period> {
-    let to = to.unwrap_or(today);
+fn period(from: Option<NaiveDate>, to: NaiveDate, today: NaiveDate) -> Reply<Period> {
     let year_before = || to.succ_opt()?.checked_sub_months(Months::new(12));
     let from = from.or_else(year_before).unwrap_or(to);
     let (code, message) = if to > today {
@@ -73,10 +86,16 @@ fn period(from: Option<NaiveDate>, to: Option<NaiveDate>, today: NaiveDate) -> R
 }
 
 /// A period of whole quarters, so that two periods cannot single out a day. By default it ends with the last whole quarter.
-fn quarters(from: Option<NaiveDate>, to: Option<NaiveDate>, today: NaiveDate) -> Reply<Period> {
+fn quarters(
+    (from, to): (Option<NaiveDate>, Option<NaiveDate>),
+    usual_start: impl Fn(NaiveDate) -> Option<NaiveDate>,
+    today: NaiveDate,
+) -> Reply<Period> {
     let begins = |day: NaiveDate| day.day() == 1 && day.month0().is_multiple_of(3);
     let ends = |day: &NaiveDate| day.succ_opt().is_some_and(begins);
-    let period = period(from, to.or_else(|| today.iter_days().rev().find(ends)), today)?;
+    let to = to.or_else(|| today.iter_days().rev().find(ends)).unwrap_or(today);
+    let from = from.or_else(|| usual_start(to)?.iter_days().rev().find(|day| begins(*day)));
+    let period = period(from, to, today)?;
     let pointer = match (begins(period.from), ends(&period.to)) {
         (true, true) => return Ok(period),
         (_, false) => "/periodTo",
@@ -92,15 +111,24 @@ async fn calculated(
     who: &Authz<scope::ReportsRead>,
     report: &str,
     (from, to): (Option<NaiveDate>, Option<NaiveDate>),
-    listed: bool,
+    listed: Option<bool>,
 ) -> Reply<(Calculated, Reader)> {
     let context = who.context()?;
     let rounded = who.needs_rounding().await?;
     let today = context.services.today();
-    let period = if rounded { quarters(from, to, today)? } else { period(from, to, today)? };
+    let start = |last: NaiveDate| usual_start(context.policy(last).ok()?, report, last);
+    let period = if rounded {
+        quarters((from, to), start, today)?
+    } else {
+        let to = to.unwrap_or(today);
+        period(from.or_else(|| start(to)), to, today)?
+    };
     let report = calculate(&context, report, period).await?;
+    let listed = listed.unwrap_or(report.names_children);
+    let forms =
+        who.if_permitted::<scope::FormsRead>().await?.is_some_and(|it| it.caller().scope.all);
     let Some(reading) = who.if_permitted::<scope::CasesRead>().await? else {
-        return Ok((report, Reader { rounded, ..Reader::default() }));
+        return Ok((report, Reader { rounded, forms, ..Reader::default() }));
     };
     let figures = report.groups.iter().flat_map(|group| &group.figures);
     let behind: BTreeSet<CaseId> =
@@ -109,7 +137,14 @@ async fn calculated(
     let all = caller.scope.is_whole_council();
     let found = visible(who.services(), &caller, behind.into_iter().collect()).await?;
     let cases: HashMap<_, _> = found.into_iter().map(|case| (case.id, case)).collect();
-    Ok((report, Reader { cases, all, listed, rounded }))
+    let mut texts: HashSet<CaseId> = HashSet::new();
+    if (report.reasons.is_some() || !report.notes.is_empty())
+        && let Some(reading) = who.if_permitted::<scope::ExceptionsRead>().await?
+    {
+        let (caller, ids) = (reading.caller(), cases.keys().copied().collect());
+        texts.extend(visible(who.services(), &caller, ids).await?.iter().map(|case| case.id));
+    }
+    Ok((report, Reader { cases, all, listed, rounded, texts, forms }))
 }
 
 /// Calculate a report
@@ -125,13 +160,14 @@ async fn get_report(
     query: Query<GetReport>,
 ) -> Reply<Tagged<ReportFigures>> {
     let period = (query.period_from, query.period_to);
-    let (report, reader) = calculated(&who, &path.report, period, query.children).await?;
+    let (report, reader) = calculated(&who, &path.report, period, Some(query.children)).await?;
     Ok(Tagged::computed(ReportFigures::new(&report, &reader), 1))
 }
 
 /// Calculate a report as a page
 ///
-/// Returns the same figures as `getReport` as a page to print and to send, with charts. It names no child.
+/// Returns the same figures as `getReport` as a page to print and to send, with charts. A report that is a list
+/// of children, such as that of new admissions, names those whom the caller may see, unless `children=false` is sent.
 #[op(get "/v1/councils/{council}/reports/{report}/page", tag = "Panel", also(503))]
 async fn get_report_page(
     who: Authz<scope::ReportsRead>,
@@ -139,9 +175,17 @@ async fn get_report_page(
     query: Query<GetReportPage>,
 ) -> Reply<About<Printed>> {
     let period = (query.period_from, query.period_to);
-    let (report, reader) = calculated(&who, &path.report, period, false).await?;
+    let (report, mut reader) = calculated(&who, &path.report, period, query.children).await?;
+    if !reader.listed {
+        reader.texts.clear();
+    }
+    let behind = reader.cases.keys().copied().filter(|_| reader.listed);
+    let named = behind.filter(|id| {
+        report.notes.is_empty()
+            || report.notes.iter().any(|note| note.case_id == Some(*id) && reader.reads(note))
+    });
     let name = format!("{}-{}", report.code, report.period.to);
-    Ok(About::no_case(Printed::new(name, page::page(&who.context()?, &report, &reader))))
+    Ok(About::cases(named, Printed::new(name, page::page(&who.context()?, &report, &reader))))
 }
 
 /// Calculate a report as a table
@@ -151,10 +195,10 @@ async fn get_report_page(
 async fn get_report_table(
     who: Authz<scope::ReportsRead>,
     path: Path<ReportPath>,
-    query: Query<GetReportPage>,
+    query: Query<GetReportTable>,
 ) -> Reply<About<Spreadsheet>> {
     let period = (query.period_from, query.period_to);
-    let (report, reader) = calculated(&who, &path.report, period, false).await?;
+    let (report, reader) = calculated(&who, &path.report, period, Some(false)).await?;
     let name = format!("{}-{}", report.code, report.period.to);
     Ok(About::no_case(Spreadsheet::new(name, page::table(&report, &reader))))
 }

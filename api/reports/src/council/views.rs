@@ -1,6 +1,6 @@
 //! Calculated reports as the API returns them.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
@@ -12,7 +12,7 @@ use permanence_service::small_numbers::coarse;
 use permanence_store::ids::CaseId;
 use uuid::Uuid;
 
-use super::figures::{Calculated, Figure, Group, shown};
+use super::figures::{Calculated, Figure, Group, Note, shown};
 
 /// A report with its figures for a period.
 #[dto]
@@ -45,9 +45,40 @@ pub struct ReportFigures {
     /// Figures, in groups.
     #[rule(items(0, 100))]
     pub groups: Vec<FigureGroup>,
+    /// What people wrote for the report, such as feedback on a tracker, as far as the caller may read it.
+    #[rule(items(0, 100000))]
+    pub notes: Vec<ReportNote>,
     /// Findings of the policy on the report, such as a missing reason. Only for callers who may read all cases.
     #[rule(items(0, 10000))]
     pub findings: Vec<Finding>,
+}
+
+/// A text that somebody wrote for a report.
+#[dto]
+pub struct ReportNote {
+    /// What it is about: a section of a tracker, or an indicator.
+    #[rule(len(1, 8000))]
+    #[schema(example = "In residential care")]
+    pub subject: String,
+    /// Date of the text.
+    #[schema(example = "2026-03-10")]
+    pub written_on: NaiveDate,
+    /// Role of its author, in words.
+    #[rule(len(1, 200))]
+    #[schema(example = "Service manager")]
+    pub written_by: Option<String>,
+    /// Id of the case; null if the text is about the council.
+    pub case_id: Option<Uuid>,
+    /// The child.
+    pub child: Option<ChildName>,
+    /// The text.
+    #[rule(len(0, 30000))]
+    #[schema(example = "A foster family has been found.")]
+    pub text: String,
+    /// Clauses that ask for it.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["ANY-REPORT-01"]))]
+    pub clauses: Vec<String>,
 }
 
 /// Figures on one subject.
@@ -77,6 +108,10 @@ pub struct FigureView {
     /// from it.
     #[schema(example = 12)]
     pub count: Option<u64>,
+    /// Clauses that give the figure.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["ANY-REPORT-01"]))]
+    pub clauses: Vec<String>,
     /// What was counted, if it has names of its own, such as months.
     #[rule(items(0, 10000))]
     #[schema(example = json!([]))]
@@ -93,6 +128,10 @@ pub struct CountedChild {
     pub case_id: Uuid,
     /// The child.
     pub child: ChildName,
+    /// Why the child has no permanence decision, in a report that asks for it.
+    #[rule(len(1, 20000))]
+    #[schema(example = "The carers' assessment is not finished.")]
+    pub reason: Option<String>,
 }
 
 /// What a caller may see of a report.
@@ -105,9 +144,17 @@ pub(crate) struct Reader {
     /// Whether to list the children.
     pub(crate) listed: bool,
     pub(crate) rounded: bool,
+    /// Those of the cases whose tracker entries and exception reports the caller may read.
+    pub(crate) texts: HashSet<CaseId>,
+    /// Whether the caller may read every form about the council.
+    pub(crate) forms: bool,
 }
 
 impl Reader {
+    pub(crate) fn reads(&self, note: &Note) -> bool {
+        note.case_id.map_or(self.forms, |id| self.texts.contains(&id))
+    }
+
     /// Whether the caller may see every child behind a figure.
     fn sees(&self, figure: &Figure) -> bool {
         let children = figure.children.as_deref().unwrap_or_default();
@@ -135,8 +182,19 @@ impl ReportFigures {
             let figures = group.figures.iter().zip(counts);
             FigureGroup {
                 title: group.title.clone(),
-                figures: figures.map(|(figure, count)| view(figure, count, reader)).collect(),
+                figures: figures
+                    .map(|(figure, count)| view(report, group, figure, count, reader))
+                    .collect(),
             }
+        };
+        let note = |note: &Note| ReportNote {
+            subject: note.subject.clone(),
+            written_on: note.written_on,
+            written_by: note.written_by.clone(),
+            case_id: note.case_id.map(Uuid::from),
+            child: note.case_id.and_then(|id| reader.cases.get(&id)).map(ChildName::from),
+            text: note.text.clone(),
+            clauses: texts(&report.clauses),
         };
         Self {
             report: report.code.clone(),
@@ -147,21 +205,31 @@ impl ReportFigures {
             clauses: texts(&report.clauses),
             rounded: reader.rounded,
             groups: report.groups.iter().map(group).collect(),
+            notes: report.notes.iter().filter(|it| reader.reads(it)).map(note).collect(),
             findings: if reader.all { report.findings.clone() } else { Vec::new() },
         }
     }
 }
 
-fn view(figure: &Figure, count: Option<u64>, reader: &Reader) -> FigureView {
+fn view(
+    report: &Calculated,
+    group: &Group,
+    figure: &Figure,
+    count: Option<u64>,
+    reader: &Reader,
+) -> FigureView {
     let child = |id: &CaseId| {
         let case = reader.cases.get(id)?;
-        Some(CountedChild { case_id: case.id.into(), child: ChildName::from(case) })
+        let reasons = report.reasons.as_ref().filter(|_| reader.texts.contains(id));
+        let reason = reasons.and_then(|reasons| reasons.get(id)).cloned();
+        Some(CountedChild { case_id: case.id.into(), child: ChildName::from(case), reason })
     };
     let children = figure.children.as_ref().filter(|_| reader.listed);
     FigureView {
         code: figure.code.clone(),
         label: figure.label.clone(),
         count,
+        clauses: texts(&group.clauses),
         entries: figure.entries.clone(),
         children: children.map(|children| children.iter().filter_map(child).collect()),
     }

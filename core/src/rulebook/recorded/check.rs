@@ -45,7 +45,8 @@ pub(in crate::rulebook) fn problems(
     let actions = dictionary.vocabulary().lists().get("actions");
     for code in &entry.completes {
         let is_listed = actions.is_some_and(|list| list.codes.contains_key(code));
-        if !is_listed && !rulebook.rules.iter().any(|rule| rule.can_create(code)) {
+        let is_duty = rulebook.duties.iter().any(|duty| duty.code == *code);
+        if !is_listed && !is_duty && !rulebook.rules.iter().any(|rule| rule.can_create(code)) {
             problems.push(format!("it completes {code}, which no rule creates and which is not in the code list actions"));
         }
     }

@@ -3,13 +3,17 @@
 //! Example: placements from 1 October 2024 and 12 March 2025, report for March 2025: one move, one in total, 19 days.
 //! The first placement is not a move.
 
-use chrono::{Datelike, NaiveDate};
+use chrono::{Datelike, Months, NaiveDate};
 use permanence_plugin::answering::{give, json_day};
 use permanence_plugin::reading::member_day;
 use permanence_plugin::{ClauseAnswer, Context};
 use serde_json::Value;
 
 use crate::period::end_of_month;
+
+const BY_MOVES: [&str; 4] = ["moved_0", "moved_1", "moved_2", "moved_3_or_more"];
+const BY_TIME: [&str; 4] =
+    ["months_00_to_05", "months_06_to_11", "months_12_to_23", "months_24_or_more"];
 
 pub(crate) fn answer(context: &Context<'_>) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
@@ -34,13 +38,20 @@ pub(crate) fn answer(context: &Context<'_>) -> ClauseAnswer {
         .filter(|start| (start.year(), start.month()) == (end.year(), end.month()))
         .count();
     give(&mut answer, "moves_in_month", in_month);
-    give(&mut answer, "moves_total", moves.count());
+    let total = moves.count();
+    give(&mut answer, "moves_total", total);
     // If the last placement has ended and no other has begun, there is no current one.
     let present = spells
         .last()
         .filter(|(_, over)| over.is_none_or(|over| over >= known))
         .map(|(start, _)| *start);
     give(&mut answer, "days_in_current_arrangement", length(present, end));
+    if let Some(start) = present {
+        let months =
+            [6, 12, 24].into_iter().filter_map(|n| start.checked_add_months(Months::new(n)));
+        give(&mut answer, "by_moves", banded(BY_MOVES, total));
+        give(&mut answer, "by_time", banded(BY_TIME, months.filter(|day| *day <= end).count()));
+    }
     answer
 }
 
@@ -65,6 +76,13 @@ fn since_coming_into_care(
         spells.retain(|(start, _)| *start >= came);
     }
     spells
+}
+
+/// 1 for the child's band and 0 for the others, so that a report can add the children up. The last band is open.
+fn banded(bands: [&str; 4], own: usize) -> Value {
+    let count =
+        |(at, band): (usize, &str)| (band.to_owned(), Value::from(u8::from(at == own.min(3))));
+    Value::Object(bands.into_iter().enumerate().map(count).collect())
 }
 
 fn length(start: Option<NaiveDate>, end: NaiveDate) -> Value {

@@ -67,6 +67,10 @@ fn admitted<'a>(context: &Context<'a>) -> Vec<&'a FactValue> {
 }
 
 fn to_invite(context: &Context<'_>) -> Vec<Value> {
+    // A question about one child has the gateway's date among that child's facts.
+    if admitted(context).len() == 1 && context.facts().date("gateway_panel_date").is_some() {
+        return Vec::new();
+    }
     let dated: Vec<Value> = context
         .facts()
         .list("children_with_gateway_date")
@@ -160,6 +164,8 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
         .filter(|week| !checked.contains(week) && over(week))
         .collect();
     let names: Vec<Value> = unchecked.iter().map(|week| week.to_string().into()).collect();
+    let all = admitted(context).into_iter().filter_map(|entry| named(entry, &CHILD));
+    give(&mut answer, "children_admitted", all.collect::<Vec<Value>>());
     give(&mut answer, "children_to_invite", to_invite(context));
     give(&mut answer, "weeks_unchecked", names.clone());
     if let Some(first) = unchecked.first().copied() {

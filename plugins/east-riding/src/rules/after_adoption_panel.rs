@@ -29,7 +29,10 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
         return answer;
     };
     let held = of("adoption_panel", &WHEN).and_then(FactValue::as_date);
-    let Some(days) = adoption_days(facts).or_else(|| held.map(|day| vec![day])) else {
+    let on_record = facts.list("adoption_panel_meeting_forms");
+    let day_of = |form: &FactValue| form.member("held_on").and_then(FactValue::as_date);
+    let recorded = (!on_record.is_empty()).then(|| on_record.iter().filter_map(day_of).collect());
+    let Some(days) = adoption_days(facts).or_else(|| held.map(|day| vec![day])).or(recorded) else {
         return answer;
     };
     let hour = |name: &str, panel: &str, member: &str| {
@@ -40,7 +43,10 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
         .or_else(|| facts.get("panel_date").and_then(time));
     // If the end of the Adoption Panel is unknown, the meeting must at least not start before it.
     let not_before = hour("adoption_panel_ends_at", "adoption_panel", "ends_at")
-        .or_else(|| hour("adoption_panel_starts_at", "adoption_panel", "starts_at"));
+        .or_else(|| hour("adoption_panel_starts_at", "adoption_panel", "starts_at"))
+        .or_else(|| {
+            time(on_record.iter().rfind(|form| day_of(form) == Some(meeting))?.member("end_time")?)
+        });
     let too_early = starts.zip(not_before).is_some_and(|(starts, not_before)| starts < not_before);
     if !days.contains(&meeting) || too_early {
         let raised = flag(context, rule, "not_following_adoption_panel");

@@ -8,6 +8,7 @@ use permanence_plugin::answering::flag;
 use permanence_plugin::reading::value;
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 
+use crate::people::same;
 use crate::reading::{member_of, word};
 
 const POSTS: [&str; 7] = [
@@ -22,6 +23,10 @@ const POSTS: [&str; 7] = [
 
 pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
+    if context.facts().list("appointments").iter().any(|one| is_another(context, one)) {
+        answer.findings.extend(flag(context, rule, "chair_not_as_policy"));
+        return answer;
+    }
     let led =
         value(context, "chair").or_else(|| member_of(context, "permanence_panel", &["chair"]));
     let Some((chair, led_by)) = led.and_then(|chair| Some((chair, word(chair)?))) else {
@@ -46,6 +51,18 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
         answer.findings.extend(flag(context, rule, "chair_not_as_policy"));
     }
     answer
+}
+
+/// Whether somebody is appointed as Chair or Vice Chair who does not have that post on the Adoption Panel.
+fn is_another(context: &Context<'_>, appointment: &FactValue) -> bool {
+    let members = context.facts().list("adoption_panel_members");
+    let post = appointment.member("role").and_then(word);
+    let holds_it = |member: &FactValue| {
+        member.member("role").and_then(word) == post && same(member, appointment)
+    };
+    // A list without posts does not say who chairs.
+    let has_posts = members.iter().any(|member| member.member("role").is_some());
+    matches!(post, Some("chair" | "deputy_chair")) && has_posts && !members.iter().any(holds_it)
 }
 
 fn is_role(context: &Context<'_>, chair: &FactValue) -> bool {

@@ -10,6 +10,8 @@ use permanence_core::facts::FactValue;
 use permanence_plugin::answering::flag;
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 
+use crate::people::same;
+
 const COUNCIL: &str = "council";
 const SERVICE: &str = "children_families_and_schools_service";
 
@@ -35,7 +37,7 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let facts = context.facts();
     let one = appointment(|name| facts.get(name));
     let several = facts.list("appointments").iter();
-    let all = several.map(|entry| appointment(|name| entry.member(name))).chain([one]);
+    let all = several.map(|entry| with_declaration(context, entry)).chain([one]);
     let mut failing: Vec<Appointment<'_>> = all.filter(|it| fails(it, context.as_of())).collect();
     // Report an appointment that certainly fails before one that may fail.
     failing.sort_by_key(|it| matches!(it.ended, Ended::NotKnown));
@@ -53,6 +55,17 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
         answer.findings.push(finding);
     }
     answer
+}
+
+/// An appointment with the latest declaration of that person, in which work without a last day goes on.
+fn with_declaration<'a>(context: &Context<'a>, entry: &'a FactValue) -> Appointment<'a> {
+    let mut declarations = context.facts().list("employment_declaration_forms").iter();
+    let declared = declarations.rfind(|declaration| same(declaration, entry));
+    let mut found = appointment(|name| entry.member(name).or_else(|| declared?.member(name)));
+    if declared.is_some() && matches!(found.ended, Ended::NotKnown) {
+        found.ended = Ended::GoesOn;
+    }
+    found
 }
 
 fn appointment<'a>(of: impl Fn(&str) -> Option<&'a FactValue>) -> Appointment<'a> {

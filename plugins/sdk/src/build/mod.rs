@@ -154,6 +154,7 @@ fn assemble(
         letters: Vec::new(),
         trackers: Vec::new(),
         reports: Vec::new(),
+        duties: Vec::new(),
         recorded: Vec::new(),
         holders: BTreeMap::new(),
         facts: BTreeMap::new(),
@@ -172,6 +173,7 @@ fn assemble(
         rulebook.letters.extend(part.letters);
         rulebook.trackers.extend(part.trackers);
         rulebook.reports.extend(part.reports);
+        rulebook.duties.extend(part.duties);
         rulebook.recorded.extend(part.recorded.into_iter().map(|entry| entry.value));
         for (post, roles) in part.holders {
             rulebook.holders.entry(post).or_default().extend(roles);

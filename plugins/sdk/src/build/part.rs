@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use permanence_core::facts::{FactDefinition, OlderForms};
 use permanence_core::rulebook::{
-    Clause, Council, Edition, Form, Letter, Panel, Problem, Recorded, Report, Rule, Rulebook,
+    Clause, Council, Duty, Edition, Form, Letter, Panel, Problem, Recorded, Report, Rule, Rulebook,
     Silence, Tracker,
 };
 use permanence_core::vocabulary::CodeList;
@@ -30,6 +30,7 @@ pub(super) struct Part {
     pub letters: Vec<Letter>,
     pub trackers: Vec<Tracker>,
     pub reports: Vec<Report>,
+    pub duties: Vec<Duty>,
     pub recorded: Vec<Spanned<Recorded>>,
     pub holders: BTreeMap<Code, Vec<Code>>,
     pub facts: BTreeMap<FactName, FactDefinition>,
@@ -70,6 +71,7 @@ impl Part {
             && self.letters.is_empty()
             && self.trackers.is_empty()
             && self.reports.is_empty()
+            && self.duties.is_empty()
             && self.recorded.is_empty()
             && self.holders.is_empty()
             && self.facts.is_empty()

@@ -55,6 +55,7 @@ fn the_manual_lists_every_fact_and_result_of_the_contract() {
         fact::OF_DRIFT,
         fact::OF_POSTS,
         fact::OF_REPORT,
+        fact::OF_MEMBERSHIP,
         fact::MEMBERS,
     ];
     let facts = facts.into_iter().flatten().map(|name| (*name).to_owned());

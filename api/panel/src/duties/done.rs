@@ -1,0 +1,161 @@
+//! The days on which a council did its duties, according to its sittings, forms, trackers and completed actions.
+
+use chrono::NaiveDate;
+use permanence_cases::facts::store_stated::tracker_record_list;
+use permanence_core::contract::record::{DATE, Record, RecordKind, day};
+use permanence_core::rulebook::{Duty, Policy, Recorded};
+use permanence_core::{Code, CouncilCode, FactName};
+use permanence_service::fact_sheet::local_day;
+use permanence_service::{CouncilContext, JOBS_ACTOR, ServiceError};
+use permanence_store::{Conn, StoreError};
+use serde_json::{Map, Value, json};
+
+use super::store::{duty_action_list, first_record_day};
+use crate::follow_ups::record::{FollowUp, FollowUpState};
+use crate::forms::record::{FormFilter, FormSubmission, FormsAbout};
+use crate::forms::store::form_submission_list;
+use crate::sittings::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
+use crate::sittings::store::sitting_list;
+
+/// Number of forms read at a time.
+const PAGE: i64 = 1_000;
+
+/// More than the sittings of the longest period.
+const MAX_SITTINGS: i64 = 50_000;
+
+/// The records that show whether duties were done.
+#[derive(Debug)]
+pub(super) struct Evidence {
+    /// The day of the council's first record.
+    pub(super) began_on: Option<NaiveDate>,
+    pub(super) actions: Vec<FollowUp>,
+    sittings: Vec<Sitting>,
+    records: Vec<Record>,
+    today: NaiveDate,
+}
+
+/// The days on which each duty with a `fact` was done, as facts in JSON. They are complete from `since` on.
+pub async fn duty_facts(
+    context: &CouncilContext,
+    policy: &Policy,
+    since: NaiveDate,
+) -> Result<Map<String, Value>, ServiceError> {
+    let duties = policy.rulebook.duties.iter();
+    let named: Vec<(&Duty, &FactName)> =
+        duties.filter_map(|duty| Some((duty, duty.fact.as_ref()?))).collect();
+    if named.is_empty() {
+        return Ok(Map::new());
+    }
+    let evidence = Evidence::load(context, policy, since).await?;
+    let days = |(duty, fact): (&Duty, &FactName)| {
+        let mut days = evidence.recorded(policy, duty);
+        // What was made up for later counts for the period for which it was owed.
+        let by_hand = evidence.actions_of(duty).filter(|action| is_done_by_hand(action));
+        days.extend(by_hand.filter_map(|action| Some(action.completed_on?.min(action.due_key))));
+        days.sort_unstable();
+        days.dedup();
+        (fact.camel(), json!(days))
+    };
+    Ok(named.into_iter().map(days).collect())
+}
+
+/// All submissions of these forms about the council, oldest first; of all its forms if none is named.
+pub async fn council_forms(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    forms: Vec<Code>,
+) -> Result<Vec<FormSubmission>, StoreError> {
+    let (about, filter) = (FormsAbout::Council(None), FormFilter { forms, booking_id: None });
+    let mut all: Vec<FormSubmission> = Vec::new();
+    loop {
+        let after = all.last().map(|last| last.id);
+        let page = form_submission_list(conn, council, &about, &filter, after, PAGE).await?;
+        let is_full = i64::try_from(page.len()).is_ok_and(|count| count >= PAGE);
+        all.extend(page);
+        if !is_full {
+            return Ok(all);
+        }
+    }
+}
+
+pub(super) fn is_done_by_hand(action: &FollowUp) -> bool {
+    action.status == FollowUpState::Completed && action.completed_by.as_deref() != Some(JOBS_ACTOR)
+}
+
+impl Evidence {
+    /// Reads only the kinds of record that the duties of a policy name.
+    pub(super) async fn load(
+        context: &CouncilContext,
+        policy: &Policy,
+        since: NaiveDate,
+    ) -> Result<Self, ServiceError> {
+        let duties = &policy.rulebook.duties;
+        let codes: Vec<Code> = duties.iter().map(|duty| duty.code.clone()).collect();
+        let entries = || duties.iter().flat_map(|duty| completing(policy, duty));
+        let of_sittings = duties.iter().any(|duty| duty.panel.is_some());
+        let of_forms = entries().any(|entry| entry.from == RecordKind::Form);
+        let of_trackers = duties.iter().any(|duty| duty.section.is_some())
+            || entries().any(|entry| entry.from != RecordKind::Form);
+        let (today, work) = (context.services.today(), context.work());
+        work.list(async move |conn, caller| {
+            let council = &caller.council;
+            let (mut sittings, mut records) = (Vec::new(), Vec::new());
+            if of_sittings {
+                let status = vec![SittingStatus::Scheduled, SittingStatus::Held];
+                let filter = SittingFilter { from: Some(since), to: None, panel: None, status };
+                let page = SittingPage { descending: false, after: None, limit: MAX_SITTINGS };
+                sittings = sitting_list(conn, council, &filter, page).await?;
+            }
+            if of_trackers {
+                records = tracker_record_list(conn, council).await?;
+            }
+            if of_forms {
+                let forms = council_forms(conn, council, Vec::new()).await?;
+                records.extend(forms.into_iter().map(form_record));
+            }
+            let began_on = first_record_day(conn, council).await?;
+            let actions = duty_action_list(conn, council, &codes, since).await?;
+            Ok::<_, StoreError>(Evidence { began_on, actions, sittings, records, today })
+        })
+        .await
+    }
+
+    pub(super) fn actions_of(&self, duty: &Duty) -> impl Iterator<Item = &FollowUp> {
+        self.actions.iter().filter(move |action| action.code == duty.code)
+    }
+
+    /// The days for which a record shows the duty as done, in order. Only a sitting counts ahead of its day.
+    pub(super) fn recorded(&self, policy: &Policy, duty: &Duty) -> Vec<NaiveDate> {
+        let sittings = self.sittings.iter().filter(|it| Some(&it.panel) == duty.panel.as_ref());
+        let mut days: Vec<NaiveDate> = sittings.map(|sitting| sitting.held_on).collect();
+        let (dictionary, today) = (policy.dictionary(), self.today);
+        for entry in completing(policy, duty) {
+            let member = entry.member.as_ref().map_or(DATE, FactName::as_str);
+            let selected = self.records.iter().filter(|it| entry.selects(it, dictionary, today));
+            let dated = selected.filter_map(|record| day(&record.get(member, dictionary, today)?));
+            days.extend(dated.filter(|on| *on <= today));
+        }
+        days.sort_unstable();
+        days
+    }
+
+    /// The first day of the child who has been longest on the tracker, among those who are in a section now.
+    pub(super) fn occupied_since(&self, policy: &Policy, section: &Code) -> Option<NaiveDate> {
+        let is_in = |record: &&Record| {
+            let get = |name: &str| record.get(name, policy.dictionary(), self.today);
+            record.kind == RecordKind::TrackerEntry
+                && get("section").is_some_and(|own| own == section.as_str())
+                && get("left_on").is_none()
+        };
+        self.records.iter().filter(is_in).map(|record| record.date).min()
+    }
+}
+
+fn form_record(form: FormSubmission) -> Record {
+    let record = Record::new(RecordKind::Form, local_day(form.created_at));
+    record.with("form", &form.form).with_content(form.content)
+}
+
+fn completing<'a>(policy: &'a Policy, duty: &'a Duty) -> impl Iterator<Item = &'a Recorded> {
+    policy.rulebook.recorded.iter().filter(move |entry| entry.completes.contains(&duty.code))
+}
