@@ -7,5 +7,6 @@ pub mod routes;
 #[cfg(test)]
 mod sample;
 mod server;
+pub mod stories;
 
 pub use paths::*;

@@ -26,6 +26,7 @@ pub mod panel;
 pub mod rejection;
 pub mod rulebook;
 pub mod statute;
+pub mod story;
 pub mod unused;
 pub mod vocabulary;
 pub mod weekly;

@@ -46,7 +46,7 @@ enum Command {
     /// Read the workbook on standard input; the program starts this itself
     #[command(hide = true)]
     ConvertWorkbook,
-    /// Show how each clause of the loaded councils is implemented
+    /// Show how each clause of the loaded councils is implemented, and run the stories that prove it
     Coverage(coverage::Options),
     /// Evaluate exceptions and checkpoints for many children, one JSON document on each line
     Evaluate(evaluate::Options),

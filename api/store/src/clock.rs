@@ -1,5 +1,7 @@
 //! The clock: the only source of the current time and date.
 
+use std::sync::atomic::{AtomicI64, Ordering};
+
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::calendar::london;
 
@@ -9,6 +11,8 @@ pub enum Clock {
     System,
     /// A fixed time, for tests and demos.
     Fixed(DateTime<Utc>),
+    /// A time that its owner moves, in seconds since 1970, for stories.
+    Moved(&'static AtomicI64),
 }
 
 impl Clock {
@@ -17,6 +21,9 @@ impl Clock {
         match self {
             Self::System => Utc::now(),
             Self::Fixed(moment) => *moment,
+            Self::Moved(seconds) => {
+                DateTime::from_timestamp(seconds.load(Ordering::SeqCst), 0).unwrap_or_default()
+            }
         }
     }
 

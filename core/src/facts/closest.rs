@@ -19,10 +19,15 @@ impl Dictionary {
     }
 }
 
+/// The known word that was probably meant by an unknown one.
+pub fn closest_word<'a>(unknown: &str, known: &[&'a str]) -> Option<&'a str> {
+    closest(unknown, known.iter().map(|word| (*word, *word)))
+}
+
 /// The value of the known name that is most similar to the unknown one; of equally similar names the first.
-pub(super) fn closest<'a, T>(
+pub(super) fn closest<N: AsRef<str>, T>(
     unknown: &str,
-    known: impl IntoIterator<Item = (&'a FactName, T)>,
+    known: impl IntoIterator<Item = (N, T)>,
 ) -> Option<T> {
     if unknown.len() > MAX_NAME_BYTES {
         return None;
@@ -30,7 +35,7 @@ pub(super) fn closest<'a, T>(
     let unknown = Words::of(unknown);
     let mut best: Option<(f64, T)> = None;
     for (name, of) in known {
-        let alike = unknown.alike(&Words::of(name.as_str()));
+        let alike = unknown.alike(&Words::of(name.as_ref()));
         if alike >= best.as_ref().map_or(MIN_SIMILARITY, |(known, _)| known + f64::EPSILON) {
             best = Some((alike, of));
         }

@@ -15,6 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use chrono::{NaiveDate, NaiveDateTime, NaiveTime};
 use serde_json::Value;
 
+pub use closest::closest_word;
 pub use dictionary::{Dictionary, FactDefinition, FactType};
 pub use older::OlderForms;
 

@@ -42,6 +42,7 @@ use crate::condition::Condition;
 use crate::evaluation::{Capability, Request, Severity};
 use crate::facts::{FactDefinition, OlderForms};
 use crate::mechanism::Mechanism;
+use crate::story::Stories;
 use crate::vocabulary::CodeList;
 
 /// All editions of a council's policy, as a plugin provides them.
@@ -52,6 +53,9 @@ pub struct PolicyDocument {
     pub council: Council,
     /// Its editions, oldest first.
     pub editions: Vec<Rulebook>,
+    /// The stories that prove its clauses.
+    #[serde(default, skip_serializing_if = "Stories::is_empty")]
+    pub stories: Stories,
 }
 
 impl PolicyDocument {

@@ -13,6 +13,7 @@ use crate::evaluation::Capability;
 use crate::evaluator::REVIEWS_KNOWN_TO;
 use crate::facts::{Dictionary, Facts};
 use crate::mechanism::{Coded, Combined};
+use crate::story::Stories;
 use crate::vocabulary::Vocabulary;
 
 /// Names of results that mean the same as `due_on`, the last day in time.
@@ -23,6 +24,8 @@ pub(crate) const OLDER_NAMES_OF_DUE_ON: &[&str] = &["due", "due_date"];
 pub struct CouncilPolicy {
     /// The council whose policy it is.
     pub council: Council,
+    /// The stories that prove its clauses.
+    pub stories: Stories,
     editions: Vec<Policy>,
 }
 
@@ -38,7 +41,7 @@ impl CouncilPolicy {
             }
         }
         if problems.is_empty() {
-            Ok(Self { council: document.council, editions })
+            Ok(Self { council: document.council, stories: document.stories, editions })
         } else {
             Err(problems)
         }

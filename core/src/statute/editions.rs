@@ -97,7 +97,11 @@ impl Law {
                 examples: BTreeMap::new(),
             }
         });
-        PolicyDocument { council: self.council, editions: editions.collect() }
+        PolicyDocument {
+            council: self.council,
+            editions: editions.collect(),
+            stories: Default::default(),
+        }
     }
 }
 

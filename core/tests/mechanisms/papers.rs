@@ -100,7 +100,11 @@ fn without_a_sitting_nothing_is_late() {
 fn a_clause_without_a_checklist_cannot_say_what_is_required() {
     let mut rulebook = late_papers().rulebook;
     rulebook.rules.truncate(1);
-    let document = PolicyDocument { council: late_papers().council, editions: vec![rulebook] };
+    let document = PolicyDocument {
+        council: late_papers().council,
+        editions: vec![rulebook],
+        stories: Default::default(),
+    };
     let problems = CouncilPolicy::new(document).unwrap_err();
     let texts: Vec<&str> = problems.iter().map(|problem| problem.text.as_str()).collect();
     assert_eq!(texts, ["ANY-RULE-01 has no checklist of required papers"]);

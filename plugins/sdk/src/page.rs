@@ -1,17 +1,20 @@
 //! The page for the council's officers: what the software does for each clause, with an example.
 //!
-//! The page, `plugins/<council>/POLICY.md`, is generated from the rulebook and the worked cases. A test keeps it up to date.
+//! The page, `plugins/<council>/POLICY.md`, is generated from the rulebook, the worked cases and the stories. A test keeps it up to date.
 
+mod claims;
 mod words;
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::path::Path;
 
 use permanence_core::coverage::{self, By, Link};
 use permanence_core::evaluation::Answer;
 use permanence_core::rulebook::{Clause, ClauseKind, CouncilPolicy, Policy, Rule};
+use permanence_core::story::{Standing, standings};
 use permanence_core::weekly::long_date;
-use permanence_core::{Code, Facts, Question};
+use permanence_core::{ClauseId, Code, Facts, Question};
 use serde_json::Value;
 
 use crate::CouncilPlugin;
@@ -21,7 +24,10 @@ use crate::cases::{Case, InProcess};
 pub fn write<P: CouncilPlugin>(policy: &CouncilPolicy, cases: &[Case]) -> Result<String, String> {
     let edition = policy.editions().last().ok_or("there is no edition")?;
     let coded = InProcess::<P>::new(policy, &edition.rulebook.edition.id)?;
-    let mut page = Page { policy: edition, coded: &coded, cases, text: String::new() };
+    let claims::Claimed { titles, claims } = claims::read(&policy.stories)?;
+    let standings = standings(edition, &claims, &policy.stories.findings);
+    let mut page =
+        Page { policy: edition, coded: &coded, cases, standings, titles, text: String::new() };
     page.head();
     let mut topics: Vec<&Code> = Vec::new();
     for clause in &edition.rulebook.clauses {
@@ -44,6 +50,9 @@ struct Page<'a, P> {
     policy: &'a Policy,
     coded: &'a InProcess<'a, P>,
     cases: &'a [Case],
+    standings: BTreeMap<ClauseId, Standing>,
+    /// The titles of the stories, by their names.
+    titles: BTreeMap<String, String>,
     text: String,
 }
 
@@ -73,6 +82,15 @@ impl<P: CouncilPlugin> Page<'_, P> {
             count(ClauseKind::Text),
         );
         self.line(&head);
+        let share = |is: fn(&Standing) -> bool| self.standings.values().filter(|it| is(it)).count();
+        let proof = format!(
+            "Of those that it checks or calculates: {} enforced, {} only answering a question, {} not proved.\n\
+             A clause is enforced if a story shows it at work on stored records. `permanence coverage` runs the stories.\n",
+            share(|it| matches!(it, Standing::Enforced { .. })),
+            share(|it| matches!(it, Standing::OnlyAnswers { .. })),
+            share(|it| matches!(it, Standing::NotProved { .. })),
+        );
+        self.line(&proof);
         if !rulebook.silent.is_empty() {
             self.line("The policy does not cover the points below. The software records and flags them, and blocks nothing:\n");
             let silent: Vec<String> = rulebook
@@ -104,12 +122,28 @@ impl<P: CouncilPlugin> Page<'_, P> {
             for rule in rules {
                 self.line(&format!("{rule}\n"));
             }
+            self.proof(clause);
             self.example(clause)?;
         } else {
             let held: Vec<String> = met.by.iter().map(|link| self.held(link)).collect();
             self.line(&format!("{}\n", held.join("\n")));
         }
         Ok(())
+    }
+
+    fn proof(&mut self, clause: &Clause) {
+        let line = match self.standings.get(&clause.id) {
+            Some(Standing::Enforced { story }) => {
+                let title = self.titles.get(story).unwrap_or(story);
+                format!("**Enforced**, as the story *{title}* shows (`stories/{story}.yaml`).\n")
+            }
+            Some(Standing::OnlyAnswers { reason }) => {
+                format!("**Only answers a question.** {reason}\n")
+            }
+            Some(Standing::NotProved { reason }) => format!("**Not proved**: {reason}.\n"),
+            None => return,
+        };
+        self.line(&line);
     }
 
     /// What the software does for a clause, and who is responsible.

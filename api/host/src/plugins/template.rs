@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use permanence_core::CouncilCode;
 
 /// The files of the template, by their path in the new crate. Words in double braces are replaced.
-const FILES: [(&str, &str); 12] = [
+const FILES: [(&str, &str); 13] = [
     ("Cargo.toml", include_str!("../../../../plugins/sdk/template/Cargo.toml.txt")),
     ("README.md", include_str!("../../../../plugins/sdk/template/README.md.txt")),
     ("build.rs", include_str!("../../../../plugins/sdk/template/build.rs.txt")),
@@ -24,6 +24,10 @@ const FILES: [(&str, &str); 12] = [
     ),
     ("register.csv", include_str!("../../../../plugins/sdk/template/register.csv.txt")),
     ("cases/clauses.yaml", include_str!("../../../../plugins/sdk/template/cases.yaml.txt")),
+    (
+        "stories/permanence_plan.yaml",
+        include_str!("../../../../plugins/sdk/template/story.yaml.txt"),
+    ),
     ("tests/register.rs", include_str!("../../../../plugins/sdk/template/register.rs.txt")),
     ("POLICY.md", include_str!("../../../../plugins/sdk/template/POLICY.md.txt")),
 ];

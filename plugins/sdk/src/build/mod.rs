@@ -11,13 +11,14 @@
 //! any file may contain any of them.
 //! A policy with several editions has one folder for each edition, next to the file with the entry `council`.
 //! If there is a folder `cases/` with worked cases next to the rulebook folder, the document gets an example request for
-//! each of their clauses.
+//! each of their clauses. The files of a folder `stories/` go into the document as they are.
 //! Unknown words, wrong types, references to missing clauses and contradictory rules stop the build.
 //! All problems are reported together, each with its file, line and entry.
 
 mod examples;
 mod part;
 mod problem;
+mod stories;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -36,10 +37,11 @@ use part::{Part, Places};
 pub fn rulebook(folder: impl AsRef<Path>) {
     let folder = folder.as_ref();
     println!("cargo::rerun-if-changed={}", folder.display());
-    let cases = examples::folder(folder);
-    // If the folder does not exist, this line would make cargo rebuild every time.
-    if cases.is_dir() {
-        println!("cargo::rerun-if-changed={}", cases.display());
+    for beside in [examples::folder(folder), stories::folder(folder)] {
+        // If the folder does not exist, this line would make cargo rebuild every time.
+        if beside.is_dir() {
+            println!("cargo::rerun-if-changed={}", beside.display());
+        }
     }
     let written = compile(folder).and_then(|json| {
         let out =
@@ -72,6 +74,7 @@ pub fn compile(folder: &Path) -> Result<String, Vec<RulebookProblem>> {
         found.iter().map(|problem| places.locate(folder, problem)).collect::<Vec<_>>()
     })?;
     examples::add(&mut document, &policy, &examples::folder(folder));
+    document.stories = stories::read(&policy, folder)?;
     serde_json::to_string(&document).map_err(|error| failed(error.to_string()))
 }
 
@@ -111,7 +114,7 @@ fn read(folder: &Path, places: &mut Places) -> Result<PolicyDocument, Vec<Rulebo
     rulebooks.sort_by_key(|rulebook: &Rulebook| rulebook.edition.effective_from);
     match council {
         Some((_, council)) if problems.is_empty() => {
-            Ok(PolicyDocument { council, editions: rulebooks })
+            Ok(PolicyDocument { council, editions: rulebooks, stories: Default::default() })
         }
         Some(_) => Err(problems),
         None => {

@@ -21,7 +21,7 @@ fn register(council: &str) -> String {
 fn every_clause_of_every_register_is_covered() {
     let output = Command::new(library("permanence"))
         .env("PERMANENCE__MODE", "development")
-        .args(["coverage", "--json"])
+        .args(["coverage", "--json", "--no-stories"])
         .output()
         .unwrap();
     let told: Value = serde_json::from_slice(&output.stdout).unwrap();

@@ -32,7 +32,7 @@ fn exported_councils_load_from_their_list() {
             ("PERMANENCE__PLUGINS__LIST", list.as_str()),
             ("PERMANENCE__PLUGINS__COUNCILS", wanted),
         ];
-        permanence(&home, &["coverage"], &variables)
+        permanence(&home, &["coverage", "--no-stories"], &variables)
     };
     let all = text(&coverage("[]").stdout);
     let known = councils();

@@ -1,0 +1,146 @@
+//! What the runner knows of the operations: all of it is read from the API description.
+
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+use permanence_http::auth::Right;
+use permanence_http::openapi::document;
+use reqwest::Method;
+use serde_json::Value;
+
+/// The API description. It is built once, when the first story is read.
+pub(super) static API: LazyLock<Api> =
+    LazyLock::new(|| Api::new(document(crate::routes::configure)));
+
+pub(super) struct Api {
+    described: Value,
+    pub operations: BTreeMap<String, Operation>,
+}
+
+pub(super) struct Operation {
+    pub id: String,
+    pub method: Method,
+    /// With its parameters in braces.
+    pub path: String,
+    /// Without the council.
+    pub in_path: Vec<String>,
+    pub in_query: Vec<String>,
+    pub in_body: Vec<String>,
+    /// The ids that the body must have.
+    pub ids_in_body: Vec<String>,
+    /// The media type of the body, if it has one.
+    pub sends: Option<String>,
+    /// Whether `If-Match` is required; `None` if the operation does not take it.
+    pub if_match: Option<bool>,
+    /// The size of the largest page of a list.
+    pub max_limit: Option<u64>,
+    /// The name of the schema of its response; empty if that is not JSON.
+    pub returns: String,
+    pub returns_html: bool,
+    /// Whether it reads the policy alone, and no stored record.
+    pub reads_only_policy: bool,
+}
+
+impl Api {
+    fn new(described: Value) -> Self {
+        let mut api = Self { described, operations: BTreeMap::new() };
+        let mut operations = BTreeMap::new();
+        for (path, methods) in members(api.described.get("paths")) {
+            for (method, described) in members(Some(methods)) {
+                if let Some(operation) = api.operation(path, method, described) {
+                    operations.insert(operation.id.clone(), operation);
+                }
+            }
+        }
+        api.operations = operations;
+        api
+    }
+
+    fn operation(&self, path: &str, method: &str, described: &Value) -> Option<Operation> {
+        let parameters = || list(described.get("parameters"));
+        let named = |name: &str| parameters().find(|it| text(it, "name") == Some(name));
+        let names = |place: &str| -> Vec<String> {
+            let there = parameters().filter(|it| text(it, "in") == Some(place));
+            let names = there.filter_map(|it| text(it, "name"));
+            names.filter(|name| *name != "council").map(str::to_owned).collect()
+        };
+        let body = members(described.pointer("/requestBody/content")).next();
+        let schema = body.and_then(|(_, form)| form.get("schema")).map(|it| self.resolve(it).1);
+        let required = list(schema.and_then(|it| it.get("required"))).filter_map(Value::as_str);
+        let properties = members(schema.and_then(|it| it.get("properties")));
+        let success = members(described.get("responses")).find(|(code, _)| code.starts_with('2'));
+        let content = success.and_then(|(_, response)| response.get("content"));
+        let json = members(content).find(|(media, _)| media.contains("json"));
+        let returns = json.and_then(|(_, form)| form.get("schema")).map(|it| self.resolve(it).0);
+        let right = described.pointer("/security/0/bearer/0").and_then(Value::as_str);
+        Some(Operation {
+            id: text(described, "operationId")?.to_owned(),
+            method: Method::from_bytes(method.to_uppercase().as_bytes()).ok()?,
+            path: path.to_owned(),
+            in_path: names("path"),
+            in_query: names("query"),
+            in_body: properties.map(|(name, _)| name.clone()).collect(),
+            ids_in_body: required.filter(|name| name.ends_with("Id")).map(str::to_owned).collect(),
+            sends: body.map(|(media, _)| media.clone()),
+            if_match: named("If-Match").map(|it| it.get("required") == Some(&Value::Bool(true))),
+            max_limit: named("limit").and_then(|it| it.pointer("/schema/maximum")?.as_u64()),
+            returns: returns.unwrap_or_default().to_owned(),
+            returns_html: members(content).any(|(media, _)| media.starts_with("text/html")),
+            reads_only_policy: right == Some(Right::PolicyRead.as_str()),
+        })
+    }
+
+    pub fn schema(&self, name: &str) -> Option<&Value> {
+        self.described.pointer("/components/schemas")?.get(name)
+    }
+
+    /// Follows a reference, alone or as one of several alternatives. Returns the name of the schema, which may be empty.
+    pub fn resolve<'a>(&'a self, schema: &'a Value) -> (&'a str, &'a Value) {
+        let mut forms = std::iter::once(schema)
+            .chain(list(schema.get("oneOf")))
+            .chain(list(schema.get("anyOf")));
+        let name = forms.find_map(|form| text(form, "$ref")?.rsplit('/').next());
+        name.and_then(|name| Some((name, self.schema(name)?))).unwrap_or(("", schema))
+    }
+
+    /// The path at which a client reads the record that an operation changes.
+    pub fn record_of<'a>(&self, operation: &'a Operation) -> Option<&'a str> {
+        let path = operation.path.as_str();
+        let to_last_id = path.rfind('}').and_then(|end| path.get(..=end));
+        std::iter::once(path).chain(to_last_id).find(|path| {
+            self.operations.values().any(|it| it.method == Method::GET && it.path == *path)
+        })
+    }
+
+    /// The operations that list the council's records of one schema.
+    pub fn lists_of(&self, schema: &str) -> Vec<&Operation> {
+        let lists = self.operations.values().filter(|it| !it.writes() && it.in_path.is_empty());
+        lists.filter(|it| it.returns.strip_suffix("Page") == Some(schema)).collect()
+    }
+}
+
+impl Operation {
+    pub fn writes(&self) -> bool {
+        self.method != Method::GET
+    }
+
+    /// The names that a step can give, in the path, the query or the body.
+    pub fn members(&self) -> impl Iterator<Item = &str> {
+        self.in_path.iter().chain(&self.in_query).chain(&self.in_body).map(String::as_str)
+    }
+}
+
+/// The members of an object; none of anything else.
+pub(super) fn members(value: Option<&Value>) -> impl Iterator<Item = (&String, &Value)> {
+    value.and_then(Value::as_object).into_iter().flatten()
+}
+
+/// The entries of a list; none of anything else.
+pub(super) fn list(value: Option<&Value>) -> impl Iterator<Item = &Value> {
+    value.and_then(Value::as_array).into_iter().flatten()
+}
+
+/// A member that is a text.
+pub(super) fn text<'a>(value: &'a Value, member: &str) -> Option<&'a str> {
+    value.get(member)?.as_str()
+}

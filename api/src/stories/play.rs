@@ -1,0 +1,180 @@
+//! Turns the steps of a story into requests, as a client would make them.
+
+use permanence_http::auth::Role;
+use reqwest::header::{ACCEPT, CONTENT_TYPE, IF_MATCH};
+use reqwest::{Method, Url};
+use serde_json::{Map, Value};
+
+use super::compare::plain;
+use super::expect::{Exchange, Judge};
+use super::operations::{API, Operation};
+use super::records::{FOLLOW_UP, Records};
+use super::script::{Act, Step};
+use super::stage::{Response, Stage};
+use super::step::{Call, TEAM, several};
+use super::{Outcome, fair};
+
+/// Sent if the person cannot read the version of a record; the server then says what is wrong.
+const UNKNOWN_VERSION: &str = "\"unknown\"";
+
+struct Player<'a> {
+    stage: &'a Stage,
+    records: Records,
+    judge: Judge,
+    transcript: Option<String>,
+}
+
+/// Plays the steps until one fails.
+pub(super) async fn play(stage: &Stage, steps: &[Step], verbose: bool, outcome: &mut Outcome) {
+    let mut player = Player {
+        stage,
+        records: Records::default(),
+        judge: Judge::default(),
+        transcript: verbose.then(String::new),
+    };
+    for step in steps {
+        if let Err(cause) = player.step(step).await {
+            outcome.failure = Some(format!("{}: {cause}", step.place));
+            break;
+        }
+    }
+    outcome.transcript = player.transcript.unwrap_or_default();
+    outcome.claims = player.judge.claims;
+    outcome.findings = player.judge.findings;
+}
+
+impl Player<'_> {
+    async fn step(&mut self, step: &Step) -> Result<(), String> {
+        match &step.act {
+            Act::Day(moment) => self.stage.move_to(*moment),
+            Act::With(values) => {
+                for (name, value) in self.records.fill_members(values)? {
+                    self.records.name_value(&name, value);
+                }
+            }
+            Act::Call(call) => {
+                let called = self.call(call, &step.place).await;
+                called.map_err(|cause| format!("{}: {cause}", call.label))?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn call(&mut self, call: &Call, place: &str) -> Result<(), String> {
+        let operation = call.operation;
+        if operation.returns == FOLLOW_UP || self.records.fill_members(&call.members).is_err() {
+            self.list_follow_ups(call).await?;
+        }
+        let members = self.completed(call)?;
+        if let Some(policy) = self.stage.policy() {
+            fair::facts(operation, &members, policy)?;
+        }
+        let mut url = self.stage.url(&operation.path, &members);
+        let mut body = Map::new();
+        for (name, value) in members.iter().filter(|(name, _)| !operation.in_path.contains(name)) {
+            if operation.in_body.contains(name) {
+                body.insert(name.clone(), value.clone());
+            } else {
+                for one in several(Some(value)) {
+                    url.query_pairs_mut().append_pair(name, &plain(&one));
+                }
+            }
+        }
+        let (path, query) = (url.path().to_owned(), url.query().unwrap_or_default().to_owned());
+        if !members.contains_key("limit") {
+            widen(&mut url, operation);
+        }
+        let body = operation.sends.as_ref().map(|media| (media, Value::Object(body).to_string()));
+        let sent = body.as_ref().map(|(_, text)| text.clone()).unwrap_or_default();
+        let mut request = self.stage.request(&call.person, operation.method.clone(), url)?;
+        if let Some((media, text)) = body {
+            request = request.header(CONTENT_TYPE, media.as_str()).body(text);
+        }
+        if operation.returns_html {
+            request = request.header(ACCEPT, "text/html");
+        }
+        if let Some(version) = self.version(call, &members).await? {
+            request = request.header(IF_MATCH, version);
+        }
+        let response = Response::to(request).await?;
+        if let Some(transcript) = &mut self.transcript {
+            let (label, status, text) = (&call.label, response.status, &response.text);
+            transcript.push_str(&format!("{place}: {label} {query}{sent}\n  {status} {text}\n"));
+        }
+        self.records.learn(operation, &response, call.name.as_deref());
+        let mut ids = members.values().filter_map(Value::as_str);
+        let child = ids.find_map(|id| self.records.child_of(id)).map(str::to_owned);
+        let exchange = Exchange::new(call, path, query, child, response);
+        self.judge.check(call, &exchange, &self.records, self.stage.is_in_latest_edition())
+    }
+
+    /// The members of a step with the values of its names, and with what it may leave out.
+    fn completed(&self, call: &Call) -> Result<Map<String, Value>, String> {
+        let operation = call.operation;
+        let mut members = self.records.fill_members(&call.members)?;
+        for name in operation.in_path.iter().chain(&operation.ids_in_body) {
+            if !members.contains_key(name) {
+                let id = self.records.latest(name).ok_or_else(|| match name.ends_with("Id") {
+                    true => format!("`{name}` is missing, and the story has seen no such record"),
+                    false => format!("`{name}` is missing"),
+                })?;
+                members.insert(name.clone(), id.into());
+            }
+        }
+        if operation.returns == "CaseView" && operation.method != Method::PATCH {
+            let own = call.person.role == Role::SocialWorker;
+            let worker =
+                if own { call.person.subject.as_str() } else { Role::SocialWorker.as_str() };
+            let team = if own { call.person.team.as_str() } else { TEAM };
+            for (name, value) in [("socialWorker", worker), ("team", team)] {
+                if operation.in_body.iter().any(|it| it == name) && !members.contains_key(name) {
+                    members.insert(name.to_owned(), value.into());
+                }
+            }
+        }
+        Ok(members)
+    }
+
+    /// Reads the follow-ups that the person sees. Their lists are the only place that has their versions.
+    async fn list_follow_ups(&mut self, call: &Call) -> Result<(), String> {
+        let mut lists = API.lists_of(FOLLOW_UP);
+        if lists.iter().any(|list| call.operation.path.starts_with(&list.path)) {
+            lists.retain(|list| call.operation.path.starts_with(&list.path));
+        }
+        for list in lists {
+            let mut url = self.stage.url(&list.path, &Map::new());
+            widen(&mut url, list);
+            let response =
+                Response::to(self.stage.request(&call.person, Method::GET, url)?).await?;
+            self.records.learn(list, &response, None);
+        }
+        Ok(())
+    }
+
+    /// The value for `If-Match`: the person reads the record first, or takes the version that a response showed.
+    async fn version(
+        &self,
+        call: &Call,
+        members: &Map<String, Value>,
+    ) -> Result<Option<String>, String> {
+        let Some(is_required) = call.operation.if_match else { return Ok(None) };
+        let version = match API.record_of(call.operation) {
+            Some(path) => {
+                let url = self.stage.url(path, members);
+                Response::to(self.stage.request(&call.person, Method::GET, url)?).await?.etag
+            }
+            None => {
+                let id = call.operation.in_path.last().and_then(|id| members.get(id)?.as_str());
+                id.and_then(|id| self.records.member(id, "etag")).map(str::to_owned)
+            }
+        };
+        Ok(version.or_else(|| is_required.then(|| UNKNOWN_VERSION.to_owned())))
+    }
+}
+
+/// Asks for the largest page of a list.
+fn widen(url: &mut Url, operation: &Operation) {
+    if let Some(limit) = operation.max_limit {
+        url.query_pairs_mut().append_pair("limit", &limit.to_string());
+    }
+}
