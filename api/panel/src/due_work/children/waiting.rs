@@ -133,7 +133,7 @@ fn recall(sent: &FollowUp, file: &File, shared: &Shared) -> Option<Wanted> {
         _ if !has_left || held_on < shared.today => return None,
         SittingStatus::Cancelled => task::SITTING_CANCELLED,
         SittingStatus::Scheduled => task::ITEM_TAKEN_OFF,
-        SittingStatus::Held => return None,
+        SittingStatus::Held | SittingStatus::Skipped => return None,
     };
     let (to, due_on) = (sent.responsible_role.clone(), Some(local_day(booking.updated_at)));
     let draft = notice(Code::new(code).ok()?, to, due_on, Vec::new(), json!({ "heldOn": held_on }));
