@@ -41,6 +41,10 @@ pub struct Recorded {
     /// A date among the child's facts: earlier records do not count. All count while it is not known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub since: Option<FactName>,
+    /// The member that dates a record for `since`, `first` and `last`, such as the day of a meeting on its form. A record
+    /// does not count without that day, or before it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub dated_by: Option<FactName>,
     /// How the records become one value.
     #[serde(default)]
     pub take: Take,
@@ -89,6 +93,16 @@ impl Recorded {
             && record.date <= as_of
             && self.only.iter().all(has)
             && !self.unless.iter().any(has)
+    }
+
+    fn date_of(
+        &self,
+        record: &Record,
+        dictionary: &Dictionary,
+        as_of: NaiveDate,
+    ) -> Option<NaiveDate> {
+        let Some(member) = &self.dated_by else { return Some(record.date) };
+        day(&record.get(member.as_str(), dictionary, as_of)?).filter(|date| *date <= as_of)
     }
 
     fn value_of(
@@ -164,12 +178,12 @@ pub fn recorded_facts<'a>(
                 let derived = facts.get(start.as_str()).map(|told| told.value.clone());
                 day(&derived.or_else(|| known(start))?)
             });
-            let selected = records.clone().filter(|record| {
-                since.is_none_or(|since| record.date >= since)
-                    && entry.selects(record, dictionary, as_of)
-            });
+            let selected =
+                records.clone().filter(|record| entry.selects(record, dictionary, as_of));
             found.extend(selected.filter_map(|record| {
-                Some((record.date, entry.value_of(record, dictionary, as_of)?))
+                let date = entry.date_of(record, dictionary, as_of);
+                let date = date.filter(|date| since.is_none_or(|since| *date >= since))?;
+                Some((date, entry.value_of(record, dictionary, as_of)?))
             }));
         }
         found.sort_by_key(|(date, _)| *date);

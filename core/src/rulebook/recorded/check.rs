@@ -19,7 +19,7 @@ pub(in crate::rulebook) fn problems(
         .fact
         .as_ref()
         .filter(|_| matches!(entry.take, Take::Last | Take::First | Take::All) && ways(entry) == 0);
-    let filters = entry.only.keys().chain(entry.unless.keys());
+    let filters = entry.only.keys().chain(entry.unless.keys()).chain(&entry.dated_by);
     for name in filters.chain(&entry.member).chain(entry.members.values()).chain(own_name) {
         if !has_member(entry.from, name, rulebook, dictionary) {
             let members = entry.from.members().join(", ");
@@ -58,6 +58,7 @@ pub(in crate::rulebook) fn problems(
             problems.push("it needs fact or completes, or paper".into())
         }
         None if entry.since.is_some() => problems.push("since applies only to a fact".into()),
+        None if entry.dated_by.is_some() => problems.push("dated_by applies only to a fact".into()),
         None => {}
         Some(name) => problems.extend(of_fact(entry, name, rulebook, dictionary)),
     }
