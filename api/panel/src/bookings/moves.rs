@@ -1,6 +1,7 @@
 //! Withdrawing, deferring and moving a booking before it is heard.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_core::contract::{Output, fact};
@@ -20,6 +21,7 @@ use super::continuation::Carried;
 use super::item::Item;
 use super::record::{Booking, BookingStatus};
 use super::service::{Judged, admit, judged, load};
+use crate::due_work::closed::is_deferred_by_closure;
 use crate::due_work::{About, Extent, catch_up};
 use crate::follow_ups::cancellation::cancel_notices_in_txn;
 use crate::sittings::free::{Wanted, rooms_after};
@@ -46,8 +48,12 @@ pub async fn withdraw(
     reason: String,
 ) -> Result<Judged, ServiceError> {
     let item = load(context, id).await?;
-    let item = change(context, item, admits, reason, |booking| {
-        let is_waiting = booking.is_waiting();
+    // A client that closes a case and then withdraws its booking does not expect the server to have changed that.
+    let is_by_closure = is_deferred_by_closure(&item.booking);
+    let admits: Admits =
+        Arc::new(move |version| admits(version) || (is_by_closure && admits(version - 1)));
+    let item = change(context, item, admits, reason, move |booking| {
+        let is_waiting = booking.is_waiting() || is_by_closure;
         let wanted = if is_waiting { BookingMove::StopWaiting } else { BookingMove::Withdraw };
         booking.status = booking.after(wanted)?;
         Ok(())

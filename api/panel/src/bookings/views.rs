@@ -22,6 +22,7 @@ use super::judgement::ChecklistEntry;
 use super::record::{Booking, BookingStatus};
 use super::service::Judged;
 use crate::decisions::outcomes::outcomes_of;
+use crate::due_work::closed::is_deferred_by_closure;
 use crate::follow_ups::views::FollowUpView;
 use crate::papers::views::PaperView;
 use crate::posts::record::OnBehalf;
@@ -251,7 +252,11 @@ pub(crate) fn operations(booking: &Booking) -> Operations {
         ("submitPaperwork", Right::PanelBook, is_open),
         ("recordLegalAdvice", Right::LegalAdvice, !is_withdrawn),
         ("moveBooking", Right::PanelManage, can(BookingMove::Relocate)),
-        ("withdrawBooking", Right::PanelBook, can(BookingMove::Withdraw) || booking.is_waiting()),
+        (
+            "withdrawBooking",
+            Right::PanelBook,
+            can(BookingMove::Withdraw) || booking.is_waiting() || is_deferred_by_closure(booking),
+        ),
         ("deferBooking", Right::PanelDecide, can(BookingMove::Defer)),
         ("adjournBooking", Right::PanelRecord, can(BookingMove::Adjourn)),
         ("overridePaperworkRemoval", Right::PanelDecide, can(BookingMove::Keep)),

@@ -32,7 +32,7 @@ pub(crate) async fn settled_item(
     let (scope, today) = (&context.caller.scope, context.services.today());
     let item = Item::load(context, scope, id).await?;
     if closed::leaves(&item) {
-        closed::withdraw(context, id).await?;
+        closed::defer(context, id).await?;
         return Ok((Item::load(context, scope, id).await?, None));
     }
     let place = (item.sitting.panel.as_str(), item.sitting.held_on);

@@ -1,4 +1,6 @@
 //! Takes closed cases off the agenda. This is due work, because imports close cases too, and know nothing of panels.
+//!
+//! The booking is deferred, so that it keeps its papers if the closure is undone.
 
 use permanence_cases::record::CaseStatus;
 use permanence_core::life_cycle::BookingMove;
@@ -10,7 +12,7 @@ use super::own_work;
 use super::store::bookings_of_closed_cases;
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::item::Item;
-use crate::bookings::record::BookingFilter;
+use crate::bookings::record::{Booking, BookingFilter, BookingStatus};
 use crate::follow_ups::cancellation::cancel_notices_in_txn;
 use crate::sittings::record::SittingStatus;
 use crate::sittings::waiting::fill_places_in_txn;
@@ -18,7 +20,7 @@ use crate::sittings::waiting::fill_places_in_txn;
 /// The reason for the status of these bookings, and for the cancellation of tasks.
 pub(super) const CASE_CLOSED: &str = "case_closed";
 
-/// Withdraws the bookings of closed cases, for the case and the sitting of a filter.
+/// Defers the bookings of closed cases, for the case and the sitting of a filter.
 pub(super) async fn settle(
     context: &CouncilContext,
     filter: &BookingFilter,
@@ -26,9 +28,15 @@ pub(super) async fn settle(
     let council = &context.caller.council;
     let read = async |conn: &mut Conn| bookings_of_closed_cases(conn, council, filter).await;
     for id in context.services.store.read(read).await? {
-        withdraw(context, id).await?;
+        defer(context, id).await?;
     }
     Ok(())
+}
+
+/// Whether a booking was deferred because its case was closed.
+pub(crate) fn is_deferred_by_closure(booking: &Booking) -> bool {
+    booking.status == BookingStatus::Deferred
+        && booking.status_reason.as_deref() == Some(CASE_CLOSED)
 }
 
 /// Whether the case was closed before the panel sat. An item of an earlier sitting stays, because its decision may still have
@@ -41,8 +49,8 @@ pub(super) fn leaves(item: &Item) -> bool {
         && case.closed_on.is_some_and(|closed_on| closed_on <= item.sitting.held_on)
 }
 
-/// Withdraws a booking that [`leaves`] its sitting, and gives its place to the waiting list.
-pub(super) async fn withdraw(context: &CouncilContext, id: BookingId) -> Result<(), ServiceError> {
+/// Defers a booking that [`leaves`] its sitting, and gives its place to the waiting list.
+pub(super) async fn defer(context: &CouncilContext, id: BookingId) -> Result<(), ServiceError> {
     let item = Item::load(context, &CaseScope::all(), id).await?;
     if !leaves(&item) {
         return Ok(());
@@ -50,7 +58,7 @@ pub(super) async fn withdraw(context: &CouncilContext, id: BookingId) -> Result<
     let seen = item.booking;
     let written = own_work(context).write(async move |unit| {
         let mut booking = unchanged_in_txn(unit, &seen).await?;
-        booking.status = booking.after(BookingMove::Withdraw)?;
+        booking.status = booking.after(BookingMove::Defer)?;
         booking.status_reason = Some(CASE_CLOSED.to_owned());
         let booking = unit.update(booking, None).await?;
         cancel_notices_in_txn(unit, &booking, CASE_CLOSED).await?;

@@ -6,7 +6,7 @@
 
 mod bookings;
 mod children;
-mod closed;
+pub(crate) mod closed;
 pub(crate) mod item;
 mod memory;
 mod minutes;

@@ -16,6 +16,7 @@ mod legal_advice;
 mod life_cycles;
 mod members_named;
 mod minutes;
+mod next_steps;
 mod notices;
 mod people;
 mod printed_names;

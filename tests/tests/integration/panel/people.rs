@@ -59,7 +59,12 @@ on_both_databases!(
         let now = mine(Role::SocialWorker).await;
         assert_eq!(now.len(), before.len() + 1);
         assert!(now.iter().any(|one| one["followUp"]["id"] == task["id"]));
-        let by_policy = change(&day, &task, "", &json!({ "dueOn": "2027-01-01" })).await;
+        let task = change(&day, &task, "", &json!({ "dueOn": "2027-01-01" })).await;
+        let task = task.expect(200).json();
+        assert_eq!(task["dueOn"], "2027-01-01", "the policy gives this action no date");
+        let dated = all.iter().find(|it| it["followUp"]["dueOn"].is_string()).expect("a due date");
+        let by_policy =
+            change(&day, &dated["followUp"], "", &json!({ "dueOn": "2027-01-01" })).await;
         assert_eq!(by_policy.faults(), [("/dueOn".to_owned(), "set_by_policy".to_owned())]);
         let unknown = change(&day, &task, "", &json!({ "assigneeRef": "nobody" })).await;
         assert_eq!(unknown.faults(), [("/assigneeRef".to_owned(), "not_found".to_owned())]);

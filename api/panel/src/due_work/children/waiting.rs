@@ -16,7 +16,7 @@ use super::caused::{Wanted, cancel};
 use super::file::{File, Shared};
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::decisions::recommendation::recommendation_of;
-use crate::due_work::closed::CASE_CLOSED;
+use crate::due_work::closed::is_deferred_by_closure;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::follow_ups::service::{Draft, Origin, notice};
 use crate::follow_ups::upgraded::is_upgraded;
@@ -60,15 +60,15 @@ fn next_step(
         BookingStatus::Listed if is_over => (task::NOT_REACHED, "moveBooking", held_on),
         _ if is_booked_again(booking, file) => return None,
         BookingStatus::RemovedFromList if is_over => (task::FIND_SITTING, "moveBooking", held_on),
+        BookingStatus::Deferred if is_deferred_by_closure(booking) => {
+            (task::FIND_SITTING, "moveBooking", local_day(file.case.updated_at))
+        }
         BookingStatus::Deferred if is_over || !booking.is_waiting() => {
             let since = if booking.is_waiting() { held_on } else { changed_on };
             (task::FIND_SITTING, "moveBooking", since)
         }
         BookingStatus::Decided if is_postponed() && !policy_asks(booking, tasks, policy) => {
             (task::BOOK_AGAIN, "createBooking", held_on)
-        }
-        BookingStatus::Withdrawn if reason == CASE_CLOSED => {
-            (task::BOOK_AGAIN, "createBooking", local_day(file.case.updated_at))
         }
         _ => return None,
     };

@@ -150,7 +150,9 @@ pub async fn reports(day: &Day, children: &[Child]) {
     let (done, open) = (of("status=completed").await, of("status=open&status=overdue").await);
     let in_year = |list: &[Value], status: &str| {
         let due = |one: &&Value| one["dueOn"].as_str().is_some_and(|day| day.starts_with("2027"));
-        list.iter().filter(due).filter(|one| status.is_empty() || one["status"] == status).count()
+        // The server's own reminders are not actions of the panel.
+        let counted = list.iter().filter(|one| one["details"]["operation"].is_null());
+        counted.filter(due).filter(|one| status.is_empty() || one["status"] == status).count()
             as u64
     };
     assert_eq!(count("actions_on_time"), in_year(&done, "completed_on_time"));
