@@ -4,10 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
 use permanence_cases::child::Child;
+use permanence_cases::facts::stated::{Named, Stated};
 use permanence_core::contract::fact;
+use permanence_core::contract::record::{Record, RecordKind};
 use permanence_core::rulebook::{Form, Policy};
 use permanence_core::{Answer, Capability, ClauseId, Code, Effect, FactName, Facts, Finding};
-use permanence_service::fact_sheet::FactSheet;
+use permanence_service::fact_sheet::{FactSheet, local_day};
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Map, Value};
 
@@ -58,7 +60,7 @@ pub(crate) async fn check(
     let fields = fields(form, policy);
     let mut sheet = FactSheet::default();
     if let Some(child) = child {
-        let known = child.facts(policy.dictionary(), as_of)?;
+        let known = with_form(child, submission).facts(policy.dictionary(), as_of)?;
         for (name, value) in known.iter().filter(|(name, _)| !fields.contains(*name)) {
             sheet.set(name.as_str(), Some(value.clone()));
         }
@@ -73,6 +75,27 @@ pub(crate) async fn check(
         check.findings.extend(on_form(context, submission).await?);
     }
     Ok(check)
+}
+
+/// The child with the form among its records, so that what the rulebook derives from it counts before it is stored.
+fn with_form(child: &Child, submission: &FormSubmission) -> Child {
+    let mut child = without_form(child.clone(), submission);
+    let named = Named { booking_id: None, record: record(submission), at: submission.updated_at };
+    child.stated.push(Stated::Record(named));
+    child
+}
+
+/// The child without this version of a form among its records.
+pub(super) fn without_form(mut child: Child, submission: &FormSubmission) -> Child {
+    let own = record(submission);
+    child.stated.retain(|stated| !matches!(stated, Stated::Record(named) if named.record == own));
+    child
+}
+
+fn record(submission: &FormSubmission) -> Record {
+    Record::new(RecordKind::Form, local_day(submission.updated_at))
+        .with("form", &submission.form)
+        .with_content(submission.content.clone())
 }
 
 /// The fields of a form that are facts.

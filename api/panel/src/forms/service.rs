@@ -18,7 +18,7 @@ use permanence_store::Conn;
 use permanence_store::ids::{BookingId, CaseId, FormSubmissionId};
 use serde_json::{Map, Value};
 
-use super::check::{FormCheck, check};
+use super::check::{FormCheck, check, without_form};
 use super::record::{FormFilter, FormSubmission, FormsAbout};
 use super::store::{form_submission_get, form_submission_list};
 use crate::bookings::record::Booking;
@@ -175,6 +175,7 @@ pub async fn update(
     if after == before {
         return judged(context, before, child.as_ref(), booking.as_ref()).await;
     }
+    let child = child.map(|child| without_form(child, &before));
     after.judged_by = context.judged_by(policy);
     after.updated_at = work.now;
     let CheckedForm { submission, check } =
