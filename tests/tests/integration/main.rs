@@ -7,6 +7,7 @@ mod databases;
 mod drift;
 mod events;
 mod faults;
+mod front_end;
 mod http;
 mod imports;
 mod markers;

@@ -7,7 +7,7 @@ mod periods;
 mod shown;
 mod statute;
 mod statute_records;
-mod worked_cases;
+pub(crate) mod worked_cases;
 
 use permanence_api::auth::Role;
 use serde_json::{Value, json};

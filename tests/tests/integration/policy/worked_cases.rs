@@ -12,7 +12,7 @@ use crate::databases::TestDatabase;
 use crate::support::{TestApp, councils};
 
 /// The worked cases of a council.
-fn cases(council: &Council) -> Vec<Case> {
+pub(crate) fn cases(council: &Council) -> Vec<Case> {
     let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR"))
         .join("../plugins")
         .join(council.code().as_str())

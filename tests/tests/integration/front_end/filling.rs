@@ -1,0 +1,49 @@
+//! Fills a form from its JSON Schema.
+
+use serde_json::{Value, json};
+
+use super::desk::{TODAY, items};
+
+/// A value that the schema accepts: with all its members, or only the required ones.
+pub(super) fn filled(schema: &Value, all: bool) -> Value {
+    let value = value_of(schema, schema, all);
+    assert!(jsonschema::is_valid(schema, &value), "{value} does not fit {schema}");
+    value
+}
+
+fn value_of(root: &Value, schema: &Value, all: bool) -> Value {
+    if let Some(place) = schema["$ref"].as_str() {
+        return value_of(root, root.pointer(&place[1..]).expect("a definition"), all);
+    }
+    if let Some(value) = schema.get("const").or_else(|| schema["enum"].get(0)) {
+        return value.clone();
+    }
+    if let Some(first) = schema["oneOf"].get(0).or_else(|| schema["anyOf"].get(0)) {
+        return value_of(root, first, all);
+    }
+    match schema["type"].as_str().or_else(|| schema["type"][0].as_str()) {
+        Some("object") => {
+            let members = schema["properties"].as_object().into_iter().flatten();
+            let wanted =
+                members.filter(|(name, _)| all || items(&schema["required"]).any(|it| it == *name));
+            Value::Object(
+                wanted.map(|(name, it)| (name.clone(), value_of(root, it, all))).collect(),
+            )
+        }
+        Some("array") => {
+            let count = schema["minItems"].as_u64().unwrap_or(1).max(1);
+            (0..count).map(|_| value_of(root, &schema["items"], all)).collect()
+        }
+        Some("boolean") => json!(false),
+        Some("integer" | "number") => schema.get("minimum").cloned().unwrap_or(json!(1)),
+        _ if schema["format"] == "date" => json!(TODAY),
+        _ if schema["format"] == "date-time" => json!(format!("{TODAY}T09:00:00Z")),
+        _ if schema["format"] == "email" => json!("rowan@example.org"),
+        _ if schema.get("pattern").is_none() => json!("Invented"),
+        _ => {
+            let texts = ["social_worker", "10:00", "2026-04", "1", "A"].map(Value::from);
+            let fitting = texts.into_iter().find(|text| jsonschema::is_valid(schema, text));
+            fitting.unwrap_or_else(|| panic!("no text fits {schema}"))
+        }
+    }
+}
