@@ -18,6 +18,7 @@ mod plugins;
 mod policy;
 mod recorded;
 mod store;
+mod stories;
 mod structure;
 mod support;
 mod systems;

@@ -1,0 +1,49 @@
+//! `permanence coverage --stories`, as a council uses it for its own files.
+
+use std::process::Command;
+
+use serde_json::Value;
+
+use super::wrong::{CLEARED, FOUND, OPENING};
+use crate::support::{library, pinned};
+
+/// Runs the command on a folder with one story; returns whether it succeeds, and its output.
+fn coverage(steps: &str, options: &[&str]) -> (bool, String) {
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::write(folder.path().join("opening.yaml"), OPENING).unwrap();
+    let story = format!("title: A story\nsteps:\n- include: opening\n{steps}");
+    std::fs::write(folder.path().join("own.yaml"), story).unwrap();
+    let output = Command::new(library("permanence"))
+        .env("PERMANENCE__PLUGINS__LIBRARIES", pinned("somerset"))
+        .env("PERMANENCE__MODE", "development")
+        .args(["coverage", "--council", "somerset", "--stories"])
+        .arg(folder.path())
+        .args(options)
+        .output()
+        .unwrap();
+    (output.status.success(), String::from_utf8(output.stdout).unwrap())
+}
+
+#[test]
+fn a_story_in_a_folder_counts_without_a_build_and_unproved_clauses_fail_nothing() {
+    let (succeeds, output) = coverage(&format!("{FOUND}{CLEARED}"), &["--json"]);
+    assert!(succeeds, "{output}");
+    let council = &serde_json::from_str::<Value>(&output).unwrap()["councils"][0];
+    assert_eq!(council["enforced"], 1);
+    assert!(council["notProved"].as_u64().unwrap() > 0);
+    assert_eq!(council["proofs"]["SOM-TRACKER-01"]["story"], "own");
+}
+
+#[test]
+fn a_story_that_fails_makes_the_command_fail_and_proves_nothing() {
+    let steps = format!("{FOUND}{CLEARED}- auditor getCase:\n");
+    let (succeeds, output) = coverage(&steps, &["--verbose"]);
+    assert!(!succeeds);
+    for part in [
+        "own.yaml:3, in opening.yaml:3: social_worker createCase",
+        "not proved: SOM-TRACKER-01",
+        "failed: somerset, own.yaml:9: auditor getCase: expected success, but the response is 403",
+    ] {
+        assert!(output.contains(part), "{part} is not in {output}");
+    }
+}
