@@ -487,3 +487,6 @@ rules:
         met_by: [progressed_on]
         flag: gateway_timescale_missed
         returns: { due: due_date, status: status, non_working_day: non_working_day }
+
+recorded:
+  - { fact: tracked, from: tracker_entry, where: { tracker: permanence_panel_tracker, left_on: null }, take: any }
