@@ -69,7 +69,7 @@ clauses:
     kind: rule
     says: The social worker signs the report, the team manager signs it off, and it goes to the next sitting.
     reading: In that order. The next sitting is the first whose papers are still in time; without the day of the sign-off
-      it cannot be told.
+      it cannot be told. The policy gives no time for the booking; the social worker's task has five working days.
   - id: BRA-EXCEPTION-10
     at: App. 4
     topic: exception

@@ -1,0 +1,33 @@
+# An exception report that is signed off goes to the panel: a task until it is booked.
+
+codes:
+  actions:
+    title: Actions
+    codes:
+      book_exception_report: {label: Book the exception report on the next sitting}
+
+facts:
+  last_report_signed_off_on: {type: date, means: Day on which the last exception report was signed off.}
+  signed_report_written_on: {type: date, means: Day on which that report was written.}
+  last_report_booked_on: {type: date, means: Day on which an exception report was last booked on a sitting.}
+
+recorded:
+  - {fact: last_report_signed_off_on, from: exception_report, member: signed_off_on}
+  - {fact: signed_report_written_on, from: exception_report, unless: {signed_off_on: null}, member: date}
+  - {fact: last_report_booked_on, from: booking, where: {request_type: exception_report}, member: date}
+  - {completes: [book_exception_report], from: booking, where: {request_type: exception_report}}
+
+rules:
+  - clauses: [BRA-EXCEPTION-09]
+    concerns: {fact: last_report_signed_off_on, known: true}
+    when:
+      all:
+        - {fact: last_report_signed_off_on, known: true}
+        # A report can be booked while it waits for its signatures.
+        - not: {fact: signed_report_written_on, on_or_before: last_report_booked_on}
+    responsible: social_worker
+    creates: {kind: action, code: book_exception_report, due: book_by, occasion: last_report_signed_off_on}
+    rule:
+      due_date:
+        from: [{fact: last_report_signed_off_on, offset: 5 working_days}]
+        returns: {due: book_by}
