@@ -611,3 +611,45 @@
   facts: {plo_letter_sent_on: 2025-01-31, proceedings_issued: true}
   results: {due: false}
   findings: []
+
+- clause: BRA-EXCEPTION-08
+  about: still at home a quarter after the last report
+  as_of: 2025-05-29
+  facts: {placement_type: with_parents, legal_status: care_order, placement_started_on: 2024-01-10, last_completed_on: 2025-02-28}
+  results: {report_overdue: true}
+  findings: [exception_report_due]
+
+- clause: BRA-EXCEPTION-08
+  about: still without adopters a quarter after the last report
+  as_of: 2025-05-29
+  facts: {placement_order_on: 2024-01-10, option: adoption, last_completed_on: 2025-02-28}
+  results: {report_overdue: true}
+  findings: [exception_report_due]
+
+- clause: BRA-EXCEPTION-08
+  about: still with an order and another plan a quarter after the last report
+  as_of: 2025-05-29
+  facts: {placement_order_on: 2024-01-10, option: long_term_fostering, last_completed_on: 2025-02-28}
+  results: {report_overdue: true}
+  findings: [exception_report_due]
+
+- clause: BRA-EXCEPTION-08
+  about: still with adopters a quarter after the last report
+  as_of: 2025-05-29
+  facts: {placement_type: adoptive_placement, placement_started_on: 2024-01-10, last_completed_on: 2025-02-28}
+  results: {report_overdue: true}
+  findings: [exception_report_due]
+
+- clause: BRA-EXCEPTION-08
+  about: still in pre-proceedings a quarter after the last report
+  as_of: 2025-05-29
+  facts: {plo_letter_sent_on: 2024-01-10, last_completed_on: 2025-02-28}
+  results: {report_overdue: true}
+  findings: [exception_report_due]
+
+- clause: BRA-EXCEPTION-08
+  about: still at home on the last day of the quarter
+  as_of: 2025-05-28
+  facts: {placement_type: with_parents, legal_status: care_order, placement_started_on: 2024-01-10, last_completed_on: 2025-02-28}
+  results: {report_overdue: false}
+  findings: []

@@ -127,6 +127,15 @@ forms:
             signedAt: {type: string, format: date-time, description: 'The hour, where the deadline for papers is near'}
         teamManagerSignature: *signature
 
+recorded:
+  - fact: last_completed_on
+    from: exception_report
+    where:
+      clauses: [BRA-EXCEPTION-01, BRA-EXCEPTION-02, BRA-EXCEPTION-03, BRA-EXCEPTION-04, BRA-EXCEPTION-05, BRA-EXCEPTION-06,
+        BRA-EXCEPTION-07, BRA-EXCEPTION-08]
+    member: date
+  - {paper: exception_report_form, from: exception_report, unless: {signed_off_on: null}}
+
 rules:
   - clauses: [BRA-EXCEPTION-01]
     responsible: social_worker
@@ -135,7 +144,7 @@ rules:
     next_step: Write an exception report for the panel on the search for adopters.
     book_as: [exception_report]
     settled_by: [option, placement_type]
-    when:
+    when: &waits_for_adopters
       all:
         # The order, or what else says that there is one.
         - &placement_order
@@ -202,7 +211,7 @@ rules:
     next_step: Write an exception report for the panel on whether to revoke the order.
     book_as: [exception_report]
     settled_by: [option]
-    when:
+    when: &order_without_plan
       all:
         - *placement_order
         - {not: {fact: placement_order_revoked_on, known: true}}
@@ -229,7 +238,7 @@ rules:
     book_as: [exception_report]
     concerns: {fact: placement_type, absent: false}
     settled_by: [placement_type, adoption_application_lodged_on]
-    when:
+    when: &waits_for_application
       all:
         - &adoptive_placement
           any:
@@ -284,7 +293,7 @@ rules:
     book_as: [exception_report]
     settled_by: [proceedings_issued_on]
     certain_when: {any: [{fact: in_pre_proceedings, is: true}, {fact: legal_status, is: plo}]}
-    when:
+    when: &waits_for_proceedings
       all:
         - &pre_proceedings
           any:
@@ -316,7 +325,7 @@ rules:
     settled_by: [placement_type, legal_status]
     # A list of the orders says what the legal status would.
     certain_when: {all: [{fact: placement_type, absent: false}, {fact: legal_orders, absent: false}]}
-    when:
+    when: &at_home_under_order
       all:
         - &with_parents
           any:
@@ -351,6 +360,53 @@ rules:
         not_before: trigger_due_from
         ends_when: {fact: trigger_holds, is: false}
         returns: {due: next_report_due_on, overdue: report_overdue, non_working_day: non_working_day}
+
+  # Each further report, for as long as what asked for the last one goes on. It shares the matter of that finding, which
+  # then no longer counts as reported.
+  - clauses: [BRA-EXCEPTION-08]
+    responsible: social_worker
+    message: &report_due The last exception report is more than a quarter old, and the delay goes on.
+    matter: adoption_match
+    next_step: &write_report Write the next quarterly exception report for the panel.
+    concerns: &reported {fact: last_completed_on, known: true}
+    when: {all: [*waits_for_adopters, {fact: last_completed_on, after: placement_order_on}]}
+    rule: &quarterly {due_date: {from: [{fact: last_completed_on, offset: 3 calendar_months}], flag: exception_report_due}}
+
+  - clauses: [BRA-EXCEPTION-08]
+    responsible: social_worker
+    message: *report_due
+    matter: placement_order_revocation
+    next_step: *write_report
+    concerns: *reported
+    when: {all: [*order_without_plan, {fact: last_completed_on, after: placement_order_on}]}
+    rule: *quarterly
+
+  - clauses: [BRA-EXCEPTION-08]
+    responsible: social_worker
+    message: *report_due
+    matter: adoption_application
+    next_step: *write_report
+    concerns: *reported
+    when: {all: [*waits_for_application, {fact: last_completed_on, after: placement_started_on}]}
+    rule: *quarterly
+
+  - clauses: [BRA-EXCEPTION-08]
+    responsible: social_worker
+    message: *report_due
+    matter: pre_proceedings
+    next_step: *write_report
+    concerns: *reported
+    when: {all: [*waits_for_proceedings, {fact: last_completed_on, after: plo_letter_sent_on}]}
+    rule: *quarterly
+
+  - clauses: [BRA-EXCEPTION-08]
+    responsible: social_worker
+    message: *report_due
+    matter: placement_with_parents
+    next_step: *write_report
+    concerns: *reported
+    when: {all: [*at_home_under_order, {fact: last_completed_on, after: placement_started_on}]}
+    rule: *quarterly
 
   # Signatures in their order, then the first sitting in time: see src/rules/report_sign_off.rs.
   - clauses: [BRA-EXCEPTION-09]

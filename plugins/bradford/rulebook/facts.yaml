@@ -21,6 +21,7 @@ codes:
       paper_incomplete: {label: A paper lacks a part that it must contain}
       variation_incomplete: {label: A step is missing before the change of plan or the exception}
       requirement_missing: {label: A requirement for this decision is not met}
+      exception_report_due: {label: The quarterly exception report is overdue}
 
 facts:
   # The sitting and the people at it.
