@@ -164,7 +164,9 @@ fn warnings(report: &ExceptionReport) -> Vec<Finding> {
         finding.clauses.clone_from(&report.sign_off.clauses);
         Some(finding)
     };
-    report.signatures.iter().filter_map(warning).collect()
+    // A signature that was set aside needs no warning once its post has signed.
+    let stands = |one: &&Signature| !one.set_aside || report.sign_off.missing.contains(&one.role);
+    report.signatures.iter().filter(stands).filter_map(warning).collect()
 }
 
 impl From<&Signature> for SignatureView {

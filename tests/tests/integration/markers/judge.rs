@@ -102,7 +102,11 @@ impl World {
 
     /// What docs/permissions.md says. Of the people with a seat, only `panel_member` attends the sitting.
     pub fn covers(&self, (person, role): Who, right: Right, child: char) -> bool {
-        let reach = reach(role, right);
+        // Bradford's policy names further readers of privileged text.
+        let is_named = self.council == "bradford"
+            && right == Right::PrivilegedRead
+            && matches!(role, Role::SocialWorker | Role::TeamManager | Role::PanelAdministrator);
+        let reach = reach(role, if is_named { Right::CasesRead } else { right });
         let is_exempt = matches!(right, Right::AuditRead | Right::AccessManage);
         let is_own = reach.own && person == role.as_str() && child != 'T';
         (person != EXCLUDED || child == 'S')

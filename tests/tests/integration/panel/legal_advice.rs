@@ -94,21 +94,20 @@ on_both_databases!(
         assert_eq!(reads(&day, "listLegalAdvice", 4).await, [case.as_str(); 4]);
     }
 
-    async fn reading_the_panel_does_not_include_privileged_advice(database: &TestDatabase) {
+    async fn privileged_advice_is_only_for_the_readers_whom_the_policy_names(
+        database: &TestDatabase,
+    ) {
         let day = Day::at(database, "bradford", "2026-03-02T09:30:00Z").await;
         let (_, path) = discharge(&day).await;
         let place = format!("{path}/legal-advice");
         let advice = json!({ "givenBy": "local_authority_lawyer", "kind": "advice_at_meeting", "advice": SECRET });
         day.post(Role::LegalAdviser, &place, &advice).await.expect(201);
-        for role in [
-            Role::SocialWorker,
-            Role::TeamManager,
-            Role::IndependentReviewingOfficer,
-            Role::PanelMember,
-            Role::PanelAdministrator,
-            Role::IntegrationClient,
-            Role::Auditor,
-        ] {
+        for role in [Role::SocialWorker, Role::TeamManager, Role::PanelAdministrator] {
+            let read = day.get(role, &place).await.expect(200).json();
+            assert_eq!(read["items"][0]["clauses"], json!(["BRA-RECORD-03"]));
+        }
+        day.get(Role::PanelMember, &place).await.problem(404, "not_found");
+        for role in [Role::IndependentReviewingOfficer, Role::IntegrationClient, Role::Auditor] {
             let refused = day.get(role, &place).await;
             refused.problem(403, "forbidden");
             assert!(!refused.text.contains(SECRET));
@@ -123,6 +122,20 @@ on_both_databases!(
         assert_eq!(seen["items"][0]["advice"], SECRET, "{seen}");
         let nowhere = "/bookings/01980f0e-8a70-7c55-9d36-1b1f5a8f0c11/legal-advice";
         day.get(Role::LegalAdviser, nowhere).await.problem(404, "not_found");
+    }
+
+    async fn where_the_policy_is_silent_advice_needs_its_permission(database: &TestDatabase) {
+        let day = Day::at(database, "somerset", "2026-03-02T09:30:00Z").await;
+        let sitting = json!({ "heldOn": "2026-03-25" });
+        let made = day.post(Role::PanelAdministrator, "/sittings", &sitting).await.expect(201);
+        let sitting = made.header("location").rsplit('/').next().expect("an id");
+        let case = case(&day, "CH-1").await;
+        let booked = book(&day, &booking(&case, sitting, "placement_move")).await;
+        let place = format!("/bookings/{}/legal-advice", id(&booked));
+        for role in [Role::SocialWorker, Role::TeamManager, Role::PanelAdministrator] {
+            day.get(role, &place).await.problem(403, "forbidden");
+        }
+        day.get(Role::LegalAdviser, &place).await.expect(200);
     }
 
     async fn only_legal_advisers_record_advice_and_not_for_a_future_day(database: &TestDatabase) {

@@ -1,0 +1,42 @@
+title: An exception report is signed by two people, serves as the paper, and is asked for again each quarter
+steps:
+- day: 2026-03-02
+- include: a_year_with_parents
+- social_worker createExceptionReport: &report
+    code: placed_with_parents_over_12_months
+    reasons: The parenting assessment came late.
+    plan: The discharge goes to the panel in the summer.
+- social_worker signOffExceptionReport: { role: social_worker }
+  has: { findings: [], signatures: [{ counts: true, onBehalf: [] }] }
+- social_worker signOffExceptionReport: { role: team_manager }
+  has:
+    status: awaiting_signatures
+    signOff: { missing: [team_manager] }
+    findings: [{ code: signature_not_counted }]
+    signatures: [{ role: team_manager, counts: false, onBehalf: [{ post: team_manager, recordedBy: { id: social_worker } }] }]
+- social_worker signOffExceptionReport: { role: team_manager }
+  status: 409
+- team_manager signOffExceptionReport: { role: team_manager }
+  has: { status: signed_off, findings: [] }
+  gives: { BRA-EXCEPTION-09: { results: { readyForPanel: true } } }
+- panel_administrator createSitting: { heldOn: 2026-03-10, startTime: "13:00" }
+- social_worker createBooking: { requestType: exception_report, requestedBy: social_worker }
+  has: { papersComplete: true, papers: [], checklist: [{ document: exception_report_form, status: received }] }
+  lacks: { findings: [{ code: approval_missing }] }
+- day: 2026-06-02
+- team_manager listExceptions: { reported: false }
+  lacks: { items: [{ finding: { code: placed_with_parents_over_12_months } }, { finding: { code: exception_report_due } }] }
+- day: 2026-07-15
+- team_manager listExceptions: { reported: false }
+  finds: { BRA-EXCEPTION-08: { code: exception_report_due, dueOn: 2026-06-02 } }
+  has: { items: [{ finding: { code: placed_with_parents_over_12_months } }] }
+- social_worker createExceptionReport: *report
+- team_manager listExceptions: { reported: false }
+  clears: [BRA-EXCEPTION-08]
+  lacks: { items: [{ finding: { code: placed_with_parents_over_12_months } }] }
+- panel_administrator signOffExceptionReport: { role: social_worker, name: Rowan Ashdown }
+  has: { findings: [], signatures: [{ onBehalf: [{ post: social_worker, finding: null }] }] }
+- panel_administrator signOffExceptionReport: { role: team_manager, name: Rowan Ashdown }
+  has: { status: awaiting_signatures }
+- head_of_service signOffExceptionReport: { role: team_manager }
+  has: { status: signed_off, findings: [{ code: post_not_held }] }
