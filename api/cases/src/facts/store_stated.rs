@@ -191,7 +191,7 @@ async fn outcomes(
     cases: &[CaseId],
     found: &mut Found,
 ) -> Result<(), StoreError> {
-    type Made = (String, String, String, NaiveDate, Option<String>);
+    type Made = (String, bool, String, String, NaiveDate, Option<String>);
     type Row = (DecisionId, CaseId, Option<BookingId>, Made, Document, Moment);
     let rows: Vec<Row> = on!(
         conn,
@@ -207,6 +207,7 @@ async fn outcomes(
                     decisions::booking_id,
                     (
                         decisions::kind,
+                        decisions::recommends,
                         decisions::outcome,
                         decisions::decided_by,
                         decisions::decided_on,
@@ -227,9 +228,8 @@ async fn outcomes(
         rows.iter().filter(|(.., details, _)| details.facts.is_none()).map(|row| row.0).collect();
     let mut judged = judged_facts(conn, council, &older).await?;
     for (id, case_id, booking_id, made, details, at) in rows {
-        let (kind, outcome, decided_by, decided_on, timescale) = made;
+        let (kind, recommends, outcome, decided_by, decided_on, timescale) = made;
         let outside_panel = kind == DecisionKind::Urgent.as_str();
-        let recommends = kind == DecisionKind::Recommendation.as_str();
         let kind = if recommends { RecordKind::Recommendation } else { RecordKind::Decision };
         let facts = details.facts.or_else(|| judged.remove(&id).map(object));
         let record = Record::new(kind, decided_on)
