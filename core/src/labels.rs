@@ -14,8 +14,8 @@ const OTHER: &str = "other";
 const ACTIONS: &str = "actions";
 const DOCUMENTS: &str = "documents";
 
-/// The lists of the vocabulary whose codes findings have.
-const OF_FINDINGS: [&str; 4] = ["errors", "flags", "reasons", "triggers"];
+/// The lists whose codes findings have. A finding that creates an action has the code of the action.
+const OF_FINDINGS: [&str; 5] = [ACTIONS, "errors", "flags", "reasons", "triggers"];
 
 /// Dates that the evaluator and the panels add to the results of rules.
 const ADDED_RESULTS: [&str; 3] = ["due_on", "paperwork_due_at", "paperwork_due_on"];
@@ -61,8 +61,6 @@ pub fn lists(policy: &Policy, law: Option<&Policy>) -> BTreeMap<String, Labels> 
         let labels = Labels { title: list.title.clone(), open: list.open, codes: codes.collect() };
         lists.insert(name.to_string(), labels);
     }
-    let of_findings = OF_FINDINGS.iter().filter_map(|name| lists.get(*name));
-    let findings: Vec<(String, Label)> = of_findings.flat_map(|it| it.codes.clone()).collect();
     for (name, title) in [
         (FINDINGS, "Findings of the policy and the law"),
         (FACTS, "Names of facts"),
@@ -72,12 +70,14 @@ pub fn lists(policy: &Policy, law: Option<&Policy>) -> BTreeMap<String, Labels> 
         let empty = Labels { title: title.to_owned(), open: true, codes: BTreeMap::new() };
         lists.entry(name.to_owned()).or_insert(empty);
     }
-    if let Some(list) = lists.get_mut(FINDINGS) {
-        list.codes.extend(findings);
-    }
     for source in std::iter::once(policy).chain(law) {
         add_names(&mut lists, source);
         add_codes(&mut lists, source);
+    }
+    let of_findings = OF_FINDINGS.iter().filter_map(|name| lists.get(*name));
+    let findings: Vec<(String, Label)> = of_findings.flat_map(|it| it.codes.clone()).collect();
+    for (code, label) in findings {
+        add(&mut lists, FINDINGS, code, label.text, label.used);
     }
     lists
 }
@@ -103,6 +103,7 @@ fn add_codes(lists: &mut BTreeMap<String, Labels>, policy: &Policy) {
     let mut found: BTreeSet<(&str, Code)> = BTreeSet::new();
     // A rulebook comes from JSON, so it can be written as JSON.
     walk(&serde_json::to_value(&policy.rulebook.rules).unwrap_or_default(), OTHER, &mut found);
+    found.extend(policy.rulebook.duties.iter().map(|duty| (ACTIONS, duty.code.clone())));
     let clauses = policy.rulebook.clauses.iter();
     clauses.flat_map(|clause| clause.values.values()).for_each(|it| walk(it, OTHER, &mut found));
     let vocabulary = policy.dictionary().vocabulary();

@@ -91,7 +91,10 @@ fn usual_members(context: &Context<'_>, outcome: &Code) -> Map<String, Value> {
         "dissents": { "title": "Dissents", "type": "boolean" },
     } });
     let action = json!({ "type": "object", "required": ["action"], "properties": {
-        "action": { "title": "Code of the action", "type": "string", "pattern": "^[a-z0-9_]{1,80}$" },
+        "action": {
+            "title": "Code of the action", "description": "A code of the list `actions`, or one of your own.",
+            "type": "string", "pattern": "^[a-z0-9_]{1,80}$", "examples": ["visit_child"],
+        },
         "description": titled("What is to be done", text(2000)),
         "responsibleRole": titled("Responsible", dictionary.choice(&acting)),
         "dueOn": titled("Due on", day()),

@@ -7,7 +7,7 @@ use permanence_service::{CouncilContext, ServiceError};
 
 use crate::bookings::item::Item;
 
-/// The outcomes of a decision on the day of the sitting, or today if that is later; none if the booking cannot be decided.
+/// The outcomes of a decision on the day of the sitting, which is its default date; none if the booking cannot be decided.
 pub(crate) fn outcomes_of(
     context: &CouncilContext,
     item: &Item,
@@ -15,7 +15,7 @@ pub(crate) fn outcomes_of(
     if item.booking.status.after(BookingMove::Decide).is_none() {
         return Ok(Vec::new());
     }
-    let decided_on = item.sitting.held_on.max(context.services.today());
+    let decided_on = item.sitting.held_on;
     let policy = context.policy(decided_on)?;
     let mut sheet = item.facts(policy, decided_on)?;
     sheet.code(fact::FORUM, Some(&item.sitting.panel)).day(fact::DECIDED_ON, Some(decided_on));

@@ -8,7 +8,7 @@ use permanence_host::plugins::Council;
 use permanence_http::app::State;
 use permanence_http::auth::{Authz, Permitted, scope};
 use permanence_http::values::texts;
-use permanence_http::{ETag, Listing, Page, Query, Reply, Routes, Tagged};
+use permanence_http::{ETag, Listing, Query, Reply, Routes, Tagged};
 
 use super::views_page::CouncilPage;
 use crate::evaluations::service as evaluations;

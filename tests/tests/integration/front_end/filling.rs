@@ -15,7 +15,8 @@ fn value_of(root: &Value, schema: &Value, all: bool) -> Value {
     if let Some(place) = schema["$ref"].as_str() {
         return value_of(root, root.pointer(&place[1..]).expect("a definition"), all);
     }
-    if let Some(value) = schema.get("const").or_else(|| schema["enum"].get(0)) {
+    let offered = schema["enum"].get(0).or_else(|| schema["examples"].get(0));
+    if let Some(value) = schema.get("const").or(offered) {
         return value.clone();
     }
     if let Some(first) = schema["oneOf"].get(0).or_else(|| schema["anyOf"].get(0)) {

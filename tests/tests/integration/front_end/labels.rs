@@ -20,8 +20,8 @@ const MEMBERS: [(&str, Option<&str>); 10] = [
     ("policyStatus", None),
 ];
 
-/// Members that repeat what a caller sent, or describe what they can send.
-const SENT: [&str; 4] = ["content", "evidence", "facts", "schema"];
+/// Members that cite clauses, repeat what a caller sent, or describe what they can send.
+const SKIPPED: [&str; 5] = ["because", "content", "evidence", "facts", "schema"];
 
 /// The codes that have a label, by list.
 pub(super) struct Labels(BTreeMap<String, BTreeSet<String>>);
@@ -64,10 +64,10 @@ fn collect<'a>(value: &'a Value, used: &mut BTreeSet<(Option<&'static str>, &'a 
         add(Some("findings"), &value["code"]);
         add(Some("facts"), &value["missing"]);
     } else if members.contains_key("kind") && members.contains_key("clauses") {
-        add(None, &value["code"]);
+        add(Some("actions"), &value["code"]);
         add(None, &value["to"]);
     }
     items(&value["dates"]).for_each(|day| add(Some("results"), &day["name"]));
-    let inner = members.iter().filter(|(name, _)| !SENT.contains(&name.as_str()));
+    let inner = members.iter().filter(|(name, _)| !SKIPPED.contains(&name.as_str()));
     inner.for_each(|(_, member)| collect(member, used));
 }
