@@ -15,6 +15,8 @@ use serde_json::{Map, Value, json};
 use super::completion::{Completion, change_in_txn};
 use super::judgement::{Known, known};
 use super::record::{FollowUp, FollowUpDetails};
+use crate::sittings::chair::chair_role;
+use crate::sittings::service::get as sitting;
 
 /// What was obtained before minutes went to somebody outside the panel.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -164,7 +166,13 @@ async fn ask_missing(
     let Some(Known { facts, .. }) = known(context, follow_up).await? else {
         return Ok(Vec::new());
     };
+    let mut chair = facts.code(fact::CHAIR).cloned();
+    if let (None, Some(id)) = (&chair, follow_up.sitting_id) {
+        // An attendance list need not name the chair if it was the planned one.
+        chair = chair_role(&sitting(context, id).await?, facts.code(fact::SESSION));
+    }
     let mut sheet = FactSheet::from(facts);
+    sheet.code(fact::CHAIR, chair.as_ref());
     sheet.day(fact::DISTRIBUTED_ON, Some(on)).set(fact::SENT_TO, Some(code_list(sent_to)));
     let answer = context.ask(Capability::FollowUp, on, sheet.into_facts()).await?;
     let all = Output::MissingRecipients.by_clause(context.policy(on)?, &answer);

@@ -38,11 +38,23 @@ fn text(policy: &Policy, value: &Value, between: &str) -> String {
             let entries = entries.iter().map(|entry| text(policy, entry, ", "));
             entries.collect::<Vec<_>>().join(between)
         }
-        Value::Object(members) => {
-            let member = |(name, value): (&String, &Value)| {
-                format!("{}: {}", label(policy, &snake(name)), text(policy, value, ", "))
-            };
-            members.iter().map(member).collect::<Vec<_>>().join("; ")
-        }
+        Value::Object(members) => record(policy, members),
+    }
+}
+
+/// A record that begins with a sentence has its other members in brackets, such as `Visit the child (by: Social worker)`.
+fn record(policy: &Policy, members: &Map<String, Value>) -> String {
+    let sentence = members.values().next().and_then(Value::as_str).filter(|it| it.contains(' '));
+    let member = |(name, value): (&String, &Value)| {
+        let name = label(policy, &snake(name));
+        let name = if sentence.is_some() { name.to_lowercase() } else { name };
+        format!("{name}: {}", text(policy, value, ", "))
+    };
+    let rest: Vec<String> =
+        members.iter().skip(usize::from(sentence.is_some())).map(member).collect();
+    match sentence {
+        Some(sentence) if rest.is_empty() => sentence.to_owned(),
+        Some(sentence) => format!("{sentence} ({})", rest.join("; ")),
+        None => rest.join("; "),
     }
 }

@@ -168,7 +168,7 @@ fn decision(document: &mut Document, policy: &Policy, made: &MinutesDecision) {
         };
         let who = action.responsible_role.as_ref().map(|role| label(policy, role.as_str()));
         let due = action.due_on.map_or_else(|| "No date set".to_owned(), date_text);
-        vec![what.into(), who.unwrap_or_default().into(), due.into()]
+        vec![what.into(), who.as_deref().unwrap_or("Not named").into(), due.into()]
     });
     let rows: Vec<Vec<Text>> = rows.collect();
     if !rows.is_empty() {

@@ -196,7 +196,7 @@ on_both_databases!(
         let act = async |role, what: &str, body: &Value| {
             day.change(role, &path, &format!("{path}/{what}"), body).await
         };
-        let sending = json!({ "sentTo": ["social_worker"] });
+        let sending = json!({ "sentTo": ["panel_chair", "social_worker", "team_manager"] });
         act(Role::PanelAdministrator, "distribution", &sending).await.problem(409, "conflict");
         let wrong = act(Role::PanelAdministrator, "approval", &json!({})).await;
         assert_eq!(wrong.faults(), [("/onBehalfOf".to_owned(), "required".to_owned())]);
