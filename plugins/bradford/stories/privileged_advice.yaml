@@ -15,7 +15,10 @@ steps:
 - team_manager/tm-2@north listLegalAdvice:
   status: 404
 - independent_reviewing_officer listLegalAdvice:
-  status: 403
+  refused: { BRA-RECORD-03: privileged }
+- panel_administrator appointMember: { role: iro_manager, name: Kit Harrow, personRef: independent_reviewing_officer, toOn: 2026-03-09 }
+- independent_reviewing_officer listLegalAdvice:
+  clears: [BRA-RECORD-03]
 - panel_member listLegalAdvice:
   status: 404
 - panel_administrator appointMember: { role: court_consultant, name: Ellis Marlow, personRef: panel_member }

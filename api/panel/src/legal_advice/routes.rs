@@ -5,7 +5,7 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::outcome::{created, once};
-use permanence_http::problem::{Problem, ProblemCode};
+use permanence_http::problem::{FieldError, Place, Problem, ProblemCode};
 use permanence_http::values::{code, optional_code, texts};
 use permanence_http::{
     About, Created, Idempotency, Json, Listing, Page, Path, Query, Reply, Routes,
@@ -150,14 +150,14 @@ async fn list_legal_advice(
 }
 
 fn forbidden(clauses: &[String]) -> Problem {
-    let detail = match clauses {
-        [] => format!("None of your roles has the permission {}.", Right::PrivilegedRead.as_str()),
-        _ => format!(
-            "The council's policy does not let you read this advice: {}.",
-            clauses.join(", ")
-        ),
-    };
-    Problem::new(ProblemCode::Forbidden, detail)
+    if clauses.is_empty() {
+        let right = Right::PrivilegedRead.as_str();
+        let detail = format!("None of your roles has the permission {right}.");
+        return Problem::new(ProblemCode::Forbidden, detail);
+    }
+    let detail = "The council's policy does not let any of your posts read this advice.";
+    let fault = FieldError::at(Place::Path, "/bookingId", "privileged", detail);
+    Problem::new(ProblemCode::Forbidden, detail).with([fault.citing(clauses.iter().cloned())])
 }
 
 /// Record legal advice
