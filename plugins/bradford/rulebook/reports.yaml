@@ -28,7 +28,7 @@ reports:
     clauses: [BRA-KPI-01]
     every: 1 calendar_months
     indicators: {issues: What stands in the way, progress: What has moved, developments: What is new}
-    labels: {months_without_report: Months that ended without a report}
+    labels: {issues: Issues, progress: Progress, developments: Developments, months_without_report: Months that ended without a report}
     written_by: [court_consultant]
     recipients: [performance_meeting]
 
@@ -37,6 +37,7 @@ reports:
     clauses: [BRA-TRACKER-04]
     every: 2 calendar_months
     indicators: {analysis: What the section shows, concerns: What worries its lead}
+    labels: {analysis: Analysis, concerns: Concerns}
     names_children: true
     written_by: [social_work_service_manager, through_care_service_manager, resources_service_manager, care_proceedings_case_manager]
     recipients: [senior_leadership_group]

@@ -10,7 +10,7 @@ use permanence_core::rulebook::{Duty, Policy, Step};
 use permanence_service::{Caller, CouncilContext, JOBS_ACTOR, ServiceError, Unit};
 use serde_json::json;
 
-use super::done::{Evidence, is_done_by_hand};
+use super::done::{Evidence, is_of_trackers, shows_done};
 use crate::follow_ups::completion::change_in_txn;
 use crate::follow_ups::job_run::JobRun;
 use crate::follow_ups::record::{FollowUp, FollowUpDetails, FollowUpKind, FollowUpState};
@@ -32,7 +32,8 @@ const MAX_AT_ONCE: usize = 4;
 
 #[derive(Debug, Clone)]
 enum Change {
-    Create(Draft, NaiveDate),
+    /// With the due date, and the day on which a record already shows it as done.
+    Create(Draft, NaiveDate, Option<NaiveDate>),
     Complete(FollowUp, NaiveDate),
     Reopen(FollowUp),
 }
@@ -85,7 +86,7 @@ fn changes(
     let (mut changes, mut is_open) = (Vec::new(), false);
     for action in actions.iter().copied() {
         let Some(from) = action.details.get(PERIOD_FROM).and_then(day) else { continue };
-        let by_record = action.completed_by.as_deref() == Some(JOBS_ACTOR);
+        let by_record = !shows_done(policy, duty, action);
         match (action.status, done_in(Period { from, to: action.due_key })) {
             (FollowUpState::Open, Some(on)) => changes.push(Change::Complete(action.clone(), on)),
             (FollowUpState::Open, None) => is_open = true,
@@ -103,12 +104,14 @@ fn changes(
     let Some(start) = start.filter(|start| *start <= as_of) else { return changes };
     let periods = match (duty.from_last, is_open) {
         (false, _) => of_calendar(duty, start.max(since), as_of),
-        (true, false) => after_last(duty, start, &days, &actions).into_iter().collect(),
+        (true, false) => after_last(policy, duty, start, &days, &actions).into_iter().collect(),
         (true, true) => Vec::new(),
     };
     for period in periods {
-        if done_in(period).is_none() && !actions.iter().any(|it| it.due_key == period.to) {
-            changes.push(Change::Create(draft(duty, period), period.to));
+        let done_on = done_in(period);
+        let is_needed = done_on.is_none() || is_of_trackers(policy, duty);
+        if is_needed && !actions.iter().any(|it| it.due_key == period.to) {
+            changes.push(Change::Create(draft(duty, period), period.to, done_on));
         }
     }
     changes
@@ -125,13 +128,15 @@ fn of_calendar(duty: &Duty, first: NaiveDate, last: NaiveDate) -> Vec<Period> {
 
 /// The period that follows the last day on which the duty was done.
 fn after_last(
+    policy: &Policy,
     duty: &Duty,
     start: NaiveDate,
     days: &[NaiveDate],
     closed: &[&FollowUp],
 ) -> Option<Period> {
-    let by_hand = closed.iter().filter(|it| is_done_by_hand(it)).filter_map(|it| it.completed_on);
-    let mut from = match days.iter().copied().chain(by_hand).max() {
+    let done =
+        closed.iter().filter(|it| shows_done(policy, duty, it)).filter_map(|it| it.completed_on);
+    let mut from = match days.iter().copied().chain(done).max() {
         Some(last) if last >= start => last.succ_opt()?,
         _ => start,
     };
@@ -170,7 +175,7 @@ async fn carry_out_in_txn(
     today: NaiveDate,
 ) -> Result<(), ServiceError> {
     match change {
-        Change::Create(draft, due_on) => {
+        Change::Create(draft, due_on, done_on) => {
             let run = JobRun {
                 job: JOB.into(),
                 subject: draft.code.to_string(),
@@ -181,17 +186,13 @@ async fn carry_out_in_txn(
                 details: json!({}),
             };
             if job_run_claim_in_txn(unit.tx, unit.council, &run).await? {
-                create_in_txn(unit, Origin::default(), vec![draft]).await?;
+                let made = create_in_txn(unit, Origin::default(), vec![draft]).await?;
+                if let Some((action, on)) = made.into_iter().next().zip(done_on) {
+                    complete_in_txn(unit, action, on.min(today)).await?;
+                }
             }
         }
-        Change::Complete(action, on) => {
-            let edit = |one: &mut FollowUp| {
-                one.completed_on = Some(on.min(today));
-                one.completed_by = Some(JOBS_ACTOR.to_owned());
-                Ok(())
-            };
-            change_in_txn(unit, action, FollowUpMove::Complete, None, edit).await?;
-        }
+        Change::Complete(action, on) => complete_in_txn(unit, action, on.min(today)).await?,
         Change::Reopen(action) => {
             let edit = |one: &mut FollowUp| {
                 one.forget_completion();
@@ -201,4 +202,17 @@ async fn carry_out_in_txn(
         }
     }
     Ok(())
+}
+
+async fn complete_in_txn(
+    unit: &mut Unit<'_>,
+    action: FollowUp,
+    on: NaiveDate,
+) -> Result<(), ServiceError> {
+    let edit = |one: &mut FollowUp| {
+        one.completed_on = Some(on);
+        one.completed_by = Some(JOBS_ACTOR.to_owned());
+        Ok(())
+    };
+    change_in_txn(unit, action, FollowUpMove::Complete, None, edit).await.map(drop)
 }

@@ -50,8 +50,8 @@ pub async fn duty_facts(
     let days = |(duty, fact): (&Duty, &FactName)| {
         let mut days = evidence.recorded(policy, duty);
         // What was made up for later counts for the period for which it was owed.
-        let by_hand = evidence.actions_of(duty).filter(|action| is_done_by_hand(action));
-        days.extend(by_hand.filter_map(|action| Some(action.completed_on?.min(action.due_key))));
+        let done = evidence.actions_of(duty).filter(|action| shows_done(policy, duty, action));
+        days.extend(done.filter_map(|action| Some(action.completed_on?.min(action.due_key))));
         days.sort_unstable();
         days.dedup();
         (fact.camel(), json!(days))
@@ -78,8 +78,15 @@ pub async fn council_forms(
     }
 }
 
-pub(super) fn is_done_by_hand(action: &FollowUp) -> bool {
-    action.status == FollowUpState::Completed && action.completed_by.as_deref() != Some(JOBS_ACTOR)
+/// Whether an action shows that its duty was done, whatever the other records say.
+pub(super) fn shows_done(policy: &Policy, duty: &Duty, action: &FollowUp) -> bool {
+    let by_hand = action.completed_by.as_deref() != Some(JOBS_ACTOR);
+    action.status == FollowUpState::Completed && (by_hand || is_of_trackers(policy, duty))
+}
+
+/// A tracker entry has only its latest content and section, so the actions of such a duty have to keep its history.
+pub(super) fn is_of_trackers(policy: &Policy, duty: &Duty) -> bool {
+    completing(policy, duty).any(|entry| entry.from != RecordKind::Form)
 }
 
 impl Evidence {
@@ -94,8 +101,8 @@ impl Evidence {
         let entries = || duties.iter().flat_map(|duty| completing(policy, duty));
         let of_sittings = duties.iter().any(|duty| duty.panel.is_some());
         let of_forms = entries().any(|entry| entry.from == RecordKind::Form);
-        let of_trackers = duties.iter().any(|duty| duty.section.is_some())
-            || entries().any(|entry| entry.from != RecordKind::Form);
+        let of_trackers =
+            duties.iter().any(|duty| duty.section.is_some() || is_of_trackers(policy, duty));
         let (today, work) = (context.services.today(), context.work());
         work.list(async move |conn, caller| {
             let council = &caller.council;

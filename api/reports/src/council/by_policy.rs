@@ -280,7 +280,8 @@ fn figures(
         let label = titled(policy, report, place);
         counts.sort_unstable();
         let (count, label) = if is_median(place) {
-            let middle = counts.get(counts.len() / 2).copied().unwrap_or_default();
+            let at = |place: usize| counts.get(place).copied().unwrap_or_default();
+            let middle = at(counts.len().saturating_sub(1) / 2).midpoint(at(counts.len() / 2));
             (middle, format!("{label} (median)"))
         } else {
             (counts.iter().sum(), label)

@@ -66,22 +66,22 @@ pub(crate) fn page(context: &CouncilContext, report: &Calculated, reader: &Reade
     document
 }
 
-/// Figures that can be compared are a chart; a single one, a median and a list are sentences.
+/// Figures that can be compared are a chart; a single one, and those beside a median or a list, are sentences.
 fn figures(document: &mut Document, report: &Calculated, group: &Group, counts: Vec<Option<u64>>) {
     let all = group.figures.iter().zip(counts);
     let (mut bars, mut others): (Vec<_>, Vec<_>) =
         all.partition(|(figure, _)| !figure.is_list && !is_median(&figure.code));
     let has_title = group.title != report.title;
-    if bars.len() > 1 && bars.iter().any(|(_, count)| *count != Some(0)) {
+    if others.is_empty() && bars.len() > 1 && bars.iter().any(|(_, count)| *count != Some(0)) {
         let title = if has_title { group.title.clone() } else { "Figures".to_owned() };
         let bars =
             bars.iter().map(|(figure, count)| Bar { label: figure.label.clone(), count: *count });
         document.blocks.push(Block::Chart { title, bars: bars.collect() });
     } else if has_title && others.is_empty() && bars.iter().all(|(_, count)| *count == Some(0)) {
-        document.heading(2, group.title.clone()).paragraph("None.");
+        document.paragraph(Text::bold(&group.title)).paragraph("None.");
     } else {
         if has_title {
-            document.heading(2, group.title.clone());
+            document.paragraph(Text::bold(&group.title));
         }
         bars.append(&mut others);
         others = bars;

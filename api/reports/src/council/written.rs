@@ -156,12 +156,13 @@ fn is_listed(entry: &TrackerEntry, on: NaiveDate) -> bool {
     moves.fold(entry.joined_on, NaiveDate::min) <= on && entry.left_on.is_none_or(|left| left > on)
 }
 
-/// The texts of a content that are indicators of a report, each with the indicator's meaning.
+/// The texts of a content that are indicators of a report, each with its label or meaning.
 fn indicated<'a>(
     report: &'a Report,
     content: &'a Map<String, Value>,
 ) -> impl Iterator<Item = (&'a str, &'a str)> {
     report.indicators.iter().filter_map(move |(code, means)| {
+        let means = report.labels.get(code).unwrap_or(means);
         Some((means.as_str(), content.get(&camel(code.as_str()))?.as_str()?))
     })
 }
