@@ -19,6 +19,7 @@ use serde_json::{Map, Value};
 
 use crate::care_events::record::CareEvent;
 use crate::care_events::store::care_event_list_with_withdrawn;
+use crate::facts::of_case;
 use crate::facts::record::{CaseFact, ListedFacts};
 use crate::facts::stated::Stated;
 use crate::facts::store::case_fact_list_for_cases;
@@ -155,7 +156,7 @@ impl Child {
     /// [`ServiceError::Internal`] if a record does not match the format of its kind.
     pub fn facts(&self, dictionary: &Dictionary, as_of: NaiveDate) -> Result<Facts, ServiceError> {
         let mut members = self.recorded_facts(dictionary, as_of)?;
-        members.extend(self.service(dictionary));
+        members.extend(of_case::facts(&self.case, dictionary));
         // The policy cannot use facts that its dictionary does not define.
         members.retain(|name, _| dictionary.by_wire_name(name).is_some());
         let said = self.said.iter();
@@ -178,14 +179,6 @@ impl Child {
         };
         let standing = facts.iter().filter(|(name, value)| exists(name, value));
         Ok(standing.map(|(name, value)| (name.clone(), value.clone())).collect())
-    }
-
-    /// The service of the case. Left out if it is not one of the council's codes.
-    fn service(&self, dictionary: &Dictionary) -> Option<(String, Value)> {
-        dictionary.by_wire_name(fact::SERVICE)?;
-        let member = (fact::SERVICE.to_owned(), Value::from(self.case.service.clone()?));
-        let alone = Map::from_iter([member.clone()]);
-        Facts::read(&alone, dictionary).is_ok().then_some(member)
     }
 }
 

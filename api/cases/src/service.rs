@@ -8,6 +8,7 @@ use permanence_service::{Caller, Creation, Idempotent, ServiceError, Services, c
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 
+use crate::facts::of_case::note_transfer;
 use crate::record::{Case, CaseStatus};
 use crate::store::{
     CaseCursor, CaseFilter, CasePage, CaseSort, case_find_by_reference, case_get, case_is_visible,
@@ -187,6 +188,7 @@ pub(super) async fn change(
     why: Option<String>,
     edit: impl FnOnce(&mut Case) -> Result<(), ServiceError> + Clone + Send + 'static,
 ) -> Result<Case, ServiceError> {
+    let today = services.today();
     let changed = services.work(caller).write(async move |unit| {
         let before = current(case_get(unit.tx, unit.council, unit.scope, id).await?, &admits)?;
         let mut case = before.clone();
@@ -194,6 +196,7 @@ pub(super) async fn change(
         if case == before {
             return Ok(before);
         }
+        note_transfer(&mut case, &before, today);
         super::imported::keep_reference(&mut case, &before.reference)?;
         if !case_is_visible(unit.tx, unit.council, unit.scope, &case).await? {
             return Err(not_the_callers());

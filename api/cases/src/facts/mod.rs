@@ -3,6 +3,7 @@
 pub(crate) mod accounts;
 mod corrected;
 mod derived;
+pub(crate) mod of_case;
 pub mod record;
 pub mod service;
 pub mod stated;

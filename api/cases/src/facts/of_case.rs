@@ -1,0 +1,43 @@
+//! The facts that the case itself states: who holds it, and its last transfer between services.
+
+use chrono::NaiveDate;
+use permanence_core::Facts;
+use permanence_core::code::camel;
+use permanence_core::contract::fact;
+use permanence_core::facts::Dictionary;
+use serde_json::{Map, Value, json};
+
+use crate::record::Case;
+
+const HAS_SOCIAL_WORKER: &str = "has_social_worker";
+const TRANSFERRED_FROM: &str = "transferred_from";
+const TRANSFERRED_ON: &str = "transferred_on";
+/// The member of a case's details that has its last transfer.
+const TRANSFER: &str = "transfer";
+
+/// Notes a change from one service to another. The first service of a case is no transfer.
+pub(crate) fn note_transfer(case: &mut Case, before: &Case, today: NaiveDate) {
+    if before.service.is_some()
+        && case.service != before.service
+        && let Some(details) = case.details.as_object_mut()
+    {
+        details.insert(TRANSFER.to_owned(), json!({ "from": before.service, "on": today }));
+    }
+}
+
+/// The facts by name in camel case. Those that the council's dictionary does not define or accept are left out.
+pub(crate) fn facts(case: &Case, dictionary: &Dictionary) -> Map<String, Value> {
+    let transfer = |member: &str| case.details.get(TRANSFER)?.get(member).cloned();
+    let all = [
+        (fact::SERVICE, case.service.clone().map(Value::from)),
+        (HAS_SOCIAL_WORKER, Some(Value::Bool(case.social_worker.is_some()))),
+        (TRANSFERRED_FROM, transfer("from")),
+        (TRANSFERRED_ON, transfer("on")),
+    ];
+    let defined = all.into_iter().filter(|(name, _)| dictionary.get(name).is_some());
+    let members = defined.filter_map(|(name, value)| Some((camel(name), value?)));
+    let is_accepted = |member: &(String, Value)| {
+        Facts::read(&Map::from_iter([member.clone()]), dictionary).is_ok()
+    };
+    members.filter(is_accepted).collect()
+}
