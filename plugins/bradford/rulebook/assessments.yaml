@@ -68,6 +68,7 @@ rules:
         - {fact: actions_done, absent: false}
         - {fact: legal_status, one_of: [plo, section_20]}
         - {fact: in_pre_proceedings, is: true}
+        - all: [{fact: facts_known_to, absent: false}, {fact: plo_threshold_decision_on, known: true}]
     responsible: social_worker
     when:
       any:
@@ -81,7 +82,7 @@ rules:
           - family_group_conference_referral
           - parenting_assessment
           - item: sibling_assessment
-            when:
+            when: &may_have_siblings
               not:
                 any:
                   - {fact: has_siblings, is: false}
@@ -93,3 +94,42 @@ rules:
           - {item: risk_assessment, when: {fact: risk_assessment_appropriate, is: true}}
         returns: {missing: missing_actions}
     otherwise: {missing_actions: []}
+
+  # Each action that no record shows is a task. The policy sets no day for them.
+  - clauses: [BRA-ASSESSMENT-04]
+    responsible: social_worker
+    when:
+      all:
+        - &child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}
+        - {fact: plo_threshold_decision_on, known: true}
+        - not: {fact: plo_threshold_decision_on, before: care_ended_on}
+    creates: {kind: action, occasion: plo_threshold_decision_on}
+    rule: &early_actions
+      create_actions:
+        actions:
+          - action: family_group_conference_referral
+            responsible: social_worker
+            when: {all: [{fact: family_group_conference_referral, yes: false}, {not: {fact: actions_done, contains: family_group_conference_referral}}]}
+          - action: parenting_assessment
+            responsible: social_worker
+            when: {all: [{fact: parenting_assessment, yes: false}, {not: {fact: actions_done, contains: parenting_assessment}}]}
+          - action: sibling_assessment
+            responsible: social_worker
+            when: {all: [*may_have_siblings, {fact: sibling_assessment, yes: false}, {not: {fact: actions_done, contains: sibling_assessment}}]}
+          - action: connected_carer_viability
+            responsible: social_worker
+            when: {all: [{fact: connected_carer_viability, yes: false}, {not: {fact: actions_done, contains: connected_carer_viability}}]}
+          - action: risk_assessment
+            responsible: social_worker
+            when: {all: [{fact: risk_assessment_appropriate, is: true}, {fact: risk_assessment, yes: false}, {not: {fact: actions_done, contains: risk_assessment}}]}
+
+  - clauses: [BRA-ASSESSMENT-04]
+    responsible: social_worker
+    when:
+      all:
+        - *child
+        - {any: [{fact: records_known_to, absent: true}, {fact: steps_tracked_from, known: true}]}
+        - {fact: legal_status, is: section_20}
+        - any: [{fact: plo_threshold_decision_on, known: false}, {fact: plo_threshold_decision_on, before: care_ended_on}]
+    creates: {kind: action, occasion: became_looked_after_on}
+    rule: *early_actions

@@ -76,3 +76,12 @@ rules:
       target_sitting:
         earliest: {papers_due_from: papers_ready_at}
         returns: {target: target_panel_on}
+
+  # The papers of a stored booking are ready when the last of them has arrived.
+  - clauses: [BRA-BOOKING-01]
+    concerns: &papers_are_in {all: [{fact: facts_known_to, absent: false}, {fact: submitted_at, known: true}]}
+    when: *papers_are_in
+    rule:
+      target_sitting:
+        earliest: {papers_due_from: submitted_at}
+        returns: {target: first_sitting_in_time_on}

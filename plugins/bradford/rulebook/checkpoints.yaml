@@ -51,7 +51,7 @@ clauses:
     topic: checkpoint
     kind: rule
     says: When a permanent placement breaks down, a disruption meeting is held.
-    reading: No time limit is given and none is enforced.
+    reading: No time limit is given and none is enforced. An episode shows a breakdown by its reason for the change of placement.
   - id: BRA-CHECKPOINT-08
     at: '7 (four key points)'
     topic: checkpoint
@@ -96,6 +96,39 @@ clauses:
     kind: rule
     says: The meetings end when one of them records that permanence is achieved.
 
+forms:
+  - code: annual_permanence_meeting
+    title: Yearly permanence meeting for a child in long-term fostering
+    clauses: [BRA-CHECKPOINT-01]
+    schema:
+      type: object
+      additionalProperties: false
+      required: [heldOn, discussedWith]
+      properties:
+        heldOn: {type: string, format: date, description: Day of the meeting}
+        statutoryReviewDueOn: {type: string, format: date, description: Day of the statutory review that it prepares}
+        discussedWith:
+          type: array
+          uniqueItems: true
+          description: 'With whom special guardianship, adoption and a child arrangements order were discussed'
+          items: {type: string, enum: [foster_carer, child]}
+        summary: {type: string, maxLength: 20000, description: What came of it}
+
+  - code: review_of_permanence
+    title: Ways to permanence that the last statutory review considered
+    clauses: [BRA-CHECKPOINT-02]
+    schema:
+      type: object
+      additionalProperties: false
+      required: [waysConsidered]
+      properties:
+        waysConsidered:
+          type: array
+          uniqueItems: true
+          description: The ways that it considered
+          items: {type: string, enum: [return_home, family_and_friends, child_arrangements, special_guardianship, adoption]}
+        summary: {type: string, maxLength: 20000, description: What came of it}
+
 rules:
   - clauses: [BRA-CHECKPOINT-01]
     responsible: social_worker
@@ -131,6 +164,7 @@ rules:
         otherwise: {held_before_review: false}
 
   - clauses: [BRA-CHECKPOINT-01]
+    also: [plan_check]
     concerns: {any: [{fact: discussed_with, absent: false}, {fact: meeting_held_on, absent: false}]}
     responsible: social_worker
     rule:
@@ -140,6 +174,7 @@ rules:
           - {item: foster_carer, any_of: [foster_carer, carer]}
           - child
         returns: {missing: missing_discussions}
+    unmet: [{result: missing_discussions, flag: consultation_incomplete, when: {fact: facts_known_to, absent: false}}]
 
   - clauses: [BRA-CHECKPOINT-02]
     concerns:
@@ -338,8 +373,9 @@ rules:
     rule:
       coded:
         name: further_review
-        reads: [second_statutory_review_on, assessments_incomplete_at_second_review, assessments, assessment_completed_on,
-          new_option_emerged, new_option_emerged_on, outcome_known_on, further_review_held_on, trigger, triggers]
+        reads: &further_review_reads [second_statutory_review_on, assessments_incomplete_at_second_review, assessments, assessment_completed_on,
+          new_option_emerged, new_option_emerged_on, outcome_known_on, further_review_held_on, trigger, triggers,
+          last_review_on]
         returns: [further_review_required, convened_by, outcome_known_on]
 
   # Discussion, Challenge Panel, Permanence Panel: see src/rules/residential_steps.rs.
@@ -351,7 +387,7 @@ rules:
       coded:
         name: residential_steps
         reads: [placement_type, placement_started_on, placement_ended_on, permanence_discussion, challenge_panel_review, permanence_panel,
-          permanence_panel_on, permanence_panel_appropriate, steps, steps_done, request_type]
+          permanence_panel_on, permanence_panel_appropriate, steps, steps_done, request_type, facts_known_to, residential_match_heard_on]
         returns: [due, discussion_due_from, next_step, reasons]
 
   - clauses: [BRA-CHECKPOINT-06]
@@ -435,7 +471,7 @@ rules:
   # Only those who may decide start the clock (BRA-URGENT-DECISION-01).
   - clauses: [BRA-MEETING-01]
     responsible: team_manager
-    when:
+    when: &may_start_the_clock
       any:
         - all: [{fact: decided_by, known: false}, {fact: decision_source, known: false}]
         - {fact: decision_source, one_of: [legal_gateway_panel, head_of_service_urgent]}
@@ -444,7 +480,7 @@ rules:
     rule:
       due_date:
         from: [{fact: plo_threshold_decision_on, offset: 10 working_days}]
-        met_by: [first_planning_meeting_on]
+        met_by: [first_planning_meeting_on, initial_meeting_on]
         returns:
           due: first_planning_meeting_due_on
           overdue: first_planning_meeting_overdue
@@ -456,13 +492,198 @@ rules:
     rule:
       due_date:
         from:
+          - {fact: latest_meeting_on, offset: 6 weeks}
           - {fact: last_planning_meeting_on, offset: 6 weeks}
           - {fact: planning_meeting_on, offset: 6 weeks}
           - {fact: meeting_on, offset: 6 weeks}
           - {fact: meeting_date, offset: 6 weeks}
           - {fact: first_planning_meeting_on, offset: 6 weeks}
-        ends_when:
-          any:
-            - {fact: permanence_achieved_meetings_no_longer_required, yes: true}
-            - {fact: permanence_achieved, yes: true}
+        # A meeting after the one that ended them begins them again.
+        ends_when: &meetings_have_ended
+          all:
+            - any:
+                - {fact: permanence_achieved_meetings_no_longer_required, yes: true}
+                - {fact: permanence_achieved, yes: true}
+            - not: {fact: meetings_ended_on, before: latest_meeting_on}
         returns: {due: next_planning_meeting_due_on, overdue: next_planning_meeting_overdue, non_working_day: non_working_day}
+
+  # What follows for stored records: see recorded.yaml.
+  - clauses: [BRA-MEETING-01]
+    also: [exceptions]
+    responsible: team_manager
+    step: once
+    message: No permanence planning meeting was held within ten working days of the decision on the threshold for the PLO.
+    matter: planning_meeting
+    next_step: Hold the first permanence planning meeting and record it.
+    when: {all: [&child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}, *may_start_the_clock]}
+    rule:
+      due_date:
+        from: [{fact: plo_threshold_decision_on, offset: 10 working_days}]
+        met_by: [initial_meeting_on, first_planning_meeting_on]
+        since_start: true
+        flag: permanence_planning_meeting_missing
+
+  - clauses: [BRA-MEETING-02, BRA-MEETING-03]
+    also: [exceptions]
+    responsible: team_manager
+    step: repeating
+    message: The last permanence planning meeting was over six weeks ago.
+    matter: planning_meeting
+    next_step: Hold the next permanence planning meeting, or record at it that permanence is achieved.
+    when:
+      all:
+        - *child
+        - any: [{fact: latest_meeting_on, known: true}, {not: {fact: looked_after, is: false}}]
+    rule:
+      due_date:
+        from:
+          - {fact: latest_meeting_on, offset: 6 weeks}
+          - {fact: last_planning_meeting_on, offset: 6 weeks}
+          - {fact: first_planning_meeting_on, offset: 6 weeks}
+        latest: true
+        ends_when: *meetings_have_ended
+        flag: next_planning_meeting_overdue
+
+  - clauses: [BRA-CHECKPOINT-01]
+    also: [exceptions]
+    responsible: social_worker
+    step: repeating
+    message: The child is in long-term fostering, and there has been no permanence meeting for over a year.
+    matter: annual_permanence_meeting
+    next_step: Hold the yearly permanence meeting before the next review, and talk to the carer and the child.
+    when: &fostered_for_good
+      all:
+        - *child
+        - {fact: placement_type, one_of: [foster_placement, connected_person]}
+        - any:
+            - {fact: match_approved_on, known: true}
+            - all: [{fact: matched, is: true}, {any: [&tracked {any: [{fact: records_known_to, absent: true}, {fact: steps_tracked_from, known: true}]}, {fact: last_match_approved_on, known: true}]}]
+    rule:
+      due_date:
+        from:
+          - {fact: last_annual_meeting_on, offset: 12 calendar_months}
+          - {fact: meeting_held_on, offset: 12 calendar_months}
+          - {fact: match_approved_on, offset: 12 calendar_months}
+          - {fact: placement_started_on, offset: 12 calendar_months}
+        latest: true
+        flag: annual_meeting_overdue
+
+  - clauses: [BRA-CHECKPOINT-01]
+    also: [plan_check]
+    responsible: social_worker
+    when: {fact: review_after_annual_meeting_on, known: true}
+    rule:
+      must_be_recorded:
+        requires: {fact: last_annual_meeting_on, before: review_after_annual_meeting_on}
+        flag: annual_meeting_after_review
+
+  - clauses: [BRA-CHECKPOINT-02]
+    also: [exceptions, plan_check]
+    responsible: independent_reviewing_officer
+    step: once
+    message: The records do not show that the last review considered all five other ways to permanence.
+    matter: review_of_permanence
+    next_step: Record which ways to permanence the review considered, and take up any that it left out.
+    when:
+      all:
+        - *fostered_for_good
+        - {fact: last_review_on, on_or_after: placement_started_on}
+        - not: {fact: last_review_on, before: match_approved_on}
+    rule:
+      must_be_recorded:
+        requires:
+          all:
+            - not: {fact: ways_recorded_on, before: last_review_on}
+            - {fact: ways_considered, contains: return_home}
+            - {fact: ways_considered, contains: family_and_friends}
+            - {fact: ways_considered, contains: child_arrangements}
+            - {fact: ways_considered, contains: special_guardianship}
+            - {fact: ways_considered, contains: adoption}
+        flag: review_record_incomplete
+        since: last_review_on
+
+  - clauses: [BRA-CHECKPOINT-04]
+    also: [exceptions]
+    responsible: independent_reviewing_officer
+    step: once
+    message: An assessment was unfinished at the second review, or a new option has come up since.
+    matter: further_review
+    next_step: Call a further review once the outcome is known, so that it can ratify the plan.
+    when: *child
+    rule:
+      coded: {name: further_review_due, reads: *further_review_reads, returns: []}
+
+  # One step at a time. A step before the placement began was about another one.
+  - &residential_step
+    clauses: [BRA-CHECKPOINT-05]
+    also: [exceptions]
+    responsible: social_worker
+    step: once
+    message: The child has been in residential care for over six months, and permanence there has not been discussed.
+    matter: residential_permanence
+    next_step: Discuss whether the placement should be permanent, and record the day.
+    when:
+      all:
+        - &in_residential_care
+          all:
+            - *child
+            - *tracked
+            - {fact: placement_type, is: residential}
+            - not: {fact: residential_match_heard_on, on_or_after: {fact: placement_started_on, offset: -3 calendar_months}}
+        - not: &discussed
+            any:
+              - all: [{fact: permanence_discussion, yes: true}, {not: {fact: permanence_discussion, before: placement_started_on}}]
+              - {fact: steps, contains: permanence_discussion}
+              - {fact: steps_done, contains: permanence_discussion}
+    rule:
+      threshold: {anchor: placement_started_on, limit: 6 calendar_months, comparison: more_than, flag: residential_step_due}
+
+  - <<: *residential_step
+    message: The child has been in residential care for over six months, and the Challenge Panel has not reviewed it.
+    next_step: Take the placement to the Challenge Panel, and record the day.
+    when:
+      all:
+        - *in_residential_care
+        - *discussed
+        - not: &challenged
+            any:
+              - all: [{fact: challenge_panel_review, yes: true}, {not: {fact: challenge_panel_review, before: placement_started_on}}]
+              - {fact: steps, contains: challenge_panel_review}
+              - {fact: steps_done, contains: challenge_panel_review}
+
+  - <<: *residential_step
+    message: The Challenge Panel has reviewed the residential placement, and the Permanence Panel has not.
+    next_step: Book the placement on the Permanence Panel, or record that this does not fit.
+    book_as: [residential_match]
+    when: {all: [*in_residential_care, *discussed, *challenged, {not: {fact: permanence_panel_appropriate, is: false}}]}
+
+  # The placement was permanent by its code.
+  - &disruption
+    clauses: [BRA-CHECKPOINT-07]
+    also: [exceptions]
+    responsible: social_worker
+    step: once
+    message: A permanent placement broke down, and no disruption meeting has been held.
+    matter: disruption_meeting
+    next_step: Hold a disruption meeting.
+    when: {all: [*child, *tracked, {fact: permanent_placement_broke_on, known: true}, {not: {fact: disrupted_on, on_or_after: permanent_placement_broke_on}}]}
+    rule:
+      must_be_recorded:
+        requires: {all: [{fact: disruption_meeting_on, yes: true}, {not: {fact: disruption_meeting_on, before: permanent_placement_broke_on}}]}
+        flag: disruption_meeting_required
+        since: permanent_placement_broke_on
+
+  # The panel approved the match, and the code of the placement was not changed.
+  - <<: *disruption
+    when:
+      all:
+        - *child
+        - {fact: match_broke_on, known: true}
+        - {fact: last_match_approved_on, known: true}
+        - not: {fact: disrupted_on, on_or_after: match_broke_on}
+        - not: {fact: permanent_placement_broke_on, on_or_after: last_match_approved_on}
+    rule:
+      must_be_recorded:
+        requires: {all: [{fact: disruption_meeting_on, yes: true}, {not: {fact: disruption_meeting_on, before: match_broke_on}}]}
+        flag: disruption_meeting_required
+        since: match_broke_on

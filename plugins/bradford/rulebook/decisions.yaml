@@ -64,7 +64,8 @@ clauses:
     topic: decision
     kind: rule
     says: Only the fostering agency's decision maker endorses an early permanence placement.
-    reading: Where nobody is named as endorsing it, whoever decided it is taken to have done so.
+    reading: Where nobody is named as endorsing it, whoever decided it is taken to have done so. The endorsement is
+      recorded as a decision outside panel on early_permanence_consideration.
   - id: BRA-DECISION-06
     at: '6.3.9'
     topic: decision
@@ -72,6 +73,21 @@ clauses:
     says: Approved adopters may foster one named child for the time being if that serves the child and both they and the
       arrangement were assessed; the fostering decision maker decides.
     reading: Where another decision maker is recorded, that requirement is missing too.
+
+forms:
+  - code: departure_from_decision
+    title: Change of plan, or a decision of the panel that is not followed
+    clauses: [BRA-DECISION-03]
+    schema:
+      type: object
+      additionalProperties: false
+      required: [departure, aroseOn]
+      properties:
+        departure: {type: string, enum: [change_of_plan, non_compliance], description: 'Whether the plan changes, or the decision is not followed'}
+        aroseOn: {type: string, format: date, description: Day on which it arose}
+        exceptionalCircumstances: {type: string, minLength: 1, maxLength: 4000, description: Why the decision is not followed}
+        discussedWithChairOn: {type: string, format: date, description: Day on which the Service Manager talked to the Head of Service who chaired}
+        administratorToldOn: {type: string, format: date, description: Day on which the panel administrator was told}
 
 rules:
   # What the panel does with a request (BRA-ROUTE-02) sets the outcomes (BRA-DECISION-04).
@@ -128,7 +144,7 @@ rules:
     rule:
       checklist:
         given: [steps, steps_done]
-        required:
+        required: &variation_steps
           - {item: exceptional_reason, when: {any: [{fact: variation, is: non_compliance}, {fact: trigger, is: non_compliance}, {fact: non_compliance, yes: true}]}}
           - discussed_by_service_manager_with_head_of_service
           - panel_administrator_notified
@@ -147,7 +163,14 @@ rules:
 
   # Asked alone, this clause takes the one who decided for the one who endorsed; other decisions are not its business.
   - clauses: [BRA-DECISION-05]
-    concerns: {fact: endorsed_by_role, absent: false}
+    concerns:
+      any:
+        - {fact: endorsed_by_role, absent: false}
+        - &endorses
+          all:
+            - {fact: facts_known_to, absent: false}
+            - {fact: request_type, is: early_permanence_consideration}
+            - {fact: outcome, one_of: [approved, ratified, agreed, supported]}
     when: {all: [{fact: endorsed_by_role, absent: true}, {fact: decided_by, known: true}]}
     rule:
       closed_list:
@@ -171,7 +194,9 @@ rules:
         - {fact: in_childs_best_interests, absent: false}
         - {fact: suitability_assessed, absent: false}
         - {fact: arrangements_safeguard_and_meet_care_plan, absent: false}
-        - {fact: requirements_met, absent: false}
+        - all: [{fact: requirements_met, absent: false}, {any: [{fact: facts_known_to, absent: true}, *endorses]}]
+        - all: [*endorses, {fact: early_permanence_carer_kind, is: foster_to_adopt_carers}]
+    responsible: fostering_agency_decision_maker
     rule:
       checklist:
         given: [requirements_met]
@@ -203,3 +228,39 @@ rules:
           - {reason: no_chair_consent, requires: {fact: chair_consent, yes: true}}
         returns: {met: disclosure_allowed, reasons: reasons}
     otherwise: {disclosure_allowed: true}
+
+  # What follows for stored records: see recorded.yaml.
+  - &departure
+    clauses: [BRA-DECISION-03]
+    also: [exceptions, plan_check]
+    responsible: service_manager
+    message: A plan changes or a decision of the panel is not followed, and a step that this needs is missing.
+    matter: departure_from_decision
+    next_step: Talk to the Head of Service who chaired, tell the panel administrator, and record both and any exceptional reason.
+    when: {all: [&child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}, {fact: open_departure_on, known: true}]}
+    rule:
+      threshold: {anchor: open_departure_on, limit: 0 calendar_days, comparison: at_least, flag: variation_incomplete}
+
+  # The same where the facts are set by name.
+  - <<: *departure
+    also: [exceptions]
+    when: {all: [*child, {any: [{fact: variation, known: true}, {fact: non_compliance, is: true}, {fact: change_of_plan, is: true}]}]}
+    rule:
+      checklist: {required: *variation_steps, flag: variation_incomplete}
+
+  - clauses: [BRA-DECISION-05]
+    also: [exceptions]
+    responsible: social_worker
+    step: once
+    message: The child lives with carers who may adopt, and the fostering agency's decision maker has not endorsed it.
+    matter: early_permanence
+    next_step: Ask the fostering agency's decision maker to endorse the placement, and record the decision.
+    when: {all: [*child, {any: [{fact: records_known_to, absent: true}, {fact: steps_tracked_from, known: true}]}, {fact: fostering_for_adoption_from, known: true}]}
+    rule:
+      must_be_recorded:
+        requires:
+          any:
+            - {fact: early_permanence_endorsed_on, on_or_after: {fact: placement_started_on, offset: -3 calendar_months}}
+            - {fact: endorsed_by_role, is: fostering_agency_decision_maker}
+        flag: early_permanence_not_endorsed
+        since: fostering_for_adoption_from

@@ -22,6 +22,30 @@ codes:
       variation_incomplete: {label: A step is missing before the change of plan or the exception}
       requirement_missing: {label: A requirement for this decision is not met}
       exception_report_due: {label: The quarterly exception report is overdue}
+      gateway_panel_due: {label: The child has to go to the Legal Gateway Panel}
+      match_not_approved: {label: The panel has not approved the long-term placement}
+      too_late_for_review: {label: The sitting is not before the review that decides on the final care plan}
+      sgo_part_undecided: {label: A part of the special guardianship request is not decided}
+      routes_not_considered: {label: A route to permanence is shown neither as considered nor as not applicable}
+      annual_meeting_overdue: {label: The yearly permanence meeting is overdue}
+      annual_meeting_after_review: {label: The yearly permanence meeting was not before the statutory review}
+      further_review_required: {label: A further statutory review is needed}
+      residential_step_due: {label: A step is due after six months in residential care}
+      next_planning_meeting_overdue: {label: The next permanence planning meeting is overdue}
+      plans_not_updated: {label: A plan is not up to date after the planning meeting}
+      carer_not_told: {label: A step is missing after a negative viability assessment}
+      adoption_request_not_discussed: {label: The carer's request to adopt has not been discussed by all three parties}
+      early_permanence_not_considered: {label: Early permanence has to be considered}
+      early_permanence_not_permitted: {label: Early permanence is not for a child under section 20 who is likely to return}
+      early_permanence_not_endorsed: {label: The early permanence placement is not endorsed}
+      outside_age_range: {label: The young person is outside the ages for this kind of home}
+      stay_exceeded: {label: The stay in group living has lasted over 18 months}
+      decision_not_carried_out: {label: A decision of the panel was not carried out in time}
+  actions:
+    title: Actions
+    codes:
+      book_final_care_plan: {label: Book the final care plan on a sitting before the review that decides on it}
+      confirm_legal_advice: {label: Confirm the legal advice to the panel administrator}
 
 facts:
   # The sitting and the people at it.

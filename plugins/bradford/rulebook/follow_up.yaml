@@ -192,6 +192,7 @@ rules:
         returns: [responsible, assigned_to, reported_to, reported_at]
 
   - clauses: [BRA-ACTION-02]
+    also: [tracking]
     concerns: {any: [{fact: target_date, absent: false}, {fact: completed_on, absent: false}]}
     responsible: team_manager
     rule:
@@ -200,3 +201,27 @@ rules:
           - {fact: target_date, offset: 0 calendar_days}
         met_by: [completed_on]
         returns: {status: status, due: due_date}
+
+  # What follows for stored records: see recorded.yaml. The summary is on a to-do list already, so it is not drift.
+  - clauses: [BRA-RECORD-01]
+    also: [checkpoints]
+    responsible: court_consultant
+    when: {all: [&child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}, {fact: last_decision_panel_on, known: true}]}
+    rule:
+      due_date:
+        from: [{fact: last_decision_panel_on, offset: 0 calendar_days}]
+        met_by: [last_summary_on]
+        flag: summary_overdue
+
+  - clauses: [BRA-ACTION-02]
+    also: [exceptions]
+    responsible: team_manager
+    message: A decision of the panel was not carried out by the day on the tracking sheet.
+    matter: panel_decision
+    next_step: Carry the decision out, and enter the day on the tracking sheet.
+    # An entry that is being checked has its own day, and the rule above answers for it.
+    when: {all: [*child, {fact: tracked_target_on, known: true}, {fact: target_date, absent: true}]}
+    rule:
+      due_date:
+        from: [{fact: tracked_target_on, offset: 0 calendar_days}]
+        flag: decision_not_carried_out

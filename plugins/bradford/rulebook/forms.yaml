@@ -206,6 +206,7 @@ rules:
         reads: [potential_carers, viability_outcome, assessment_completed_on, opposes_decision, advised_in_writing,
           assessment_copy_sent]
         returns: [missing_steps]
+    unmet: [{result: missing_steps, flag: carer_not_told, when: {fact: facts_known_to, absent: false}}]
 
   - clauses: [BRA-FORM-12]
     responsible: team_manager

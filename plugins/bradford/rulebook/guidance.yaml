@@ -168,6 +168,6 @@ rules:
     when: {any: [{fact: siblings_placed_apart, at_least: 1}, {fact: siblings_placed_apart, is: true}]}
     rule:
       must_be_recorded:
-        requires: {fact: exceptional_reason, known: true}
+        requires: {any: [{fact: exceptional_reason, known: true}, {fact: reason_siblings_apart, known: true}]}
         flag: siblings_apart_without_reason
         returns: {raised: siblings_apart_without_reason}

@@ -37,14 +37,16 @@ rules:
     rule:
       coded:
         name: lodgings_after_fostering
-        reads: [date_of_birth, in_foster_placement_before_18, course, course_start_on, course_end_on]
+        reads: [date_of_birth, in_foster_placement_before_18, course, course_start_on, course_end_on, facts_known_to,
+          placement_type, foster_care_ended_on]
         returns: [option, ends_on]
 
   - clauses: [BRA-OPTION-11]
     rule:
       coded:
         name: staying_put
-        reads: [date_of_birth, in_foster_placement_before_18, course, course_start_on, course_end_on]
+        reads: [date_of_birth, in_foster_placement_before_18, course, course_start_on, course_end_on, facts_known_to,
+          placement_type, foster_care_ended_on]
         returns: [option, ends_on, requires]
 
   - clauses: [BRA-OPTION-12]
@@ -63,6 +65,7 @@ rules:
         given: [documents, requirements_met]
         required: [host_match_assessment, living_together_agreement]
         returns: {missing: missing_requirements}
+    unmet: [{result: missing_requirements, flag: requirement_missing, when: &stored {fact: facts_known_to, absent: false}}]
 
   - clauses: [BRA-OPTION-13]
     rule:
@@ -84,3 +87,55 @@ rules:
         from: [{fact: move_in_on, offset: 18 calendar_months}]
         met_by: [moved_out_on]
         returns: {due: stay_ends_by, overdue: stay_exceeded}
+
+  # What follows for stored records: see recorded.yaml. A plan may be made early, so the day of moving in counts.
+  - clauses: [BRA-OPTION-12]
+    responsible: social_worker
+    when: {all: [*stored, {fact: option, is: supported_lodgings}]}
+    rule:
+      must_be_recorded:
+        requires:
+          not:
+            any:
+              - {fact: move_in_on, before: {fact: date_of_birth, offset: 16 years}}
+              - {fact: move_in_on, on_or_after: {fact: date_of_birth, offset: 22 years}}
+        flag: outside_age_range
+
+  - clauses: [BRA-OPTION-13]
+    responsible: social_worker
+    when: {all: [*stored, {fact: option, is: supported_tenancy}]}
+    rule:
+      must_be_recorded:
+        requires:
+          not:
+            any:
+              - {fact: move_in_on, before: {fact: date_of_birth, offset: 16 years}}
+              - {fact: move_in_on, on_or_after: {fact: date_of_birth, offset: 22 years}}
+        flag: outside_age_range
+
+  - clauses: [BRA-OPTION-14]
+    responsible: social_worker
+    when: {all: [*stored, {fact: option, is: leaving_care_group_living}]}
+    rule:
+      must_be_recorded:
+        requires:
+          not:
+            any:
+              - {fact: move_in_on, before: {fact: date_of_birth, offset: 16 years}}
+              - {fact: move_in_on, on_or_after: {fact: date_of_birth, offset: 20 years}}
+        flag: outside_age_range
+
+  # It reads the date of birth, so that it goes on after the 18th birthday.
+  - clauses: [BRA-OPTION-14]
+    also: [exceptions]
+    responsible: social_worker
+    message: The young person has lived in group living for over 18 months.
+    matter: group_living
+    next_step: Agree the move to independence, and record the day of moving out.
+    when: {all: [{all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}, {fact: option, is: leaving_care_group_living}, {not: {fact: date_of_birth, after: as_of}}]}
+    rule:
+      due_date:
+        from: [{fact: move_in_on, offset: 18 calendar_months}]
+        met_by: [moved_out_on]
+        since_start: true
+        flag: stay_exceeded

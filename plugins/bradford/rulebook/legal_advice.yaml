@@ -54,7 +54,7 @@ rules:
       coded:
         name: legal_advice
         reads: [request_type, legal_advice, legal_advice_mode, legal_advice_given, advice_at_meeting, advice_remote,
-          lawyer_says_not_required, given_by, waived_by, exceptional_reason, given_on]
+          lawyer_says_not_required, given_by, waived_by, exceptional_reason, given_on, facts_known_to]
         returns: [legal_advice_required, legal_advice_satisfied, reasons]
     unmet: [{result: legal_advice_satisfied, flag: legal_advice_missing}]
 
@@ -67,3 +67,13 @@ rules:
         reads: [panel_date, legal_advice_given, legal_advice, legal_advice_mode, advice_at_meeting, advice_remote, given_on,
           legal_advice_confirmed_on, legal_advice_confirmed, confirmed_by, confirmed_to]
         returns: [legal_advice_unconfirmed]
+
+  - clauses: [BRA-LEGAL-ADVICE-04]
+    responsible: local_authority_lawyer
+    concerns: &advised {all: [{all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}, {fact: advice_panel_on, on_or_before: as_of}]}
+    when: {all: [*advised, {not: {fact: advice_confirmed_panel_on, on_or_after: advice_panel_on}}]}
+    creates: {kind: action, code: confirm_legal_advice, due: confirmation_due_on, occasion: advice_panel_on}
+    rule:
+      due_date:
+        from: [{fact: advice_panel_on, offset: 0 calendar_days}]
+        returns: {due: confirmation_due_on}

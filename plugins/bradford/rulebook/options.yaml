@@ -135,9 +135,10 @@ rules:
     rule:
       lookup:
         rows:
-          - when:
+          - when: &adoption_without_authority
               all:
                 - any:
+                    - {fact: meeting_options, contains: adoption}
                     - {fact: adoption_under_consideration, yes: true}
                     - all: [{fact: adoption_under_consideration, absent: true}, {fact: adoption_being_considered, yes: true}]
                     - {fact: shobpa_decision, yes: true}
@@ -169,3 +170,36 @@ rules:
                   - {fact: legal_status, is: section_20}
                   - {fact: reasonable_likelihood_of_return, is: true}
         returns: {met: early_permanence_permitted, reasons: reasons}
+
+  # What follows for stored records: see recorded.yaml.
+  - clauses: [BRA-OPTION-05]
+    responsible: social_worker
+    when:
+      all:
+        - &stored {fact: facts_known_to, absent: false}
+        - *adoption_without_authority
+        - not: &likely_to_return {all: [{fact: legal_status, is: section_20}, {fact: reasonable_likelihood_of_return, is: true}]}
+        - not: {fact: adoption_order_on, known: true}
+    rule:
+      must_be_recorded:
+        requires:
+          any:
+            - &early_permanence_is_planned {fact: option, one_of: [early_permanence, fostering_for_adoption]}
+            - {fact: contingency_options, contains: early_permanence}
+            - {fact: options_considered, contains: early_permanence}
+            - {fact: meeting_options, contains: early_permanence}
+            - {fact: early_permanence_decided_on, known: true}
+            - {fact: fostering_for_adoption_from, known: true}
+        flag: early_permanence_not_considered
+
+  - clauses: [BRA-OPTION-08]
+    also: [urgent_decision]
+    responsible: social_worker
+    when:
+      all:
+        - *stored
+        - any:
+            - all: [*early_permanence_is_planned, {fact: request_type, absent: true}]
+            - all: [{fact: request_type, is: early_permanence_consideration}, {fact: outcome, one_of: [approved, ratified, agreed, supported]}]
+    rule:
+      must_be_recorded: {requires: {not: *likely_to_return}, flag: early_permanence_not_permitted}

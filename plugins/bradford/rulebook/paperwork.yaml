@@ -115,7 +115,8 @@ rules:
     rule:
       coded:
         name: approvals
-        reads: [document, documents, request_type, approved_by, approved_on, team_manager_approved_on, service_manager_approved_on]
+        reads: [document, documents, request_type, approved_by, approved_on, team_manager_approved_on, service_manager_approved_on,
+          facts_known_to]
         returns: [missing_approvals]
     # Before any paper is there, only the two that need a Service Manager are known to come.
     unmet:
@@ -140,7 +141,7 @@ rules:
     rule:
       coded:
         name: signs_of_safety
-        reads: [elements, contents, child_involvement, danger_statements, safety_statements, documents]
+        reads: [elements, contents, child_involvement, danger_statements, safety_statements, documents, facts_known_to]
         returns: [signs_of_safety_complete, missing_elements]
     complete: [signs_of_safety_complete]
     unmet: [{result: signs_of_safety_complete, flag: paper_incomplete, when: {any: [{fact: elements, absent: false}, {fact: contents, absent: false}]}}]

@@ -74,7 +74,8 @@ clauses:
     topic: meeting
     kind: rule
     says: Changes to the permanence plan are ratified by a planning meeting.
-    reading: By one held on the day of the change or later, and not before it is held.
+    reading: By one held on the day of the change or later, and not before it is held. A stored plan that follows a
+      meeting which settled on the option carries that meeting out, and needs no other.
     capability: plan_check
 
 forms:
@@ -82,7 +83,7 @@ forms:
     title: Permanence plan
     clauses: [BRA-PRINCIPLE-03, BRA-PRINCIPLE-08, BRA-OPTION-01, BRA-ORDER-01, BRA-OPTION-02, BRA-OPTION-05, BRA-OPTION-06,
       BRA-OPTION-07, BRA-OPTION-08, BRA-ASSESSMENT-01, BRA-MEETING-08, BRA-MEETING-09, BRA-MEETING-10, BRA-MEETING-11,
-      BRA-MEETING-12, BRA-GUIDANCE-08]
+      BRA-MEETING-12, BRA-GUIDANCE-08, BRA-OPTION-12, BRA-OPTION-13, BRA-OPTION-14]
     schema:
       type: object
       additionalProperties: false
@@ -127,6 +128,7 @@ forms:
         substituteFamilyCareAppropriate: {type: boolean, description: Whether a substitute family would suit the child}
         siblingsPlacedApart: {type: integer, minimum: 0, maximum: 50, description: How many brothers and sisters live elsewhere}
         exceptionalReason: {type: string, maxLength: 4000, description: Why they live apart}
+        moveInOn: {type: string, format: date, description: 'Day of moving into lodgings, a tenancy or group living'}
         # Early permanence.
         adoptionUnderConsideration: {type: boolean, description: Whether adoption is in question}
         parentalConsentToAdoption: {type: boolean, description: Whether the parents consent to it}
@@ -152,13 +154,21 @@ rules:
     rule:
       checklist:
         given: [attended, present]
-        required:
+        required: &core_roles
           - social_worker
           - team_manager
           - item: fostering_or_adoption
             any_of: [fostering_or_adoption, fostering_team_representative, one_adoption_representative,
               connected_carer_supervising_social_worker, connected_carers_sgo_team]
         returns: {complete: core_complete, missing: missing_core_roles}
+    unmet: [{result: core_complete, flag: core_member_missing, when: &stored {fact: facts_known_to, absent: false}}]
+
+  # A meeting that is recorded as a care event.
+  - clauses: [BRA-MEETING-05]
+    responsible: team_manager
+    when: {all: [{fact: latest_meeting_roles, absent: false}, {fact: present, absent: true}]}
+    rule:
+      checklist: {given: [latest_meeting_roles], required: *core_roles, flag: core_member_missing}
 
   - clauses: [BRA-MEETING-08]
     rule:
@@ -201,7 +211,10 @@ rules:
             - {fact: contingency_plans, at_least: 1}
             - {fact: contingency_options, known: true}
             - {fact: contingency_plan, yes: true}
-            - {fact: contingency_plan_on, known: true}
+            # The contingency of a stored plan does not pass to the plan that replaces it.
+            - all:
+                - {fact: contingency_plan_on, known: true}
+                - not: {all: [*stored, {fact: contingency_plan_on, before: permanence_plan_updated_on}]}
         flag: contingency_plan_missing
         returns: {raised: contingency_plan_missing}
 
@@ -235,6 +248,7 @@ rules:
           - item: permanence_plan
             met_when:
               any:
+                - {fact: plan_written_on, on_or_after: option_settled_on}
                 - {fact: permanence_plan_updated_on, on_or_after: meeting_on}
                 - all: [{fact: meeting_on, known: false}, {fact: permanence_plan_updated_on, on_or_after: meeting_date}]
                 - all:
@@ -249,6 +263,7 @@ rules:
           - item: care_plan
             met_when:
               any:
+                - {fact: care_plan_updated_on, on_or_after: option_settled_on}
                 - {fact: care_plan_updated_on, on_or_after: meeting_on}
                 - all: [{fact: meeting_on, known: false}, {fact: care_plan_updated_on, on_or_after: meeting_date}]
                 - all:
@@ -272,6 +287,8 @@ rules:
     rule:
       lookup:
         rows:
+          - when: {fact: latest_meeting_on, on_or_after: change_on}
+            gives: {ratified: true}
           - when: {fact: ratified_at_meeting_on, before: change_on}
             gives: {ratified: false}
           - when: {any: [{fact: ratified_at_meeting_on, known: true}, {fact: ratified_on, on_or_after: change_on}]}
@@ -290,3 +307,55 @@ rules:
           - when: {all: [{fact: ratified_at_meeting_id, known: true}, {fact: ratified_at_meeting_on, absent: true}]}
             gives: {ratified: true}
         otherwise: {ratified: false}
+
+  # What follows for stored records: see recorded.yaml.
+  - clauses: [BRA-MEETING-11]
+    also: [exceptions]
+    responsible: social_worker
+    step: once
+    message: A planning meeting settled on the likeliest option, and the permanence plan or the Care Plan does not show it yet.
+    matter: plan_update
+    next_step: Bring the permanence plan and the Care Plan up to date.
+    when: {all: [&child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}, {fact: option_settled_on, known: true}]}
+    rule:
+      must_be_recorded:
+        requires:
+          all:
+            - any: [{fact: plan_written_on, on_or_after: option_settled_on}, {fact: permanence_plan_updated_on, on_or_after: option_settled_on}]
+            - {fact: care_plan_updated_on, on_or_after: option_settled_on}
+        flag: plans_not_updated
+        since: option_settled_on
+
+  - &ratification
+    clauses: [BRA-MEETING-12]
+    also: [exceptions]
+    responsible: team_manager
+    step: once
+    message: The permanence plan has changed, and no planning meeting has ratified the change.
+    matter: planning_meeting
+    next_step: Hold a permanence planning meeting to ratify the change.
+    when: {all: [*child, {fact: change_on, on_or_before: as_of}, {not: {fact: change_on, before: care_ended_on}}]}
+    rule:
+      must_be_recorded:
+        requires: {any: [{fact: latest_meeting_on, on_or_after: change_on}, {fact: ratified_at_meeting_on, on_or_after: change_on}]}
+        flag: plan_change_not_endorsed
+        since: change_on
+
+  # A second plan among the care events is a change too.
+  - <<: *ratification
+    when:
+      all:
+        - *child
+        - {any: [{fact: records_known_to, absent: true}, {fact: steps_tracked_from, known: true}]}
+        - {fact: permanence_plan_updated_on, known: true}
+        - not: {fact: looked_after, is: false}
+        - not: {fact: change_on, on_or_after: permanence_plan_updated_on}
+    rule:
+      must_be_recorded:
+        requires:
+          any:
+            - {fact: latest_meeting_on, on_or_after: permanence_plan_updated_on}
+            - {fact: ratified_at_meeting_on, on_or_after: permanence_plan_updated_on}
+            - {fact: option_settled_on, on_or_after: {fact: permanence_plan_updated_on, offset: -6 weeks}}
+        flag: plan_change_not_endorsed
+        since: permanence_plan_updated_on

@@ -6,7 +6,7 @@ forms:
   - code: permanence_planning_meeting_form
     title: Permanence planning meeting
     clauses: [BRA-FORM-02, BRA-FORM-03, BRA-FORM-04, BRA-FORM-05, BRA-FORM-06, BRA-FORM-07, BRA-FORM-08, BRA-FORM-09, BRA-FORM-10,
-      BRA-FORM-11, BRA-FORM-12, BRA-MEETING-03, BRA-MEETING-04, BRA-MEETING-05, BRA-MEETING-09, BRA-MEETING-11]
+      BRA-FORM-11, BRA-FORM-12, BRA-MEETING-03, BRA-MEETING-04, BRA-MEETING-05, BRA-MEETING-09, BRA-MEETING-11, BRA-ROUTE-09]
     schema:
       type: object
       additionalProperties: false
@@ -122,6 +122,11 @@ forms:
               option: {type: string, enum: [early_permanence, return_home, family_and_friends_cao_or_sgo, permanent_fostering, adoption]}
               considered: {type: boolean}
               comment: {type: string, maxLength: 4000}
+        routesNotApplicable:
+          type: array
+          uniqueItems: true
+          description: Routes to permanence that do not apply to the child
+          items: {type: string, enum: [return_home, adoption, special_guardianship, family_and_friends, child_arrangements, permanent_fostering]}
         shobpaTargetDate: {type: string, format: date, description: Day aimed at for the decision on placing for adoption}
         shobpaBookedDate: {type: string, format: date, description: Day booked for it}
         mostLikelyOption: *option

@@ -7,6 +7,7 @@ clauses:
     kind: rule
     says: Starting the PLO, starting care proceedings, a request for section 20 accommodation and any child under police
       protection go to the Legal Gateway Panel. The Permanence Panel does not take them.
+    reading: A child under police protection is listed until a decision of that panel is recorded.
   - id: BRA-ROUTE-02
     at: '4.11; Terms of Reference (App. 5), Purpose'
     topic: route
@@ -21,13 +22,15 @@ clauses:
     kind: rule
     says: A foster placement is permanent only from the day on which the Permanence Panel approved the match.
     reading: The fostering panel approves carers; the long-term match is for the Permanence Panel alone. A decision that
-      names no panel is taken for one of the Permanence Panel. The first approval counts.
+      names no panel is taken for one of the Permanence Panel. The first approval counts. For a stored child it counts for the
+      placement in which the child lives, or for a long-term one that begins within three months.
   - id: BRA-ROUTE-04
     at: '6.5.2; 4.11'
     topic: route
     kind: rule
     says: A residential placement that counts as long-term needs the approval of the Permanence Panel.
-    reading: An approval counts whenever it was given up to the day asked about.
+    reading: An approval counts whenever it was given up to the day asked about. For a stored child it counts from
+      three months before the present placement.
   - id: BRA-ROUTE-05
     at: '6.2.4'
     topic: route
@@ -53,7 +56,8 @@ clauses:
     kind: rule
     says: A special guardianship request has two parts, the support plan and the financial package. It is complete when
       both are decided.
-    reading: A part that was deferred is not decided; one that was not agreed is. Other requests have no such parts.
+    reading: A part that was deferred is not decided; one that was not agreed is. Other requests have no such parts. A stored
+      decision on support decides the plan, one on the financial assessment the package, unless it lists its parts.
   - id: BRA-ROUTE-09
     at: Terms of Reference (App. 5), Purpose
     topic: route
@@ -78,6 +82,20 @@ clauses:
           concerns: [drift, difficulty]
 
 forms:
+  - code: legal_gateway_decision
+    title: Decision of the Legal Gateway Panel, or of the Head of Service in an urgent case
+    clauses: [BRA-ROUTE-01, BRA-URGENT-DECISION-01, BRA-TRACKER-06]
+    schema:
+      type: object
+      additionalProperties: false
+      required: [decidedOn, decidedBy]
+      properties:
+        decidedOn: {type: string, format: date, description: Day of the decision}
+        decidedBy: {type: string, enum: [legal_gateway_panel, head_of_service_urgent], description: Who decided}
+        ploThresholdMet: {type: boolean, description: Whether the threshold for the PLO is met}
+        becomesLookedAfter: {type: boolean, description: Whether the child will become looked after}
+        summary: {type: string, maxLength: 20000, description: What was decided}
+
   - code: obstacle
     title: Obstacle brought to the panel
     clauses: [BRA-ROUTE-10]
@@ -157,7 +175,8 @@ rules:
     rule:
       coded:
         name: permanent_match
-        reads: [panel_decisions, panel_hearings, request_type, outcome, decided_on, panel_date, panel, match_approved_on]
+        reads: [panel_decisions, panel_hearings, request_type, outcome, decided_on, panel_date, panel, match_approved_on,
+          facts_known_to, placement_started_on, matched, last_match_approved_on]
         returns: [permanent, permanent_from]
 
   - clauses: [BRA-ROUTE-04]
@@ -165,7 +184,7 @@ rules:
       coded:
         name: residential_approval
         reads: [panel_decisions, panel_hearings, request_type, outcome, decided_on, panel_date, panel, long_term_residential,
-          placement_type, placement_started_on, planned_months, planned_end_on]
+          placement_type, placement_started_on, planned_months, planned_end_on, facts_known_to, residential_match_approved_on]
         returns: [panel_approval_required, panel_approved]
 
   - clauses: [BRA-ROUTE-05]
@@ -178,19 +197,24 @@ rules:
   - clauses: [BRA-ROUTE-06]
     concerns:
       any:
-        - {fact: discharge_application_issued_on, absent: false}
-        # Proceedings of another kind need no hearing.
         - all:
+            - {fact: discharge_application_issued_on, absent: false}
+            - any: [{fact: facts_known_to, absent: true}, {fact: request_type, is: care_order_discharge}]
+        # Proceedings of another kind need no hearing. Those of a stored child are its care proceedings.
+        - all:
+            - {fact: facts_known_to, absent: true}
             - {fact: proceedings_issued_on, absent: false}
             - any: [{fact: request_type, is: care_order_discharge}, {fact: panel_hearings, absent: false}]
     responsible: social_worker
     rule:
       coded:
         name: discharge_heard
-        reads: [discharge_application_issued_on, proceedings_issued_on, panel_hearings, panel_decisions, panel_date, request_type]
+        reads: [discharge_application_issued_on, proceedings_issued_on, panel_hearings, panel_decisions, panel_date, request_type,
+          facts_known_to, discharge_heard_on]
         returns: [discharge_without_panel]
 
   - clauses: [BRA-ROUTE-07]
+    concerns: {not: &child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}}
     responsible: social_worker
     when: {any: [{fact: request_type, is: final_care_plan}, {fact: request_type, known: false}]}
     rule:
@@ -216,10 +240,11 @@ rules:
         - {fact: panel_decisions, has_member: [part]}
         - {fact: sgo_support_plan, absent: false}
         - {fact: sgo_financial_package, absent: false}
+        - {fact: sgo_part_decided_on, known: true}
     when: {any: [{fact: request_type, is: special_guardianship_support}, {fact: request_type, known: false}]}
     rule:
       checklist:
-        given: [parts, decided_parts, decisions, panel_decisions]
+        given: &parts [parts, decided_parts, decisions, panel_decisions, sgo_parts_decided]
         required: [sgo_support_plan, sgo_financial_package]
         returns: {complete: complete, missing: missing_parts}
     otherwise: {complete: null, missing_parts: []}
@@ -236,8 +261,143 @@ rules:
         - {fact: family_and_friends, absent: false}
         - {fact: child_arrangements, absent: false}
         - {fact: permanent_fostering, absent: false}
+        - {fact: meeting_options, absent: false}
+    also: [plan_check]
+    responsible: social_worker
     rule:
       checklist:
-        given: [routes, routes_considered, routes_not_applicable, considered]
-        required: [return_home, adoption, special_guardianship, family_and_friends, child_arrangements, permanent_fostering]
+        given: [routes, routes_considered, routes_not_applicable, considered, meeting_options]
+        # One row of the planning meeting's form stands for three routes.
+        required:
+          - return_home
+          - adoption
+          - {item: special_guardianship, any_of: [special_guardianship, family_and_friends_cao_or_sgo]}
+          - {item: family_and_friends, any_of: [family_and_friends, family_and_friends_cao_or_sgo]}
+          - {item: child_arrangements, any_of: [child_arrangements, family_and_friends_cao_or_sgo]}
+          - permanent_fostering
         returns: {complete: all_considered, missing: routes_outstanding}
+    unmet: [{result: all_considered, flag: routes_not_considered, when: &stored {fact: facts_known_to, absent: false}}]
+
+  # What follows for stored records: see recorded.yaml.
+  - clauses: [BRA-ROUTE-01]
+    responsible: social_worker
+    message: This matter is for the Legal Gateway Panel.
+    when: {all: [*stored, {fact: panel, is: permanence_panel}]}
+    rule:
+      must_be_recorded:
+        requires: {not: {fact: matter, one_of: [plo_process, care_proceedings, section_20_request, police_protection]}}
+        flag: wrong_forum
+
+  - clauses: [BRA-ROUTE-01]
+    also: [exceptions]
+    responsible: social_worker
+    step: once
+    message: The child is under police protection and has not been to the Legal Gateway Panel.
+    matter: legal_gateway
+    next_step: Present the child to the Legal Gateway Panel and record its decision.
+    when: {all: [*child, &tracked {any: [{fact: records_known_to, absent: true}, {fact: steps_tracked_from, known: true}]}, {fact: legal_status, is: police_protection}]}
+    rule:
+      must_be_recorded:
+        requires: {all: [{fact: gateway_decision_on, known: true}, {not: {fact: gateway_decision_on, before: became_looked_after_on}}]}
+        flag: gateway_panel_due
+        since: became_looked_after_on
+
+  - clauses: [BRA-ROUTE-03]
+    also: [exceptions]
+    responsible: social_worker
+    step: once
+    message: The foster placement is recorded as long-term, and the panel has not approved the match.
+    matter: fostering_match
+    next_step: Book the match on the Permanence Panel.
+    book_as: [permanent_fostering_match]
+    when: {all: [*child, *tracked, {fact: matched, is: true}, {fact: placement_type, one_of: [foster_placement, connected_person]}]}
+    rule:
+      must_be_recorded:
+        requires:
+          any:
+            - {fact: match_approved_on, known: true}
+            - {fact: last_match_approved_on, on_or_after: &before_the_move {fact: placement_started_on, offset: -3 calendar_months}}
+        flag: match_not_approved
+        since: placement_started_on
+
+  - &residential_approval
+    clauses: [BRA-ROUTE-04]
+    also: [exceptions]
+    responsible: social_worker
+    step: once
+    message: The residential placement is long-term, and the panel has not approved it.
+    matter: residential_permanence
+    next_step: Book the residential placement on the Permanence Panel.
+    book_as: [residential_match]
+    when:
+      all:
+        - &not_approved
+          all:
+            - *child
+            - {fact: placement_type, is: residential}
+            - not: {fact: residential_match_approved_on, on_or_after: *before_the_move}
+        - *tracked
+        - not: &planned_for_long
+            any:
+              - {fact: long_term_residential, is: true}
+              - {fact: planned_months, at_least: 12}
+              - {fact: planned_end_on, on_or_after: {fact: placement_started_on, offset: 12 calendar_months}}
+    rule:
+      threshold: {anchor: placement_started_on, limit: 12 calendar_months, comparison: at_least, flag: match_not_approved}
+
+  - <<: *residential_approval
+    when: {all: [*not_approved, *planned_for_long]}
+    rule:
+      threshold: {anchor: placement_started_on, limit: 0 calendar_days, comparison: at_least, flag: match_not_approved}
+
+  # A late hearing ends this finding; the booking keeps the one that the application came first.
+  - clauses: [BRA-ROUTE-06]
+    also: [exceptions]
+    responsible: social_worker
+    message: The application to end the Care Order was issued, and the panel has not heard the case.
+    matter: care_order_discharge
+    next_step: Book the discharge of the Care Order on the Permanence Panel.
+    book_as: [care_order_discharge]
+    when:
+      all:
+        - *child
+        - {fact: discharge_application_issued_on, on_or_before: as_of}
+        - not: {fact: discharge_application_issued_on, before: became_looked_after_on}
+    rule:
+      must_be_recorded:
+        requires: {fact: discharge_heard_on, known: true}
+        flag: discharge_without_panel
+        since: discharge_application_issued_on
+
+  - clauses: [BRA-ROUTE-07]
+    responsible: social_worker
+    when: {all: [*stored, {fact: request_type, is: final_care_plan}]}
+    rule:
+      must_be_recorded:
+        requires: {not: {fact: panel_date, on_or_after: decision_making_review_date}}
+        flag: too_late_for_review
+
+  # A hearing more than three months earlier was about another final care plan.
+  - clauses: [BRA-ROUTE-07]
+    responsible: social_worker
+    concerns: &review_is_set {all: [*child, {fact: decision_making_review_date, known: true}]}
+    when:
+      all:
+        - *review_is_set
+        - not: {fact: final_care_plan_panel_on, on_or_after: {fact: decision_making_review_date, offset: -3 calendar_months}}
+    creates: {kind: action, code: book_final_care_plan, due: last_sitting_before_review_on, occasion: decision_making_review_date}
+    rule:
+      target_sitting:
+        earliest: {last_before: decision_making_review_date}
+        returns: {target: last_sitting_before_review_on}
+
+  - clauses: [BRA-ROUTE-08]
+    also: [exceptions]
+    responsible: social_worker
+    message: The panel has decided only one part of the special guardianship request.
+    matter: special_guardianship_support
+    next_step: Bring the other part, support plan or financial package, to the Permanence Panel.
+    book_as: [sgo_financial_assessment, special_guardianship_support]
+    when: {all: [*child, {fact: sgo_part_decided_on, known: true}, {not: {fact: looked_after, is: false}}]}
+    rule:
+      checklist: {given: *parts, required: [sgo_support_plan, sgo_financial_package], flag: sgo_part_undecided}

@@ -212,7 +212,7 @@ rules:
                 - {fact: option, absent: false}
                 - {not: *adoption_plan}
           - name: E
-            when:
+            when: &waits_for_a_match
               all:
                 - any:
                     - {fact: date_of_birth, after: {fact: as_of, offset: -16 years}}
@@ -221,12 +221,21 @@ rules:
                 - {not: {fact: matched, is: true}}
                 - {not: {fact: matched_on, known: true}}
                 - {not: {all: [{fact: match_approved_on, known: true}, {not: {fact: matched, is: false}}]}}
+                # The code of a stored placement may not show the match yet.
+                - {not: {all: [{fact: match_approved_on, known: true}, &stored {fact: facts_known_to, absent: false}]}}
           - {name: F, when: {fact: legal_status, is: section_20}}
           - name: G
             when:
               any:
                 - {fact: in_pre_proceedings, is: true}
                 - all: [{fact: legal_status, is: plo}, {not: {fact: in_pre_proceedings, is: false}}]
+                - all:
+                    - *stored
+                    - any: [{fact: plo_threshold_decision_on, known: true}, {fact: plo_letter_sent_on, known: true}]
+                    - {fact: in_pre_proceedings, absent: true}
+                    - {fact: pre_proceedings_ended_on, yes: false}
+                    - {fact: proceedings_issued_on, yes: false}
+                    - not: {fact: legal_status, one_of: [interim_care_order, care_order, placement_order]}
           - {name: H, when: {fact: placement_type, is: residential}}
           - {name: I, when: {fact: placement_type, is: connected_person}}
           - name: J
@@ -342,5 +351,41 @@ rules:
     rule:
       coded:
         name: fostering_section
-        reads: [option, date_of_birth, age, matched, matched_on, match_approved_on, permanence_panel_on, family_finding_referral_on]
+        reads: [option, date_of_birth, age, matched, matched_on, match_approved_on, permanence_panel_on, family_finding_referral_on,
+          facts_known_to]
         returns: [section, joins_on]
+
+  # What follows for stored records: see recorded.yaml. A question with a section is about an entry.
+  - clauses: [BRA-TRACKER-06]
+    also: [exceptions]
+    responsible: care_proceedings_case_manager
+    step: once
+    message: It was decided that the child will become looked after, and the child is not on the permanence tracker.
+    matter: permanence_tracker
+    next_step: Ask the lead of the section that fits to add the child to the tracker.
+    when:
+      all:
+        - &not_an_entry {all: [{all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}, {fact: section, absent: true}]}
+        - {fact: gateway_agreed_care_on, known: true}
+        - not: {fact: gateway_agreed_care_on, before: care_ended_on}
+    rule:
+      must_be_recorded:
+        requires: {any: [{fact: on_tracker_from, known: true}, {fact: left_tracker_on, on_or_after: gateway_agreed_care_on}]}
+        flag: not_on_tracker
+        since: gateway_agreed_care_on
+
+  # Any section will do, because the tracker meeting chooses among those that fit.
+  - clauses: [BRA-TRACKER-07]
+    also: [exceptions]
+    responsible: through_care_service_manager
+    message: The child has a fostering plan and no match, and is not on the permanence tracker.
+    matter: permanence_tracker
+    next_step: Add the child to section E of the tracker.
+    when:
+      all:
+        - *not_an_entry
+        - *waits_for_a_match
+        - not: {fact: looked_after, is: false}
+        - any: [{fact: permanence_panel_on, on_or_before: as_of}, {fact: family_finding_referral_on, on_or_before: as_of}]
+    rule:
+      must_be_recorded: {requires: {fact: on_tracker_from, known: true}, flag: not_on_tracker}

@@ -64,3 +64,22 @@ rules:
     otherwise:
       discussion_complete: false
       missing_participants: [child_social_work_service, one_adoption_family_finding_team_manager, fostering_team_manager|supervising_social_worker]
+
+  # A discussion before the request was about an earlier one.
+  - clauses: [BRA-URGENT-DECISION-02]
+    also: [exceptions]
+    responsible: social_worker
+    message: The foster carer has asked to adopt the child, and the three services have not all discussed it.
+    matter: carer_request_to_adopt
+    next_step: Discuss the request at once with One Adoption's family finding manager and the fostering service.
+    when: {all: [{all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}, {fact: adoption_requested_on, known: true}]}
+    rule:
+      must_be_recorded:
+        requires:
+          all:
+            - not: {fact: discussed_on, before: adoption_requested_on}
+            - any: [{fact: participants, contains: child_social_work_service}, {fact: participants, contains: social_worker}]
+            - {fact: participants, contains: one_adoption_family_finding_team_manager}
+            - any: [{fact: participants, contains: fostering_team_manager}, {fact: participants, contains: supervising_social_worker}]
+        flag: adoption_request_not_discussed
+        since: adoption_requested_on

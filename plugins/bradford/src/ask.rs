@@ -40,3 +40,23 @@ pub(crate) fn birthday(born: NaiveDate, age: i32) -> Option<NaiveDate> {
     let year = born.year() + age;
     born.with_year(year).or_else(|| NaiveDate::from_ymd_opt(year, 3, 1))
 }
+
+/// Whether the facts are those of a stored child: the server then says how far its sources reach.
+pub(crate) fn is_stored(context: &Context<'_>) -> bool {
+    !context.facts().is_absent("facts_known_to")
+}
+
+/// The papers of the question. Of a stored booking only the last version of each counts.
+pub(crate) fn papers<'a>(context: &Context<'a>, mut all: Vec<&'a FactValue>) -> Vec<&'a FactValue> {
+    if is_stored(context) {
+        let mut seen = Vec::new();
+        all.reverse();
+        all.retain(|paper| {
+            let document = paper.member("document");
+            let is_last = !seen.contains(&document);
+            seen.push(document);
+            is_last
+        });
+    }
+    all
+}

@@ -9,7 +9,7 @@ use permanence_plugin::answering::give;
 use permanence_plugin::reading::{member, text, value};
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 
-use crate::ask::{word, yes};
+use crate::ask::{papers, word, yes};
 
 const SERVICE_MANAGERS: [&str; 4] = [
     "service_manager",
@@ -78,7 +78,7 @@ pub(super) fn answer(context: &Context<'_>, _: &Rule) -> ClauseAnswer {
         Some("final_care_plan") => "final_care_plan",
         _ => "",
     };
-    let papers = context.facts().list("documents");
+    let papers = papers(context, context.facts().list("documents").iter().collect());
     let lacking: Vec<&str> = match word(context, "document") {
         Some(document) => missing(document, &given),
         None if papers.is_empty() => missing(of_request(), &given),

@@ -7,7 +7,7 @@ use permanence_plugin::answering::{flag, give, raise};
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 
 use super::panel_approval::{day_of, is_about};
-use crate::ask::word;
+use crate::ask::{is_stored, word};
 
 const REQUEST: &str = "care_order_discharge";
 
@@ -27,6 +27,10 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
         .filter(|entry: &&FactValue| is_about(entry, REQUEST))
         .filter_map(day_of)
         .collect();
+    // A stored hearing counts only in its own period of care.
+    if is_stored(context) {
+        heard = facts.date("discharge_heard_on").into_iter().collect();
+    }
     if about {
         heard.extend(facts.date("panel_date"));
     }

@@ -9,7 +9,7 @@ use permanence_plugin::answering::{give, json_day};
 use permanence_plugin::reading::day;
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 
-use crate::ask::{no, word, yes};
+use crate::ask::{is_stored, no, word, yes};
 
 pub(super) fn answer(context: &Context<'_>, _: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
@@ -25,7 +25,8 @@ pub(super) fn answer(context: &Context<'_>, _: &Rule) -> ClauseAnswer {
                 .date("date_of_birth")
                 .and_then(|born| age_on(born, *joins))
                 .or_else(|| facts.integer("age"));
-            let approved = day(context, "match_approved_on").is_some() && !no(context, "matched");
+            let approved = day(context, "match_approved_on").is_some()
+                && (is_stored(context) || !no(context, "matched"));
             let matched =
                 yes(context, "matched") || day(context, "matched_on").is_some() || approved;
             word(context, "option") == Some("permanent_fostering")

@@ -5,7 +5,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::facts::FactValue;
-use permanence_plugin::answering::{give, json_day};
+use permanence_plugin::answering::{flag, give, json_day, raise};
 use permanence_plugin::reading::{contains, day, member};
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 use serde_json::Value;
@@ -63,8 +63,8 @@ fn unfinished(context: &Context<'_>, second: Option<NaiveDate>) -> Vec<Option<Na
     open
 }
 
-pub(super) fn answer(context: &Context<'_>, _: &Rule) -> ClauseAnswer {
-    let mut answer = ClauseAnswer::default();
+/// Whether the review is needed, and the day on which the outcome became known.
+fn need(context: &Context<'_>) -> (bool, Option<NaiveDate>) {
     let second = context.facts().date("second_statutory_review_on");
     let reviewed = second.is_none_or(|second| context.as_of() >= second);
     let open = if reviewed { unfinished(context, second) } else { Vec::new() };
@@ -75,7 +75,34 @@ pub(super) fn answer(context: &Context<'_>, _: &Rule) -> ClauseAnswer {
     });
     let held = day(context, "further_review_held_on")
         .is_some_and(|held| known.is_some_and(|known| held >= known));
-    let required = (!open.is_empty() || new_option) && !held;
+    // Any stored review after the second counts, once all that it has to look at is known.
+    let emerged = first_day(context, &["new_option_emerged_on", "new_option_emerged"]);
+    let ready = if open.is_empty() {
+        known.max(emerged)
+    } else {
+        known.map(|on| emerged.map_or(on, |new| on.max(new)))
+    };
+    let last = day(context, "last_review_on").filter(|last| Some(*last) > second);
+    let stored = last.zip(ready).is_some_and(|(last, ready)| last >= ready);
+    ((!open.is_empty() || new_option) && !held && !stored, known)
+}
+
+/// The finding for the weekly list.
+pub(super) fn due(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
+    let mut answer = ClauseAnswer::default();
+    let (required, known) = need(context);
+    if required
+        && let Some(finding) = raise(&mut answer, flag(context, rule, "further_review_required"))
+    {
+        finding.since = known.max(day(context, "new_option_emerged_on"));
+        finding.ran_out_on = finding.since;
+    }
+    answer
+}
+
+pub(super) fn answer(context: &Context<'_>, _: &Rule) -> ClauseAnswer {
+    let mut answer = ClauseAnswer::default();
+    let (required, known) = need(context);
     give(&mut answer, "further_review_required", required);
     give(
         &mut answer,

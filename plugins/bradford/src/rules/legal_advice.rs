@@ -10,7 +10,7 @@ use permanence_plugin::answering::{give, labelled, raise};
 use permanence_plugin::reading::{member, text, to_come, value};
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 
-use crate::ask::{unknown, word, yes};
+use crate::ask::{is_stored, unknown, word, yes};
 
 /// How advice was given.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -140,6 +140,10 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     give(&mut answer, "legal_advice_required", required);
     give(&mut answer, "legal_advice_satisfied", satisfied);
     give(&mut answer, "reasons", reasons.clone());
+    // A reason alone is no problem that a decision keeps.
+    if is_stored(context) && !reasons.is_empty() {
+        raise(&mut answer, labelled(context, rule, "legal_advice_missing", Effect::Flag));
+    }
     for reason in reasons {
         let clause = if reason == "waiver_not_by_lawyer" {
             "BRA-LEGAL-ADVICE-03"

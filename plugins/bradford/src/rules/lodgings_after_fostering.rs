@@ -9,7 +9,7 @@ use permanence_plugin::answering::{give, json_day};
 use permanence_plugin::reading::member;
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 
-use crate::ask::{birthday, yes};
+use crate::ask::{birthday, is_stored, word, yes};
 
 /// Accepted names of the first day of a course.
 const STARTS: [&str; 8] = [
@@ -34,12 +34,23 @@ pub(super) struct FosteredAdult {
     pub course_until: Option<NaiveDate>,
 }
 
+/// Whether the young person was fostered on the day before turning 18: as stated, or else as the episodes show.
+fn was_fostered(context: &Context<'_>, adult_on: NaiveDate) -> bool {
+    let facts = context.facts();
+    if !is_stored(context) || !facts.is_absent("in_foster_placement_before_18") {
+        return yes(context, "in_foster_placement_before_18");
+    }
+    let until = facts.date("foster_care_ended_on").and_then(|last| last.succ_opt());
+    until.is_some_and(|until| until >= adult_on)
+        || matches!(word(context, "placement_type"), Some("foster_placement" | "connected_person"))
+}
+
 /// The young person, if the facts meet both conditions.
 pub(super) fn fostered_adult(context: &Context<'_>) -> Option<FosteredAdult> {
     let facts = context.facts();
     let born = facts.date("date_of_birth")?;
     let adult_on = birthday(born, 18)?;
-    if context.as_of() < adult_on || !yes(context, "in_foster_placement_before_18") {
+    if context.as_of() < adult_on || !was_fostered(context, adult_on) {
         return None;
     }
     let of_course =

@@ -43,6 +43,7 @@ pub(crate) fn of(name: &str) -> Option<Answer> {
         "discharge_heard" => discharge_heard::answer,
         "fostering_section" => fostering_section::answer,
         "further_review" => further_review::answer,
+        "further_review_due" => further_review::due,
         "legal_advice" => legal_advice::answer,
         "legal_advice_confirmed" => legal_advice_confirmed::answer,
         "lodgings_after_fostering" => lodgings_after_fostering::answer,

@@ -1,6 +1,6 @@
 //! Approvals by the Permanence Panel, as far as the question contains them.
 
-use chrono::NaiveDate;
+use chrono::{Months, NaiveDate};
 use permanence_core::facts::FactValue;
 use permanence_plugin::Context;
 use permanence_plugin::reading::{member, text};
@@ -45,4 +45,10 @@ pub(super) fn approved_on(context: &Context<'_>, request_type: &str) -> Vec<Naiv
     days.retain(|day| *day <= context.as_of());
     days.sort_unstable();
     days
+}
+
+/// Whether a day belongs to the present placement, or to the three months in which the move was prepared.
+pub(super) fn is_of_placement(context: &Context<'_>, on: NaiveDate) -> bool {
+    let start = context.facts().date("placement_started_on");
+    start.and_then(|start| start.checked_sub_months(Months::new(3))).is_none_or(|from| on >= from)
 }

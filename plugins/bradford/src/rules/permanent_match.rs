@@ -7,14 +7,20 @@ use permanence_plugin::answering::{give, json_day};
 use permanence_plugin::reading::day;
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 
-use super::panel_approval::approved_on;
+use super::panel_approval::{approved_on, is_of_placement};
+use crate::ask::{is_stored, yes};
 
 pub(super) fn answer(context: &Context<'_>, _: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
-    let from = approved_on(context, "permanent_fostering_match")
-        .first()
-        .copied()
-        .or_else(|| day(context, "match_approved_on"));
+    let in_placement = day(context, "match_approved_on");
+    let from = if is_stored(context) {
+        // An approval before the move counts only for a placement that is recorded as long-term.
+        let before_move = day(context, "last_match_approved_on")
+            .filter(|on| yes(context, "matched") && is_of_placement(context, *on));
+        in_placement.or(before_move)
+    } else {
+        approved_on(context, "permanent_fostering_match").first().copied().or(in_placement)
+    };
     give(&mut answer, "permanent", from.is_some());
     give(&mut answer, "permanent_from", json_day(from));
     answer

@@ -8,8 +8,8 @@ use permanence_plugin::answering::give;
 use permanence_plugin::reading::{day, value};
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 
-use super::panel_approval::approved_on;
-use crate::ask::{unknown, word};
+use super::panel_approval::{approved_on, is_of_placement};
+use crate::ask::{is_stored, unknown, word};
 
 /// Whether the placement is planned for 12 months or more, or has lasted as long (BRA-CHECKPOINT-06).
 fn long_term(context: &Context<'_>) -> bool {
@@ -32,7 +32,11 @@ fn long_term(context: &Context<'_>) -> bool {
 pub(super) fn answer(context: &Context<'_>, _: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
     give(&mut answer, "panel_approval_required", long_term(context));
-    let approved = !approved_on(context, "residential_match").is_empty();
+    let approved = if is_stored(context) {
+        day(context, "residential_match_approved_on").is_some_and(|on| is_of_placement(context, on))
+    } else {
+        !approved_on(context, "residential_match").is_empty()
+    };
     give(&mut answer, "panel_approved", approved);
     answer
 }

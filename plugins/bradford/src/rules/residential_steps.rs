@@ -10,7 +10,8 @@ use permanence_plugin::answering::{give, json_day, labelled, raise};
 use permanence_plugin::reading::{contains, day, entries, member, text, value};
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 
-use crate::ask::{no, unknown, word, yes};
+use super::panel_approval::is_of_placement;
+use crate::ask::{is_stored, no, unknown, word, yes};
 
 const STEPS: [&str; 3] = ["permanence_discussion", "challenge_panel_review", "permanence_panel"];
 
@@ -20,9 +21,18 @@ fn done(context: &Context<'_>, step: &str) -> bool {
             && entry.member("done") != Some(&FactValue::Boolean(false))
     });
     let listed = recorded || contains(context, "steps", step);
-    let of_its_own = step == "permanence_panel"
-        && day(context, "permanence_panel_on").is_some_and(|on| on <= context.as_of());
-    listed || of_its_own || yes(context, step)
+    // For a stored child, a hearing on another request and a step in an earlier placement do not count.
+    let (heard, is_earlier) = if is_stored(context) {
+        let heard = day(context, "residential_match_heard_on");
+        let days = day(context, step).zip(day(context, "placement_started_on"));
+        (
+            heard.is_some_and(|on| is_of_placement(context, on)),
+            days.is_some_and(|(on, start)| on < start),
+        )
+    } else {
+        (day(context, "permanence_panel_on").is_some_and(|on| on <= context.as_of()), false)
+    };
+    listed || (step == "permanence_panel" && heard) || (yes(context, step) && !is_earlier)
 }
 
 fn wanted(context: &Context<'_>, step: &str) -> bool {
