@@ -195,7 +195,11 @@ rules:
     also: [exceptions]
     responsible: social_worker
     settled_by: [permanence_plan_on]
-    certain_when: {fact: has_permanence_plan, is: false}
+    certain_when: &no_plan_for_certain
+      any:
+        - {fact: has_permanence_plan, is: false}
+        # No import has the child, so the plan would be among the stored records.
+        - all: [{fact: facts_known_to, absent: false}, {fact: records_known_to, absent: true}]
     when: &no_list_alone
       not: &a_list_alone
         all:
@@ -293,7 +297,7 @@ rules:
     responsible: social_worker
     severity: information
     settled_by: [permanence_plan_on]
-    certain_when: {fact: has_permanence_plan, is: false}
+    certain_when: *no_plan_for_certain
     when: *no_list_alone
     rule:
       lookup:
@@ -308,7 +312,7 @@ rules:
     also: [exceptions]
     responsible: social_worker
     settled_by: [permanence_plan_on]
-    certain_when: {fact: has_permanence_plan, is: false}
+    certain_when: *no_plan_for_certain
     when: *a_list_alone
     drift_ends_when: *no_plan_is_awaited
     message: The child had no permanence plan at the second statutory review.
@@ -332,7 +336,7 @@ rules:
         - not: *no_plan_is_awaited
     when: *second_review_not_on_record
     settled_by: [permanence_plan_on]
-    certain_when: {fact: has_permanence_plan, is: false}
+    certain_when: *no_plan_for_certain
     responsible: social_worker
     message: The child has been in care for over four months and has no permanence plan.
     matter: permanence_plan
@@ -349,7 +353,7 @@ rules:
     responsible: social_worker
     severity: information
     settled_by: [permanence_plan_on]
-    certain_when: {fact: has_permanence_plan, is: false}
+    certain_when: *no_plan_for_certain
     when: *a_list_alone
     rule:
       coded:

@@ -119,8 +119,6 @@ recorded:
   - {fact: sibling_assessment, from: follow_up, where: {code: sibling_assessment}, since: care_ended_on, member: date}
   - {fact: connected_carer_viability, from: follow_up, where: {code: connected_carer_viability}, since: care_ended_on, member: date}
   - {fact: risk_assessment, from: follow_up, where: {code: risk_assessment}, since: care_ended_on, member: date}
-  - {fact: permanence_discussion, from: follow_up, where: {code: permanence_discussion}, since: care_ended_on, member: date}
-  - {fact: challenge_panel_review, from: follow_up, where: {code: challenge_panel_review}, since: care_ended_on, member: date}
 
   # What the panel heard and decided.
   - {fact: match_approved_on, from: decision, where: &match {request_type: permanent_fostering_match, outcome: approved, outside_panel: false}, since: placement_started_on, take: first, member: date}

@@ -1,11 +1,5 @@
 # An exception report that is signed off goes to the panel: a task until it is booked.
 
-codes:
-  actions:
-    title: Actions
-    codes:
-      book_exception_report: {label: Book the exception report on the next sitting}
-
 facts:
   last_report_signed_off_on: {type: date, means: Day on which the last exception report was signed off.}
   signed_report_written_on: {type: date, means: Day on which that report was written.}

@@ -32,11 +32,11 @@ steps:
 - panel_administrator draftMinutes:
 - panel_chair approveSittingMinutes:
 - panel_administrator distributeMinutes: { sentTo: [parent] }
-  refused: { BRA-CONFIDENTIALITY-01: [no_legal_advice, no_chair_consent] }
+  refused: { BRA-CONFIDENTIALITY-01: disclosure_not_allowed }
 - panel_administrator distributeMinutes: { sentTo: [social_worker] }
 - panel_administrator listTasks:
-  has: { items: [{ kind: distribution, code: minutes }] }
-  lacks: { items: [{ kind: record }] }
+  has: { items: [{ followUp: { kind: distribution, code: minutes } }] }
+  lacks: { items: [{ followUp: { kind: record } }] }
 - panel_administrator distributeMinutes: { sentTo: [team_manager, service_manager, parent], legalAdviceTaken: true, chairConsent: true }
   clears: [BRA-CONFIDENTIALITY-01]
 - panel_administrator listDistribution:

@@ -36,4 +36,4 @@ steps:
 - legal_adviser recordLegalAdvice: { <<: *advice, confirmedOn: 2026-03-11 }
   clears: [BRA-LEGAL-ADVICE-04]
 - legal_adviser listTasks: { role: local_authority_lawyer }
-  lacks: { items: [{ code: confirm_legal_advice }] }
+  lacks: { items: [{ followUp: { code: confirm_legal_advice } }] }

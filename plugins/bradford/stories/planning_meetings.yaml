@@ -13,13 +13,13 @@ steps:
 - social_worker listTasks: { mine: true }
   gives:
     BRA-ASSESSMENT-04: [family_group_conference_referral, parenting_assessment, sibling_assessment, connected_carer_viability]
-  lacks: { items: [{ code: risk_assessment }] }
+  lacks: { items: [{ followUp: { code: risk_assessment } }] }
 - social_worker submitForm: { form: family_group_conference, content: { referredOn: 2026-01-05 } }
 - social_worker createCareEvent: { kind: assessment, endedOn: 2026-01-05, details: { assessment: parenting } }
 - social_worker completeAction: { actionId: $sibling_assessment }
 - social_worker listTasks: { mine: true }
-  has: { items: [{ code: connected_carer_viability }] }
-  lacks: { items: [{ code: family_group_conference_referral }, { code: parenting_assessment }, { code: sibling_assessment }] }
+  has: { items: [{ followUp: { code: connected_carer_viability } }] }
+  lacks: { items: [{ followUp: { code: family_group_conference_referral } }, { followUp: { code: parenting_assessment } }, { followUp: { code: sibling_assessment } }] }
 - day: 2026-03-02
 - team_manager listExceptions:
   clears: [BRA-ROUTE-01]

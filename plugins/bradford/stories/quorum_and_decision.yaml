@@ -11,7 +11,7 @@ steps:
     present:
     - &head { role: head_of_service, capacity: member }
     - &manager { role: social_work_service_manager, capacity: member }
-    - { role: local_authority_lawyer, capacity: support }
+    - { role: local_authority_lawyer, capacity: member }
     - { role: court_consultant, capacity: observer }
     - { role: iro_representative, capacity: substitute, substituteFor: iro_manager }
 - panel_chair recordDecision: &assured { outcome: quality_assured, rationale: The plan is sound., consensus: reached }

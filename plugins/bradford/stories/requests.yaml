@@ -14,7 +14,7 @@ steps:
 - panel_administrator moveBooking: { reason: It has to come before the review. }
   clears: [BRA-ROUTE-07]
 - social_worker listTasks: { mine: true }
-  lacks: { items: [{ code: book_final_care_plan }] }
+  lacks: { items: [{ followUp: { code: book_final_care_plan } }] }
 - social_worker createBooking: { requestType: care_planning_advice, requestedBy: social_worker, facts: { matter: care_proceedings } }
   finds: { BRA-ROUTE-01: wrong_forum }
 
