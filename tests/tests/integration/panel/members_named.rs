@@ -51,7 +51,11 @@ on_both_databases!(
         let made = day.change(Role::PanelChair, &path, &decide, &body).await.expect(201).json();
         // The list of actions includes the `etag` that is needed to complete them.
         let action = follow_ups(&made, "action")[0].clone();
-        let listed = day.get(Role::PanelAdministrator, "/actions?limit=1").await.expect(200).json();
+        let first = format!(
+            "/actions?limit=1&decisionId={}",
+            action["decisionId"].as_str().expect("an id")
+        );
+        let listed = day.get(Role::PanelAdministrator, &first).await.expect(200).json();
         assert_eq!(listed["items"][0]["etag"], action["etag"]);
         let done = day
             .app

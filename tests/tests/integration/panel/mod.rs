@@ -10,6 +10,7 @@ mod decision_days;
 mod decisions_listed;
 mod documents;
 mod due_work;
+mod duties;
 mod facts;
 mod item;
 mod legal_advice;

@@ -46,6 +46,7 @@ on_both_databases!(
         let all = page["items"].as_array().expect("tasks");
         let is_free = |task: &&Value| {
             task["followUp"]["kind"] == "action"
+                && task["followUp"]["caseId"] == child.as_str()
                 && task["followUp"]["responsibleRole"] != "social_worker"
                 && task["followUp"]["code"] != "ratify_urgent_decision"
         };

@@ -76,7 +76,14 @@ async fn opens_whole(database: TestDatabase, version: &str, kind: &str) {
     let answers: Value = serde_json::from_str(&data(&format!("{version}.{kind}.json"))).unwrap();
     let mut found = Vec::new();
     for (path, then) in answers.as_object().unwrap() {
-        lost(then, &get(path).await, path, &mut found);
+        let mut now = get(path).await;
+        // The council's repeating duties are new actions beside those that were stored.
+        if let ("/actions", Some(items)) =
+            (path.as_str(), now.get_mut("items").and_then(Value::as_array_mut))
+        {
+            items.retain(|action| action["details"]["periodFrom"].is_null());
+        }
+        lost(then, &now, path, &mut found);
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
     assert_eq!(get("/audit-chain").await["intact"], json!(true));

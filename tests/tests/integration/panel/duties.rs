@@ -1,0 +1,34 @@
+//! Repeating duties begin with a council's records, and each period has one action.
+
+use permanence_api::auth::Role;
+
+use super::case;
+use crate::on_both_databases;
+use crate::panel_journey::{Day, run_jobs};
+
+/// The due dates of the weekly checks of admissions.
+async fn due(day: &Day) -> Vec<String> {
+    let path = "/actions?code=check_weekly_admissions&limit=200";
+    let page = day.get(Role::PanelAdministrator, path).await.expect(200).json();
+    let actions = page["items"].as_array().expect("actions").iter();
+    actions.map(|action| action["dueOn"].as_str().expect("a date").to_owned()).collect()
+}
+
+on_both_databases!(
+    async fn each_week_since_the_first_record_has_one_action(database: &TestDatabase) {
+        let day = Day::at(database, "dudley", "2026-03-04T09:30:00Z").await;
+        assert_eq!(due(&day).await, [""; 0], "the council has no records yet");
+        case(&day, "CH-1").await;
+        drop(day);
+        let now = "2026-03-17T09:30:00Z";
+        tokio::join!(
+            run_jobs(database, "dudley", now, "2026-03-17"),
+            run_jobs(database, "dudley", now, "2026-03-17")
+        );
+        let day = Day::at(database, "dudley", now).await;
+        assert_eq!(due(&day).await, ["2026-03-08", "2026-03-15", "2026-03-22"]);
+        drop(day);
+        let a_year_later = Day::at(database, "dudley", "2027-03-17T09:30:00Z").await;
+        assert_eq!(due(&a_year_later).await.len(), 3 + 4, "only the last four weeks are added");
+    }
+);
