@@ -114,7 +114,7 @@ impl<'a> Posts<'a> {
     }
 
     /// Every post that the caller holds for some child.
-    pub(super) fn all(&self) -> BTreeSet<&str> {
+    pub(crate) fn all(&self) -> BTreeSet<&str> {
         let stated = self.policy.rulebook.holders.keys().map(Code::as_str);
         let others = stated.chain(OF_EVERY_COUNCIL.map(|(post, _)| post));
         let held = others.filter(|post| self.holds_itself(post, None));

@@ -14,6 +14,7 @@ use crate::follow_ups::record::{FollowUp, FollowUpFilter, Whose};
 use crate::follow_ups::routes::names;
 use crate::follow_ups::views::{FollowUpView, completed_by};
 use crate::people::names::Names;
+use crate::posts::service::Posts;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(list_tasks);
@@ -84,8 +85,8 @@ async fn list_tasks(
     named.check()?;
     let whose = match query.mine {
         true => {
-            let own = who.principal().roles.iter();
-            let roles = own.filter_map(|role| Code::new(role.as_str()).ok()).collect();
+            let posts = Posts::of(&context, today).await?;
+            let roles = posts.all().into_iter().filter_map(|post| Code::new(post).ok()).collect();
             let me = context.caller.actor.id.clone();
             let person = Names::load(&context, [], [], [me.clone()]).await?.id_of(&me);
             Some(Whose { person, roles })
