@@ -49,7 +49,8 @@ fn texts(folder: &Path) -> io::Result<BTreeMap<String, String>> {
     Ok(files)
 }
 
-/// Whether a worked case has a flag or a block. A build cannot run coded rules, so each of their findings counts.
+/// Whether a worked case has a flag or a block. A build cannot run coded rules, so each of their findings counts that
+/// is not an action.
 fn raises(policy: &CouncilPolicy, case: &Case) -> bool {
     let expects = case.findings.as_ref().is_some_and(|findings| !findings.is_empty());
     let Some(edition) = policy.on(case.as_of).filter(|_| expects) else { return false };
@@ -57,6 +58,11 @@ fn raises(policy: &CouncilPolicy, case: &Case) -> bool {
     let question = Question { as_of: case.as_of, facts };
     match permanence_core::evaluate_clause(edition, &case.clause, &question, &NoCodedRules) {
         Ok(answer) => answer.findings.iter().any(|finding| needs_clearing(finding.effect)),
-        Err(_) => true,
+        Err(_) => {
+            let actions = edition.dictionary().vocabulary().lists().get("actions");
+            let codes = actions.iter().flat_map(|list| list.codes.keys());
+            let is_action = |code: &String| codes.clone().any(|it| it.as_str() == code);
+            !case.findings.iter().flatten().all(is_action)
+        }
     }
 }
