@@ -591,6 +591,8 @@ rules:
     when:
       all:
         - *fostered_for_good
+        # No return shows what a review considered, so an imported child is asked only once these records have begun.
+        - any: [{fact: records_known_to, absent: true}, {fact: last_match_approved_on, known: true}, {fact: ways_recorded_on, known: true}]
         - {fact: last_review_on, on_or_after: placement_started_on}
         - not: {fact: last_review_on, before: match_approved_on}
     rule:

@@ -29,11 +29,11 @@ steps:
 - legal_adviser recordLegalAdvice: &advice { givenBy: local_authority_lawyer, kind: advice_remote, exceptionalReason: The lawyer was in court. }
   clears: [BRA-LEGAL-ADVICE-01, BRA-LEGAL-ADVICE-02]
 - day: 2026-03-11
-- legal_adviser listTasks: { role: local_authority_lawyer }
+- legal_adviser listTasks: { mine: true }
   gives: { BRA-LEGAL-ADVICE-04: { code: confirm_legal_advice, dueOn: 2026-03-10, status: overdue } }
 - panel_administrator getBooking:
   finds: { BRA-LEGAL-ADVICE-04: legal_advice_unconfirmed }
 - legal_adviser recordLegalAdvice: { <<: *advice, confirmedOn: 2026-03-11 }
   clears: [BRA-LEGAL-ADVICE-04]
-- legal_adviser listTasks: { role: local_authority_lawyer }
+- legal_adviser listTasks: { mine: true }
   lacks: { items: [{ followUp: { code: confirm_legal_advice } }] }
