@@ -48,6 +48,12 @@ names! {
         PANEL_HEARINGS = "panel_hearings",
         PANEL_DECISIONS = "panel_decisions",
     ;
+    /// Facts of the case itself, for a council that declares them.
+    OF_CASE:
+        HAS_SOCIAL_WORKER = "has_social_worker",
+        TRANSFERRED_FROM = "transferred_from",
+        TRANSFERRED_ON = "transferred_on",
+    ;
     /// Facts of a sitting and its attendance.
     OF_SITTING:
         PANEL = "panel",

@@ -34,7 +34,7 @@ const NOT_OF_CARE_EVENTS: [&str; 5] = [
 
 /// Whether a fact is a member of the case itself.
 pub fn is_of_case(name: &FactName) -> bool {
-    *name == fact::DATE_OF_BIRTH || *name == fact::SERVICE
+    *name == fact::DATE_OF_BIRTH || *name == fact::SERVICE || fact::OF_CASE.contains(&name.as_str())
 }
 
 /// The names of all records from which the server takes a fact: the kinds of [`records_giving`], `case` and `sitting`.

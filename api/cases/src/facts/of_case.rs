@@ -9,9 +9,6 @@ use serde_json::{Map, Value, json};
 
 use crate::record::Case;
 
-const HAS_SOCIAL_WORKER: &str = "has_social_worker";
-const TRANSFERRED_FROM: &str = "transferred_from";
-const TRANSFERRED_ON: &str = "transferred_on";
 /// The member of a case's details that has its last transfer.
 const TRANSFER: &str = "transfer";
 
@@ -30,9 +27,9 @@ pub(crate) fn facts(case: &Case, dictionary: &Dictionary) -> Map<String, Value> 
     let transfer = |member: &str| case.details.get(TRANSFER)?.get(member).cloned();
     let all = [
         (fact::SERVICE, case.service.clone().map(Value::from)),
-        (HAS_SOCIAL_WORKER, Some(Value::Bool(case.social_worker.is_some()))),
-        (TRANSFERRED_FROM, transfer("from")),
-        (TRANSFERRED_ON, transfer("on")),
+        (fact::HAS_SOCIAL_WORKER, Some(Value::Bool(case.social_worker.is_some()))),
+        (fact::TRANSFERRED_FROM, transfer("from")),
+        (fact::TRANSFERRED_ON, transfer("on")),
     ];
     let defined = all.into_iter().filter(|(name, _)| dictionary.get(name).is_some());
     let members = defined.filter_map(|(name, value)| Some((camel(name), value?)));

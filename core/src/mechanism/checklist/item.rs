@@ -128,9 +128,11 @@ impl Item {
             }
             other => other.as_code() == Some(code),
         };
-        let own = entries.into_iter().find(is_it).and_then(|entry| entry.member(APPROVED_BY));
+        let mut versions = entries.filter(is_it).map(|entry| entry.member(APPROVED_BY));
+        let own = versions.next().flatten();
         let apart = || context.facts().get(approval.fact.as_ref()?.as_str());
-        own.or_else(apart).is_none_or(by_one)
+        // A paper is often handed in again once it is approved.
+        own.or_else(apart).is_none_or(by_one) || versions.flatten().any(by_one)
     }
 }
 

@@ -3,8 +3,9 @@
 use chrono::NaiveDate;
 use permanence_cases::child::Child;
 use permanence_core::contract::code::MINUTES;
+use permanence_core::contract::fact::REQUEST_TYPE;
 use permanence_core::contract::record::{Record, RecordKind, THIS_BOOKING};
-use permanence_core::rulebook::Policy;
+use permanence_core::rulebook::{Policy, Recorded};
 use permanence_service::fact_sheet::local_day;
 use permanence_store::ids::BookingId;
 
@@ -38,6 +39,7 @@ pub(super) fn follow_records(
                 if record.date >= from
                     && entry.selects(&record, policy.dictionary(), shared.today)
                     && is_about(task, *booking, &record, file)
+                    && !is_other_request(task, entry, *booking, file)
                 {
                     found.push((record.date, record.kind));
                 }
@@ -74,6 +76,19 @@ fn required_on(task: &FollowUp, file: &File, shared: &Shared) -> NaiveDate {
 
 fn still_matters(task: &FollowUp, file: &File, shared: &Shared) -> bool {
     file.is_open() && task.decision_id.is_none_or(|id| shared.decided_on.contains_key(&id))
+}
+
+/// Whether a booking is for another type of request than the one that required a follow-up, and the rulebook names no type.
+fn is_other_request(
+    task: &FollowUp,
+    entry: &Recorded,
+    booking: Option<BookingId>,
+    file: &File,
+) -> bool {
+    let both = file.booking(task.booking_id).zip(file.booking(booking));
+    entry.from == RecordKind::Booking
+        && !entry.only.keys().any(|member| *member == REQUEST_TYPE)
+        && both.is_some_and(|(own, other)| own.request_type != other.request_type)
 }
 
 /// Whether a record of this booking can be the answer to a follow-up.
