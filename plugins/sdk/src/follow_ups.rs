@@ -37,8 +37,13 @@ pub fn changes<P: CouncilPlugin>(
     facts: &Map<String, Value>,
 ) -> Result<BTreeSet<String>, String> {
     let mut document = proof.document();
-    for rule in document.editions.iter_mut().flat_map(|edition| &mut edition.rules) {
-        rule.creates = None;
+    for edition in &mut document.editions {
+        // These need the rules that create their follow-ups.
+        edition.letters.clear();
+        edition.recorded.retain(|entry| entry.completes.is_empty());
+        for rule in &mut edition.rules {
+            rule.creates = None;
+        }
     }
     let inferring = proof.with(document)?;
     let mut changes = BTreeSet::new();

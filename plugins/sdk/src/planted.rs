@@ -81,6 +81,9 @@ fn unlike_the_register(edition: &Policy, register: &Register) -> Vec<String> {
 fn unmet(edition: &Policy) -> Result<Vec<String>, String> {
     let mut bare = edition.rulebook.clone();
     bare.rules.clear();
+    // These need the rules that create their follow-ups.
+    bare.letters.clear();
+    bare.recorded.retain(|entry| entry.completes.is_empty());
     for clause in &mut bare.clauses {
         // Links to the entries of a rule would make the rulebook invalid once the rule is removed.
         clause.held_in.clear();
