@@ -34,7 +34,7 @@ pub mod task {
     pub const NOT_REACHED: &str = "move_item_not_reached";
     /// An item was deferred, adjourned or removed from the list, and has no new sitting.
     pub const FIND_SITTING: &str = "find_new_sitting";
-    /// The panel postponed a case, or its booking ended with a closure that was undone.
+    /// The panel postponed a case, and it has no new booking.
     pub const BOOK_AGAIN: &str = "book_case_again";
     /// A recommendation has no decision.
     pub const OBTAIN_DECISION: &str = "obtain_decision";

@@ -19,7 +19,7 @@ struct Listed {
     item: String,
 }
 
-async fn listed(database: &TestDatabase, council: &str) -> Listed {
+async fn listed(database: &TestDatabase, council: &'static str) -> Listed {
     let day = Day::at(database, council, "2026-03-02T09:30:00Z").await;
     let (panel, request_type) = match council {
         "dudley" => ("early_permanence_panel", "early_permanence_consideration"),
