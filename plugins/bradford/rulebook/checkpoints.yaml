@@ -615,7 +615,7 @@ rules:
     message: An assessment was unfinished at the second review, or a new option has come up since.
     matter: further_review
     next_step: Call a further review once the outcome is known, so that it can ratify the plan.
-    when: *child
+    when: {all: [*child, {any: [{fact: last_review_on, known: true}, {fact: second_statutory_review_on, on_or_before: as_of}]}]}
     rule:
       coded: {name: further_review_due, reads: *further_review_reads, returns: []}
 

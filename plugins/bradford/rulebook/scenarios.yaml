@@ -132,8 +132,10 @@ rules:
     concerns:
       any:
         - {fact: scenario, absent: false}
-        - {fact: date_of_birth, absent: false}
-        - {fact: age, absent: false}
+        - all:
+            - any: [{fact: date_of_birth, absent: false}, {fact: age, absent: false}]
+            # Every stored child has an age: the reminder waits until a scenario can be told.
+            - any: [{fact: facts_known_to, absent: true}, {fact: connected_people_available, known: true}]
     severity: information
     rule:
       lookup:

@@ -9,15 +9,16 @@ steps:
 - social_worker signOffExceptionReport: { role: social_worker }
   has: { findings: [], signatures: [{ counts: true, onBehalf: [] }] }
 - social_worker signOffExceptionReport: { role: team_manager }
+  finds: { BRA-EXCEPTION-09: signature_not_counted }
   has:
     status: awaiting_signatures
     signOff: { missing: [team_manager] }
-    findings: [{ code: signature_not_counted }]
     signatures: [{ role: team_manager, counts: false, onBehalf: [{ post: team_manager, recordedBy: { id: social_worker } }] }]
 - social_worker signOffExceptionReport: { role: team_manager }
   status: 409
 - team_manager signOffExceptionReport: { role: team_manager }
   has: { status: signed_off, findings: [] }
+  clears: [BRA-EXCEPTION-09]
   gives: { BRA-EXCEPTION-09: { results: { readyForPanel: true } } }
 - panel_administrator createSitting: { heldOn: 2026-03-10, startTime: "13:00" }
 - social_worker createBooking: { requestType: exception_report, requestedBy: social_worker }
