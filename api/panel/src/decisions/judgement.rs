@@ -1,6 +1,8 @@
 //! Checking a decision against the council's policy before it is stored: quorum, outcome and decision maker. Also
 //! prepares the decision record and its follow-ups.
 
+use std::collections::BTreeSet;
+
 use chrono::NaiveDate;
 use permanence_cases::assessment::{add_new, is_problem};
 use permanence_core::contract::code::PANEL_CHAIR;
@@ -9,7 +11,7 @@ use permanence_core::evaluation::Severity;
 use permanence_core::facts::FactValue;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::rulebook::Policy;
-use permanence_core::{Answer, Capability, Code, Facts, Finding};
+use permanence_core::{Answer, Capability, ClauseId, Code, FactName, Facts, Finding};
 use permanence_service::ask::fault;
 use permanence_service::codes::{known_code, postpones};
 use permanence_service::fact_sheet::{FactSheet, read_sent, record};
@@ -91,11 +93,10 @@ pub(super) fn check(
     today: NaiveDate,
 ) -> Result<(), ServiceError> {
     not_ahead(decided_on, today)?;
-    if new.rationale.trim().is_empty() {
-        let message = "The reasons for the decision are required.";
-        return Err(ServiceError::invalid("/rationale", "rationale_missing", message));
-    }
     let policy = context.policy(decided_on)?;
+    if new.rationale.trim().is_empty() {
+        return Err(without_reasons(policy));
+    }
     known_code(policy, "outcomes", "/outcome", &new.outcome)?;
     // `panel` is not a role: policies use it for a decision of the panel as a whole.
     if let Some(role) = new.decided_by.as_ref().filter(|role| **role != *PANEL) {
@@ -114,6 +115,21 @@ pub(super) fn check(
         known_code(policy, "roles", &format!("/memberViews/{index}/role"), &view.role)?;
     }
     read_sent("/facts", &new.facts, policy.dictionary()).map(drop)
+}
+
+/// Every decision needs reasons. The error cites the clauses that say so too.
+fn without_reasons(policy: &Policy) -> ServiceError {
+    let mut clauses: BTreeSet<ClauseId> = BTreeSet::new();
+    for rule in policy.rules(Capability::Decision) {
+        let mut reads: BTreeSet<FactName> = BTreeSet::new();
+        rule.facts(&mut reads);
+        if reads.contains(fact::RATIONALE) {
+            clauses.extend(rule.clauses.iter().cloned());
+        }
+    }
+    let message = "The reasons for the decision are required.";
+    let fault = Fault::new("/rationale", "rationale_missing", message);
+    ServiceError::Invalid(vec![fault.citing(clauses)])
 }
 
 fn reviewed_later(new: &NewDecision, decided_on: NaiveDate) -> Result<(), ServiceError> {
