@@ -16,6 +16,7 @@ use permanence_store::{CaseScope, Conn, StoreError};
 
 use super::lists::decisions_of;
 use super::record::{Booking, BookingStatus};
+use super::retrospective::URGENT_DECISION_ON;
 use super::store::{booking_get, booking_list_of_sitting};
 use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
@@ -159,6 +160,7 @@ impl Item {
             .time(fact::SLOT_STARTS_AT, booking.slot_starts_at)
             .time(fact::SLOT_ENDS_AT, booking.slot_ends_at)
             .day(fact::BOOKED_ON, Some(booking.booked_on))
+            .day(URGENT_DECISION_ON, self.urgent_decision_on(policy.dictionary()))
             .code(fact::REQUESTED_BY, Code::new(booking.booked_by.clone()).ok().as_ref())
             .code(fact::ITEM_STATUS, Code::new(status).ok().as_ref())
             .answer(fact::MAINTAINED_BY_CHAIR, Some(booking.maintained_by_chair))

@@ -9,6 +9,7 @@ pub mod judgement;
 pub mod lists;
 pub mod moves;
 pub mod record;
+mod retrospective;
 pub mod routes;
 pub mod routes_external;
 pub mod service;
