@@ -7,10 +7,12 @@ use permanence_core::code::camel;
 use permanence_core::contract::record::{Record, RecordKind, THIS_BOOKING};
 use permanence_core::facts::Dictionary;
 use permanence_core::rulebook::recorded_facts;
+use permanence_service::fact_sheet::local_day;
 use permanence_store::ids::BookingId;
 use serde_json::Value;
 
 use super::stated::{Stated, accept};
+use crate::care_events::kinds::CareEventKind;
 use crate::child::Child;
 
 impl Child {
@@ -63,7 +65,14 @@ impl Child {
 
     fn event_records(&self) -> impl Iterator<Item = Record> {
         self.events.iter().filter(|event| event.withdrawn_on.is_none()).filter_map(|event| {
-            let record = Record::new(RecordKind::CareEvent, event.started_on.or(event.ended_on)?)
+            // A relative needs no date, and counts from the day of the entry.
+            let is_person = matches!(
+                CareEventKind::parse(&event.kind),
+                Some(CareEventKind::ConnectedPerson | CareEventKind::Sibling)
+            );
+            let entered = is_person.then(|| local_day(event.created_at));
+            let date = event.started_on.or(event.ended_on).or(entered)?;
+            let record = Record::new(RecordKind::CareEvent, date)
                 .with("kind", &event.kind)
                 .with("ended_on", event.ended_on);
             Some(record.with_content(event.details.as_object().cloned().unwrap_or_default()))

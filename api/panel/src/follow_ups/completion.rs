@@ -100,7 +100,8 @@ pub async fn complete_record(
     complete_allowed(context, (FollowUpKind::Record, id), admits, done).await
 }
 
-/// Marks a document as distributed, with its recipients. A distribution of minutes stays open while a required one is missing.
+/// Marks a document as distributed, with its recipients. A distribution of minutes, or one that a record of the
+/// child started, stays open while a required recipient is missing.
 ///
 /// # Errors
 /// Any error of [`complete`]; [`ServiceError::Invalid`] for an unknown role.
@@ -115,11 +116,15 @@ pub async fn complete_distribution(
     let (one, today) = ((FollowUpKind::Distribution, id), context.services.today());
     let (follow_up, on) = (load(context, one).await?, done.on.unwrap_or(today));
     let is_due = admits(follow_up.version) && follow_up.status == FollowUpState::Open;
-    if follow_up.code != *MINUTES || !is_due || on > today {
+    let is_minutes = follow_up.code == *MINUTES;
+    let is_checked = is_minutes || follow_up.details().occasion_on.is_some();
+    if !is_checked || !is_due || on > today {
         return complete_allowed(context, one, admits, done).await;
     }
     refuse_forbidden(context, &follow_up, on).await?;
-    Disclosure::of(&done).check(context, on, &sent_to).await?;
+    if is_minutes {
+        Disclosure::of(&done).check(context, on, &sent_to).await?;
+    }
     let done = done.for_post(context, &follow_up).await?;
     let sending = Sending::of(context, follow_up, done, &sent_to).await?;
     context.work().write(async move |unit| sending.store_in_txn(unit, today).await).await

@@ -1,6 +1,7 @@
 //! Checks a distribution of minutes against the council's policy: who may receive them, and who has still to.
 
 use chrono::NaiveDate;
+use permanence_cases::child::child_of;
 use permanence_core::code::camel;
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::contract::{Output, Reading, fact};
@@ -95,7 +96,7 @@ fn is_of_panel(policy: &Policy, role: &Code) -> bool {
     *role == *PANEL_CHAIR || posts.any(|post| post.role == *role && post.part != Part::Invited)
 }
 
-/// One sending of minutes for a follow-up. It completes the follow-up once all required recipients have them.
+/// One sending for a distribution. It completes the follow-up once all required recipients have the document.
 #[derive(Debug, Clone)]
 pub(crate) struct Sending {
     follow_up: FollowUp,
@@ -163,8 +164,13 @@ async fn ask_missing(
     on: NaiveDate,
     sent_to: &[Code],
 ) -> Result<Vec<Value>, ServiceError> {
-    let Some(Known { facts, .. }) = known(context, follow_up).await? else {
-        return Ok(Vec::new());
+    let facts = match (known(context, follow_up).await?, follow_up.case_id) {
+        (Some(Known { facts, .. }), _) => facts,
+        (None, Some(case)) if follow_up.details().occasion_on.is_some() => {
+            let today = context.services.today();
+            child_of(context, case).await?.facts(context.policy(today)?.dictionary(), today)?
+        }
+        (None, _) => return Ok(Vec::new()),
     };
     let mut chair = facts.code(fact::CHAIR).cloned();
     if let (None, Some(id)) = (&chair, follow_up.sitting_id) {
