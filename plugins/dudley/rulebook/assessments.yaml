@@ -39,7 +39,7 @@ clauses:
 
 rules:
   - clauses: [DUD-ASSESSMENT-01]
-    also: [plan_check]
+    also: [plan_check, exceptions]
     concerns:
       any:
         - {fact: elements, absent: false}
@@ -58,12 +58,17 @@ rules:
         required: *elements
         returns: {complete: assessment_complete, missing: missing_elements}
     otherwise: {assessment_complete: false, missing_elements: *elements}
+    message: The assessment for permanence does not cover outcomes and every part of stability.
+    matter: permanence_assessment
+    next_step: Add the missing parts to the assessment.
+    unmet: [{result: missing_elements, flag: assessment_incomplete, when: &stored {fact: has_social_worker, absent: false}}]
 
   # A question that speaks of linked assessments is about a plan, even if it does not say of which day.
   - clauses: [DUD-ASSESSMENT-02]
     also: [plan_check, exceptions]
     responsible: social_worker
     settled_by: [linked_assessments]
+    certain_when: {fact: plan_recorded_on, known: true}
     when:
       any:
         - {fact: permanence_plan_on, known: true}
@@ -93,6 +98,7 @@ rules:
   - clauses: [DUD-ROUTE-01]
     also: [plan_check, exceptions]
     settled_by: [arp_considered_on]
+    certain_when: *stored
     responsible: social_worker
     when:
       all:

@@ -16,7 +16,8 @@ clauses:
     says: A child is offered the first Monday within the two weeks whose papers can still be in on time when notice is given.
       If there is none, that is flagged and each Monday is shown with what rules it out.
     reading: What gives way is not said, so nothing is offered; the coordinator may take late papers or add a date. Where it
-      is not known when notice was given, the day asked about stands for it.
+      is not known when notice was given, the day of the booking stands for it, or else the day asked about. A booking on
+      an added date within the two weeks is not flagged if its papers can be in on time.
     values:
       depends_on: [DUD-DEADLINE-01, DUD-SLOT-01, DUD-DEADLINE-02]
   - id: DUD-DEADLINE-02
@@ -47,7 +48,11 @@ clauses:
 rules:
   - clauses: [DUD-DEADLINE-01]
     also: [booking, exceptions]
-    concerns: {any: [{fact: became_looked_after_on, absent: false}]}
+    concerns: &of_an_admission
+      all:
+        - {fact: became_looked_after_on, absent: false}
+        - not: {all: [&stored {fact: has_social_worker, absent: false}, {fact: request_type, is: permanent_fostering_match}]}
+    when: {not: &heard_in_earlier_care {fact: early_permanence_panel_on, on_or_before: last_left_care_on}}
     responsible: permanency_coordinator
     step: once
     message: The early permanence panel has not heard the child within two weeks of becoming looked after.
@@ -55,7 +60,10 @@ rules:
     next_step: Book the child onto the next early permanence panel.
     book_as: [early_permanence_consideration]
     settled_by: [early_permanence_panel_on]
-    certain_when: {fact: panel_date, absent: false}
+    certain_when:
+      any:
+        - {fact: panel_date, absent: false}
+        - {all: [*stored, {any: [{fact: notified_at, known: true}, {fact: gateway_panel_date, known: true}]}]}
     rule:
       due_date:
         from: [{fact: became_looked_after_on, offset: 2 weeks}]
@@ -65,14 +73,62 @@ rules:
         flag: early_permanence_panel_overdue
         returns: {due: panel_due_on, within: within_limit}
 
+  # A child who comes back into care is heard again.
+  - clauses: [DUD-DEADLINE-01]
+    also: [booking, exceptions]
+    concerns: {all: [*of_an_admission, *heard_in_earlier_care]}
+    when: *heard_in_earlier_care
+    responsible: permanency_coordinator
+    step: once
+    message: The early permanence panel has not heard the child within two weeks of becoming looked after again.
+    matter: early_permanence_panel
+    next_step: Book the child onto the next early permanence panel.
+    book_as: [early_permanence_consideration]
+    rule:
+      due_date:
+        from: [{fact: became_looked_after_on, offset: 2 weeks}]
+        met_by: [panel_date]
+        until_held: true
+        flag: early_permanence_panel_overdue
+        returns: {due: panel_due_on, within: within_limit}
+
   - clauses: [DUD-BOOKING-01]
-    concerns: {fact: became_looked_after_on, absent: false}
+    concerns: *of_an_admission
     responsible: permanency_coordinator
     rule:
       coded:
         name: first_open_monday
+        reads: [became_looked_after_on, notified_at, has_social_worker, booked_on, panel_date]
+        returns: [target_panel_on, panel_due_on, flag, ruled_out]
+
+  # The overview of a new child shows the Monday before anybody books it.
+  - clauses: [DUD-BOOKING-01]
+    also: [routing]
+    concerns: &to_be_booked
+      all:
+        - *stored
+        - {fact: became_looked_after_on, on_or_after: {fact: as_of, offset: -2 weeks}}
+        - {fact: panel_date, absent: true}
+        - {any: [{fact: early_permanence_panel_on, known: false}, *heard_in_earlier_care]}
+    when: *to_be_booked
+    responsible: permanency_coordinator
+    rule:
+      coded:
+        name: monday_to_offer
         reads: [became_looked_after_on, notified_at]
         returns: [target_panel_on, panel_due_on, flag, ruled_out]
+
+  - clauses: [DUD-PAPERWORK-01, DUD-DEADLINE-02]
+    concerns: &awaits_referral
+      all:
+        - {fact: request_type, absent: true}
+        - {fact: early_panel_booked_for, on_or_after: as_of}
+        - {fact: referral_received_on, known: false}
+    when: *awaits_referral
+    responsible: social_worker
+    creates: {kind: action, code: email_referral, due: email_by, occasion: early_panel_booked_on}
+    rule:
+      coded: {name: referral_day, reads: [early_panel_booked_for], returns: [email_by]}
 
   - clauses: [DUD-DEADLINE-02]
     also: [paperwork, sittings]
@@ -128,8 +184,7 @@ rules:
           - {fact: forum, is: fostering_panel}
           - {fact: panel, is: fostering_panel}
           - {fact: request_type, is: permanent_fostering_match}
-          - {fact: route, contains: internal_match}
-          - {fact: route, contains: ifa_match}
+          - {all: [{not: *stored}, {any: [{fact: route, contains: internal_match}, {fact: route, contains: ifa_match}]}]}
     rule:
       lookup:
         rows:
@@ -151,3 +206,7 @@ rules:
         given: [documents]
         required: [{any_of: [legal_gateway_referral, placement_referral_form], by: social_worker}]
         returns: {required: required_documents, missing: missing_documents}
+    unmet:
+      - result: missing_documents
+        flag: paperwork_incomplete
+        when: {all: [*stored, {fact: panel_date, before: {fact: as_of, offset: 5 calendar_days}}]}

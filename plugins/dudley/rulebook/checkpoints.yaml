@@ -6,6 +6,7 @@ clauses:
     topic: deadline
     kind: rule
     says: The first permanence planning meeting is held within six weeks of the early permanence panel, which sets its day.
+    reading: The day on the panel's record is a plan. The meeting counts as held once it is recorded as a planning meeting.
     values:
       limit: {amount: 6, unit: weeks, days: 42}
       anchor: early_permanence_panel_on
@@ -37,11 +38,20 @@ rules:
   # Only the early permanence panel starts this clock; a sitting of another panel does not.
   - clauses: [DUD-DEADLINE-03]
     also: [decision, exceptions]
-    concerns: {any: [{fact: early_permanence_panel_on, absent: false}, {fact: panel, is: early_permanence_panel}]}
+    concerns: &after_the_panel
+      all:
+        - {any: [{fact: early_permanence_panel_on, absent: false}, {fact: panel, is: early_permanence_panel}]}
+        - not: {fact: early_permanence_panel_on, on_or_before: last_left_care_on}
+        - not: {all: [&stored {fact: has_social_worker, absent: false}, {fact: request_type, is: permanent_fostering_match}]}
+    when: {fact: planning_meeting_set_for, absent: true}
     responsible: permanency_coordinator
     settled_by: [first_planning_meeting_on]
     certain_when: &meeting_told
-      any: [{fact: planning_meeting_on, absent: false}, {fact: meeting_date, absent: false}, {fact: meeting_on, absent: false}]
+      any:
+        - {fact: planning_meeting_on, absent: false}
+        - {fact: meeting_date, absent: false}
+        - {fact: meeting_on, absent: false}
+        - {all: [*stored, {any: [{fact: panel_hearings, known: true}, {fact: outcome, known: true}]}]}
     step: once
     message: The first permanence planning meeting was not held within six weeks of the early permanence panel.
     matter: planning_meeting
@@ -56,8 +66,36 @@ rules:
         returns: {due: first_planning_meeting_due_on, within: first_planning_meeting_within_limit}
 
   - clauses: [DUD-DEADLINE-03]
+    also: [decision]
+    concerns: &sets_the_day {all: [*stored, {fact: request_type, is: early_permanence_consideration}]}
+    when: *sets_the_day
+    responsible: permanency_coordinator
+    message: The day set for the first planning meeting is more than six weeks after the panel.
+    rule:
+      must_be_recorded:
+        requires: {not: {fact: first_planning_meeting_on, after: {fact: panel_date, offset: 6 weeks}}}
+        flag: permanence_planning_meeting_late
+
+  # The day on the panel's record is a plan. Only a recorded meeting shows that it was kept.
+  - clauses: [DUD-DEADLINE-03]
     also: [decision, exceptions]
-    concerns: {any: [{fact: early_permanence_panel_on, absent: false}, {fact: panel, is: early_permanence_panel}]}
+    concerns: {all: [*after_the_panel, &meeting_set {fact: planning_meeting_set_for, absent: false}]}
+    when: *meeting_set
+    responsible: permanency_coordinator
+    step: once
+    message: The first permanence planning meeting was not held within six weeks of the early permanence panel.
+    matter: planning_meeting
+    next_step: Hold the first permanence planning meeting, and record it.
+    rule:
+      due_date:
+        from: [{fact: early_permanence_panel_on, offset: 6 weeks}, {fact: panel_date, offset: 6 weeks}]
+        met_by: [last_planning_meeting_on]
+        flag: first_planning_meeting_overdue
+        returns: {due: first_planning_meeting_due_on}
+
+  - clauses: [DUD-DEADLINE-03]
+    also: [decision, exceptions]
+    concerns: *after_the_panel
     responsible: permanency_coordinator
     settled_by: [first_planning_meeting_on]
     certain_when: *meeting_told
@@ -87,13 +125,17 @@ rules:
     concerns: {any: [{fact: option, is: special_guardianship}, {fact: plan_determined, is: special_guardianship}, {fact: sgo_referral_sent_on, absent: false}]}
     responsible: social_worker
     settled_by: [sgo_referral_sent_on]
-    certain_when: {any: [{fact: send_sgo_referral_form, absent: false}, {fact: actions_done, absent: false}]}
+    certain_when: {any: [{fact: send_sgo_referral_form, absent: false}, {fact: actions_done, absent: false},
+      {fact: guardianship_chosen_on, on_or_before: second_statutory_review_on}]}
     drift_ends_when: {fact: sgo_referral_sent_on, yes: true}
     step: once
     message: The special guardianship referral has not gone to the team manager within five working days of the second review.
     matter: special_guardianship_referral
     next_step: Send the referral form to the team manager for special guardianship.
-    when: {not: {fact: option, is_not: special_guardianship}}
+    when:
+      any:
+        - {fact: current_plan, is: special_guardianship}
+        - {all: [{fact: current_plan, absent: true}, {not: {fact: option, is_not: special_guardianship}}]}
     rule:
       coded:
         name: sgo_referral
@@ -104,7 +146,10 @@ rules:
 
   - clauses: [DUD-CHECKPOINT-01]
     also: [exceptions]
-    concerns: {any: [{fact: option, absent: false}, {fact: plan_determined, absent: false}]}
+    concerns:
+      all:
+        - {any: [{fact: option, absent: false}, {fact: plan_determined, absent: false}]}
+        - {not: {fact: current_plan, is_not: special_guardianship}}
     responsible: social_worker
     drift_ends_when: {any: [{fact: sgo_recommendation_on, yes: true}, {fact: sgo_recommendations, at_least: 1}]}
     step: once
@@ -116,5 +161,5 @@ rules:
         name: sgo_recommendation
         reads: [option, plan_determined, second_statutory_review_on, review_on, review_number, reviews, reviews_known_from, sgo_recommendations,
           sgo_recommendation_on, sgo_recommendation, sgo_recommendation_review_number, recommend_at_second_review, actions_done,
-          recommended_on, recommended_by, matched_on, ratified_on, ratified_by, fostering_panel_on]
+          recommended_on, recommended_by, matched_on, ratified_on, ratified_by, fostering_panel_on, guardianship_chosen_on]
         returns: [flags]

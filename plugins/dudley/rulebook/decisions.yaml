@@ -81,19 +81,47 @@ rules:
       closed_list: {fact: outcome, allowed: *of_a_match, error: outcome_not_allowed, effect: flag}
 
   - clauses: [DUD-DECISION-01]
+    also: [plan_check]
     concerns:
-      any:
-        - {fact: record_fields, absent: false}
-        - {fact: options_discussed, absent: false}
-        - {fact: plan_determined, absent: false}
-        - {fact: next_steps, absent: false}
-        - {fact: panel, is: early_permanence_panel}
-        - {fact: request_type, is: early_permanence_consideration}
+      all:
+        - not: {all: [&stored {fact: has_social_worker, absent: false}, {fact: request_type, is: permanent_fostering_match}]}
+        - any:
+            - {fact: record_fields, absent: false}
+            - {fact: options_discussed, absent: false}
+            - {fact: plan_determined, absent: false}
+            - {fact: next_steps, absent: false}
+            - {fact: panel, is: early_permanence_panel}
+            - {fact: request_type, is: early_permanence_consideration}
     rule:
       checklist:
         given: [record_fields]
         required: [options_discussed, plan_determined, next_steps, first_planning_meeting_on]
         returns: {complete: outcome_complete, missing: missing_fields}
+
+  # A missing day for the meeting has its own finding: DUD-DEADLINE-03.
+  - clauses: [DUD-DECISION-01]
+    also: [exceptions]
+    concerns: &heard
+      all:
+        - *stored
+        - any:
+            - {all: [{fact: request_type, is: early_permanence_consideration}, {fact: outcome, is_not: deferred}]}
+            - all:
+                - {fact: request_type, absent: true}
+                - {fact: panel_hearings, contains: early_permanence_consideration}
+                - {fact: early_permanence_panel_on, known: true}
+                - not: {fact: early_permanence_panel_on, on_or_before: last_left_care_on}
+    when: *heard
+    responsible: panel_administrator
+    step: once
+    message: The record of the early permanence panel lacks the options discussed, the plan or the next steps.
+    matter: early_permanence_record
+    next_step: Complete the record of the early permanence panel.
+    rule:
+      must_be_recorded:
+        requires: {all: [{fact: options_discussed, yes: true}, {fact: plan_determined, yes: true}, {fact: next_steps, known: true}]}
+        flag: panel_record_incomplete
+        since: early_permanence_panel_on
 
   - clauses: [DUD-DECISION-03]
     concerns:
@@ -212,7 +240,7 @@ rules:
     responsible: social_worker
     rule:
       requirements:
-        all:
+        all: &before_a_search
           - reason: internal_search_not_finished
             settled_by: [internal_search_result]
             requires:
@@ -253,3 +281,16 @@ rules:
           - reason: permission_after_start
             requires: {not: {any: [{fact: permission_on, after: search_start}, {fact: written_permission_on, after: search_start}]}}
         returns: {met: external_search_allowed, reasons: reasons}
+
+  # Once a recorded search has a first day, each reason is a finding.
+  - clauses: [DUD-DECISION-05]
+    also: [plan_check, exceptions]
+    concerns: &search_recorded {all: [*stored, {fact: search_start, known: true}, {fact: request_type, absent: true}]}
+    when: *search_recorded
+    certain_when: {fact: family_finding_began_on, known: true}
+    drift_ends_when: {any: [{fact: responses_passed_on, yes: true}, {fact: match_final, is: true}]}
+    responsible: social_worker
+    matter: external_search
+    next_step: Hold the search outside until no internal carer is available and a Service Manager has allowed it in writing.
+    rule:
+      requirements: {effect: flag, all: *before_a_search}

@@ -16,6 +16,18 @@ codes:
       sgo_referral_overdue: {label: The special guardianship referral is overdue}
       initial_sections_overdue: {label: The first parts of the assessment report are overdue}
       weeks_unchecked: {label: The list of admissions was not checked}
+      panel_record_incomplete: {label: The record of the early permanence panel is incomplete}
+      carer_talk_incomplete: {label: The talk with the carer is missing or incomplete}
+      matching_meeting_missing: {label: No matching meeting is arranged}
+      arp_sign_off_missing: {label: The business case is not signed off}
+      pen_picture_incomplete: {label: The pen picture is not made by both workers or not sent to every carer}
+      responses_not_passed_on: {label: The replies have not reached both workers}
+  actions:
+    title: Actions
+    codes:
+      give_panel_date: {label: Tell the social worker the date of the early permanence panel}
+      invite_to_panel: {label: Invite the social worker and the team manager to the early permanence panel}
+      email_referral: {label: E-mail the gateway referral or the placement referral form to the panel}
   errors:
     title: Errors
     codes:
@@ -233,3 +245,27 @@ facts:
   responses_collated_on: { type: answer, means: "Whether, or when, the replies of the search outside were gathered." }
   responses_passed_on: { type: answer, planned: true, means: "Whether, or when, the replies were passed on." }
   responses_passed_to: { type: *present, means: "To whom the replies were passed, by role." }
+
+  # What only stored records say: see recorded.yaml and recorded_matching.yaml.
+  has_social_worker:
+    type: boolean
+    means: Whether the case names a social worker. Every stored case has this fact, so it tells records from a question.
+  last_left_care_on: { type: date, means: "When the child last left care." }
+  early_panel_booked_on: { type: date, means: "When the open booking for the early permanence panel was made." }
+  early_panel_booked_for: { type: date, planned: true, means: "The sitting of the early permanence panel on which the child is listed." }
+  referral_received_on: { type: date, means: "When the early permanence panel last received either of its two papers." }
+  planning_meeting_set_for: { type: date, planned: true, means: "The day that the panel set for the first planning meeting." }
+  plan_recorded_on: { type: date, means: "The day of the first permanence plan that was entered for this time in care." }
+  current_plan: { type: { code: options }, means: "The option of the latest plan or panel record of this time in care." }
+  fostering_chosen_on: { type: date, means: "When a plan or the panel first chose permanent fostering." }
+  adoption_chosen_on: { type: date, means: "When a plan or the panel first chose adoption." }
+  guardianship_chosen_on: { type: date, means: "When a plan or the panel first chose special guardianship." }
+  sgo_advice_given_on: { type: date, means: "When the first assessments and the support plans were recommended on." }
+  match_counts_from: { type: date, means: "The start of care, or the last decision on a match. Earlier steps belong to another match." }
+  match_work_on: { type: date, means: "The latest day on which a record called for work on a match." }
+  match_final: { type: boolean, means: "Whether the last match is ratified and no work on another has begun." }
+  match_booked_on: { type: date, means: "When the open booking for the fostering panel was made." }
+  match_recommended_on: { type: date, means: "When the fostering panel last recommended a match." }
+  bundle_papers: { type: { list: { code: null } }, means: "The papers that were received for this match." }
+  matching_meeting_chair: { type: { code: null }, means: "The role that chaired the matching meeting." }
+  family_finding_began_on: { type: date, means: "The first day on the record of family finding." }

@@ -39,8 +39,9 @@ rules:
     when: &fostering
       all:
         - {any: [{fact: option, is: permanent_fostering}, {fact: plan_determined, is: permanent_fostering}]}
+        - {not: {fact: current_plan, is_not: permanent_fostering}}
         - &plan_made {not: {all: [{fact: permanence_plan_on, absent: false}, {fact: permanence_plan_on, known: false}]}}
-    creates: {kind: action}
+    creates: {kind: action, occasion: fostering_chosen_on}
     rule:
       create_actions:
         actions:
@@ -64,7 +65,8 @@ rules:
     concerns: *of_a_plan
     responsible: social_worker
     settled_by: [initial_sections_completed_on]
-    certain_when: {any: [{fact: complete_initial_sections, absent: false}, {fact: actions_done, absent: false}]}
+    certain_when: {any: [{fact: complete_initial_sections, absent: false}, {fact: actions_done, absent: false},
+      {fact: fostering_chosen_on, before: first_planning_meeting_on}]}
     drift_ends_when: {fact: initial_sections_completed_on, yes: true}
     step: once
     message: The first parts of the fostering permanency assessment report were not filled in before the planning meeting.
@@ -123,8 +125,9 @@ rules:
     when: &adoption
       all:
         - {any: [{fact: option, is: adoption}, {fact: plan_determined, is: adoption}]}
+        - {not: {fact: current_plan, is_not: adoption}}
         - *plan_made
-    creates: {kind: action}
+    creates: {kind: action, occasion: adoption_chosen_on}
     rule:
       create_actions:
         actions:
@@ -149,8 +152,9 @@ rules:
     when: &guardianship
       all:
         - {any: [{fact: option, is: special_guardianship}, {fact: plan_determined, is: special_guardianship}]}
+        - {not: {fact: current_plan, is_not: special_guardianship}}
         - *plan_made
-    creates: {kind: action}
+    creates: {kind: action, occasion: guardianship_chosen_on}
     rule:
       create_actions:
         actions:
@@ -171,8 +175,8 @@ rules:
         done: [actions_done, steps_done]
         steps:
           - {step: allocate_sgo_worker, or_when: {fact: sgo_worker_allocated_on, yes: true}}
-          - {step: recommend_at_second_review}
+          - {step: recommend_at_second_review, or_when: {all: [{fact: guardianship_chosen_on, known: true}, {fact: sgo_recommendation_on, known: true}]}}
           - {step: send_sgo_referral_form, or_when: {fact: sgo_referral_sent_on, yes: true}}
-          - {step: recommend_initial_assessments_and_support_plans}
+          - {step: recommend_initial_assessments_and_support_plans, or_when: {fact: sgo_advice_given_on, known: true}}
         missing: open_actions
     otherwise: {open_actions: []}

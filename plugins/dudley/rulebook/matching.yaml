@@ -102,8 +102,15 @@ clauses:
 
 rules:
   - clauses: [DUD-ACTION-04]
+    also: [plan_check, routing, exceptions]
+    responsible: social_worker
+    message: Special guardianship, and with an agency's carers a move to the council, was not explored as required before the match.
+    matter: carer_talk
+    next_step: Talk with the carer, and record who took part and what was discussed.
+    unmet: [{result: exploration_complete, flag: carer_talk_incomplete, when: &stored {fact: has_social_worker, absent: false}}]
     concerns:
       any:
+        - &match_booked {all: [*stored, {any: [{fact: match_booked_on, known: true}, {fact: request_type, is: permanent_fostering_match}]}]}
         - {fact: explored_by, absent: false}
         - {fact: topics, absent: false}
         - {fact: explored_on, absent: false}
@@ -116,7 +123,10 @@ rules:
     complete: [exploration_complete]
 
   - clauses: [DUD-MEETING-01]
-    concerns: {any: [{fact: complex_case, absent: false}, {fact: forum, is: matching_meeting}, {fact: panel, is: matching_meeting}]}
+    concerns:
+      all:
+        - {any: [{fact: complex_case, absent: false}, {fact: forum, is: matching_meeting}, {fact: panel, is: matching_meeting}]}
+        - {not: {all: [{fact: complex_case, yes: true}, {fact: matching_meeting_chair, known: true}]}}
     responsible: fostering_permanency_worker
     when: {fact: complex_case, yes: true}
     rule:
@@ -128,13 +138,30 @@ rules:
         returns: {met: chair_ok, reasons: reasons}
     otherwise: {chair_ok: true}
 
+  - clauses: [DUD-MEETING-01]
+    also: [plan_check, routing, exceptions]
+    concerns: &complex_meeting {all: [{fact: complex_case, yes: true}, {fact: matching_meeting_chair, known: true}]}
+    when: *complex_meeting
+    responsible: fostering_permanency_worker
+    message: The case is complex, and the fostering team manager did not chair the matching meeting.
+    matter: matching_meeting
+    next_step: Hold the matching meeting with the fostering team manager in the chair.
+    rule:
+      must_be_recorded:
+        requires: {fact: matching_meeting_chair, is: fostering_team_manager}
+        flag: complex_case_needs_fostering_team_manager
+        returns: {met: chair_ok}
+
   - clauses: [DUD-ACTION-05]
     also: [exceptions]
+    # Recorded matches have their own rule, in steps.yaml.
     concerns:
-      any:
-        - {fact: route, contains: ifa_match}
-        - {fact: fee_reduction_requested_on, absent: false}
-        - {all: [{fact: provider_type, is: ifa}, {fact: request_type, is: permanent_fostering_match}]}
+      all:
+        - {not: {any: [*match_booked, {fact: family_finding_began_on, known: true}]}}
+        - any:
+            - {fact: route, contains: ifa_match}
+            - {fact: fee_reduction_requested_on, absent: false}
+            - {all: [{fact: provider_type, is: ifa}, {fact: request_type, is: permanent_fostering_match}]}
     responsible: social_worker
     settled_by: [route, fee_reduction_requested_on]
     certain_when:
@@ -171,10 +198,12 @@ rules:
         - {fact: forum, is: fostering_panel}
         - {fact: panel, is: fostering_panel}
         - {fact: request_type, is: permanent_fostering_match}
-        - {fact: route, contains: internal_match}
-        - {fact: route, contains: ifa_match}
+        - all:
+            - {any: [{fact: route, contains: internal_match}, {fact: route, contains: ifa_match}]}
+            - {not: *stored}
     responsible: fostering_permanency_worker
-    when: {not: {fact: route, contains: family_finding}}
+    when: {any: [*match_booked, {not: {fact: route, contains: family_finding}}]}
+    unmet: [{result: missing_documents, flag: paperwork_incomplete, when: *stored}]
     rule:
       checklist:
         given: [documents]
@@ -206,6 +235,11 @@ rules:
     unmet: [{result: attendance_complete, flag: required_attendee_missing}]
 
   - clauses: [DUD-ACTION-06]
+    also: [plan_check, exceptions]
+    message: The pen picture was not made by both workers, or not sent to each of the council's own carers.
+    matter: pen_picture
+    next_step: Make the pen picture together, and send it to each of the council's own carers.
+    unmet: [{result: pen_picture_complete, flag: pen_picture_incomplete, when: *stored}]
     concerns: {any: [{fact: pen_picture_by, absent: false}, {fact: pen_picture_sent_to, absent: false}, {fact: active_internal_carers, absent: false}]}
     responsible: social_worker
     rule:
@@ -221,7 +255,7 @@ rules:
     concerns: {fact: search_start, absent: false}
     responsible: social_worker
     settled_by: [permission_emailed_to_placements_on]
-    certain_when: {fact: send_permission_to_placements_team, absent: false}
+    certain_when: {any: [{fact: send_permission_to_placements_team, absent: false}, {fact: family_finding_began_on, known: true}]}
     when: {fact: search_start, on_or_before: as_of}
     drift_ends_when: {any: [{fact: permission_emailed_to_placements_on, yes: true}, {fact: send_permission_to_placements_team, yes: true}]}
     step: once
@@ -240,6 +274,11 @@ rules:
         returns: {raised: permission_not_sent_to_placements}
 
   - clauses: [DUD-ACTION-08]
+    also: [plan_check, exceptions]
+    message: The replies of the search outside have not reached both the permanency worker and the social worker.
+    matter: external_search
+    next_step: Pass the replies to both workers.
+    unmet: [{result: missing_recipients, flag: responses_not_passed_on, when: *stored}]
     concerns: {any: [{fact: responses_passed_to, absent: false}, {fact: responses_passed_on, absent: false}]}
     responsible: placements_team
     when: {not: {fact: responses_passed_on, after: as_of}}

@@ -19,7 +19,8 @@ clauses:
     kind: rule
     says: A child found on the weekly list of admissions is invited by the permanency coordinator, in an e-mail to the social
       worker and the team manager.
-    reading: Of a child who came through the gateway, too, this clause says nothing; there is one notice.
+    reading: Of a child who came through the gateway, too, this clause says nothing; there is one notice. A stored child
+      of whom no gateway is recorded came by the list.
     values:
       route: weekly_admissions_report
       notified_by: permanency_coordinator
@@ -89,6 +90,15 @@ rules:
             - {fact: admissions_reports, is: weekly_admissions_report}
             - {fact: legal_gateway_panel_on, is: false}
             - {all: [{fact: legal_gateway_panel_on, absent: false}, {fact: legal_gateway_panel_on, known: false}]}
+            # Every admission is on the list.
+            - &waits_for_panel
+              all:
+                - {fact: has_social_worker, absent: false}
+                - {fact: became_looked_after_on, known: true}
+                - {not: {fact: request_type, is: permanent_fostering_match}}
+                - any:
+                    - {fact: early_permanence_panel_on, known: false}
+                    - {fact: early_permanence_panel_on, on_or_before: last_left_care_on}
     rule:
       lookup:
         rows:
@@ -113,6 +123,23 @@ rules:
             gives: {route: legal_gateway_panel, notified_by: court_progression_manager, notified: [social_worker], channel: null}
         otherwise: {route: null, notified_by: null, notified: [], channel: null}
 
+  - clauses: [DUD-ROUTE-03]
+    concerns: &to_invite {all: [*waits_for_panel, *by_the_list, {fact: request_type, absent: true}]}
+    when: *to_invite
+    creates: {kind: action, occasion: became_looked_after_on}
+    rule:
+      create_actions:
+        actions:
+          - {action: invite_to_panel, responsible: permanency_coordinator, with: {to: [social_worker, team_manager], channel: email}}
+
+  - clauses: [DUD-ROUTE-02]
+    concerns: &to_tell {all: [*waits_for_panel, *gateway, {fact: gateway_panel_date, known: false}, {fact: request_type, absent: true}]}
+    when: *to_tell
+    creates: {kind: action, occasion: became_looked_after_on}
+    rule:
+      create_actions:
+        actions: [{action: give_panel_date, responsible: court_progression_manager, with: {to: [social_worker]}}]
+
   - clauses: [DUD-REPORT-01]
     also: [exceptions]
     responsible: permanency_coordinator
@@ -135,8 +162,7 @@ rules:
               - {fact: forum, is: fostering_panel}
               - {fact: panel, is: fostering_panel}
               - {fact: request_type, is: permanent_fostering_match}
-              - {fact: route, contains: internal_match}
-              - {fact: route, contains: ifa_match}
+              - {all: [{fact: has_social_worker, absent: true}, {any: [{fact: route, contains: internal_match}, {fact: route, contains: ifa_match}]}]}
         - not: {any: [{fact: forum, is: matching_meeting}, {fact: panel, is: matching_meeting}]}
     message: Somebody who has to present the child is not there.
     settled_by: [attended]

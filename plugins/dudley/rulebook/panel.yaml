@@ -88,6 +88,7 @@ rules:
         returns: {dates: panel_dates, skipped: skipped_dates, status: status, flags: flags}
 
   - clauses: [DUD-QUORUM-01]
+    concerns: {not: {fact: panel, is: fostering_panel}}
     rule:
       checklist:
         given: [present, attended]

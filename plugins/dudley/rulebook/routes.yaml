@@ -8,7 +8,8 @@ clauses:
     says: Once a single-track plan of long-term fostering is agreed, one of three routes is taken, by where the carers come
       from.
     reading: That there is no carer has to be known; where nothing is said of carers, no route is named. None is named, either,
-      for another plan, for one that is not the only one, or before the day of the plan.
+      for another plan, for one that is not the only one, or before the day of the plan. For a stored child the carers
+      are those of the placement, unless a record of family finding is open. After a decision on a match the steps begin anew.
     values:
       routes:
         - {route: internal_match, when: provider_type = in_house}
@@ -25,7 +26,7 @@ clauses:
     kind: rule
     says: With the council's own carers there are seven steps. The answer is the first that was not taken, and who takes it.
     reading: Nobody is named for booking the fostering panel; the permanency worker is assumed. Steps stand in the order of
-      the guide, but only ratifying after recommending is enforced.
+      the guide, but only ratifying after recommending is enforced. A match that is booked without a matching meeting is flagged.
     values:
       steps:
         - explore_sgo_with_carer
@@ -87,17 +88,40 @@ rules:
   - clauses: [DUD-ROUTE-04]
     concerns:
       all:
-        - {any: [{fact: provider_type, absent: false}, {fact: carer_identified, absent: false}]}
-        - &about_a_match {not: {fact: request_type, is_not: permanent_fostering_match}}
+        - any:
+            - {fact: provider_type, absent: false}
+            - {fact: carer_identified, absent: false}
+            - &search_recorded {fact: family_finding_began_on, known: true}
+        - &about_a_match
+          all:
+            - not: {fact: request_type, is_not: permanent_fostering_match}
+            # A stored child has carers whatever the plan is.
+            - any:
+                - not: &stored {fact: has_social_worker, absent: false}
+                - &booked {any: [{fact: request_type, is: permanent_fostering_match}, {fact: match_booked_on, known: true}]}
+                - all:
+                    - not: {fact: match_final, is: true}
+                    - any:
+                        - {fact: current_plan, is: permanent_fostering}
+                        - all:
+                            - {fact: current_plan, absent: true}
+                            - any: [{fact: option, is: permanent_fostering}, {fact: match_final, is: false}]
     when:
       not:
         any:
           - {fact: single_track, is: false}
-          - {fact: option, is_not: permanent_fostering}
+          - {all: [{fact: option, is_not: permanent_fostering}, {not: {fact: current_plan, is: permanent_fostering}}]}
           - {all: [{fact: permanence_plan_on, absent: false}, {fact: permanence_plan_on, known: false}]}
     rule:
       lookup:
         rows:
+          # The carers who are looked for are not those with whom the child lives.
+          - when: {all: [*search_recorded, {fact: route, contains: internal_match}]}
+            gives: {route: internal_match, explore: [special_guardianship]}
+          - when: {all: [*search_recorded, {fact: route, contains: ifa_match}]}
+            gives: {route: ifa_match, explore: [special_guardianship, transfer_to_council]}
+          - when: *search_recorded
+            gives: {route: family_finding, explore: []}
           - when: &no_carer
               any:
                 - {fact: carer_identified, is: false}
@@ -130,12 +154,51 @@ rules:
       steps:
         done: [steps_done]
         steps:
-          - {step: explore_sgo_with_carer, by: [social_worker], responsible: social_worker, or_when: &talked_of_guardianship {fact: special_guardianship_explored_on, yes: true}}
+          - step: explore_sgo_with_carer
+            by: [social_worker]
+            responsible: social_worker
+            or_when: &talked_of_guardianship
+              any:
+                - {fact: special_guardianship_explored_on, yes: true}
+                - &talk_recorded {all: [*stored, {fact: explored_by, contains: social_worker}, {fact: topics, contains: special_guardianship}]}
           - {step: arrange_matching_meeting, by: [fostering_permanency_worker], responsible: fostering_permanency_worker, or_when: &meeting_set_up {fact: matching_meeting_on, yes: true}}
-          - {step: schedule_fostering_panel, by: [fostering_permanency_worker], responsible: fostering_permanency_worker, or_when: &panel_booked {fact: fostering_panel_on, yes: true}}
-          - {step: assemble_permanence_bundle, by: [fostering_permanency_worker], responsible: fostering_permanency_worker, or_when: &bundle_there {fact: bundle_assembled_on, yes: true}}
-          - {step: attend_fostering_panel, by: [social_worker, fostering_permanency_worker, foster_carer], or_when: &panel_attended {fact: fostering_panel_attended_on, yes: true}}
-          - {step: match_recommended, by: [fostering_panel], or_when: &was_recommended {fact: recommended_on, yes: true}}
+          - step: schedule_fostering_panel
+            by: [fostering_permanency_worker]
+            responsible: fostering_permanency_worker
+            or_when: &panel_booked
+              any:
+                - {all: [{fact: fostering_panel_on, yes: true}, {not: {fact: fostering_panel_on, on_or_before: match_counts_from}}]}
+                - {all: [*stored, *booked]}
+          - step: assemble_permanence_bundle
+            by: [fostering_permanency_worker]
+            responsible: fostering_permanency_worker
+            or_when: &bundle_there
+              any:
+                - {fact: bundle_assembled_on, yes: true}
+                - all:
+                    - *stored
+                    - {any: [{fact: bundle_papers, contains: matching_meeting_report}, {fact: documents, contains: matching_meeting_report}]}
+                    - {any: [{fact: bundle_papers, contains: fostering_permanency_assessment_report}, {fact: documents, contains: fostering_permanency_assessment_report}]}
+                    - {any: [{fact: bundle_papers, contains: foster_home_review}, {fact: documents, contains: foster_home_review}]}
+                    - {any: [{fact: bundle_papers, contains: form_f_assessment}, {fact: documents, contains: form_f_assessment}]}
+                    - {any: [{fact: bundle_papers, contains: dbs_checks}, {fact: documents, contains: dbs_checks}]}
+                    - {any: [{fact: bundle_papers, contains: medicals}, {fact: documents, contains: medicals}]}
+                    - {any: [{fact: bundle_papers, contains: risk_assessment}, {fact: documents, contains: risk_assessment}]}
+                    - {any: [{fact: bundle_papers, contains: references}, {fact: documents, contains: references}]}
+                    - {any: [{fact: bundle_papers, contains: motivation_questionnaire}, {fact: documents, contains: motivation_questionnaire}]}
+          - step: attend_fostering_panel
+            by: [social_worker, fostering_permanency_worker, foster_carer]
+            or_when: &panel_attended
+              any:
+                - {fact: fostering_panel_attended_on, yes: true}
+                - &recommendation_recorded
+                  all: [{fact: match_recommended_on, known: true}, {not: {fact: match_recommended_on, on_or_before: match_counts_from}}]
+                - all:
+                    - *stored
+                    - {fact: attended, contains: social_worker}
+                    - {fact: attended, contains: fostering_permanency_worker}
+                    - {fact: attended, contains: foster_carer}
+          - {step: match_recommended, by: [fostering_panel], or_when: &was_recommended {any: [{fact: recommended_on, yes: true}, *recommendation_recorded]}}
           - step: match_ratified
             by: [head_of_service]
             responsible: head_of_service
@@ -162,7 +225,13 @@ rules:
       steps:
         done: [steps_done]
         steps:
-          - {step: explore_sgo_and_transfer_with_carer, by: [fostering_permanency_worker, social_worker]}
+          - step: explore_sgo_and_transfer_with_carer
+            by: [fostering_permanency_worker, social_worker]
+            or_when: &talked_of_both
+              all:
+                - *talk_recorded
+                - {fact: explored_by, contains: fostering_permanency_worker}
+                - any: [{fact: topics, contains: transfer_to_council}, {fact: topics_not_applicable, contains: transfer_to_council}]
           - {step: arrange_matching_meeting, by: [fostering_permanency_worker], responsible: fostering_permanency_worker, or_when: *meeting_set_up}
           - {step: request_fee_reduction, by: [social_worker], responsible: social_worker, or_when: &lower_fee_asked {fact: fee_reduction_requested_on, yes: true}}
           - step: complete_and_send_arp_referral
@@ -257,7 +326,9 @@ rules:
   - clauses: [DUD-ROUTE-07]
     concerns:
       all:
-        - {fact: route, contains: family_finding}
+        - any:
+            - {fact: route, contains: family_finding}
+            - &without_carer {all: [*stored, *about_a_match, {fact: route, known: false}, *no_carer]}
         - not: &search_over
             all:
               - any:
@@ -275,12 +346,12 @@ rules:
                   - all:
                       - {any: [{fact: route, contains: family_finding}, {fact: route, absent: true}]}
                       - {any: [{fact: steps_done, numbered: 7}, {fact: steps_done, numbered: 8}]}
-              - not: *no_carer
+              - any: [*search_recorded, {not: *no_carer}]
               - not:
                   all:
                     - {fact: responses_passed_to, absent: false}
                     - {not: *passed_to_both}
-    when: {all: [*on_route_3, {not: *carer_found}]}
+    when: {all: [{any: [*on_route_3, *without_carer]}, {not: *carer_found}]}
     states: {route: family_finding}
     rule:
       steps:
@@ -308,7 +379,7 @@ rules:
     otherwise: {route: null, by: []}
 
   - clauses: [DUD-ROUTE-08]
-    concerns: {all: [{fact: route, contains: family_finding}, *search_over, {not: *carer_found}]}
+    concerns: {all: [{any: [{fact: route, contains: family_finding}, *search_recorded]}, *search_over, {not: *carer_found}]}
     when: {all: [*search_over, {not: *carer_found}]}
     states: {route: ifa_match}
     otherwise: {route: family_finding, by: []}
@@ -317,7 +388,7 @@ rules:
         steps:
           - step: explore_sgo_and_transfer_with_carer
             by: [fostering_permanency_worker, social_worker]
-            or_when: {fact: steps_done, contains: explore_sgo_and_transfer_with_carer}
+            or_when: {any: [{fact: steps_done, contains: explore_sgo_and_transfer_with_carer}, *talked_of_both]}
           - step: arrange_matching_meeting
             by: [fostering_permanency_worker]
             responsible: fostering_permanency_worker

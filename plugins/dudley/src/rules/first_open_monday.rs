@@ -19,6 +19,11 @@ use crate::ask::flag;
 /// The length of the two weeks; their last day is included.
 const LIMIT: Days = Days::new(14);
 
+/// A day of the stored booking that the question is about.
+fn of_booking(context: &Context<'_>, name: &str) -> Option<NaiveDate> {
+    value(context, "has_social_worker").and(day(context, name))
+}
+
 /// Whether papers can still meet their deadline when notice is given.
 fn open(context: &Context<'_>, panel: &Panel, monday: NaiveDate) -> bool {
     match (value(context, "notified_at"), panel.papers) {
@@ -26,7 +31,9 @@ fn open(context: &Context<'_>, panel: &Panel, monday: NaiveDate) -> bool {
             cut_off.before(monday).is_some_and(|due| CutOff::met(due, *notice))
         }
         (notice, _) => {
-            let notice = notice.and_then(FactValue::as_date).unwrap_or_else(|| context.as_of());
+            let notice =
+                notice.and_then(FactValue::as_date).or_else(|| of_booking(context, "booked_on"));
+            let notice = notice.unwrap_or_else(|| context.as_of());
             panel.papers_due_on(monday).is_some_and(|due| notice <= due)
         }
     }
@@ -80,7 +87,11 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     give(&mut answer, "target_panel_on", json_day(target));
     give(&mut answer, "panel_due_on", json_day(due));
     give(&mut answer, "ruled_out", ruled_out.clone());
-    let code = target.is_none().then_some("no_compliant_slot");
+    let fits = |sitting: NaiveDate| {
+        Some(sitting) <= due && panels.first().is_some_and(|panel| open(context, panel, sitting))
+    };
+    let has_added_date = of_booking(context, "panel_date").is_some_and(fits);
+    let code = (target.is_none() && !has_added_date).then_some("no_compliant_slot");
     give(&mut answer, "flag", code.map_or(Value::Null, Value::from));
     if let Some(code) = code {
         let raised = flag(&mut answer, context, rule, code, |label| {

@@ -5,6 +5,7 @@ mod carer_talk;
 mod first_open_monday;
 mod initial_sections;
 mod pen_picture;
+mod referral_day;
 mod sgo_recommendation;
 mod sgo_referral;
 
@@ -18,9 +19,10 @@ pub(crate) fn of(name: &str) -> Option<Answer> {
     Some(match name {
         "admissions_check" => admissions_check::answer,
         "carer_talk" => carer_talk::answer,
-        "first_open_monday" => first_open_monday::answer,
+        "first_open_monday" | "monday_to_offer" => first_open_monday::answer,
         "initial_sections" => initial_sections::answer,
         "pen_picture" => pen_picture::answer,
+        "referral_day" => referral_day::answer,
         "sgo_recommendation" => sgo_recommendation::answer,
         "sgo_referral" => sgo_referral::answer,
         _ => return None,

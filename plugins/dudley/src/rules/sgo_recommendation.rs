@@ -215,7 +215,11 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
             finding.ran_out_on = Some(second);
         }
         const SOURCES: [&str; 3] = ["sgo_recommendation", "sgo_recommendations", "actions_done"];
+        // A plan that was recorded before the review had the recommendation as a task, so its absence is known.
+        let was_a_task =
+            day(context, "guardianship_chosen_on").is_some_and(|on| Some(on) <= second);
         if code == MISSING
+            && !was_a_task
             && let Ok(settling) = FactName::new(recommended_on(context))
             && SOURCES.iter().all(|name| absent(name))
             && !context.facts().list("reviews").iter().any(says)

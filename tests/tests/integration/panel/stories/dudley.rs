@@ -1,15 +1,12 @@
-//! Dudley: a child on the list of admissions for whom no Monday fits, papers that come late, a panel without the team
-//! manager, a planning meeting that nobody arranged, a search that may not start on word of mouth, and a match that only a
-//! Head of Service can ratify.
+//! Dudley: a child on the list of admissions for whom no Monday fits, papers that come late, and a panel that puts the child
+//! off. The plugin's stories have what follows the panel.
 
 mod desk;
-mod later;
 
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use self::desk::{ask, attend, id, say, sitting_of, waiting};
-use self::later::{matched, nothing_is_arranged, search};
 use crate::databases::TestDatabase;
 use crate::panel_journey::{Day, codes, day, follow_ups, refused, run_jobs};
 
@@ -25,9 +22,6 @@ async fn story(database: TestDatabase) {
     late_papers(&database, &booking).await;
     put_off(&database, &case, &booking, &second).await;
     plan_is_settled(&database, &case, &booking, &second).await;
-    nothing_is_arranged(&database, &case).await;
-    search(&database, &case).await;
-    matched(&database, &case).await;
 }
 
 /// A child becomes looked after on a Thursday, and is found on the list of admissions the next day.
@@ -223,10 +217,6 @@ async fn plan_is_settled(database: &TestDatabase, case: &str, booking: &str, sec
             (&json!("complete_initial_sections"), &json!("2025-07-13")),
         ]
     );
-    say(&panel, case, "earlyPermanencePanelOn", json!("2025-06-02")).await;
-    say(&panel, case, "option", json!("permanent_fostering")).await;
-    assert_eq!(codes(&waiting(&panel, case).await), ["first_planning_meeting_date_missing"]);
-    say(&panel, case, "firstPlanningMeetingOn", json!("2025-07-14")).await;
     assert_eq!(codes(&waiting(&panel, case).await), [""; 0]);
 }
 

@@ -1,4 +1,4 @@
-//! What is done again and again in the story: asking, saying, changing, attending.
+//! What is done again and again in the story: asking, saying, attending.
 
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
@@ -16,15 +16,6 @@ pub(super) async fn say(day: &Day, case: &str, fact: &str, value: Value) {
     let asked = day.app.put(&path).token(&day.token(Role::SocialWorker));
     let answer = asked.json(&json!({ "value": value })).send().await;
     assert!([200, 201].contains(&answer.status), "{fact}: {}", answer.text);
-}
-
-/// Says it anew, over what was said before.
-pub(super) async fn change(day: &Day, case: &str, fact: &str, value: Value) {
-    let path = format!("/cases/{case}/facts/{fact}");
-    let etag = day.get(Role::SocialWorker, &path).await.expect(200).etag().to_owned();
-    let asked = day.app.put(&day.path(&path)).token(&day.token(Role::SocialWorker));
-    let asked = asked.if_match(&etag).json(&json!({ "value": value }));
-    asked.send().await.expect(200);
 }
 
 /// The findings of this policy on the child as of today, without those of the law for all councils.

@@ -1,0 +1,180 @@
+# The steps of a match as tasks, and what must be done by the time that the fostering panel is booked. Only stored records have them.
+
+rules:
+  - clauses: [DUD-ROUTE-05]
+    concerns: &with_own_carers
+      all:
+        - &to_do
+          all:
+            - {fact: match_work_on, known: true}
+            - {fact: request_type, absent: true}
+            - not: {any: [{fact: match_final, is: true}, {fact: single_track, is: false}]}
+            - any:
+                - &booked {fact: match_booked_on, known: true}
+                - {all: [{fact: current_plan, is: permanent_fostering}, {not: {fact: matched, is: true}}]}
+                - {all: [{fact: match_final, is: false}, {not: {fact: current_plan, is_not: permanent_fostering}}]}
+        - &own_carers
+          any:
+            - {fact: route, contains: internal_match}
+            - all:
+                - {fact: provider_type, is: in_house}
+                - &by_placement
+                  not:
+                    any:
+                      - {fact: route, contains: internal_match}
+                      - {fact: route, contains: ifa_match}
+                      - {fact: route, contains: family_finding}
+                      - {fact: carer_identified, is: false}
+    when: *with_own_carers
+    creates: &tasks {kind: action, occasion: match_work_on}
+    rule:
+      create_actions:
+        actions:
+          - action: explore_sgo_with_carer
+            responsible: social_worker
+            when: {not: &talked {all: [{fact: explored_by, contains: social_worker}, {fact: topics, contains: special_guardianship}]}}
+          - &meeting {action: arrange_matching_meeting, responsible: fostering_permanency_worker, when: {not: &met {fact: matching_meeting_on, yes: true}}}
+          - {action: schedule_fostering_panel, responsible: fostering_permanency_worker, responsible_assumed: true, when: {all: [*talked, *met, {not: *booked}]}}
+          - &bundle
+            action: assemble_permanence_bundle
+            responsible: fostering_permanency_worker
+            when:
+              all:
+                - *booked
+                - {fact: bundle_assembled_on, yes: false}
+                - not:
+                    all:
+                      - {fact: bundle_papers, contains: matching_meeting_report}
+                      - {fact: bundle_papers, contains: fostering_permanency_assessment_report}
+                      - {fact: bundle_papers, contains: foster_home_review}
+                      - {fact: bundle_papers, contains: form_f_assessment}
+                      - {fact: bundle_papers, contains: dbs_checks}
+                      - {fact: bundle_papers, contains: medicals}
+                      - {fact: bundle_papers, contains: risk_assessment}
+                      - {fact: bundle_papers, contains: references}
+                      - {fact: bundle_papers, contains: motivation_questionnaire}
+
+  - clauses: [DUD-ROUTE-06]
+    concerns: &with_an_agency
+      all:
+        - *to_do
+        - &agency {any: [{fact: route, contains: ifa_match}, {all: [{fact: provider_type, is: ifa}, *by_placement]}]}
+    when: *with_an_agency
+    creates: *tasks
+    rule:
+      create_actions:
+        actions:
+          - action: explore_sgo_and_transfer_with_carer
+            responsible: fostering_permanency_worker
+            when:
+              not: &talked_together
+                all:
+                  - *talked
+                  - {fact: explored_by, contains: fostering_permanency_worker}
+                  - any: [{fact: topics, contains: transfer_to_council}, {fact: topics_not_applicable, contains: transfer_to_council}]
+          - *meeting
+          - action: request_fee_reduction
+            responsible: social_worker
+            with: {to: [commissioning_team]}
+            when: {not: &fee_asked {fact: fee_reduction_requested_on, yes: true}}
+          - {action: complete_and_send_arp_referral, responsible: social_worker, when: {not: &sent {fact: business_case_sent_on, yes: true}}}
+          - action: head_of_service_lac_sign_off
+            responsible: head_of_service_lac
+            when: {all: [*sent, {not: &head_signed {fact: head_of_service_lac_signed_on, yes: true}}]}
+          - action: chief_officer_sign_off
+            responsible: chief_officer
+            when: {all: [*sent, {not: &chief_signed {fact: chief_officer_signed_on, yes: true}}]}
+          - action: schedule_fostering_panel
+            responsible: fostering_permanency_worker
+            responsible_assumed: true
+            when: {all: [*talked_together, *met, *fee_asked, *head_signed, *chief_signed, {not: *booked}]}
+          - *bundle
+
+  - clauses: [DUD-ROUTE-07]
+    concerns: &searching
+      all:
+        - *to_do
+        - any:
+            - {fact: route, contains: family_finding}
+            - all:
+                - {fact: route, known: false}
+                - any: [{fact: carer_identified, is: false}, {all: [{fact: provider_type, absent: false}, {fact: provider_type, known: false}]}]
+    when: *searching
+    creates: *tasks
+    rule:
+      create_actions:
+        actions:
+          - action: create_pen_picture
+            responsible: social_worker
+            when: {not: &made {any: [{fact: pen_picture_created_on, yes: true}, &circulated {fact: pen_picture_sent_on, yes: true}]}}
+          - {action: send_pen_picture_to_internal_carers, responsible: fostering_permanency_worker, when: {all: [*made, {not: *circulated}]}}
+          - action: record_internal_search_result
+            responsible: fostering_permanency_worker
+            responsible_assumed: true
+            with: {form: family_finding_record}
+            when: {all: [*circulated, {fact: internal_search_result, known: false}]}
+          - action: obtain_external_search_permission
+            responsible: social_worker
+            when: {all: [{fact: internal_search_result, is: no_internal_resource}, {not: &allowed {fact: permission_on, yes: true}}]}
+          - action: send_permission_to_placements_team
+            responsible: social_worker
+            when: {all: [*allowed, {not: &copied {fact: permission_emailed_to_placements_on, yes: true}}]}
+          - action: external_search_and_collate_responses
+            responsible: placements_team
+            when: {all: [*copied, {not: &gathered {fact: responses_collated_on, yes: true}}]}
+          - {action: pass_responses_to_workers, responsible: placements_team, when: *gathered}
+
+  - clauses: [DUD-ACTION-05]
+    also: [routing, exceptions]
+    concerns: &agency_match_booked
+      all:
+        - &match_booked
+          all:
+            - {fact: has_social_worker, absent: false}
+            - any: [{fact: request_type, is: permanent_fostering_match}, {all: [*booked, {fact: request_type, absent: true}]}]
+        - *agency
+    when: *agency_match_booked
+    responsible: social_worker
+    message: No lower fee has been requested for the permanent placement with an agency's carers.
+    matter: fee_reduction
+    next_step: Ask commissioning to request a lower fee.
+    rule:
+      must_be_recorded:
+        requires: {any: [*fee_asked, {fact: steps_done, contains: request_fee_reduction}]}
+        flag: fee_reduction_not_requested
+
+  - clauses: [DUD-DECISION-03]
+    also: [routing, exceptions]
+    concerns: *agency_match_booked
+    when: *agency_match_booked
+    responsible: social_worker
+    message: The business case for the agency's carers lacks the signature of the Head of Service or of the Chief Officer.
+    matter: arp_business_case
+    next_step: Send the business case to the Head of Service, and have both signatures recorded.
+    rule:
+      must_be_recorded:
+        requires:
+          all:
+            - {any: [*head_signed, {fact: signatures, contains: head_of_service_lac}]}
+            - {any: [*chief_signed, {fact: signatures, contains: chief_officer}]}
+        flag: arp_sign_off_missing
+
+  # The other steps that come before the booking have clauses, and so findings, of their own.
+  - &meeting_first
+    clauses: [DUD-ROUTE-06]
+    also: [exceptions]
+    concerns: *agency_match_booked
+    when: *agency_match_booked
+    responsible: fostering_permanency_worker
+    message: The match is booked on the fostering panel, and no matching meeting is arranged.
+    matter: matching_meeting
+    next_step: Arrange the matching meeting.
+    rule:
+      must_be_recorded:
+        requires: {any: [*met, {fact: steps_done, contains: arrange_matching_meeting}]}
+        flag: matching_meeting_missing
+
+  - <<: *meeting_first
+    clauses: [DUD-ROUTE-05]
+    concerns: &own_match_booked {all: [*match_booked, *own_carers]}
+    when: *own_match_booked
