@@ -74,8 +74,10 @@ pub(crate) fn agenda(
     let policy = context.policy(sitting.held_on)?;
     let mut document = opened(context, policy, sitting, "Agenda");
     let chair = |document: &mut Document, session: Option<&Code>| {
-        if let Some(chair) = chair_role(sitting, session) {
-            document.paragraph(format!("Chair: {}", label(policy, chair.as_str())));
+        let post = chair_role(sitting, session).map(|chair| label(policy, chair.as_str()));
+        // "Chair: Chair" says nothing.
+        if let Some(post) = post.filter(|post| post != "Chair") {
+            document.paragraph(format!("Chair: {post}"));
         }
     };
     if entries.is_empty() {

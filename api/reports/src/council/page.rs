@@ -27,9 +27,10 @@ fn period_text(period: Period) -> String {
 /// The report as a page: its figures, what people wrote for it, and the children if the reader is to get their names.
 pub(crate) fn page(context: &CouncilContext, report: &Calculated, reader: &Reader) -> Document {
     let (council, period) = (&context.council.policy().council.name, period_text(report.period));
+    let mark = if reader.listed && !reader.cases.is_empty() { "Confidential. " } else { "" };
     let mut document = Document {
         title: format!("{}, {period}", report.title),
-        footer: format!("{council}: {}, {period}", report.title),
+        footer: format!("{mark}{council}: {}, {period}", report.title),
         blocks: Vec::new(),
     };
     let mut opening = format!("{council}, {period}");
