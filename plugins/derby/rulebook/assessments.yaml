@@ -83,6 +83,31 @@ clauses:
     assessment: long_term_placement_needs
 
 forms:
+  - code: assessment_checks
+    title: What the assessment behind the plan covers
+    about: case
+    clauses: [DER-ASSESSMENT-01]
+    schema:
+      type: object
+      additionalProperties: false
+      minProperties: 1
+      properties:
+        outcomesFocused: { type: boolean, description: It looks at outcomes for the child }
+        longTermSupportConsidered: { type: boolean, description: It covers the lasting support that child and family need }
+        linksAndFamilyTimeConsidered: { type: boolean, description: "It covers the child's links and family time" }
+        linkedToPreviousAssessments: { type: boolean, description: It builds on the earlier assessments }
+
+  - code: connected_person_discussions
+    title: Permanence in the assessments of a connected person
+    about: case
+    clauses: [DER-ASSESSMENT-06]
+    schema:
+      type: object
+      additionalProperties: false
+      properties:
+        viabilityAssessmentPermanenceDiscussed: { type: boolean, description: The viability assessment talked permanence through }
+        fosteringAssessmentPermanenceDiscussed: { type: boolean, description: The fostering assessment talked permanence through }
+
   # From the first thought to the assessment of the carers.
   - code: carer_exploration
     title: Carers as permanent carers
@@ -145,7 +170,9 @@ forms:
 
 rules:
   # Four checks; each may be confirmed by itself or be named in the list of those confirmed.
-  - clauses: [DER-ASSESSMENT-01]
+  - &four_checks
+    clauses: [DER-ASSESSMENT-01]
+    when: { not: &stored { fact: has_social_worker, absent: false } }
     concerns: &checks_told
       any:
         - { fact: confirmed_checks, absent: false }
@@ -162,18 +189,24 @@ rules:
           linked_to_previous_assessments]
         flag: assessment_incomplete
         returns: { missing: missing_checks }
+  # For a stored child, these rules also check the form and the plan.
+  - { <<: *four_checks, also: [plan_check], concerns: { all: [*stored, *checks_told] }, when: *stored }
 
-  - clauses: [DER-ASSESSMENT-03]
+  - &approach
+    clauses: [DER-ASSESSMENT-03]
     when:
       all:
-        - any:
-            - { fact: approach_on, known: true }
-            - all:
-                - { fact: approach_on, absent: true }
-                - any:
-                    - { fact: approached_by, known: true }
-                    - { fact: initiated_by, known: true }
-        - not: { fact: initiated_by, one_of: [carer, foster_carer, current_carer] }
+        - not: *stored
+        - &approached
+          all:
+            - any:
+                - { fact: approach_on, known: true }
+                - all:
+                    - { fact: approach_on, absent: true }
+                    - any:
+                        - { fact: approached_by, known: true }
+                        - { fact: initiated_by, known: true }
+            - not: { fact: initiated_by, one_of: [carer, foster_carer, current_carer] }
     settled_by: [approached_by, supervising_social_worker_discussion_on, approach_on]
     # Each of these breaks the rule by itself.
     certain_when:
@@ -192,6 +225,10 @@ rules:
             - { fact: supervising_social_worker_discussion_on, on_or_before: approach_on }
         flag: carer_approached_directly
         since: approach_on
+  - <<: *approach
+    also: [plan_check]
+    concerns: &stored_approach { all: [*stored, *approached] }
+    when: *stored_approach
 
   # An action without a date: the policy gives none.
   - clauses: [DER-ASSESSMENT-05]
@@ -206,11 +243,14 @@ rules:
                 - { fact: service, is: children_in_care }
         - not: { fact: transferred_from, is_not: locality_fieldwork }
         - not: { fact: option, is_not: permanent_fostering }
+        # A stored child without a plan has no plan of permanent fostering.
+        - any: [{ not: *stored }, { fact: option, known: true }]
         - not: { fact: transferred_on, after: as_of }
         - any:
             - { fact: transferred_on, absent: true }
             - { fact: transferred_on, known: true }
     message: Allocate a Single Assessment of whether permanent fostering with these carers is right.
+    creates: { kind: action, occasion: transferred_on }
     rule:
       create_actions:
         actions:
@@ -220,13 +260,19 @@ rules:
         returns: actions
 
   # Only finished stages are looked at. Code, because a stage can be told in several ways (src/rules/connected_stages.rs).
-  - clauses: [DER-ASSESSMENT-06]
-    when: { not: { fact: placement_type, is_not: connected_person } }
+  - &both_stages
+    clauses: [DER-ASSESSMENT-06]
+    when: { all: [{ not: *stored }, &connected { not: { fact: placement_type, is_not: connected_person } }] }
     otherwise: { missing_stages: [] }
     rule:
-      coded:
+      coded: &finished_stages
         name: connected_stages
         reads: [completed_stages, discussed_stages, stages, viability_assessment, viability_assessment_completed_on,
           viability_assessment_permanence_discussed, fostering_assessment, fostering_assessment_completed_on,
           fostering_assessment_permanence_discussed]
         returns: [missing_stages]
+  - <<: *both_stages
+    also: [plan_check]
+    concerns: { all: [*stored, *connected] }
+    when: { all: [*stored, *connected] }
+    rule: { coded: { <<: *finished_stages, name: stored_connected_stages } }

@@ -8,7 +8,8 @@ clauses:
   says: "As soon as permanent fostering is the agreed care plan, the case goes to the next panel it can reach."
   reading: >-
     No number is given: the sitting to reach is the first whose papers are due on or after the day of the agreement.
-    No booking, or a later one, is flagged.
+    No booking, or a later one, is flagged. A plan that repeats the option is no new agreement, and a child who is
+    already matched with the present carers is not meant.
 
 - id: DER-BOOKING-02
   at: "Assessing and Planning for Permanence, para 6"
@@ -100,13 +101,29 @@ clauses:
 
 rules:
   # The first sitting whose papers are due on or after the agreement; none or a later one booked is flagged.
-  - clauses: [DER-BOOKING-01]
+  - &next_panel
+    clauses: [DER-BOOKING-01]
     also: [exceptions]
+    concerns:
+      not: &by_the_bookings { all: [{ fact: last_booked_on, known: true }, { fact: request_type, absent: true }] }
     when:
       all:
-        - { fact: care_plan_agreed_on, known: true }
-        - not: { fact: option, is_not: permanent_fostering }
+        - not: *by_the_bookings
+        - &a_match_is_awaited
+          all:
+            - { fact: care_plan_agreed_on, known: true }
+            - not: { fact: option, is_not: permanent_fostering }
+            - { fact: match_approved_on, known: false }
+            - not:
+                all:
+                  - &stored { fact: has_social_worker, absent: false }
+                  - any:
+                      - { fact: request_type, is_not: permanent_fostering_match }
+                      - { fact: matched, is: true }
+                      - { fact: looked_after, is: false }
     settled_by: [option, panel_date]
+    certain_when: { all: [*stored, { fact: option, known: true }] }
+    drift_ends_when: { fact: match_heard_on, known: true }
     responsible: social_worker
     step: once
     message: Permanent fostering is the agreed plan, and the case is not booked onto the first panel it can reach.
@@ -114,15 +131,22 @@ rules:
     next_step: Book the case onto the next Permanence Panel.
     book_as: [permanent_fostering_match]
     rule:
-      target_sitting:
+      target_sitting: &first_in_reach
         earliest: { papers_due_from: care_plan_agreed_on }
         booked: panel_date
-        met_by: [presented_at_panel_on]
+        met_by: [presented_at_panel_on, match_heard_on]
         flag: permanent_fostering_not_booked
         returns: { target: target_panel_on }
+  - <<: *next_panel
+    concerns: *by_the_bookings
+    when: { all: [*by_the_bookings, *a_match_is_awaited] }
+    settled_by: [option]
+    rule:
+      target_sitting: { <<: *first_in_reach, booked: match_booked_for, met_by: [match_heard_on] }
 
   # Code, because room is counted by session (src/rules/next_available_panel.rs).
-  - clauses: [DER-BOOKING-03]
+  - &next_with_room
+    clauses: [DER-BOOKING-03]
     concerns:
       any:
         - { fact: outcome, is: deferred }
@@ -133,11 +157,17 @@ rules:
         - { fact: outcome, absent: true }
     otherwise: { target_panel_on: null }
     rule:
-      coded:
+      coded: &with_room
         name: next_available_panel
         reads: [deferred_on, panel_date, presented_at_panel_on, decided_on, session, request_type, service, panel_dates,
           full_sittings, free_slots, slot_capacity, bookings]
         returns: [target_panel_on]
+  # A stored decision names that sitting too.
+  - <<: *next_with_room
+    also: [decision]
+    concerns: &stored_deferral { all: [*stored, { fact: outcome, is: deferred }] }
+    when: *stored_deferral
+    rule: { coded: { <<: *with_room, name: stored_next_available_panel } }
 
   - clauses: [DER-BOOKING-04]
     message: The booking was made by somebody other than the allocated social worker.
@@ -182,6 +212,7 @@ rules:
         - { fact: follows_placement_order_revocation, is: true }
         - all:
             - not: { fact: follows_placement_order_revocation, is: false }
+            - not: { all: [*stored, { fact: request_type, is: staying_put }] }
             - any:
                 - { fact: placement_order_revoked_on, known: true }
                 - { fact: placement_order_revocation_decided_on, known: true }
@@ -261,4 +292,4 @@ rules:
             - { fact: session, is: staying_put }
     rule:
       lookup:
-        rows: [{ gives: { required_roles: [], missing_roles: [] } }]
+        rows: [{ gives: { required_roles: [], missing_roles: [], social_worker_attendance: not_required } }]

@@ -99,7 +99,8 @@ clauses:
   says: The case then goes to the first panel after those twelve weeks.
   reading: >-
     A panel on the last day of the twelve weeks does not count. Papers are due a week before panel, so they can fall
-    due before the assessment does: the answer warns of that and keeps the panel. Going earlier is fine.
+    due before the assessment does: the answer warns of that and keeps the panel. Going earlier is fine. A
+    deferral counts as a hearing; a booking for another request does not.
 
 - id: DER-RECORD-01
   at: "Assessing and Planning for Permanence, para 10"
@@ -165,7 +166,9 @@ clauses:
   topic: action
   kind: rule
   says: "From the application to revoke on, the child has a social worker of the Children in Care Service."
-  reading: "No period is given: flagged from the day of the application until somebody is allocated."
+  reading: >-
+    No period is given: flagged from the day of the application until that service holds the case and it has a social
+    worker.
 
 - id: DER-DEADLINE-05
   at: "Assessing and Planning for Permanence, para 13"
@@ -187,7 +190,9 @@ clauses:
   says: >-
     Where the carers do not offer, or cannot meet the needs, a matched placement is found, and its permanence plan
     is at panel within twelve months of the move.
-  reading: The placement meant is the new one.
+  reading: >-
+    The placement meant is the new one: unless another day is stated, the family with whom the child has lived since
+    the earlier carers were ruled out. A Staying Put hearing does not count.
   values:
     deadline: { anchor: alternative_placement_started_on, offset: 12, unit: calendar_months }
 
@@ -212,6 +217,18 @@ forms:
           type: string
           maxLength: 4000
           description: What was found when these dates were looked at again
+
+  - code: sgo_interest
+    title: The carers' interest in Special Guardianship
+    about: case
+    clauses: [DER-DEADLINE-02, DER-ACTION-01]
+    schema:
+      type: object
+      additionalProperties: false
+      properties:
+        interestExpressedOn: { type: string, format: date, description: When the carers showed interest }
+        visitedOn: { type: string, format: date, description: When they were visited and informed }
+        formalRequestReceivedOn: { type: string, format: date, description: When the written request came }
 
   # The work of a revocation.
   - code: revocation_work
@@ -280,7 +297,10 @@ rules:
     also: [exceptions]
     when: { fact: decision_cannot_live_with_family_on, known: true }
     settled_by: [permanence_plan_on]
-    certain_when: { fact: has_permanence_plan, is: false }
+    certain_when:
+      any:
+        - { fact: has_permanence_plan, is: false }
+        - all: [&stored { fact: has_social_worker, absent: false }, { fact: records_known_to, absent: true }]
     responsible: social_worker
     message: It was decided that the child cannot live with the family, and there is no permanence plan.
     matter: permanence_plan
@@ -406,6 +426,7 @@ rules:
   - clauses: [DER-DEADLINE-02]
     also: [exceptions]
     settled_by: [information_visit_on]
+    certain_when: *stored
     step: once
     responsible: social_worker
     message: The carers showed interest in Special Guardianship over two weeks ago and have not been visited.
@@ -421,14 +442,19 @@ rules:
   - clauses: [DER-ACTION-01]
     when: { fact: formal_request_received_on, known: true }
     message: Allocate the case for a Special Guardianship assessment.
+    creates: { kind: action, occasion: formal_request_received_on }
     rule:
       create_actions:
         actions:
           - { action: allocate_sgo_assessment, responsible: team_manager }
         returns: actions
 
-  - clauses: [DER-DEADLINE-03]
+  - &twelve_weeks
+    clauses: [DER-DEADLINE-03]
     also: [exceptions]
+    concerns: { not: *stored }
+    when: { not: *stored }
+    otherwise: *left_to_another_rule
     settled_by: [assessment_completed_on]
     responsible: team_manager
     step: once
@@ -442,10 +468,27 @@ rules:
         flag: sgo_assessment_overdue
         returns: { due: due_date, status: status, non_working_day: non_working_day }
 
+  # A stored child may have been assessed for an earlier request.
+  - <<: *twelve_weeks
+    concerns: *stored
+    when: *stored
+    settled_by: []
+    rule:
+      due_date:
+        from: [{ fact: formal_request_received_on, offset: 84 calendar_days }]
+        met_by: [assessment_completed_on, form_c_received_on]
+        since_start: true
+        flag: sgo_assessment_overdue
+        returns: { due: due_date, status: status, non_working_day: non_working_day }
+
   # A sitting on the last day of the twelve weeks is not after them.
-  - clauses: [DER-DEADLINE-04]
+  - &first_panel
+    clauses: [DER-DEADLINE-04]
     also: [exceptions]
-    when: { fact: formal_request_received_on, known: true }
+    concerns: { not: &has_bookings { fact: last_booked_on, known: true } }
+    when: { all: [{ fact: formal_request_received_on, known: true }, { not: *has_bookings }] }
+    certain_when: *stored
+    drift_ends_when: { fact: sgo_heard_on, known: true }
     otherwise: { paperwork_due_on: null, paperwork_before_assessment_due: null }
     settled_by: [presented_at_panel_on]
     responsible: team_manager
@@ -455,31 +498,50 @@ rules:
     next_step: Book the case onto the next Permanence Panel.
     book_as: [special_guardianship_support]
     rule:
-      target_sitting:
+      target_sitting: &after_twelve_weeks
         earliest: { after_offset: { fact: formal_request_received_on, offset: 84 calendar_days } }
         booked: panel_date
-        met_by: [presented_at_panel_on]
+        met_by: [presented_at_panel_on, sgo_heard_on]
         flag: sgo_panel_target_missed
         flag_after_target: true
         returns:
           target: target_panel_on
           papers_due: paperwork_due_on
           papers_before_anchor: paperwork_before_assessment_due
+  - <<: *first_panel
+    concerns: *has_bookings
+    when: { all: [{ fact: formal_request_received_on, known: true }, *has_bookings] }
+    settled_by: []
+    rule:
+      target_sitting: { <<: *after_twelve_weeks, booked: sgo_booked_for, met_by: [sgo_heard_on] }
 
   # Code, because it asks the two clauses before it (src/rules/delay_reason.rs).
-  - clauses: [DER-RECORD-02]
+  - &reason_for_delay
+    clauses: [DER-RECORD-02]
+    when: { not: *stored }
     settled_by: [delay_reason]
     responsible: team_manager
     message: The Special Guardianship timetable has slipped and no reason is on record.
     rule:
-      coded:
+      coded: &slipped
         name: delay_reason
-        reads: [formal_request_received_on, assessment_completed_on, presented_at_panel_on, panel_date, panel_dates, delay_reason]
+        reads: [formal_request_received_on, assessment_completed_on, presented_at_panel_on, panel_date, panel_dates, delay_reason,
+          delay_reasons, delay_reason_noted_on, form_c_received_on, last_booked_on, sgo_booked_for, sgo_heard_on]
+  - <<: *reason_for_delay
+    also: [exceptions]
+    concerns: &a_stored_request { all: [*stored, { fact: formal_request_received_on, known: true }] }
+    when: *a_stored_request
+    settled_by: []
+    step: once
+    matter: special_guardianship_assessment
+    next_step: Record the reason for the delay in supervision.
+    rule: { coded: { <<: *slipped, name: stored_delay_reason } }
 
   - clauses: [DER-MEETING-01]
     also: [exceptions]
     when: { fact: placement_order_revocation_decided_on, known: true }
     settled_by: [case_management_meeting_on]
+    certain_when: *stored
     responsible: child_permanence_team
     step: once
     message: No case management meeting has followed the decision to revoke the Placement Order.
@@ -495,6 +557,7 @@ rules:
     also: [exceptions]
     when: { fact: revocation_application_on, known: true }
     settled_by: [children_in_care_social_worker_allocated_on]
+    certain_when: { all: [*stored, { fact: service, known: true }] }
     responsible: children_in_care
     message: Revocation was applied for, and nobody in the Children in Care Service is allocated to the child.
     matter: social_worker_allocation
@@ -506,18 +569,25 @@ rules:
             - { fact: children_in_care_social_worker_allocated_on, yes: true }
             - { fact: children_in_care_social_worker, yes: true }
             - { fact: allocated_roles, contains: children_in_care_social_worker }
+            - all: [{ fact: service, is: children_in_care }, { fact: has_social_worker, is: true }]
         flag: children_in_care_social_worker_not_allocated
         since: revocation_application_on
 
   # The carers offer to keep the child: six months.
-  - clauses: [DER-DEADLINE-05]
+  - &six_months
+    clauses: [DER-DEADLINE-05]
     also: [exceptions]
-    when: &carers_offer
+    concerns: { not: *has_bookings }
+    when:
       all:
-        - not: { fact: current_carer_offers_permanence, is: false }
-        - not: { fact: current_carer_assessed_unable, is: true }
-        - not: { fact: meets_long_term_needs, is: false }
+        - not: *has_bookings
+        - &carers_offer
+          all:
+            - not: { fact: current_carer_offers_permanence, is: false }
+            - not: { fact: current_carer_assessed_unable, is: true }
+            - not: { fact: meets_long_term_needs, is: false }
     settled_by: [current_carer_offers_permanence, presented_at_panel_on]
+    certain_when: { all: [*stored, { fact: current_carer_offers_permanence, is: true }] }
     step: once
     responsible: social_worker
     message: The panel has not had the carers' assessment, over six months after the Placement Order was revoked.
@@ -525,12 +595,19 @@ rules:
     next_step: Present the carers' assessment to the Permanence Panel.
     book_as: [permanent_fostering_match, special_guardianship_support]
     rule:
-      due_date:
+      due_date: &after_revocation
         from: [{ fact: placement_order_revoked_on, offset: 6 calendar_months }]
         met_by: [presented_at_panel_on]
         since_start: true
         flag: revocation_panel_overdue
         returns: { due: due_date, latest_sitting: latest_panel_on, status: status, non_working_day: non_working_day }
+  - <<: *six_months
+    concerns: *has_bookings
+    when: { all: [*has_bookings, *carers_offer] }
+    otherwise: *left_to_another_rule
+    settled_by: [current_carer_offers_permanence]
+    rule:
+      due_date: { <<: *after_revocation, met_by: [permanence_heard_on] }
   - clauses: [DER-DEADLINE-05]
     when: *carers_offer
     otherwise: { sooner_expected: null }
@@ -542,14 +619,31 @@ rules:
         otherwise: { sooner_expected: null }
 
   # They do not, or cannot: twelve months from the move to the matched placement.
-  - clauses: [DER-DEADLINE-06]
+  - &twelve_months
+    clauses: [DER-DEADLINE-06]
     also: [exceptions]
+    concerns:
+      not: &move_on_record
+        any:
+          - all: [*has_bookings, { fact: alternative_placement_started_on, known: true }]
+          # The episodes show the move: to a family, after the revocation and after the carers were ruled out.
+          - all:
+              - *stored
+              - not: *carers_offer
+              - { fact: alternative_placement_started_on, absent: true }
+              - { fact: placement_type, one_of: [foster_placement, connected_person] }
+              - { fact: placement_started_on, on_or_after: placement_order_revoked_on }
+              - not: { fact: placement_started_on, before: long_term_needs_assessed_on }
     when:
-      any:
-        - not: { fact: current_carer_offers_permanence, is: true }
-        - { fact: current_carer_assessed_unable, is: true }
-        - { fact: meets_long_term_needs, is: false }
+      all:
+        - not: *move_on_record
+        - &carers_ruled_out
+          any:
+            - not: { fact: current_carer_offers_permanence, is: true }
+            - { fact: current_carer_assessed_unable, is: true }
+            - { fact: meets_long_term_needs, is: false }
     settled_by: [presented_at_panel_on]
+    certain_when: *stored
     step: once
     responsible: social_worker
     message: The panel has not had the plan for the new placement, over twelve months after the move.
@@ -557,9 +651,21 @@ rules:
     next_step: Present the permanence plan to the Permanence Panel.
     book_as: [permanent_fostering_match, special_guardianship_support]
     rule:
-      due_date:
+      due_date: &after_the_move
         from: [{ fact: alternative_placement_started_on, offset: 12 calendar_months }]
         met_by: [presented_at_panel_on]
         since_start: true
         flag: alternative_placement_panel_overdue
         returns: { due: due_date, latest_sitting: latest_panel_on, status: status, non_working_day: non_working_day }
+  - <<: *twelve_months
+    concerns: *move_on_record
+    when: { all: [*move_on_record, *carers_ruled_out] }
+    otherwise: *left_to_another_rule
+    settled_by: []
+    rule:
+      due_date:
+        <<: *after_the_move
+        from:
+          - { fact: alternative_placement_started_on, offset: 12 calendar_months }
+          - { fact: placement_started_on, offset: 12 calendar_months }
+        met_by: [permanence_heard_on]

@@ -11,7 +11,8 @@ clauses:
   reading: >-
     Only the month is given: decisions of 1 January 2025 or later. A special guardianship support plan that a Head
     of Service decides outside panel is the one exception the policy itself makes. A match or a plan of permanent
-    fostering concerns foster carers even where nobody says whose they are.
+    fostering concerns foster carers even where nobody says whose they are. A placement that is recorded as
+    long-term needs the panel's approval of that match.
   values:
     effective_from: "2025-01-01"
     provider_types: [in_house, ifa]
@@ -110,6 +111,29 @@ rules:
                   - not: { fact: decided_by, one_of: [permanence_panel, permanency_panel, panel, panel_chair] }
         flag: must_be_heard_at_panel
         since: decided_on
+
+  # A placement that became long-term without the panel. A return does not show what a panel decided, so imported children
+  # are left out.
+  - clauses: [DER-ROUTE-04]
+    also: [exceptions]
+    concerns: &made_long_term
+      all:
+        - { fact: long_term_fostering_from, on_or_after: 2025-01-01 }
+        - { fact: matched, is: true }
+        - { fact: records_known_to, absent: true }
+        - { fact: request_type, absent: true }
+    when: *made_long_term
+    step: once
+    responsible: team_manager
+    message: The placement is recorded as long-term fostering, and the Permanence Panel has not approved the match.
+    matter: permanent_fostering_panel
+    next_step: Book the match onto the next Permanence Panel.
+    book_as: [permanent_fostering_match]
+    rule:
+      must_be_recorded:
+        requires: { fact: match_approved_on, known: true }
+        flag: must_be_heard_at_panel
+        since: long_term_fostering_from
 
   - clauses: [DER-DECISION-01]
     rule:

@@ -119,3 +119,14 @@ rules:
     rule:
       lookup:
         rows: [{ gives: { prompts: [invite_transfer_to_council, offer_matching_allowance] } }]
+
+  # A booked match shows that the carers think of staying for good.
+  - clauses: [DER-GUIDANCE-10]
+    concerns: &agency_match { all: [{ fact: match_first_booked_on, known: true }, { fact: provider_type, is: ifa }] }
+    when: *agency_match
+    creates: { kind: action, occasion: match_first_booked_on }
+    rule:
+      create_actions:
+        actions:
+          - { action: invite_transfer_to_council, responsible: social_worker, responsible_assumed: true }
+          - { action: offer_matching_allowance, responsible: social_worker, responsible_assumed: true }

@@ -6,6 +6,8 @@ clauses:
   topic: letter
   kind: rule
   says: "There is a decision letter for permanent fostering, for each of the three outcomes, and for nothing else."
+  only_answers: >-
+    A stored decision gets a letter only where this clause allows one, so no record can ask for the letter that it refuses.
   values:
     request_types: [permanent_fostering_match]
     outcomes: [approved, rejected, deferred]

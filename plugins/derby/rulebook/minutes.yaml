@@ -87,6 +87,19 @@ rules:
         flag: minutes_overdue
         returns: { due: minutes_due_on, status: status }
 
+  # The same among a child's checkpoints. The task itself is on the administrator's list.
+  - clauses: [DER-MINUTES-02]
+    also: [checkpoints]
+    concerns: &a_minuted_hearing { all: [{ fact: minuted_panel_on, known: true }, { fact: request_type, absent: true }] }
+    when: *a_minuted_hearing
+    responsible: panel_administrator
+    message: The minutes were to be with the Chair within five working days of panel.
+    rule:
+      due_date:
+        from: [{ fact: minuted_panel_on, offset: 5 working_days }]
+        met_by: [minutes_finished_for_chair_on]
+        flag: minutes_overdue
+
   # One copy a person; whoever holds the chair is the Chair.
   - clauses: [DER-DISTRIBUTION-01]
     concerns:

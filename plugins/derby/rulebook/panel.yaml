@@ -268,6 +268,12 @@ clauses:
         - deputy_head_of_service_fieldwork
       assumed: true
 
+codes:
+  flags:
+    title: Flags
+    codes:
+      slot_too_short: { label: Slot too short }
+
 panels:
   - code: permanence_panel
     clauses: [DER-FREQUENCY-01, DER-FREQUENCY-02]
@@ -455,6 +461,18 @@ rules:
         taken: taken_slots
         overlap: slot_overlap
         returns: slots
+
+  # The server refuses a stored slot that overlaps another, and takes one of any length (src/rules/slot_length.rs).
+  - clauses: [DER-SLOT-02]
+    also: [booking]
+    concerns: &a_stored_slot
+      all:
+        - { fact: has_social_worker, absent: false }
+        - { fact: request_type, one_of: [special_guardianship_support, staying_put] }
+    when: *a_stored_slot
+    responsible: panel_administrator
+    rule:
+      coded: { name: slot_length, reads: [slot_starts_at, slot_ends_at] }
 
   - clauses: [DER-CHAIR-01]
     when:

@@ -412,6 +412,7 @@ rules:
       any:
         - { fact: sgo_support_plan, absent: false }
         - { fact: documents, absent: false }
+        - all: [{ fact: has_social_worker, absent: false }, { fact: records_known_to, absent: true }]
     message: A Special Guardianship Order needs a support plan.
     rule:
       must_be_recorded:
@@ -419,6 +420,7 @@ rules:
           any:
             - { fact: sgo_support_plan, yes: true }
             - { fact: documents, contains: sgo_support_plan }
+            - { fact: support_plan_received_on, known: true }
         flag: sgo_support_plan_missing
   - clauses: [DER-ORDER-02]
     concerns: *an_sgo

@@ -68,6 +68,7 @@ rules:
         - not: { fact: gateway_matter, is_not: care_proceedings }
         - not: { fact: gateway_decision_on, after: as_of }
     settled_by: [gateway_outcome, planning_meeting_on]
+    certain_when: { all: [&stored { fact: has_social_worker, absent: false }, { fact: gateway_outcome, is: agreed }] }
     step: once
     responsible: social_worker
     message: The Gateway Panel agreed to proceedings and no permanence planning meeting has a date yet.
@@ -75,7 +76,11 @@ rules:
     next_step: Arrange the permanence planning meeting.
     rule:
       must_be_recorded:
-        requires: { fact: planning_meeting_on, known: true }
+        requires:
+          all:
+            - { fact: planning_meeting_on, known: true }
+            # A stored child may have had meetings before Gateway.
+            - not: { all: [*stored, { fact: planning_meeting_on, before: gateway_decision_on }] }
         flag: permanence_planning_meeting_missing
         since: gateway_decision_on
 
@@ -106,7 +111,10 @@ rules:
     also: [exceptions]
     when: { fact: second_statutory_review_on, on_or_before: as_of }
     settled_by: [permanence_plan_on]
-    certain_when: { fact: has_permanence_plan, is: false }
+    certain_when:
+      any:
+        - { fact: has_permanence_plan, is: false }
+        - all: [*stored, { fact: records_known_to, absent: true }]
     drift_ends_when: &no_plan_is_awaited
       any:
         - { fact: permanence_plan_on, known: true }

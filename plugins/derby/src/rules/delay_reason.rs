@@ -24,11 +24,8 @@ struct Slip {
 
 pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> Result<ClauseAnswer, CodedError> {
     let mut answer = ClauseAnswer::default();
-    let facts = context.facts();
-    let reason = facts.get("delay_reason");
-    if reason.is_some_and(FactValue::is_answered)
-        || facts.date("formal_request_received_on").is_none()
-    {
+    let requested_on = context.facts().date("formal_request_received_on");
+    if requested_on.is_none_or(|requested_on| is_explained(context, requested_on)) {
         return Ok(answer);
     }
     if let Some(slip) = slip(context)?
@@ -48,6 +45,14 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> Result<ClauseAnswer,
         answer.findings.push(finding);
     }
     Ok(answer)
+}
+
+/// Whether there is a reason. One that was noted before the request is about an earlier request.
+fn is_explained(context: &Context<'_>, requested_on: NaiveDate) -> bool {
+    let facts = context.facts();
+    let is_earlier = facts.date("delay_reason_noted_on").is_some_and(|day| day < requested_on);
+    let reason = facts.get("delay_reason").filter(|_| !is_earlier);
+    reason.into_iter().chain(facts.list("delay_reasons")).any(FactValue::is_answered)
 }
 
 /// The delay of the timetable, if any: of the assessment or of the panel.

@@ -10,6 +10,7 @@ pub(crate) mod papers_complete;
 pub(crate) mod removal_from_list;
 pub(crate) mod return_to_list;
 pub(crate) mod review_discussion;
+pub(crate) mod slot_length;
 pub(crate) mod stability_indicator;
 pub(crate) mod undecided_children;
 pub(crate) mod whole_report;

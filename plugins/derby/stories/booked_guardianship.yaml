@@ -1,0 +1,6 @@
+# Books a Special Guardianship case with all its papers.
+steps:
+- social_worker createBooking: { requestType: special_guardianship_support }
+  name: guardianship
+- social_worker submitPapers:
+    papers: [{ bookingId: $guardianship, document: baaf_form_c }, { bookingId: $guardianship, document: sgo_support_plan }]

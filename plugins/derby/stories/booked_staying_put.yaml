@@ -1,0 +1,9 @@
+# Books a Staying Put case with all its papers.
+steps:
+- social_worker createBooking: { requestType: staying_put }
+  name: staying
+- social_worker submitPapers:
+    papers:
+    - { bookingId: $staying, document: living_together_agreement }
+    - { bookingId: $staying, document: staying_put_proposal }
+    - { bookingId: $staying, document: latest_pathway_plan }
