@@ -176,3 +176,15 @@
   facts: { request_type: staying_put, attended: { social_worker: conference_call } }
   results: { missing_roles: [] }
   findings: []
+
+- clause: SOM-DEADLINE-01
+  about: a final court date and no booking
+  as_of: 2025-09-01
+  facts: { option: special_guardianship, final_court_date: 2025-10-02, special_guardianship_panels: [] }
+  findings: [special_guardianship_not_booked]
+
+- clause: SOM-DEADLINE-01
+  about: booked for a sitting before the court
+  as_of: 2025-09-01
+  facts: { option: special_guardianship, final_court_date: 2025-10-02, special_guardianship_panels: [2025-09-18] }
+  findings: []

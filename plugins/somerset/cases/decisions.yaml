@@ -445,3 +445,28 @@
   facts: { decided_outside_panel: true, decided_on: 2025-09-18, anchor_date: 2025-09-04 }
   results: { target_panel_on: null }
   findings: []
+
+- clause: SOM-RETROSPECTIVE-01
+  about: a stored emergency decision is booked on the panel after the next
+  as_of: 2025-09-08
+  facts: { urgent_decision_on: 2025-09-05, panel_dates: [2025-09-18, 2025-10-02], panel_date: 2025-10-02 }
+  findings: [retrospective_item_missing]
+
+- clause: SOM-CHECKPOINT-03
+  about: the form confirms the approval
+  as_of: 2025-09-18
+  facts: { request_type: permanent_fostering_match, carers_approval_confirmed: true }
+  results: { accepted: true, error: null }
+  findings: []
+
+- clause: SOM-CHECKPOINT-03
+  about: a stored match whose carers are not approved
+  as_of: 2025-09-18
+  facts: { has_social_worker: true, request_type: permanent_fostering_match, carers_approved_long_term: false }
+  findings: [carers_not_approved_long_term, present_carers_to_fostering_panel, carers_approval_not_confirmed]
+
+- clause: SOM-DECISION-04
+  about: a stored deferral gives the social worker a task
+  as_of: 2025-09-18
+  facts: { has_social_worker: true, outcome: deferred, information_required: [A health report], information_due_on: 2025-09-26 }
+  findings: [provide_deferred_information]

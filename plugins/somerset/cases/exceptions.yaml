@@ -198,3 +198,10 @@
   facts: { legal_status: placement_order, placement_order_on: 2025-01-31, shobpa_decision: false, option: permanent_fostering }
   findings: [no_match_within_six_months]
   certainty: certain
+
+- clause: SOM-CHECKPOINT-02
+  about: a stored child whose placement the panel monitored
+  as_of: 2025-09-01
+  facts: { has_social_worker: true, placement_type: with_parents, placement_started_on: 2025-01-06, last_monitored_on: 2025-07-10 }
+  results: { next_due_on: 2025-10-10, status: open }
+  findings: []

@@ -305,3 +305,15 @@
   facts: { approved_by_chair_on: 2025-09-25, request_type: placement_move, carers: [] }
   results: { actions: [] }
   findings: []
+
+- clause: SOM-MINUTES-01
+  about: only the summary of an earlier sitting is finished
+  as_of: 2025-09-26
+  facts: { last_heard_on: 2025-09-18, sittings_summarised: [2025-09-04] }
+  findings: [written_summary_missing]
+
+- clause: SOM-MINUTES-03
+  about: only the notes of an earlier sitting are ratified
+  as_of: 2025-09-26
+  facts: { last_heard_on: 2025-09-18, sittings_ratified: [2025-09-04] }
+  findings: [minutes_overdue]

@@ -302,3 +302,21 @@
   facts: { agreed_timescale_on: 2025-10-15, update_scheduled: true, progressed_on: 2025-10-17 }
   results: { status: overdue }
   findings: [gateway_timescale_missed]
+
+- clause: SOM-ATTENDANCE-01
+  about: concerns were recorded at the last sitting on which the plan was booked
+  as_of: 2025-09-19
+  facts: { concerns_identified: true, concerns_raised_on: 2025-09-18, tracking_panels: [2025-09-18] }
+  findings: [concerns_not_booked]
+
+- clause: SOM-ATTENDANCE-01
+  about: the plan is booked again after the concerns
+  as_of: 2025-09-19
+  facts: { concerns_identified: true, concerns_raised_on: 2025-09-18, tracking_panels: [2025-09-18, 2025-10-02] }
+  findings: []
+
+- clause: SOM-TRACKER-10
+  about: a stored form without any answer
+  as_of: 2025-09-18
+  facts: { tracking_form_on: 2025-09-18 }
+  findings: [tracking_incomplete]

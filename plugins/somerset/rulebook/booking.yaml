@@ -83,6 +83,28 @@ rules:
         flag: after_final_court_date
         since: final_court_date
 
+  # Somebody has to notice while there is no booking to carry the flag.
+  - clauses: [SOM-DEADLINE-01]
+    also: [exceptions]
+    when:
+      all:
+        - { fact: option, is: special_guardianship }
+        - { fact: final_court_date, known: true }
+        - { fact: special_guardianship_panels, absent: false }
+        - { fact: request_type, absent: true }
+        - not: { fact: special_guardianship_order_on, yes: true }
+        - not: { fact: final_court_date, before: became_looked_after_on }
+    drift_ends_when: { fact: special_guardianship_panels, on_or_before: as_of }
+    responsible: social_worker
+    message: The plan is special guardianship, and no panel before the final court date has it on its agenda.
+    matter: special_guardianship
+    next_step: Book the assessment and the support plan onto a panel before the final court date.
+    book_as: [special_guardianship_support]
+    rule:
+      must_be_recorded:
+        requires: { fact: special_guardianship_panels, before: final_court_date }
+        flag: special_guardianship_not_booked
+
   # Never before the booking itself.
   - clauses: [SOM-BOOKING-01]
     when: &is_booked
@@ -158,3 +180,11 @@ rules:
                   - { fact: attendance_mode, known: true }
                   - not: { fact: attendance_mode, one_of: [in_person, conference_call] }
         flag: attendance_mode_differs
+
+recorded:
+  - fact: special_guardianship_panels
+    from: booking
+    where: { request_type: special_guardianship_support }
+    since: became_looked_after_on
+    take: all
+    member: panel_date

@@ -106,11 +106,24 @@ clauses:
     supervising social worker first has the Fostering Panel change the approval.
   reading: >-
     The match can be booked. Whatever the outcome, no decision on it is taken while the approval is not confirmed, or
-    was changed later than the day of the panel.
+    was changed later than the day of the panel. A confirmation on the form holds for one match.
   values:
     request_type: permanent_fostering_match
     action: present_carers_to_fostering_panel
     responsible: supervising_social_worker
+
+forms:
+- code: carers_approval
+  title: Confirmation of the carers' approval for a permanent match
+  about: case
+  clauses: [SOM-CHECKPOINT-03]
+  schema:
+    type: object
+    additionalProperties: false
+    required: [approvedForPermanence]
+    properties:
+      approvedForPermanence: { type: boolean, description: Whether the carers are approved for permanent placements }
+      comment: { type: string, maxLength: 4000, description: When and how the Fostering Panel approved them }
 
 rules:
   - clauses: [SOM-DECISION-01]
@@ -159,6 +172,22 @@ rules:
         effect: block
         returns: { missing: missing_fields, accepted: accepted, error: error }
 
+  # The information is somebody's task; who provides it is not said.
+  - clauses: [SOM-DECISION-04]
+    also: [follow_up]
+    concerns: &a_stored_deferral
+      all:
+        - { fact: outcome, is: deferred }
+        - &stored { fact: has_social_worker, absent: false }
+    when: *a_stored_deferral
+    rule:
+      create_actions:
+        actions:
+          - action: provide_deferred_information
+            responsible: social_worker
+            responsible_assumed: true
+            due: { on: information_due_on }
+
   - clauses: [SOM-DECISION-05]
     when: { fact: outcome, is: return_for_review }
     message: A case comes back after it was ratified or another course was set; that outcome is recorded with it.
@@ -187,13 +216,15 @@ rules:
     concerns: { fact: request_type, is: permanent_fostering_match }
     when: { not: { fact: request_type, is_not: permanent_fostering_match } }
     settled_by: [carers_approved_long_term]
+    certain_when: { fact: carers_approval_confirmed, known: true }
     responsible: supervising_social_worker
     message: The match cannot be heard before the carers' approval covers a lasting placement.
     rule:
       must_be_recorded:
-        requires:
+        requires: &carers_approved
           all:
             - any:
+                - { fact: carers_approval_confirmed, is: true }
                 - { fact: carers_approved_long_term, is: true }
                 - all:
                     - { fact: carers_approved_long_term, absent: true }
@@ -219,23 +250,33 @@ rules:
     when:
       all:
         - not: { fact: request_type, is_not: permanent_fostering_match }
-        - not:
-            all:
-              - any:
-                  - { fact: carers_approved_long_term, is: true }
-                  - all:
-                      - { fact: carers_approved_long_term, absent: true }
-                      - { fact: carers_approved_long_term_on, on_or_before: as_of }
-              - not: { fact: carers_approved_long_term_on, after: panel_date }
-              - any:
-                  - { fact: panel_date, known: true }
-                  - not: { fact: carers_approved_long_term_on, after: as_of }
-    rule:
+        - not: *carers_approved
+    rule: &to_fostering_panel
       create_actions:
         returns: actions
         actions:
           - action: present_carers_to_fostering_panel
             responsible: supervising_social_worker
+
+  # The form can say so before or after the booking.
+  - clauses: [SOM-CHECKPOINT-03]
+    also: [checkpoints]
+    concerns: &found_unapproved
+      all: [{ fact: carers_found_unapproved_on, known: true }, { fact: request_type, absent: true }, { not: *carers_approved }]
+    when: *found_unapproved
+    creates: { kind: action, occasion: carers_found_unapproved_on }
+    rule: *to_fostering_panel
+
+  # The refusal must not be the first that anybody hears of it.
+  - clauses: [SOM-CHECKPOINT-03]
+    also: [booking]
+    when: { all: [*stored, { fact: request_type, is: permanent_fostering_match }, { fact: outcome, absent: true }] }
+    responsible: supervising_social_worker
+    message: The panel cannot decide on the match until the carers' approval for a lasting placement is confirmed.
+    rule:
+      must_be_recorded:
+        requires: *carers_approved
+        flag: carers_approval_not_confirmed
 
   # Looked at last, after what the outcome itself needs.
   - clauses: [SOM-MINUTES-02]
@@ -297,6 +338,19 @@ rules:
         returns: { target: target_panel_on }
     creates: { kind: action, code: ratify_urgent_decision, due: target_panel_on, responsible: panel_administrator }
 
+  # A booking that brings a stored decision back. Until it is ratified, the action above is open.
+  - clauses: [SOM-RETROSPECTIVE-01]
+    also: [booking]
+    concerns: &brings_it_back { fact: urgent_decision_on, known: true }
+    when: *brings_it_back
+    responsible: panel_administrator
+    message: An emergency decision goes to the next panel, and this sitting is a later one.
+    rule:
+      target_sitting:
+        earliest: { after: urgent_decision_on }
+        booked: panel_date
+        flag: retrospective_item_missing
+
   # Heard is an item with a day on record, or one that was on the list of a sitting that is over.
   - clauses: [SOM-RETROSPECTIVE-01]
     also: [checkpoints, exceptions]
@@ -341,3 +395,13 @@ rules:
     matter: emergency_decision
     next_step: Put the emergency decision on the agenda of the next panel.
     rule: *brought_back
+
+recorded:
+  - { fact: carers_approval_confirmed, from: form, where: { form: carers_approval }, member: approved_for_permanence }
+  # The next match is with other carers.
+  - fact: carers_approval_confirmed
+    from: decision
+    where: { request_type: permanent_fostering_match, postponed: false, outside_panel: false }
+    value: false
+  - { fact: carers_found_unapproved_on, from: form, where: { form: carers_approval, approved_for_permanence: false }, member: date }
+  - { completes: [present_carers_to_fostering_panel], from: form, where: { form: carers_approval, approved_for_permanence: true } }

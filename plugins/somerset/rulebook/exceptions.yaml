@@ -10,7 +10,7 @@ clauses:
     Six calendar months, month ends taken as they are; the last of those days is still in time, so the case is one from
     the day after. The match is the day recorded for it; a child who lives with adopters is matched, even without that
     day. An order that was revoked, or ended by adoption, is no longer in force. An item for the next sitting is
-    proposed.
+    proposed. After the panel's review the child stays on the weekly list until there is a match.
   values:
     deadline: { anchor: placement_order_on, offset: 6, unit: calendar_months }
     met_by: matched_on
@@ -36,19 +36,25 @@ clauses:
   says: Every three months the panel looks at each child who lives with its parents under the regulations of 2010.
   reading: >-
     Not the quarters of the calendar: three calendar months since the panel last looked, or since the child moved in
-    where it has not looked yet. A look at an earlier placement does not count for this one. Every hearing of the
-    child counts as a look, unless the item was only postponed.
+    where it has not looked yet. A look at an earlier placement does not count for this one. Of stored hearings,
+    those on the placement with parents or on ending the Care Order count, unless the item was deferred.
   values:
     applies_to: with_parents
     deadline: { anchor: last_monitored_on or placement_started_on, offset: 3, unit: calendar_months }
     request_type: placed_with_parents_review
 
 rules:
-  - clauses: [SOM-EXCEPTION-01]
+  - &no_match
+    clauses: [SOM-EXCEPTION-01]
     also: [checkpoints]
+    concerns:
+      not: &match_reviewed { fact: adoption_reviewed_on, after: { fact: placement_order_on, offset: 6 calendar_months } }
     settled_by: [matched_on]
     # A child whose plan is no longer adoption has no match.
-    certain_when: { all: [{ fact: shobpa_decision, is: false }, { fact: option, is_not: adoption }] }
+    certain_when:
+      any:
+        - all: [{ fact: shobpa_decision, is: false }, { fact: option, is_not: adoption }]
+        - &kept_here { all: [&stored { fact: has_social_worker, absent: false }, { fact: records_known_to, absent: true }] }
     responsible: social_worker
     message: The child has not been matched with adopters, over six months after the Placement Order.
     matter: adoption_match
@@ -72,6 +78,14 @@ rules:
         flag: no_match_within_six_months
         returns: { due: due_date, status: status, non_working_day: non_working_day }
 
+  # The panel has reviewed the plan, and the child still waits.
+  - <<: *no_match
+    concerns: *match_reviewed
+    when: *match_reviewed
+    otherwise: &leaves_it_to_the_other { status: null }
+    next_step: Take the further steps that the panel set, and record the match.
+    book_as: []
+
   # What is proposed, and for which sitting.
   - clauses: [SOM-EXCEPTION-01]
     when:
@@ -87,9 +101,14 @@ rules:
         earliest: { after: as_of }
         returns: { target: target_panel_on }
 
-  - clauses: [SOM-EXCEPTION-02]
+  - &no_application
+    clauses: [SOM-EXCEPTION-02]
     also: [checkpoints]
+    concerns:
+      not: &application_reviewed
+        { fact: adoption_reviewed_on, after: { fact: placed_for_adoption_on, offset: 6 calendar_months } }
     settled_by: [adoption_application_lodged_on]
+    certain_when: *kept_here
     responsible: social_worker
     message: The child has been with the adopters for more than six months and no application was made.
     matter: adoption_application
@@ -104,6 +123,13 @@ rules:
         flag: no_adoption_application_within_six_months
         returns: { due: due_date, status: status, non_working_day: non_working_day }
 
+  - <<: *no_application
+    concerns: *application_reviewed
+    when: *application_reviewed
+    otherwise: *leaves_it_to_the_other
+    next_step: Take the further steps that the panel set, and record the application.
+    book_as: []
+
   - clauses: [SOM-EXCEPTION-02]
     when:
       all:
@@ -117,9 +143,10 @@ rules:
         returns: { target: target_panel_on }
 
   # The latest of these days starts the clock.
-  - clauses: [SOM-CHECKPOINT-02]
+  - &quarterly
+    clauses: [SOM-CHECKPOINT-02]
     also: [exceptions]
-    concerns: { fact: placement_type, is: with_parents }
+    concerns: { all: [&with_parents { fact: placement_type, is: with_parents }, { not: *stored }] }
     when:
       all:
         - not: { fact: placement_type, is_not: with_parents }
@@ -138,7 +165,7 @@ rules:
     next_step: Book the placement onto the next panel for monitoring.
     book_as: [placed_with_parents_review]
     rule:
-      due_date:
+      due_date: &three_months
         from:
           - { fact: last_monitored_on, offset: 3 calendar_months }
           - { fact: presented_at_panel_on, offset: 3 calendar_months }
@@ -148,3 +175,28 @@ rules:
         ends_when: { all: [{ fact: looked_after, absent: false }, { fact: looked_after, yes: false }] }
         flag: quarterly_monitoring_overdue
         returns: { due: next_due_on, status: status, non_working_day: non_working_day }
+
+  # Stored decisions show what a hearing was about, so one on another matter does not count.
+  - <<: *quarterly
+    concerns: &stored_with_parents { all: [*with_parents, *stored] }
+    when: *stored_with_parents
+    otherwise: *leaves_it_to_the_other
+    certain_when: { any: [*kept_here, { fact: presented_at_panel_on, on_or_after: placement_started_on }] }
+    rule:
+      due_date:
+        <<: *three_months
+        from:
+          - { fact: last_monitored_on, offset: 3 calendar_months }
+          - { fact: placement_started_on, offset: 3 calendar_months }
+
+recorded:
+  - fact: adoption_reviewed_on
+    from: decision
+    where: { request_type: adoption_review, outside_panel: false }
+    unless: { outcome: deferred }
+    member: panel_date
+  - fact: last_monitored_on
+    from: decision
+    where: { request_type: [placed_with_parents_review, care_order_discharge], outside_panel: false }
+    unless: { outcome: deferred }
+    member: panel_date

@@ -1,7 +1,23 @@
 # Facts that only Somerset's clauses name; all others are in the shared dictionary.
 # Each fact has one name and one type; older names and forms are in older_names.yaml.
 
+codes:
+  flags:
+    title: Flags
+    codes:
+      carers_approval_not_confirmed: {label: The carers' approval for a lasting placement is not confirmed}
+      concerns_not_booked: {label: Concerns about the plan are not booked for panel}
+      special_guardianship_not_booked: {label: Special guardianship is not booked for panel before the final court date}
+  actions:
+    title: Actions
+    codes:
+      provide_deferred_information: {label: Provide the information for which the panel deferred}
+
 facts:
+  has_social_worker:
+    type: boolean
+    means: Whether the case names a social worker. Every stored case says so, and rules tell stored records by it.
+
   # The calendar
   anchor_date:
     type: date
@@ -15,6 +31,13 @@ facts:
   meeting_held: { type: boolean, means: "Whether the meeting took place." }
   booked_on: { type: date, means: "Day an item was booked." }
   final_court_date: { type: date, planned: true, means: "Day of the final hearing." }
+  special_guardianship_panels:
+    type: { list: date }
+    planned: true
+    means: The sittings on which the child's special guardianship is or was booked.
+
+  # Adoption
+  adoption_reviewed_on: { type: date, means: "Day on which the panel last reviewed the adoption plan." }
 
   # Tracking
   second_statutory_review_on:
@@ -60,6 +83,12 @@ facts:
   concerns_identified:
     type: boolean
     means: Whether tracking found something that could get in the way of permanence.
+  tracking_form_on: { type: date, means: "Day on which the tracking form was last filled in." }
+  concerns_raised_on: { type: date, means: "Day on which such concerns were last recorded." }
+  tracking_panels:
+    type: { list: date }
+    planned: true
+    means: The sittings on which the tracking of the child's plan is or was booked.
   update_timetabled_on:
     type: { one_of: [date, { list: date }, boolean] }
     planned: true
@@ -130,12 +159,20 @@ facts:
     type: { one_of: [date, boolean] }
     means: The day on which the panel heard the case, or whether it did.
   decided_outside_panel: { type: boolean, means: "Whether a decision was taken outside panel." }
+  urgent_decision_on: { type: date, means: "Day of the emergency decision that a booked item brings back." }
+  carers_approval_confirmed:
+    type: boolean
+    means: Whether it is confirmed, for the match in hand, that the carers are approved for permanent placements.
+  carers_found_unapproved_on: { type: date, means: "Day on which it was recorded that they are not." }
   carers_approved_long_term_on:
     type: date
     planned: true
     means: The day from which the carers' approval covers permanent placements.
 
   # Notes
+  last_heard_on: { type: date, means: "Day of the last sitting that took a decision on the child." }
+  sittings_summarised: { type: { list: date }, means: "The child's sittings whose written summary is finished." }
+  sittings_ratified: { type: { list: date }, means: "The child's sittings whose notes the Chair has agreed to." }
   written_summary_on:
     type: { one_of: [date, boolean, text] }
     means: The day of the written summary, or whether there is one.

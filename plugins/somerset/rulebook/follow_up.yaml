@@ -76,7 +76,11 @@ clauses:
 rules:
   # It arises when the case is heard: a question about the whole follow-up is about a decision.
   - clauses: [SOM-ACTION-01]
-    concerns: { fact: outcome, known: true }
+    concerns:
+      all:
+        - { fact: outcome, known: true }
+        # A stored emergency decision is heard later.
+        - not: { all: [{ fact: decided_outside_panel, is: true }, { fact: has_social_worker, absent: false }, { fact: panel_date, absent: true }] }
     when:
       all:
         - any:
@@ -165,6 +169,30 @@ rules:
         flag: minutes_overdue
         returns: *when_and_whether
 
+  # The child's checkpoints show the notes of the last hearing. The task `minutes` reminds the administrator.
+  - clauses: [SOM-MINUTES-01]
+    also: [checkpoints]
+    concerns: &heard { all: [{ fact: last_heard_on, known: true }, { fact: request_type, absent: true }] }
+    when: *heard
+    responsible: panel_administrator
+    message: The written summary of the last panel on this child is not finished.
+    rule:
+      due_date:
+        from: &after_the_hearing [{ fact: last_heard_on, offset: 5 working_days }]
+        met_when: { fact: sittings_summarised, on_or_after: last_heard_on }
+        flag: written_summary_missing
+  - clauses: [SOM-MINUTES-03]
+    also: [checkpoints]
+    concerns: *heard
+    when: *heard
+    responsible: panel_administrator
+    message: *by_the_fifth_day
+    rule:
+      due_date:
+        from: *after_the_hearing
+        met_when: { fact: sittings_ratified, on_or_after: last_heard_on }
+        flag: minutes_overdue
+
   # One for each child, and one for each set of carers: code (src/rules/filing.rs).
   - clauses: [SOM-RECORD-01]
     concerns: { fact: approved_by_chair_on, absent: false }
@@ -183,3 +211,9 @@ rules:
         reads: [approved_by_chair_on, agenda, request_type, carer]
         returns: [actions]
     creates: { kind: record }
+
+recorded:
+  - { fact: last_heard_on, from: decision, where: { outside_panel: false }, member: panel_date }
+  - { fact: sittings_summarised, from: follow_up, where: { kind: record, code: minutes }, take: all, member: panel_date }
+  - { fact: sittings_summarised, from: minutes_approval, take: all, member: panel_date }
+  - { fact: sittings_ratified, from: minutes_approval, take: all, member: panel_date }

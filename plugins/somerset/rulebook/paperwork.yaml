@@ -220,6 +220,7 @@ rules:
         any:
           - { fact: retrospective, is: true }
           - { fact: decided_outside_panel, is: true }
+          - { fact: urgent_decision_on, known: true }
           - all:
               - { fact: request_type, is: permanence_plan_tracking }
               - not: { fact: concerns_identified, is: true }
@@ -325,6 +326,7 @@ rules:
       any:
         - { fact: retrospective, is: true }
         - { fact: decided_outside_panel, is: true }
+        - { fact: urgent_decision_on, known: true }
     when:
       all:
         - *is_booked

@@ -150,7 +150,8 @@ clauses:
     social worker and the Team Manager are both asked to panel.
   reading: >-
     Section 7 wants social workers for all booked cases. Routine tracking is not taken for a booked case; with
-    concerns it is one. Concerns that nobody recorded are taken for none.
+    concerns it is one. Concerns that nobody recorded are taken for none. Recorded concerns are flagged until the plan
+    is booked on a later sitting.
   values:
     request_type: permanence_plan_tracking
     with_concerns: [social_worker, team_manager]
@@ -288,6 +289,8 @@ rules:
         # Where no date is given, whether there is a plan may be known all the same: the rule below.
         - not: { all: [{ fact: permanence_plan_on, absent: true }, { fact: has_permanence_plan, absent: false }] }
     settled_by: [permanence_plan_on]
+    # Where the history is kept here and not imported, a plan would be on record.
+    certain_when: { all: [&stored { fact: has_social_worker, absent: false }, { fact: records_known_to, absent: true }] }
     drift_ends_when: &no_plan_is_awaited
       any:
         - { fact: permanence_plan_on, known: true }
@@ -360,6 +363,11 @@ rules:
         - { fact: second_statutory_review_on, on_or_before: as_of }
         - not: *no_longer_looked_after
     settled_by: [tracked]
+    # A council that has only imported its return may keep the tracker elsewhere.
+    certain_when:
+      all:
+        - *stored
+        - any: [{ fact: records_known_to, absent: true }, { fact: steps_tracked_from, known: true }]
     responsible: panel_administrator
     step: once
     message: The child has had the second statutory review, and the panel does not track the plan.
@@ -372,7 +380,8 @@ rules:
         since: second_statutory_review_on
 
   # No is an answer here.
-  - clauses: [SOM-TRACKER-10]
+  - &eight_questions
+    clauses: [SOM-TRACKER-10]
     concerns:
       any:
         - { fact: tracking_answers, absent: false }
@@ -384,6 +393,7 @@ rules:
         - { fact: sibling_assessment_needed, absent: false }
         - { fact: outside_carers_identified, absent: false }
         - { fact: timescales_meet_needs, absent: false }
+    when: { fact: tracking_form_on, absent: true }
     rule:
       checklist:
         given: [tracking_answers]
@@ -400,6 +410,12 @@ rules:
         flag: tracking_incomplete
         returns: { missing: unanswered_questions }
 
+  # The form is checked when it is handed in, even if it has no answer at all.
+  - <<: *eight_questions
+    also: [plan_check]
+    concerns: &on_a_form { fact: tracking_form_on, known: true }
+    when: *on_a_form
+
   - clauses: [SOM-ATTENDANCE-01]
     concerns: { fact: request_type, is: permanence_plan_tracking }
     when: { not: { fact: request_type, is_not: permanence_plan_tracking } }
@@ -409,6 +425,25 @@ rules:
           - when: { fact: concerns_identified, is: true }
             gives: { invited_roles: [social_worker, team_manager] }
           - gives: { invited_roles: [] }
+
+  # The invitation goes out with a booking (SOM-BOOKING-01), so concerns need one.
+  - clauses: [SOM-ATTENDANCE-01]
+    also: [exceptions]
+    when:
+      all:
+        - { fact: concerns_identified, is: true }
+        - { fact: concerns_raised_on, known: true }
+        - not: *no_longer_looked_after
+    responsible: panel_administrator
+    message: Tracking found concerns about the plan, and the social worker and Team Manager are not asked to panel.
+    matter: panel_tracking
+    next_step: Book the plan onto the next panel, so that both are invited.
+    book_as: [permanence_plan_tracking]
+    rule:
+      must_be_recorded:
+        requires: { fact: tracking_panels, after: concerns_raised_on }
+        flag: concerns_not_booked
+        since: concerns_raised_on
 
   # A decision that is carried out needs no update any more; one that is not taken yet needs none either.
   - clauses: [SOM-TRACKER-11]
@@ -438,7 +473,8 @@ rules:
           any:
             - { fact: update_timetabled_on, on_or_before: agreed_timescale_on }
             - { fact: update_timetabled_on, is: true }
-            - { fact: panel_date, on_or_before: agreed_timescale_on }
+            # The next sitting of a stored child may be about something else.
+            - all: [{ not: *stored }, { fact: panel_date, on_or_before: agreed_timescale_on }]
         flag: gateway_update_not_timetabled
         since: gateway_decision_on
 
@@ -475,6 +511,7 @@ rules:
     concerns: { fact: agreed_timescale_on, known: true }
     when: { not: { fact: request_type, is_not: legal_gateway_decision_review } }
     settled_by: [progressed_on]
+    certain_when: *stored
     step: once
     responsible: team_manager
     message: The Legal Gateway decision was not carried out by the agreed day.
@@ -489,4 +526,31 @@ rules:
         returns: { due: due_date, status: status, non_working_day: non_working_day }
 
 recorded:
-  - { fact: tracked, from: tracker_entry, where: { tracker: permanence_panel_tracker, left_on: null }, take: any }
+  - { fact: tracked, from: tracker_entry, where: &tracked { tracker: permanence_panel_tracker, left_on: null }, value: true }
+  - { fact: tracking_form_on, from: form, where: { form: permanence_tracking }, since: became_looked_after_on, member: date }
+
+  - { fact: concerns_identified, from: tracker_entry, where: *tracked }
+  - { fact: concerns_identified, from: tracker_entry, where: *tracked, dated_by: last_looked_at_on }
+  - { fact: concerns_identified, from: form, where: { form: permanence_tracking } }
+  - { fact: concerns_raised_on, from: tracker_entry, where: &concerns { <<: *tracked, concerns_identified: true }, member: date }
+  - { fact: concerns_raised_on, from: tracker_entry, where: *concerns, dated_by: last_looked_at_on, member: last_looked_at_on }
+  - fact: concerns_raised_on
+    from: form
+    where: { form: permanence_tracking, concerns_identified: true }
+    since: became_looked_after_on
+    member: date
+  - { fact: tracking_panels, from: booking, where: { request_type: permanence_plan_tracking }, take: all, member: panel_date }
+
+  # A Gateway decision is followed until it is carried out.
+  - fact: gateway_decision_on
+    from: tracker_entry
+    where: &open_decision { tracker: legal_gateway_decisions, left_on: null, progressed_on: null }
+    take: first
+  - { fact: agreed_timescale_on, from: tracker_entry, where: *open_decision, take: first }
+  - { fact: update_timetabled_on, from: tracker_entry, where: *open_decision, take: all }
+  - fact: update_timetabled_on
+    from: booking
+    where: { request_type: legal_gateway_decision_review }
+    since: gateway_decision_on
+    take: all
+    member: panel_date

@@ -2,4 +2,3 @@
 
 mod dudley;
 mod east_riding;
-mod somerset;
