@@ -67,17 +67,30 @@ clauses:
 
 rules:
   - clauses: [ERY-ROLE-01]
+    also: [exceptions]
     when: { all: [ { fact: option, is: adoption }, { fact: permanence_plan_on, known: true } ] }
+    certain_when: &plan_on_record { fact: has_recorded_plan, is: true }
+    drift_ends_when: { any: [ &no_plan_on_record { not: *plan_on_record }, { fact: adoption_team_consulted_on, known: true } ] }
+    matter: adoption_team
+    next_step: Consult the adoption team, and note the day on the referral.
     settled_by: [adoption_team_consulted_on]
     responsible: social_worker
     message: The adoption team was not consulted by the time the plan for adoption was made.
     rule:
       must_be_recorded:
-        requires: { fact: adoption_team_consulted_on, on_or_before: permanence_plan_on }
+        requires:
+          any:
+            - { fact: adoption_team_consulted_on, on_or_before: permanence_plan_on }
+            - { fact: adoption_team_consulted_on, on_or_before: adoption_chosen_on }
         flag: adoption_team_not_consulted
         since: permanence_plan_on
   - clauses: [ERY-ROLE-01]
-    when: { all: [ { fact: option, is: adoption }, { fact: endorsing_review_on, known: true } ] }
+    when:
+      all:
+        - { fact: option, is: adoption }
+        - { fact: endorsing_review_on, known: true }
+        - &no_other_option_endorsed { not: { fact: option_endorsed, is_not: adoption } }
+    certain_when: *plan_on_record
     settled_by: [adoption_representative_invited_on]
     responsible: social_worker
     message: Nobody from the adoption team was invited to the review that endorsed the plan.
@@ -88,12 +101,16 @@ rules:
         since: endorsing_review_on
 
   - clauses: [ERY-FORM-01]
-    also: [checkpoints]
+    also: [checkpoints, exceptions]
     when: &adoption_thought_of
       any:
         - { fact: adoption_being_considered, is: true }
         - all: [ { fact: adoption_being_considered, absent: true }, { fact: option, is: adoption } ]
     settled_by: [adoption_referral_form_sent_on]
+    certain_when: &considered_on_record { all: [ { fact: has_social_worker, absent: false }, { fact: adoption_being_considered, is: true } ] }
+    drift_ends_when: &not_on_record { any: [ { not: *considered_on_record }, { fact: has_recorded_plan, is: false } ] }
+    matter: adoption_team
+    next_step: Send the adoption referral form to the adoption team.
     responsible: social_worker
     message: Adoption is being considered, and the adoption team has not been sent the referral form.
     rule:
@@ -101,9 +118,13 @@ rules:
         requires: { fact: adoption_referral_form_sent_on, known: true }
         flag: adoption_referral_form_missing
   - clauses: [ERY-FORM-01]
-    also: [checkpoints]
+    also: [checkpoints, exceptions]
     when: *adoption_thought_of
     settled_by: [adoption_team_manager_invited_on]
+    certain_when: *considered_on_record
+    drift_ends_when: *not_on_record
+    matter: adoption_team
+    next_step: Invite the Adoption Team Manager to send somebody to the review.
     responsible: social_worker
     message: Adoption is being considered, and the Adoption Team Manager has not been asked to send somebody to the review.
     rule:
@@ -112,11 +133,15 @@ rules:
         flag: adoption_team_manager_not_invited
 
   - clauses: [ERY-PAPERWORK-01]
-    also: [checkpoints]
-    when: { fact: option, is: adoption }
+    also: [checkpoints, exceptions]
+    when: { all: [ { fact: option, is: adoption }, *no_other_option_endorsed ] }
+    drift_ends_when: *no_plan_on_record
+    matter: adoption_plan
+    next_step: Write the adoption plan with the adoption link worker.
     settled_by: [adoption_plan_on]
     certain_when:
       any:
+        - *plan_on_record
         - { fact: adoption_plan, absent: false }
         - { fact: adoption_plan_attached, absent: false }
         - { fact: care_plan_addenda, absent: false }
@@ -126,6 +151,7 @@ rules:
       due_date:
         from:
           - { fact: first_core_group_meeting_on, offset: 14 calendar_days }
+          - { fact: adoption_endorsed_on, offset: 0 calendar_days }
           - { fact: endorsing_review_on, offset: 0 calendar_days }
         met_when:
           all:
@@ -144,6 +170,7 @@ rules:
     also: [exceptions]
     when: { not: { fact: option, is_not: adoption } }
     settled_by: [option, adoption_plan_on]
+    certain_when: *plan_on_record
     responsible: social_worker
     message: There is no adoption plan, over two weeks after the core group's first meeting.
     matter: adoption_plan
@@ -157,6 +184,7 @@ rules:
 
   # Member by member where they are known: src/rules/adoption_plan_sent.rs.
   - clauses: [ERY-DISTRIBUTION-02]
+    also: [exceptions]
     concerns: { any: [ { fact: adoption_plan_on, known: true }, { fact: adoption_plan, yes: true } ] }
     when:
       any:
@@ -164,21 +192,26 @@ rules:
         - all: [ { fact: adoption_plan_on, absent: true }, { fact: adoption_plan, yes: true } ]
         - all: [ { fact: adoption_plan_on, absent: true }, { fact: adoption_plan, absent: true }, { fact: sent_to, known: true } ]
     settled_by: [sent_to]
+    certain_when: { fact: adoption_plan_sent_to, absent: false }
+    drift_ends_when: *no_plan_on_record
+    matter: adoption_plan
+    next_step: Send the adoption plan to the core group and the reviewing officer.
     responsible: social_worker
     message: The adoption plan has not gone to everybody who is to have it.
-    creates: { kind: distribution, code: adoption_plan, if_given: missing_recipients }
+    creates: { kind: distribution, code: adoption_plan, if_given: missing_recipients, occasion: adoption_plan_on }
     rule:
       coded:
         name: adoption_plan_sent
-        reads: [adoption_plan_on, sent_to, core_group_members]
+        reads: [adoption_plan_on, sent_to, adoption_plan_sent_to, core_group_members]
         returns: [missing_recipients]
     otherwise: { missing_recipients: [] }
 
   - clauses: [ERY-DEADLINE-04]
     also: [exceptions]
     concerns: { fact: option, is: adoption }
-    when: { not: { fact: option, is_not: adoption } }
+    when: { all: [ { not: { fact: option, is_not: adoption } }, *no_other_option_endorsed ] }
     settled_by: [option, presented_to_adoption_panel_or_adm_on]
+    certain_when: { fact: adoption_endorsed_on, known: true }
     drift_ends_when: { fact: shobpa_decision, is: true }
     step: once
     responsible: social_worker
@@ -187,7 +220,10 @@ rules:
     next_step: Present the case to the Adoption Panel or the Agency Decision Maker.
     rule:
       due_date:
-        from: [{ fact: endorsing_review_on, offset: 2 calendar_months }]
+        # A later review that endorses adoption again does not restart the two months.
+        from:
+          - { fact: adoption_endorsed_on, offset: 2 calendar_months }
+          - { fact: endorsing_review_on, offset: 2 calendar_months }
         met_by: [presented_to_adoption_panel_or_adm_on]
         flag: adoption_presentation_overdue
         returns: { due: due_date, status: status, non_working_day: non_working_day }

@@ -74,12 +74,24 @@ clauses:
 
 rules:
   - clauses: [ERY-MEETING-01]
-    also: [plan_check]
-    concerns: { any: [ { fact: consulted, absent: false }, { fact: reunification_clearly_achievable, absent: false } ] }
+    also: [plan_check, exceptions]
+    concerns:
+      any:
+        - &plan_on_record { fact: has_recorded_plan, is: true }
+        # Every stored child has a list of consultations, which is empty until they begin.
+        - &consultation_begun
+          any:
+            - { fact: consulted, yes: true }
+            - all: [ { fact: consulted, absent: false }, &not_stored { fact: has_social_worker, absent: true } ]
+        - { fact: reunification_clearly_achievable, absent: false }
+    drift_ends_when: &no_plan_on_record { not: *plan_on_record }
+    matter: consultation
+    next_step: Consult everybody who is missing, and record it.
     settled_by: [consulted, reunification_clearly_achievable]
     # Without the child or the parents it is incomplete whatever else is known.
     certain_when:
-      all:
+      any:
+        - *plan_on_record
         - any:
             - not: { fact: consulted, contains: child }
             - not:
@@ -111,10 +123,13 @@ rules:
 
   # Person by person: src/rules/parents_views.rs.
   - clauses: [ERY-ACTION-01]
-    also: [plan_check]
+    also: [plan_check, exceptions]
+    drift_ends_when: *no_plan_on_record
+    matter: consultation
+    next_step: Explain the options to each parent, and record their view.
     concerns:
       any:
-        - { fact: persons, absent: false }
+        - all: [ { fact: persons, absent: false }, { any: [ *not_stored, *plan_on_record, { fact: persons, yes: true } ] } ]
         - { fact: options_explained, absent: false }
         - { fact: view_recorded, absent: false }
     responsible: social_worker
@@ -122,13 +137,18 @@ rules:
     rule:
       coded:
         name: parents_views
-        reads: [persons, person, discussed_on, options_explained, view_recorded, view_not_obtained_reason]
+        reads: [persons, person, discussed_on, options_explained, view_recorded, view_not_obtained_reason, has_social_worker]
         returns: [missing_persons]
 
   - clauses: [ERY-ACTION-02]
-    also: [plan_check]
+    also: [plan_check, exceptions]
+    drift_ends_when: *no_plan_on_record
+    matter: consultation
+    next_step: Ask the child, and record the child's wishes and feelings.
     concerns:
       any:
+        - *plan_on_record
+        - all: [ { not: *not_stored }, { fact: consulted, contains: child } ]
         - { fact: consulted_on, absent: false }
         - { fact: method, absent: false }
         - { fact: views_recorded, is: false }
@@ -141,14 +161,23 @@ rules:
 
   # Person by person: src/rules/consultees_told.rs.
   - clauses: [ERY-DISTRIBUTION-01]
-    concerns: { fact: consulted, absent: false }
+    also: [exceptions]
+    concerns: *consultation_begun
+    drift_ends_when: { any: [ *no_plan_on_record, { fact: latest_plan_on, known: false } ] }
+    matter: proposed_plan
+    next_step: Tell everybody who was consulted of the plan, and ask for comments.
     responsible: social_worker
     settled_by: [notified]
     certain_when: { fact: sent_to, absent: false }
     message: Not everybody who was consulted has been told of the proposed plan.
-    creates: { kind: distribution, code: proposed_plan, if_given: missing_recipients }
+    creates:
+      kind: distribution
+      code: proposed_plan
+      if_given: missing_recipients
+      occasion: plan_to_send_on
+      when: { any: [ { fact: plan_to_send_on, absent: true }, { fact: latest_plan_on, known: true } ] }
     rule:
       coded:
         name: consultees_told
-        reads: [consulted, notified, sent_to, adoption_plan_on]
+        reads: [consulted, notified, sent_to, adoption_plan_on, has_social_worker]
         returns: [missing_recipients]

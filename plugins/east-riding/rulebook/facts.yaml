@@ -2,11 +2,19 @@
 # Each fact has one name and one type; older names and forms are in older_names.yaml.
 
 codes:
+  actions:
+    title: Actions
+    codes:
+      endorse_permanence_plan: { label: Discuss and endorse the permanence plan }
+      proposed_plan: { label: Tell everybody who was consulted of the proposed plan }
   roles:
     title: Roles
     codes:
       independent_reviewing_officer: { label: Reviewing officer (CISRO) }
       deputy_chair: { label: Vice Chair }
+      mother: { label: Mother }
+      father: { label: Father }
+      guardian: { label: Guardian }
   panels_and_meetings:
     title: Panels and meetings
     codes:

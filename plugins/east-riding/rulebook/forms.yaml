@@ -34,14 +34,23 @@ forms:
       amendedOn: { type: string, format: date, description: When the Care Plan was amended }
 
 - code: review_record
-  title: Record of the review that endorses the plan
+  title: Record of a statutory review; one that endorses the plan has all six entries
   about: case
   clauses:
-    [ERY-RECORD-02, ERY-RECORD-07, ERY-RECORD-08, ERY-RECORD-09, ERY-RECORD-10, ERY-RECORD-11, ERY-RECORD-12]
+    [ERY-RECORD-02, ERY-RECORD-07, ERY-RECORD-08, ERY-RECORD-09, ERY-RECORD-10, ERY-RECORD-11, ERY-RECORD-12,
+      ERY-CHECKPOINT-03, ERY-DECISION-01]
   schema:
     type: object
     additionalProperties: false
+    dependentRequired: { discussedPlan: [heldOn], endorsedOption: [heldOn], discussedAdoptionPlan: [heldOn] }
     properties:
+      heldOn: { type: string, format: date, description: "Which review it is, by its day among the care events" }
+      discussedPlan: { type: boolean, description: Whether it looked at the permanence plan }
+      endorsedOption:
+        type: string
+        enum: [return_home, family_and_friends, adoption, permanent_fostering, residential, early_permanence]
+        description: The option of the plan that it discussed and endorsed, if it endorsed one
+      discussedAdoptionPlan: { type: boolean, description: Whether it looked at the adoption plan }
       attendees: &people
         type: array
         maxItems: 100

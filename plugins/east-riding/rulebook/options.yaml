@@ -109,12 +109,17 @@ rules:
 
   # A yes is enough; where the outcome or the reasons are known to be lacking, it is not.
   - clauses: [ERY-ORDER-01]
-    also: [checkpoints]
+    also: [checkpoints, exceptions]
     when:
       all:
         - { fact: option, one_of: [family_and_friends, permanent_fostering] }
         - { fact: adoption_considered_appropriate, is: false }
     settled_by: [cao_sgo_support_considered]
+    certain_when: { fact: has_recorded_plan, is: true }
+    responsible: social_worker
+    drift_ends_when: { not: { fact: has_recorded_plan, is: true } }
+    matter: carers_order
+    next_step: Consider whether to back an application by the carer, and record why.
     message: >-
       Adoption does not suit this child, and it is not on record whether the council would back the carer in seeking
       Special Guardianship or Child Arrangements.

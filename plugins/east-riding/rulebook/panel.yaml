@@ -231,14 +231,22 @@ rules:
     also: [booking]
     when: { fact: request_type, is: child_arrangements_application }
     settled_by: [endorsing_review_on]
+    certain_when: { fact: has_recorded_plan, is: true }
     responsible: social_worker
     message: No statutory review has endorsed a Care Plan that backs the Child Arrangements application.
     rule:
       must_be_recorded:
         requires:
-          any:
-            - { fact: endorsing_review_on, on_or_before: panel_date }
-            - all: [ { fact: panel_date, known: false }, { fact: endorsing_review_on, known: true } ]
+          all:
+            - any:
+                - { fact: endorsing_review_on, on_or_before: panel_date }
+                - all: [ { fact: panel_date, known: false }, { fact: endorsing_review_on, known: true } ]
+            # A review that endorsed some other plan has not backed the application.
+            - any:
+                - { fact: option_endorsed, absent: true }
+                - all:
+                    - { fact: option_endorsed, one_of: [family_and_friends, permanent_fostering] }
+                    - any: [ { fact: legal_orders, absent: true }, { fact: legal_orders, contains: child_arrangements_order } ]
         flag: review_endorsement_missing
 
   - clauses: [ERY-FREQUENCY-02]

@@ -126,8 +126,11 @@ clauses:
     proposal cannot have endorsed it.
 
 rules:
-  - clauses: [ERY-DEADLINE-02]
+  - &single_assessment
+    clauses: [ERY-DEADLINE-02]
     also: [exceptions]
+    # Without an import, the records of a stored child are all that there is.
+    certain_when: &only_own_records { all: [ &stored { fact: has_social_worker, absent: false }, { fact: records_known_to, absent: true } ] }
     settled_by: [single_assessment_completed_on]
     responsible: social_worker
     step: once
@@ -141,12 +144,20 @@ rules:
         met_by: [single_assessment_completed_on]
         flag: single_assessment_overdue
         returns: { due: due_date, status: status, non_working_day: non_working_day }
+  # An assessment on record from before the child came into care has to be brought up to date.
+  - <<: *single_assessment
+    when:
+      all: [ *stored, { fact: looked_after, is: true }, { fact: single_assessment_completed_on, before: became_looked_after_on } ]
+    rule:
+      due_date:
+        from: [{ fact: became_looked_after_on, offset: 35 working_days }]
+        flag: single_assessment_overdue
 
   - clauses: [ERY-CHECKPOINT-01]
     also: [exceptions]
     when: { fact: second_statutory_review_on, known: true }
     settled_by: [permanence_plan_on]
-    certain_when: { fact: has_permanence_plan, is: false }
+    certain_when: { any: [ { fact: has_permanence_plan, is: false }, *only_own_records ] }
     drift_ends_when: &no_plan_is_awaited
       any:
         - { fact: permanence_plan_on, known: true }
@@ -228,28 +239,41 @@ rules:
         flag: plan_missing_at_second_review
 
   - clauses: [ERY-RECORD-01]
-    also: [follow_up]
+    also: [follow_up, exceptions]
+    responsible: social_worker
+    drift_ends_when: &no_plan_on_record { not: &plan_on_record { fact: has_recorded_plan, is: true } }
+    matter: care_plan
+    next_step: Complete the plan for permanence in the Care Plan.
     concerns: &care_plan_is_asked_about
       any:
         - { fact: how_achieved, absent: false }
         - { fact: timescale, absent: false }
         - { fact: responsible_people_and_roles, absent: false }
         - { fact: care_plan, absent: false }
+        - { fact: care_plan_is_current, is: true }
     rule:
       checklist:
         given: [care_plan]
-        required: [how_achieved, legal_orders, timescale, responsible_people_and_roles]
+        required:
+          - how_achieved
+          - { item: legal_orders, any_of: [legal_orders, plan_orders] }
+          - { item: timescale, any_of: [timescale, plan_timescale] }
+          - responsible_people_and_roles
         flag: plan_incomplete
         returns: { missing: missing_fields }
 
   - clauses: [ERY-CHECKPOINT-06]
-    also: [checkpoints]
+    also: [checkpoints, exceptions]
+    drift_ends_when: *no_plan_on_record
+    matter: care_plan
+    next_step: Complete the plan for permanence in the Care Plan.
     concerns:
       any:
         - { fact: contingency_plan, absent: false }
         - { fact: parallel_options, absent: false }
         - { fact: contact_arrangements, absent: false }
         - { fact: detailed_plan, absent: false }
+        - { fact: care_plan_is_current, is: true }
     responsible: social_worker
     rule:
       checklist:
@@ -263,12 +287,15 @@ rules:
                 - { fact: alternative_placement, is: true }
                 - all: [ { fact: alternative_placement, absent: true }, { fact: option, is_not: return_home } ]
           - item: legal_orders
+            any_of: [legal_orders, plan_orders]
             when: *lives_elsewhere
         flag: detailed_plan_incomplete
         returns: { missing: missing_fields }
 
   - clauses: [ERY-CHECKPOINT-07]
     also: [plan_check]
+    certain_when: &dated_plan { fact: latest_plan_on, known: true }
+    creates: { kind: action, code: endorse_permanence_plan, occasion: latest_plan_on, when: { all: [ *dated_plan, { not: { fact: endorsed_by_role, contains: team_manager } } ] } }
     when:
       any:
         - { fact: permanence_plan_on, known: true }
@@ -291,7 +318,7 @@ rules:
     also: [exceptions]
     when: { fact: parents_unlikely_to_change_on, known: true }
     settled_by: [contingency_plan_on]
-    certain_when: { fact: contingency_plan, is: false }
+    certain_when: { any: [ { fact: contingency_plan, is: false }, *stored ] }
     responsible: social_worker
     message: The parents were found unlikely to make and keep the changes needed, and there is no contingency plan.
     matter: contingency_plan
@@ -301,12 +328,15 @@ rules:
         requires:
           any:
             - { fact: contingency_plan_on, known: true }
-            - { fact: contingency_plan, yes: true }
+            - all: [ { fact: contingency_plan, yes: true }, { not: { fact: care_plan_is_current, is: false } } ]
         flag: contingency_plan_missing
         since: parents_unlikely_to_change_on
 
   - clauses: [ERY-CHECKPOINT-05]
-    also: [plan_check]
+    also: [plan_check, exceptions]
+    drift_ends_when: { any: [ { not: *stored }, { fact: has_recorded_plan, is: false } ] }
+    matter: parallel_plan
+    next_step: Complete both plans, and tell the birth parents of them.
     when: { fact: twin_track, is: true }
     responsible: social_worker
     rule:
@@ -321,17 +351,23 @@ rules:
 
   # Which plan is the current one: src/rules/plan_change.rs.
   - clauses: [ERY-DECISION-01]
-    also: [plan_check]
+    also: [plan_check, exceptions]
+    responsible: independent_reviewing_officer
+    drift_ends_when: *no_plan_on_record
+    matter: plan_change
+    next_step: Bring the changed plan to a statutory review.
     concerns:
       any:
         - { fact: proposed_option, known: true }
         - { fact: previous_option, known: true }
         - { fact: change_on, known: true }
+        - { fact: option_endorsed, known: true }
     settled_by: [endorsing_review_on]
     certain_when: { fact: plan_endorsed, is: false }
     message: A change of the permanence plan is proposed, and no statutory review has endorsed it yet.
     rule:
       coded:
         name: plan_change
-        reads: [option, previous_option, proposed_option, change_on, endorsing_review_on, plan_endorsed]
+        reads: [option, previous_option, proposed_option, change_on, endorsing_review_on, plan_endorsed, option_endorsed,
+          latest_plan_on]
         returns: [current_option, proposed_option, status]

@@ -175,17 +175,26 @@ rules:
         returns: [due_date, status, non_working_day]
 
   - clauses: [ERY-PAPERWORK-02]
-    also: [checkpoints]
+    also: [checkpoints, exceptions]
     when: { fact: second_statutory_review_on, known: true }
     settled_by: [amended_on]
-    certain_when: { all: [ { fact: care_plan_includes_permanence_plan, absent: false }, { fact: care_plan_includes_permanence_plan, yes: false } ] }
+    certain_when:
+      any:
+        - &plan_on_record { fact: has_recorded_plan, is: true }
+        - all: [ { fact: care_plan_includes_permanence_plan, absent: false }, { fact: care_plan_includes_permanence_plan, yes: false } ]
+    step: once
+    drift_ends_when: { any: [ &no_plan_on_record { not: *plan_on_record }, { fact: first_amended_on, known: true } ] }
+    matter: care_plan
+    next_step: Amend the Care Plan so that it holds the permanence plan.
     responsible: social_worker
     message: The Care Plan was not amended by the second review to hold the permanence plan.
     rule:
       must_be_recorded:
         requires:
           all:
-            - { fact: amended_on, on_or_before: second_statutory_review_on }
+            - any:
+                - { fact: first_amended_on, on_or_before: second_statutory_review_on }
+                - all: [ { fact: amended_on, on_or_before: second_statutory_review_on }, { not: { fact: care_plan_is_current, is: false } } ]
             - not: { all: [ { fact: care_plan_includes_permanence_plan, absent: false }, { fact: care_plan_includes_permanence_plan, yes: false } ] }
         flag: amended_care_plan_missing
         since: second_statutory_review_on
@@ -212,10 +221,17 @@ rules:
         since: review_on
 
   - clauses: [ERY-CHECKPOINT-02]
+    also: [exceptions]
     when: { fact: second_statutory_review_on, known: true }
+    step: once
+    responsible: independent_reviewing_officer
+    drift_ends_when: { any: [ *no_plan_on_record, { fact: first_endorsed_on, known: true } ] }
+    matter: plan_endorsement
+    next_step: Have a statutory review endorse the plan, and enter its record.
     settled_by: [plan_discussed, plan_endorsed]
     certain_when:
       any:
+        - *plan_on_record
         - all: [ { fact: plan_discussed, absent: false }, { fact: plan_discussed, yes: false } ]
         - all: [ { fact: plan_endorsed, absent: false }, { fact: plan_endorsed, yes: false } ]
         - { fact: endorsing_review_on, after: second_statutory_review_on }
@@ -226,6 +242,7 @@ rules:
           all:
             - any:
                 - all: [ { fact: plan_discussed, yes: true }, { fact: plan_endorsed, yes: true } ]
+                - { fact: first_endorsed_on, on_or_before: second_statutory_review_on }
                 # Endorsed at that review, and nobody says otherwise.
                 - all:
                     - { fact: endorsing_review_on, on_or_before: second_statutory_review_on }
@@ -240,6 +257,31 @@ rules:
                 - { fact: care_plan_amended_to_match, yes: true }
         flag: plan_not_endorsed_at_second_review
         since: second_statutory_review_on
+
+  # By its record, the second review endorsed another option than the recorded plan has.
+  - clauses: [ERY-CHECKPOINT-02]
+    also: [exceptions]
+    when:
+      all:
+        - *plan_on_record
+        - { fact: option_endorsed, known: true }
+        - { fact: endorsing_review_on, on_or_after: second_statutory_review_on, on_or_before: second_statutory_review_on }
+        - { fact: latest_plan_on, on_or_before: endorsing_review_on }
+    responsible: social_worker
+    message: The second statutory review endorsed another plan than the one on record.
+    matter: plan_endorsement
+    next_step: Record the plan that the review endorsed.
+    rule:
+      must_be_recorded:
+        requires:
+          any:
+            - all: [ { fact: option_endorsed, is: return_home }, { fact: option, is: return_home } ]
+            - all: [ { fact: option_endorsed, is: family_and_friends }, { fact: option, is: family_and_friends } ]
+            - all: [ { fact: option_endorsed, is: permanent_fostering }, { fact: option, is: permanent_fostering } ]
+            - all: [ { fact: option_endorsed, is: residential }, { fact: option, is: residential } ]
+            - all: [ { fact: option_endorsed, one_of: &adopters [adoption, early_permanence] }, { fact: option, one_of: *adopters } ]
+        flag: plan_not_endorsed_at_second_review
+        since: endorsing_review_on
 
   # The same where the second review is told by its number, or where only what it did is told.
   - clauses: [ERY-CHECKPOINT-02]
@@ -273,7 +315,11 @@ rules:
         since: review_on
 
   - clauses: [ERY-RECORD-02]
-    also: [follow_up]
+    also: [follow_up, exceptions]
+    responsible: independent_reviewing_officer
+    drift_ends_when: *no_plan_on_record
+    matter: review_record
+    next_step: Complete the record of the review that endorsed the plan.
     concerns:
       any:
         - { fact: review_record, absent: false }
@@ -354,6 +400,35 @@ rules:
         flag: adoption_plan_not_reviewed
         since: review_on
 
+  # The same for the latest review among a child's records, once there is a plan to look at.
+  - &latest_review
+    clauses: [ERY-CHECKPOINT-03]
+    also: [plan_check, exceptions]
+    when: &a_later_review_on_record
+      all:
+        - *plan_on_record
+        - { fact: latest_review_on, on_or_after: permanence_plan_on }
+        - any: [ { fact: second_statutory_review_on, absent: true }, { fact: latest_review_on, after: second_statutory_review_on } ]
+        - { fact: permanence_plan_reviewed, absent: true }
+    step: once
+    responsible: independent_reviewing_officer
+    message: No record of the latest review says that it looked at the permanence plan again.
+    matter: review_record
+    next_step: Review the plan, and enter the record of the review.
+    rule:
+      must_be_recorded:
+        requires: { fact: plan_reviewed_on, on_or_after: latest_review_on }
+        flag: permanence_plan_not_reviewed
+        since: latest_review_on
+  - <<: *latest_review
+    when: { all: [ *a_later_review_on_record, { fact: adoption_plan_on, on_or_before: latest_review_on } ] }
+    message: No record of the latest review says that it looked at the adoption plan again.
+    rule:
+      must_be_recorded:
+        requires: { fact: adoption_plan_reviewed_on, on_or_after: latest_review_on }
+        flag: adoption_plan_not_reviewed
+        since: latest_review_on
+
   - clauses: [ERY-MEETING-02]
     also: [exceptions]
     when: { fact: plan_not_achievable_on, known: true }
@@ -403,5 +478,6 @@ rules:
     rule:
       coded:
         name: reviewing_officer_told
-        reads: [events, trigger, event_on, significant_event_on, setback_on, independent_reviewing_officer_informed_on]
+        reads: [events, trigger, event_on, significant_event_on, setback_on, independent_reviewing_officer_informed_on,
+          has_social_worker]
         returns: [events]

@@ -70,7 +70,12 @@ rules:
         returns: [required_forum]
   - clauses: [ERY-ROUTE-02]
     also: [exceptions]
-    when: { any: [ { fact: endorsing_review_on, known: true }, { fact: plan_endorsed, is: true } ] }
+    when:
+      all:
+        - any: [ { fact: endorsing_review_on, known: true }, { fact: plan_endorsed, is: true } ]
+        - not: { fact: option_endorsed, one_of: [return_home, adoption, residential, early_permanence] }
+    certain_when: { fact: option_endorsed, known: true }
+    drift_ends_when: { fact: has_recorded_plan, is: false }
     settled_by: [presented_to_permanence_panel_on]
     responsible: social_worker
     step: once
@@ -88,3 +93,5 @@ rules:
           - endorsing_review_on
           - presented_to_permanence_panel_on
           - presented_at_panel_on
+          - applications_heard
+          - last_heard_on

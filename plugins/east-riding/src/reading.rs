@@ -15,6 +15,11 @@ pub(crate) fn member_of<'a>(
     members.iter().find_map(|name| record.member(name))
 }
 
+/// Whether the question is about a stored child. Only the server states this fact, and it does so for every case.
+pub(crate) fn is_stored(context: &Context<'_>) -> bool {
+    !context.facts().is_absent("has_social_worker")
+}
+
 /// A code or a text, without spaces around it.
 pub(crate) fn word(value: &FactValue) -> Option<&str> {
     text(value).map(str::trim)

@@ -20,8 +20,11 @@ const OFFICER_TOO: [&str; 1] = ["cisro"];
 
 pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
-    let sent: Vec<&FactValue> =
-        entries(context, "sent_to").into_iter().filter(|entry| !denied(entry, "sent_on")).collect();
+    let lists = ["sent_to", "adoption_plan_sent_to"].into_iter();
+    let sent: Vec<&FactValue> = lists
+        .flat_map(|list| entries(context, list))
+        .filter(|entry| !denied(entry, "sent_on"))
+        .collect();
     let has = |role: &str, too: &[&str]| {
         let words = sent.iter().filter_map(|entry| word(entry.member("role").unwrap_or(entry)));
         words.map(str::to_lowercase).any(|word| word == role || too.contains(&word.as_str()))

@@ -7,12 +7,16 @@
 
 use permanence_core::facts::FactValue;
 use permanence_plugin::answering::{flag, give};
-use permanence_plugin::reading::{day, entries, value};
+use permanence_plugin::reading::{contains, day, entries, value};
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 
 use crate::reading::word;
 
-const ORDERS: [&str; 2] = ["child_arrangements_order", "special_guardianship_order"];
+/// Each order, with the type of request as which the panel hears it.
+const ORDERS: [(&str, &str); 2] = [
+    ("child_arrangements_order", "child_arrangements_application"),
+    ("special_guardianship_order", "special_guardianship_application"),
+];
 
 /// Carers, and the relatives and friends who may care for the child.
 const CARERS: [&str; 13] = [
@@ -42,9 +46,13 @@ pub(crate) fn forum(context: &Context<'_>) -> ClauseAnswer {
 /// Flags a plan that the panel has not considered. The rulebook evaluates this rule once the plan is endorsed.
 pub(crate) fn presented(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
-    let presented = ["presented_to_permanence_panel_on", "presented_at_panel_on"]
+    // The server gives the day of the last hearing under these names, whatever it was about.
+    let stated = ["presented_to_permanence_panel_on", "presented_at_panel_on"]
         .into_iter()
-        .any(|name| day(context, name).is_some());
+        .filter_map(|name| day(context, name))
+        .any(|on| Some(on) != day(context, "last_heard_on"));
+    let mut requests = entries(context, "legal_orders").into_iter().filter_map(request_for);
+    let presented = stated || requests.any(|it| contains(context, "applications_heard", it));
     if rests_on_carers_order(context)
         && !presented
         && let Some(mut finding) = flag(context, rule, "permanence_panel_presentation_missing")
@@ -63,11 +71,12 @@ pub(crate) fn presented(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
 fn rests_on_carers_order(context: &Context<'_>) -> bool {
     entries(context, "legal_orders")
         .into_iter()
-        .any(|entry| is_one_of_the_orders(entry) && carer_applies(context, entry))
+        .any(|entry| request_for(entry).is_some() && carer_applies(context, entry))
 }
 
-fn is_one_of_the_orders(entry: &FactValue) -> bool {
-    word(entry.member("order").unwrap_or(entry)).is_some_and(|order| ORDERS.contains(&order))
+fn request_for(entry: &FactValue) -> Option<&'static str> {
+    let order = word(entry.member("order").unwrap_or(entry))?;
+    ORDERS.into_iter().find(|(known, _)| *known == order).map(|(_, request)| request)
 }
 
 /// The applicant is assumed to be the carer, unless another one is named for the order or for all orders.

@@ -12,6 +12,7 @@ use permanence_plugin::reading::{entries, value};
 use permanence_plugin::{ClauseAnswer, Code, Context, Rule};
 
 use crate::people::{called, denied, same};
+use crate::reading::is_stored;
 
 pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
@@ -22,8 +23,11 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     } else {
         "notified"
     };
+    // For a stored child, `sent_to` has the recipients of the sending that is being recorded.
+    let sending = if is_stored(context) { entries(context, "sent_to") } else { Vec::new() };
     let informed: Vec<&FactValue> = entries(context, list)
         .into_iter()
+        .chain(sending)
         .filter(|entry| !denied(entry, "notified") && !denied(entry, "notified_on"))
         .collect();
     let consulted = consulted(context);

@@ -9,21 +9,31 @@ use permanence_plugin::answering::{flag, give};
 use permanence_plugin::reading::{day, entries, value};
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 
-use crate::reading::word;
+use crate::reading::{is_stored, word};
 
 /// The member with the reason why a view could not be obtained.
 const REASON: &str = "view_not_obtained_reason";
 
 pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
-    let mut missing: Vec<String> = all_entries(context)
-        .into_iter()
-        .filter(|person| concerned(person) && !heard(context, person))
+    let people = all_entries(context);
+    // A stored child has an entry for each conversation, and one for each connected parent.
+    let heard_in_another = |person: &FactValue| {
+        is_stored(context)
+            && people.iter().any(|other| is_same(person, other) && heard(context, other))
+    };
+    let mut missing: Vec<String> = people
+        .iter()
+        .filter(|person| concerned(person) && !heard(context, person) && !heard_in_another(person))
         .map(|person| named(person).unwrap_or("parent").to_owned())
         .collect();
+    if is_stored(context) {
+        missing.sort_unstable();
+        missing.dedup();
+    }
     // The question may be about one person, with facts of its own instead of a list.
     let flat = ["discussed_on", "options_explained", "view_recorded"];
-    if context.facts().is_absent("persons")
+    if (context.facts().is_absent("persons") || (is_stored(context) && people.is_empty()))
         && flat.iter().any(|name| !context.facts().is_absent(name))
     {
         let reason = value(context, "view_not_obtained_reason").is_some_and(FactValue::is_answered);
@@ -76,6 +86,12 @@ fn concerned(person: &FactValue) -> bool {
         .chain(named(person))
         .any(|kind| PARENTS.contains(&kind.to_lowercase().as_str()));
     parent || responsible.unwrap_or(of_kind.is_empty())
+}
+
+/// Whether two entries are about one person: by their ids if both have one, else by their relationship to the child.
+fn is_same(one: &FactValue, other: &FactValue) -> bool {
+    let equal = |member: &str| Some(word(one.member(member)?)? == word(other.member(member)?)?);
+    equal("name").or_else(|| equal("role")).unwrap_or(false)
 }
 
 fn heard(context: &Context<'_>, person: &FactValue) -> bool {

@@ -13,12 +13,19 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
     let code = |name: &str| value(context, name).and_then(FactValue::as_code);
     let written = |option: Option<&Code>| option.map_or(Value::Null, |code| code.as_str().into());
+    // On record, the endorsed option is the current one, and a plan of a later day proposes to change it.
+    let later_plan = day(context, "latest_plan_on").filter(|plan| {
+        code("option_endorsed").is_some()
+            && code("option_endorsed") != code("option")
+            && day(context, "endorsing_review_on").is_some_and(|review| review < *plan)
+    });
+    let previous = code("previous_option").or(later_plan.and(code("option_endorsed")));
     // If a change is already recorded, the new option is in `option` and the earlier one in `previous_option`.
-    let (current, proposed) = match (code("previous_option"), code("proposed_option")) {
+    let (current, proposed) = match (previous, code("proposed_option")) {
         (Some(before), None) => (Some(before), code("option")),
         (before, proposed) => (code("option").or(before), proposed),
     };
-    let changed = day(context, "change_on");
+    let changed = day(context, "change_on").or(later_plan);
     // A change with a date in the future has not been proposed yet.
     let to_come = changed.is_none() && context.facts().date("change_on").is_some();
     let unnamed = context.facts().is_absent("proposed_option") && proposed.is_none();

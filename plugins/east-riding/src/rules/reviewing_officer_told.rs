@@ -13,6 +13,8 @@ use permanence_plugin::reading::{member_day, value};
 use permanence_plugin::{ClauseAnswer, Code, Context, Rule};
 use serde_json::{Value, json};
 
+use crate::reading::is_stored;
+
 const INFORMED: &str = "independent_reviewing_officer_informed_on";
 
 /// An event that is relevant to the plan.
@@ -56,6 +58,7 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     {
         let known = |event: &Event<'_>| !matches!(event.informed, Informed::NotKnown);
         if !uninformed.iter().any(known)
+            && !is_stored(context)
             && let Ok(name) = FactName::new(INFORMED)
         {
             context.unsettled(&mut finding, &[name]);

@@ -1,5 +1,6 @@
 //! East Riding: assessment, plan and review by their days, a carer's order that goes to the Permanency Panel, a meeting
 //! put off, a recommendation that another decides, a review that is forgotten, and Special Guardianship at last.
+//! The plan's facts are set by name here, as by a client that keeps them in its own system; the plugin's stories use records.
 
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
@@ -195,8 +196,6 @@ async fn recommended_and_decided(database: &TestDatabase, case: &str, path: &str
         (&made["outcome"], &made["decidedBy"]),
         (&json!("recommend_support"), &json!("head_of_childrens_social_care"))
     );
-    let presented = "presentedToPermanencePanelOn";
-    say(&day, case, presented, json!("2025-07-08")).await;
     assert_eq!(codes(&waiting(&day, case).await), [""; 0]);
 }
 

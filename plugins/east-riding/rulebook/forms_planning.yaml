@@ -1,0 +1,118 @@
+# What the social worker writes down on the way to a plan. recorded.yaml says which fact each field gives.
+
+forms:
+- code: plan_consultation
+  title: Consultation with one person about the plan for permanence
+  about: case
+  clauses: [ERY-MEETING-01, ERY-ACTION-01, ERY-ACTION-02]
+  schema:
+    type: object
+    additionalProperties: false
+    required: [consultee]
+    properties:
+      consultee:
+        type: string
+        enum: [child, mother, father, parent, guardian, person_with_parental_responsibility, extended_family_member, current_carer,
+          previous_carer, family_friend, other_significant_person]
+        description: Who was consulted
+      consulteeRef:
+        type: string
+        minLength: 1
+        maxLength: 100
+        description: The council's id for the person, as among the connected persons; needed if there are two of a kind
+      nobody: { type: boolean, description: The child has nobody of this kind }
+      holdsParentalResponsibility: { type: boolean, description: Whether the person holds parental responsibility }
+      talkedOn: { type: string, format: date, description: Day of the consultation }
+      how: &text { type: string, minLength: 1, maxLength: 4000, description: In what way the person was asked }
+      explainedOptions: { type: boolean, description: Whether the options for permanence were explained }
+      theirViews: { <<: *text, description: "The person's views, wishes and feelings" }
+      whyNoViews: { <<: *text, description: Why a parent's view could not be had }
+
+- code: plan_event
+  title: Event or finding that bears on the plan
+  about: case
+  clauses: [ERY-ACTION-04, ERY-CHECKPOINT-04, ERY-MEETING-02]
+  schema:
+    type: object
+    additionalProperties: false
+    required: [eventKind, happenedOn]
+    properties:
+      eventKind:
+        type: string
+        enum: [significant_event, setback, plan_not_achievable, parents_unlikely_to_change]
+        description: What kind of event or finding it is
+      happenedOn: { type: string, format: date, description: Its day }
+      whatHappened: { <<: *text, description: What happened or was found }
+      officerToldOn: { type: string, format: date, description: When the reviewing officer was told }
+
+- code: parallel_plan
+  title: Two plans side by side
+  about: case
+  clauses: [ERY-CHECKPOINT-05]
+  schema:
+    type: object
+    additionalProperties: false
+    properties:
+      rehabilitationPlan: { <<: *text, description: "The plan for going home, with its dates" }
+      alternativePlan: { <<: *text, description: What is in place for a permanent home elsewhere }
+      parentsToldOn: { type: string, format: date, description: When the birth parents were told of both plans }
+      endedOn: { type: string, format: date, description: When one of the two plans was given up }
+
+- code: carers_order_consideration
+  title: Whether to back the carer's application for Special Guardianship or Child Arrangements
+  about: case
+  clauses: [ERY-ORDER-01]
+  schema:
+    type: object
+    additionalProperties: false
+    required: [supportsApplication, why]
+    properties:
+      supportsApplication: { type: boolean, description: Whether the council would back it }
+      why: { <<: *text, description: The reasons }
+
+- code: adoption_referral
+  title: Referral to the adoption team
+  about: case
+  clauses: [ERY-ROLE-01, ERY-FORM-01]
+  schema:
+    type: object
+    additionalProperties: false
+    properties:
+      teamConsultedOn: { type: string, format: date, description: When the adoption team was first consulted }
+      referredOn: { type: string, format: date, description: When the referral form was sent to it }
+      managerInvitedOn: { type: string, format: date, description: When its manager was invited to send somebody to the review }
+
+- code: adoption_core_group_meeting
+  title: Meeting of the adoption core group
+  about: case
+  clauses: [ERY-DEADLINE-03]
+  schema:
+    type: object
+    additionalProperties: false
+    required: [heldOn]
+    properties:
+      heldOn: { type: string, format: date, description: Day of the meeting }
+
+- code: adoption_plan
+  title: Adoption plan, added to the Care Plan
+  about: case
+  clauses: [ERY-PAPERWORK-01, ERY-DEADLINE-03]
+  schema:
+    type: object
+    additionalProperties: false
+    required: [writtenOn]
+    properties:
+      writtenOn: { type: string, format: date, description: The date on the plan }
+      planText: { <<: *text, description: "What it says, or where it is kept" }
+
+- code: adoption_presentation
+  title: Presentation to the Adoption Panel or the Agency Decision Maker
+  about: case
+  clauses: [ERY-DEADLINE-04]
+  schema:
+    type: object
+    additionalProperties: false
+    required: [heldOn, heardBy]
+    properties:
+      heldOn: { type: string, format: date, description: Day of the presentation }
+      heardBy: { type: string, enum: [adoption_panel, adoption_agency_decision_maker], description: Who had the case }

@@ -1,0 +1,42 @@
+title: The child, each parent and the wider circle are heard, and are told of the plan
+steps:
+- day: 2026-03-02
+- include: in_care
+- social_worker createCareEvent: { kind: connected_person, details: { person: P-2, relationship: father } }
+- social_worker submitForm: { form: plan_consultation, content: { consultee: mother, talkedOn: 2026-03-02, theirViews: Wants Wren home. } }
+  finds: { ERY-ACTION-01: parent_view_missing }
+- social_worker updateFormSubmission: { content: { explainedOptions: true } }
+- social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-03-02, details: { option: permanent_fostering } }
+- team_manager listExceptions:
+  finds:
+    ERY-MEETING-01:
+      code: consultation_incomplete
+      evidence: { missing: [child, extended_family_member, current_carer, other_significant_person] }
+    ERY-ACTION-01: parent_view_missing
+    ERY-ACTION-02: child_views_missing
+
+- day: 2026-03-09
+- social_worker submitForm: { form: plan_consultation, content: { consultee: father, whyNoViews: He cannot be found. } }
+- social_worker submitForm:
+    form: plan_consultation
+    content: { consultee: child, talkedOn: 2026-03-09, how: With drawings., theirViews: Wants to stay. }
+- social_worker submitForm: { form: plan_consultation, content: { consultee: current_carer, talkedOn: 2026-03-09 } }
+- social_worker submitForm: { form: plan_consultation, content: { consultee: extended_family_member, nobody: true } }
+- social_worker submitForm: { form: plan_consultation, content: { consultee: other_significant_person, nobody: true } }
+- team_manager listExceptions:
+  clears: [ERY-MEETING-01, ERY-ACTION-01, ERY-ACTION-02]
+  finds: { ERY-DISTRIBUTION-01: consultee_not_notified }
+- social_worker completeDistribution: { distributionId: $proposed_plan, sentTo: [child, mother] }
+  has: { status: open }
+- social_worker completeDistribution: { distributionId: $proposed_plan, sentTo: [father, current_carer] }
+- team_manager listExceptions:
+  clears: [ERY-DISTRIBUTION-01]
+
+# Somebody who is consulted later is told too.
+- day: 2026-03-16
+- social_worker submitForm: { form: plan_consultation, content: { consultee: previous_carer, talkedOn: 2026-03-16 } }
+- team_manager listExceptions:
+  finds: { ERY-DISTRIBUTION-01: consultee_not_notified }
+- social_worker completeDistribution: { distributionId: $proposed_plan, sentTo: [previous_carer] }
+- team_manager listExceptions:
+  clears: [ERY-DISTRIBUTION-01]
