@@ -80,7 +80,12 @@ rules:
       all:
         - { fact: outcome, known: true }
         # A stored emergency decision is heard later.
-        - not: { all: [{ fact: decided_outside_panel, is: true }, { fact: has_social_worker, absent: false }, { fact: panel_date, absent: true }] }
+        - &at_a_sitting
+          not:
+            all:
+              - { fact: decided_outside_panel, is: true }
+              - { fact: has_social_worker, absent: false }
+              - { fact: booked_on, absent: true }
     when:
       all:
         - any:
@@ -105,7 +110,7 @@ rules:
     states: { minute_taker: panel_administrator }
     responsible: panel_administrator
     message: The meeting has been and there is no written summary of it.
-    creates: { kind: record, code: minutes }
+    creates: { kind: record, code: minutes, when: *at_a_sitting }
     rule:
       due_date:
         from:
@@ -131,7 +136,7 @@ rules:
     settled_by: [approved_by_chair_on]
     responsible: panel_administrator
     message: &by_the_fifth_day The notes were to be written and agreed by the Chair within five working days of panel.
-    creates: &the_minutes { kind: record, code: minutes, due: minutes_due_on }
+    creates: &the_minutes { kind: record, code: minutes, due: minutes_due_on, when: *at_a_sitting }
     rule:
       due_date:
         from: &five_working_days

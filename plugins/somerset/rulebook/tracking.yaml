@@ -528,6 +528,8 @@ rules:
 recorded:
   - { fact: tracked, from: tracker_entry, where: &tracked { tracker: permanence_panel_tracker, left_on: null }, value: true }
   - { fact: tracking_form_on, from: form, where: { form: permanence_tracking }, since: became_looked_after_on, member: date }
+  # The answers are the form's fields, so a question without one is known to be open.
+  - { fact: tracking_answers, from: form, where: { form: permanence_tracking }, since: became_looked_after_on, value: [] }
 
   - { fact: concerns_identified, from: tracker_entry, where: *tracked }
   - { fact: concerns_identified, from: tracker_entry, where: *tracked, dated_by: last_looked_at_on }

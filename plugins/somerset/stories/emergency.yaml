@@ -17,6 +17,8 @@ steps:
   name: urgent
   clears: [SOM-URGENT-01]
   gives: { SOM-RETROSPECTIVE-01: { code: ratify_urgent_decision, dueOn: 2026-02-19, responsibleRole: panel_administrator } }
+- panel_administrator listRecords:
+  has: { items: [] }
 - panel_administrator createSitting: { heldOn: 2026-03-05 }
 - social_worker createBooking: { requestType: placement_move }
   finds:
