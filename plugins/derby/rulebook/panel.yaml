@@ -268,12 +268,6 @@ clauses:
         - deputy_head_of_service_fieldwork
       assumed: true
 
-codes:
-  flags:
-    title: Flags
-    codes:
-      slot_too_short: { label: Slot too short }
-
 panels:
   - code: permanence_panel
     clauses: [DER-FREQUENCY-01, DER-FREQUENCY-02]

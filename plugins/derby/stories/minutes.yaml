@@ -20,6 +20,8 @@ steps:
 - panel_administrator completeDistribution: { sentTo: [panel_chair, social_worker, team_manager, panel_attendees] }
   refused: { DER-DISTRIBUTION-01: distribution_before_approval }
 - panel_administrator draftMinutes: {}
+- panel_chair getMinutesPage:
+  says: [Write a My Life My Journey note for the child]
 - panel_chair approveSittingMinutes: {}
 - panel_administrator listCheckpoints:
   clears: [DER-MINUTES-02]
