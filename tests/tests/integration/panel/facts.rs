@@ -73,7 +73,10 @@ on_both_databases!(
                 .unwrap();
             let of_drift = child.facts(policy.dictionary(), as_of).unwrap();
             let of_panel = item.facts(policy, as_of).unwrap().into_facts();
-            for (name, value) in of_drift.iter() {
+            // A question about a booking does not see that booking as a record.
+            let of_booking = ["last_booked_on", "match_booked_for", "match_first_booked_on"];
+            let shared = of_drift.iter().filter(|(name, _)| !of_booking.contains(&name.as_str()));
+            for (name, value) in shared {
                 assert_eq!(of_panel.get(name.as_str()), Some(value), "{reference}: {name}");
             }
             // The later return does not contain the second child, who is known to the end of the earlier one.
