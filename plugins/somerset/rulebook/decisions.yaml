@@ -224,8 +224,8 @@ rules:
         requires: &carers_approved
           all:
             - any:
-                - { fact: carers_approval_confirmed, is: true }
                 - { fact: carers_approved_long_term, is: true }
+                - { fact: carers_approval_confirmed, is: true }
                 - all:
                     - { fact: carers_approved_long_term, absent: true }
                     - { fact: carers_approved_long_term_on, on_or_before: as_of }
