@@ -95,6 +95,9 @@ fn parse(name: &str, text: &str) -> Result<File, String> {
     })
 }
 
+/// The name and the content of a file that a step includes.
+type Included<'a> = (&'a str, &'a File);
+
 struct Reader<'a> {
     files: &'a Files<'a>,
     policy: &'a CouncilPolicy,
@@ -121,7 +124,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads a step; for `include` it also returns the file whose steps follow.
-    fn step(&mut self, step: &Value) -> Result<(Act, Option<(&'a str, &'a File)>), String> {
+    fn step(&mut self, step: &Value) -> Result<(Act, Option<Included<'a>>), String> {
         if self.steps.len() >= MAX_STEPS {
             return Err(format!("a story has at most {MAX_STEPS} steps"));
         }

@@ -4,7 +4,6 @@ use permanence_api::auth::Role;
 use serde_json::json;
 
 use super::{book, booking, id};
-use crate::databases::TestDatabase;
 use crate::on_both_databases;
 use crate::panel_journey::Day;
 

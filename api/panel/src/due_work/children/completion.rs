@@ -47,10 +47,8 @@ pub(super) fn follow_records(
         }
         let first = found.into_iter().filter(|(on, _)| Some(*on) > details.reopened_on).min();
         match first {
-            Some((on, kind)) => {
-                if task.completed_on.zip(details.completed_by_record) != first {
-                    complete_by_record(task, kind, on);
-                }
+            Some((on, kind)) if task.completed_on.zip(details.completed_by_record) != first => {
+                complete_by_record(task, kind, on);
             }
             // What followed from a withdrawn decision is not wanted again, and neither is the work on a closed case.
             None if task.status == FollowUpState::Completed
@@ -60,7 +58,7 @@ pub(super) fn follow_records(
                 task.forget_completion();
                 task.status = FollowUpState::Open;
             }
-            None => {}
+            _ => {}
         }
     }
 }
