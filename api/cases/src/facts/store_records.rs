@@ -91,8 +91,8 @@ pub(super) async fn completions(
     cases: &[CaseId],
     found: &mut Found,
 ) -> Result<(), StoreError> {
-    type Row =
-        (Option<CaseId>, Option<BookingId>, String, String, Option<NaiveDate>, Document, Moment);
+    type Days = (Option<NaiveDate>, Option<NaiveDate>);
+    type Row = (Option<CaseId>, Option<BookingId>, String, String, Days, Document, Moment);
     let rows: Vec<Row> = on!(
         conn,
         load(
@@ -106,15 +106,20 @@ pub(super) async fn completions(
                     follow_ups::booking_id,
                     follow_ups::kind,
                     follow_ups::code,
-                    follow_ups::completed_on,
+                    (follow_ups::due_on, follow_ups::completed_on),
                     follow_ups::details,
                     follow_ups::updated_at,
                 ))
         )
     )?;
-    for (case, booking, kind, code, completed_on, details, at) in rows {
+    for (case, booking, kind, code, (due_on, completed_on), details, at) in rows {
         let Some(case) = case else { continue };
         let details: FollowUpDetails<RecordIds> = details.read().unwrap_or_default();
+        if let (Some(true), None, Some(booking), Some(due_on)) =
+            (details.set_by_panel, completed_on, booking, due_on)
+        {
+            found.open_action(booking, due_on);
+        }
         if let Some(on) = details.approved_by_chair_on {
             found.record(case, booking, at, Record::new(RecordKind::MinutesApproval, on));
         }

@@ -40,7 +40,7 @@ pub async fn stated_list_for_cases(
         trackers(conn, council, chunk, &mut found).await?;
         reports(conn, council, chunk, &mut found).await?;
     }
-    Ok(found.all)
+    Ok(found.with_open_actions())
 }
 
 /// Lists the entries, feedback and moves of all trackers of a council.
@@ -74,9 +74,29 @@ pub async fn tracker_record_list(
 pub(super) struct Found {
     all: Vec<(CaseId, Stated)>,
     bookings: HashMap<BookingId, Heard>,
+    /// The earliest due date among the open actions that the panel set on a booking.
+    actions_due: HashMap<BookingId, NaiveDate>,
 }
 
 impl Found {
+    pub(super) fn open_action(&mut self, booking: BookingId, due_on: NaiveDate) {
+        let earliest = self.actions_due.entry(booking).or_insert(due_on);
+        *earliest = due_on.min(*earliest);
+    }
+
+    /// All records, each decision with the day on which its next open action is due.
+    fn with_open_actions(mut self) -> Vec<(CaseId, Stated)> {
+        for (_, stated) in &mut self.all {
+            if let Stated::Record(named) = stated
+                && named.record.kind == RecordKind::Decision
+                && let Some(due_on) = named.booking_id.and_then(|id| self.actions_due.get(&id))
+            {
+                named.record = named.record.clone().with("action_due_on", *due_on);
+            }
+        }
+        self.all
+    }
+
     /// Adds a record with the members of its booking.
     pub(super) fn record(
         &mut self,
