@@ -6,6 +6,7 @@ use permanence_service::pages::page_of_cases;
 use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::Conn;
 use permanence_store::ids::{CaseId, TrackerEntryId};
+use serde_json::{Map, Value};
 
 use super::record::{EntryFilter, TrackerEntry};
 use super::store::{tracker_entry_counts, tracker_entry_list};
@@ -22,6 +23,8 @@ pub struct SectionCount {
     pub clauses: Vec<permanence_core::ClauseId>,
     /// Number of entries, among the cases within the caller's scope.
     pub entries: i64,
+    /// JSON Schema of the content of an entry.
+    pub schema: Map<String, Value>,
 }
 
 pub async fn list(
@@ -67,6 +70,7 @@ pub async fn sections(
             lead: Vec::new(),
             clauses: it.clauses.clone(),
             entries: count(&it.code, None),
+            schema: it.schema.clone(),
         };
         if it.sections.is_empty() {
             sections.push(whole);

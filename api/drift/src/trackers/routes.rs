@@ -100,6 +100,12 @@ pub struct TrackerSectionView {
     /// Number of entries, among the cases within the caller's scope.
     #[schema(example = 12)]
     pub entries: i64,
+    /// JSON Schema (2020-12) of the `content` of an entry, the same for all sections of a tracker.
+    #[schema(value_type = Object, example = json!({
+        "type": "object",
+        "properties": { "nextStep": { "type": "string", "maxLength": 2000 } }
+    }))]
+    pub schema: Value,
 }
 
 /// A new entry on a tracker.
@@ -159,6 +165,7 @@ impl From<&SectionCount> for TrackerSectionView {
             lead: texts(&section.lead),
             clauses: texts(&section.clauses),
             entries: section.entries,
+            schema: Value::Object(section.schema.clone()),
         }
     }
 }
