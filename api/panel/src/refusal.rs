@@ -15,8 +15,12 @@ use serde_json::Value;
 /// A fact, with the member of the request that sets it. The entry for `fact::FACTS` is the member with all other facts.
 pub(crate) type Member = (&'static str, &'static str);
 
+/// Stands among the members for what a decision without agreement still lacks.
+pub(crate) const AFTER_DISSENT: &str = "after_dissent";
+
 /// Errors of the shared vocabulary that are always about the same fact.
-const ALWAYS_ABOUT: [(&str, &str); 3] = [
+const ALWAYS_ABOUT: [(&str, &str); 4] = [
+    ("chair_decision_required", AFTER_DISSENT),
     (RECOMMENDATION_MISSING, fact::OUTCOME),
     ("role_not_authorised", fact::REQUESTED_BY),
     ("decision_maker_not_authorised", fact::DECIDED_BY),

@@ -9,6 +9,7 @@ use permanence_core::contract::{Output, Reading, fact};
 use permanence_core::life_cycle::ExceptionReportMove;
 use permanence_core::rulebook::{Policy, Rule};
 use permanence_core::{Capability, ClauseId, Code, FactName, FactValue};
+use permanence_panel::people::names::Names;
 use permanence_panel::posts::service::Posts;
 use permanence_service::codes::known_code;
 use permanence_service::fact_sheet::{FactSheet, local, local_day, record};
@@ -64,7 +65,12 @@ pub async fn sign(
         signed_at,
         recorded_by: context.caller.actor.id.clone(),
     };
-    weigh(&mut report, &child.case, &mut signature);
+    let mut people: Vec<String> =
+        report.signatures.iter().map(|one| one.recorded_by.clone()).collect();
+    people.push(signature.recorded_by.clone());
+    people.extend(child.case.social_worker.clone());
+    let names = Names::load(context, [], [], people).await?;
+    weigh(&mut report, &child.case, &names, &mut signature);
     let is_repeated = |old: &Signature| {
         old.set_aside && (&old.role, &old.recorded_by) == (&signature.role, &signature.recorded_by)
     };

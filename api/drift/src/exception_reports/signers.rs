@@ -1,23 +1,28 @@
 //! One person's signatures never count for two posts.
 
 use permanence_cases::record::Case;
+use permanence_panel::people::names::{Names, is_same_name};
 use permanence_service::rights::Role;
 
 use super::record::{ExceptionReport, Signature};
 
-/// Decides whether a new signature counts, and sets aside earlier ones that it outranks.
-pub(super) fn weigh(report: &mut ExceptionReport, case: &Case, new: &mut Signature) {
+/// Decides whether a new signature counts, and sets aside earlier ones that it outranks. `names` has those of the child's
+/// social worker and of everybody who recorded a signature.
+pub(super) fn weigh(report: &mut ExceptionReport, case: &Case, names: &Names, new: &mut Signature) {
     let worker = Role::SocialWorker.as_str();
     let is_workers_report = report.sign_off.missing.iter().any(|role| *role == worker)
         || report.signatures.iter().any(|one| one.role == worker);
     // Whoever records the social worker's own signature, the social worker cannot add the one that checks it.
-    let is_the_worker = case.social_worker.as_ref() == Some(&new.recorded_by);
+    let is_the_worker = case.social_worker.as_ref().is_some_and(|id| {
+        *id == new.recorded_by || stated(new).is_some_and(|name| names.is_called(id, name))
+    });
     if is_workers_report && is_the_worker && new.role != worker {
         new.set_aside = true;
         return;
     }
-    let clashes =
-        |old: &&mut Signature| !old.set_aside && old.role != new.role && is_same_person(old, new);
+    let clashes = |old: &&mut Signature| {
+        !old.set_aside && old.role != new.role && is_same_person(names, old, new)
+    };
     let clashing: Vec<&mut Signature> = report.signatures.iter_mut().filter(clashes).collect();
     // A signature for one's own post outranks one on behalf of another, whose holder can still sign.
     if new.on_behalf.is_none() && clashing.iter().all(|old| old.on_behalf.is_some()) {
@@ -27,12 +32,23 @@ pub(super) fn weigh(report: &mut ExceptionReport, case: &Case, new: &mut Signatu
     }
 }
 
-fn is_same_person(one: &Signature, other: &Signature) -> bool {
-    let is_relayed = |it: &Signature| it.on_behalf.as_ref().is_some_and(|note| note.permitted);
-    if !is_relayed(one) && !is_relayed(other) {
-        return one.recorded_by == other.recorded_by;
-    }
-    // Only the name tells whose signature an administrator or a system has recorded.
-    let name = |it: &Signature| it.name.as_ref().map(|name| name.trim().to_lowercase());
-    name(one).is_some() && name(one) == name(other)
+/// The name on a signature that was recorded for somebody else.
+fn stated(signature: &Signature) -> Option<&str> {
+    signature.on_behalf.as_ref().and(signature.name.as_deref())
+}
+
+/// The user whose own signature it is. Only the name tells whose signature an administrator or a system has recorded.
+fn signer(signature: &Signature) -> Option<&str> {
+    let is_relayed = signature.on_behalf.as_ref().is_some_and(|note| note.permitted);
+    (!is_relayed).then_some(signature.recorded_by.as_str())
+}
+
+fn is_same_person(names: &Names, one: &Signature, other: &Signature) -> bool {
+    let is_name_of = |name: &str, it: &Signature| {
+        it.name.as_deref().is_some_and(|own| is_same_name(own, name))
+            || signer(it).is_some_and(|id| names.is_called(id, name))
+    };
+    (signer(one).is_some() && signer(one) == signer(other))
+        || stated(one).is_some_and(|name| is_name_of(name, other))
+        || stated(other).is_some_and(|name| is_name_of(name, one))
 }

@@ -5,8 +5,8 @@
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_service::access::store::AttendanceRow;
-use permanence_store::ids::SittingId;
-use permanence_store::schema::attendance;
+use permanence_store::ids::{BookingId, CaseId, SittingId};
+use permanence_store::schema::{attendance, bookings};
 use permanence_store::{Conn, Row as _, StoreError, Tx, on};
 
 use super::record::Attendance;
@@ -51,6 +51,40 @@ pub(crate) async fn attendance_whole_sittings(
         )
     )?;
     Ok(ids)
+}
+
+/// The cases from whose items a person stood down for an interest.
+pub(crate) async fn attendance_cases_stood_down(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    person: &str,
+) -> Result<Vec<CaseId>, StoreError> {
+    let rows: Vec<AttendanceRow> = on!(
+        conn,
+        load(
+            attendance::table
+                .filter(attendance::council.eq(council.as_str()))
+                .filter(attendance::person_ref.eq(person))
+                .select(AttendanceRow::as_select())
+        )
+    )?;
+    let list = AttendanceRow::records(rows);
+    let interests = list.iter().flat_map(Attendance::interests);
+    let ids: Vec<BookingId> =
+        interests.filter(|one| one.stands_down).map(|one| one.booking_id).collect();
+    if ids.is_empty() {
+        return Ok(Vec::new());
+    }
+    let cases: Vec<CaseId> = on!(
+        conn,
+        load(
+            bookings::table
+                .filter(bookings::council.eq(council.as_str()))
+                .filter(bookings::id.eq_any(&ids))
+                .select(bookings::case_id)
+        )
+    )?;
+    Ok(cases)
 }
 
 /// Replaces the attendance list of a sitting. The caller must hold the lock on the sitting.

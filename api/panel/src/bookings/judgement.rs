@@ -4,11 +4,15 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::assessment::{add_new, is_problem};
 use permanence_core::contract::{NamedDay, Output, Papers, fact};
 use permanence_core::evaluation::{FollowUp, FollowUpKind};
+use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Capability, Code, Finding};
+use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 
 use super::item::Item;
+use crate::papers::approvals::unconfirmed;
 use crate::papers::unknown;
+use crate::posts::record::OnBehalf;
 
 /// The policy's assessment of an item as of a day.
 #[derive(Debug, Clone)]
@@ -123,6 +127,7 @@ impl Item {
         let mut findings = paperwork.findings.clone();
         add_new(&mut findings, &booking.findings);
         findings.extend(unknown::warning(policy, &self.papers));
+        findings.extend(self.posts_not_held(policy));
         add_new(&mut findings, routing.findings.iter().filter(|finding| is_problem(finding)));
         Ok(Judgement {
             as_of,
@@ -140,6 +145,30 @@ impl Item {
             booking,
             routing,
         })
+    }
+
+    /// The notes on the override of a removal and on the legal advice.
+    pub(super) fn on_behalf(&self) -> Vec<OnBehalf> {
+        let mut notes = OnBehalf::all_in(&self.booking.details);
+        notes.retain(|_| self.booking.maintained_by_chair);
+        notes.extend(self.advice.iter().filter_map(|advice| advice.details.on_behalf.clone()));
+        notes
+    }
+
+    /// The warnings on what was recorded with the booking by somebody who does not hold the post.
+    fn posts_not_held(&self, policy: &Policy) -> Vec<Finding> {
+        let mut findings: Vec<Finding> =
+            self.on_behalf().iter().filter_map(OnBehalf::finding).collect();
+        findings.dedup();
+        for (paper, note) in unconfirmed(&self.papers) {
+            let Some(mut finding) = note.finding() else { continue };
+            let (paper, post) = (label(policy, paper.as_str()), label(policy, note.post.as_str()));
+            finding.message = format!(
+                "{paper}: an approval was recorded by somebody who does not hold the post ({post})."
+            );
+            findings.push(finding);
+        }
+        findings
     }
 
     fn checklist(

@@ -17,8 +17,10 @@ use crate::attendance::record::{Attendance, Capacity};
 use crate::attendance::store::attendance_list_of_sitting;
 use crate::decisions::store_list::decision_ids_of_bookings;
 use crate::due_work::{About, Extent, catch_up};
+use crate::papers::approvals::unconfirmed;
 use crate::papers::store::paper_list_of_booking;
 use crate::people::names::Names;
+use crate::posts::record::OnBehalf;
 use crate::sittings::order::numbers;
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_get;
@@ -65,6 +67,8 @@ pub struct AgendaItem {
     pub listed: Listed,
     pub case: Case,
     pub papers: Vec<Code>,
+    /// The papers with an approval that somebody recorded without holding the post.
+    pub unconfirmed: Vec<(Code, OnBehalf)>,
     /// Role and name of each person who presents the case.
     pub presenters: Vec<(Code, Option<String>)>,
     pub social_worker_name: Option<String>,
@@ -89,10 +93,18 @@ pub async fn agenda(
                 let case_id = listed.booking.case_id;
                 if let Some(case) = case_get(conn, council, scope, case_id).await? {
                     let papers = paper_list_of_booking(conn, council, listed.booking.id).await?;
+                    let unconfirmed = unconfirmed(&papers);
                     let papers = papers.into_iter().map(|paper| paper.document).collect();
                     let (presenters, social_worker_name) = (Vec::new(), None);
-                    let item =
-                        AgendaItem { number, listed, case, papers, presenters, social_worker_name };
+                    let item = AgendaItem {
+                        number,
+                        listed,
+                        case,
+                        papers,
+                        unconfirmed,
+                        presenters,
+                        social_worker_name,
+                    };
                     entries.push(item);
                 }
             }

@@ -25,7 +25,6 @@ use crate::decisions::outcomes::outcomes_of;
 use crate::due_work::closed::is_deferred_by_closure;
 use crate::follow_ups::views::FollowUpView;
 use crate::papers::views::PaperView;
-use crate::posts::record::OnBehalf;
 use crate::posts::views::OnBehalfView;
 use crate::views::NamedDayView;
 
@@ -302,9 +301,6 @@ impl From<&Judged> for BookingView {
             sitting_id: target.sitting_id.map(Uuid::from),
         });
         let today = judgement.as_of;
-        let mut notes = OnBehalf::all_in(&item.booking.details);
-        notes.retain(|_| item.booking.maintained_by_chair);
-        notes.extend(item.advice.iter().filter_map(|advice| advice.details.on_behalf.clone()));
         Self {
             booking: BookingSummary::new(&item.booking, item.decision_id, Some(&item.child.case)),
             held_on: item.sitting.held_on,
@@ -321,7 +317,7 @@ impl From<&Judged> for BookingView {
             by_clause: Assessment::of(&[&judgement.paperwork, &judgement.booking]).by_clause,
             route: Assessment::of(&[&judgement.routing]),
             silent: judgement.silent.clone(),
-            on_behalf: OnBehalfView::all(&notes),
+            on_behalf: OnBehalfView::all(&item.on_behalf()),
             outcomes: None,
             target,
             notices: item

@@ -23,7 +23,7 @@ use sha2::{Digest as _, Sha256};
 
 use super::recommendation::recommendation_of;
 use super::record::{Decision, DecisionKind};
-use super::recorder::{note_posts, recorder};
+use super::recorder::{note_posts, own_post, recorder};
 use super::service::{NewAction, NewDecision};
 use super::store_list::decision_ids_of_bookings;
 use crate::attendance::quorum::quorum_facts;
@@ -33,7 +33,7 @@ use crate::bookings::item::Item;
 use crate::follow_ups::creation::arising;
 use crate::follow_ups::service::Draft;
 use crate::letters::people::without_known_names;
-use crate::refusal::{Member, refuse};
+use crate::refusal::{AFTER_DISSENT, Member, refuse};
 
 /// Recorded as the decision maker if the policy names no role.
 const PANEL: &str = "panel";
@@ -80,7 +80,10 @@ pub(crate) async fn judge_item(
         refuse_without_quorum(&quorum)?;
     }
     let judged = judge(context, policy, &item, new, decided_on).await?;
-    refuse(policy, &[&judged.answer], &MEMBERS, "/outcome")?;
+    let lacks_views = new.chair_decision.is_some() && new.member_views.is_empty();
+    let mut members: Vec<Member> = MEMBERS.to_vec();
+    members.push((AFTER_DISSENT, if lacks_views { "/memberViews" } else { "/chairDecision" }));
+    refuse(policy, &[&judged.answer], &members, "/outcome")?;
     let (decision, drafts) =
         prepare(context, policy, &item, new, decided_on, judged, quorum).await?;
     Ok((item, decision, drafts))
@@ -285,8 +288,9 @@ async fn prepare(
     let findings = serde_json::to_value(findings).map_err(StoreError::from)?;
     let said = Output::DecidedBy.code(policy, &judged.answer).known().map(String::from);
     let by_chair = said.as_deref().is_some_and(|role| is_chair(policy, item, role));
-    let decided_by =
-        new.decided_by.as_ref().map(Code::to_string).or(said).unwrap_or_else(|| PANEL.to_owned());
+    let own = own_post(context, item, new, decided_on).await?;
+    let named = new.decided_by.as_ref().map(Code::to_string);
+    let decided_by = named.or(said).or(own).unwrap_or_else(|| PANEL.to_owned());
     let kind = if by_chair { DecisionKind::Chair } else { DecisionKind::Panel };
     let mut decision =
         decision(context, item.booking.case_id, kind, new, decided_on, decided_by, &judged);
@@ -305,7 +309,7 @@ async fn prepare(
         details.previous_decision_id = Some(previous);
         details.recommendation_id = Some(recommendation_of(&item.booking));
     });
-    note_posts(context, &mut decision, &item.child.case, item.chairing()).await?;
+    note_posts(context, &mut decision, &item.child.case, Some(item)).await?;
     let drafts = without_known_names(context, &decision, drafts).await?;
     Ok((decision, drafts))
 }

@@ -1,10 +1,15 @@
 //! The outcomes that the council's policy allows for a booking.
 
+use permanence_core::Code;
+use permanence_core::contract::code::PANEL;
 use permanence_core::contract::fact;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::outcomes::{AllowedOutcome, allowed};
+use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
+use serde_json::Value;
 
+use super::recommendation::recommendation_of;
 use crate::bookings::item::Item;
 
 /// The outcomes of a decision on the day of the sitting, which is its default date; none if the booking cannot be decided.
@@ -19,5 +24,35 @@ pub(crate) fn outcomes_of(
     let policy = context.policy(decided_on)?;
     let mut sheet = item.facts(policy, decided_on)?;
     sheet.code(fact::FORUM, Some(&item.sitting.panel)).day(fact::DECIDED_ON, Some(decided_on));
-    Ok(allowed(policy, &context.council.ask(decided_on, sheet.into_facts()).question))
+    let mut outcomes =
+        allowed(policy, &context.council.ask(decided_on, sheet.into_facts()).question);
+    if recommendation_of(&item.booking).is_some() {
+        offer_to_ratifiers(&mut outcomes);
+    }
+    if !context.caller.rights.has(Right::PanelDecide) {
+        for outcome in &mut outcomes {
+            if let Some(Value::Array(required)) = outcome.schema.get_mut("required") {
+                required.push("onBehalfOf".into());
+            }
+        }
+    }
+    Ok(outcomes)
+}
+
+/// Those who alone may grant a recommended request may also refuse it or put it off, where the policy names nobody for that.
+fn offer_to_ratifiers(outcomes: &mut [AllowedOutcome]) {
+    let is_panel = |post: &Code| post.as_str() == PANEL;
+    let granting = outcomes.iter().find(|it| it.favourable && !it.decided_by.iter().any(is_panel));
+    let Some(granting) = granting else { return };
+    let Some(field) = granting.schema.pointer("/properties/decidedBy").cloned() else { return };
+    let posts: Vec<Code> = granting.decided_by.clone();
+    for outcome in outcomes {
+        if !outcome.favourable
+            && outcome.decided_by.iter().all(is_panel)
+            && let Some(Value::Object(members)) = outcome.schema.get_mut("properties")
+        {
+            members.insert("decidedBy".to_owned(), field.clone());
+            outcome.decided_by.extend(posts.iter().cloned());
+        }
+    }
 }

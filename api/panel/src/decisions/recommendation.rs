@@ -74,7 +74,7 @@ async fn plan(
         details.recorded_by = Some(recorded_by);
         details.on_behalf_of = Some(new.on_behalf_of.clone());
     });
-    note_posts(context, &mut made, &item.child.case, item.chairing()).await?;
+    note_posts(context, &mut made, &item.child.case, Some(&item)).await?;
     Ok((item, made))
 }
 

@@ -1,14 +1,21 @@
 //! Who recorded a decision, and for whom.
 
+use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_core::Code;
 use permanence_core::code::camel;
+use permanence_core::contract::code::PANEL;
 use permanence_core::contract::fact;
 pub use permanence_core::panel::Recorder;
+use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Value, json};
 
+use super::outcomes::outcomes_of;
+use super::recommendation::recommendation_of;
 use super::record::Decision;
+use super::service::NewDecision;
+use crate::bookings::item::Item;
 use crate::people::names::Names;
 use crate::posts::record::OnBehalf;
 use crate::posts::service::Posts;
@@ -20,21 +27,54 @@ pub(super) async fn recorder(context: &CouncilContext) -> Result<Recorder, Servi
     Ok(Recorder { id: actor.id.clone(), role: actor.role.clone(), name })
 }
 
-/// Notes the posts that decided and ratified, where the caller does not hold them. `chair` is the post that chaired the item.
+/// The post in which the caller decides on a recommendation, if they name nobody and do not speak for the panel.
+pub(super) async fn own_post(
+    context: &CouncilContext,
+    item: &Item,
+    new: &NewDecision,
+    on: NaiveDate,
+) -> Result<Option<String>, ServiceError> {
+    let names_somebody = new.decided_by.is_some() || new.on_behalf_of.is_some();
+    if names_somebody || recommendation_of(&item.booking).is_none() {
+        return Ok(None);
+    }
+    let posts = Posts::of(context, on).await?.hearing(item);
+    let case = Some(&item.child.case);
+    if posts.holds(PANEL, case) {
+        return Ok(None);
+    }
+    let outcome = outcomes_of(context, item)?.into_iter().find(|it| it.code == new.outcome);
+    let mut deciders = outcome.into_iter().flat_map(|it| it.decided_by);
+    Ok(deciders.find(|post| posts.holds(post.as_str(), case)).map(String::from))
+}
+
+/// Notes the posts that decided and ratified, where the caller does not hold them. A decision outside panel has no `item`.
 pub(super) async fn note_posts(
     context: &CouncilContext,
     decision: &mut Decision,
     case: &Case,
-    chair: Option<Code>,
+    item: Option<&Item>,
 ) -> Result<(), ServiceError> {
-    let posts = Posts::of(context, decision.decided_on).await?.chaired_by(chair);
-    let is_declared = on_behalf_of(decision).is_some_and(|name| !name.trim().is_empty());
+    let mut posts = Posts::of(context, decision.decided_on).await?;
+    if let Some(item) = item {
+        posts = posts.hearing(item);
+    }
+    let declared = on_behalf_of(decision).filter(|name| !name.trim().is_empty());
+    let is_worker = match (&declared, &case.social_worker) {
+        (Some(name), Some(worker)) => {
+            Names::load(context, [], [], [worker.clone()]).await?.is_called(worker, name)
+        }
+        _ => false,
+    };
     let sent = decision.details().facts.unwrap_or_default();
     let ratifier = sent.get(&camel(fact::RATIFIED_BY)).and_then(Value::as_str);
     let ratifier = ratifier.filter(|post| *post != decision.decided_by);
     let named = [Some(decision.decided_by.as_str()), ratifier].into_iter().flatten();
-    let note = |post: Code| match is_declared {
-        true => Some(posts.declared(&post)),
+    let note = |post: Code| match declared.is_some() {
+        true => {
+            let names_worker = is_worker && post.as_str() != Role::SocialWorker.as_str();
+            Some(OnBehalf { names_worker, ..posts.declared(&post) })
+        }
         false => posts.on_behalf(&post, Some(case)),
     };
     let notes: Vec<OnBehalf> =

@@ -69,3 +69,25 @@ pub(crate) async fn panel_member_list_of_person(
         )
     )?)
 }
+
+/// The references of these people with the names on their appointments, oldest first.
+pub(crate) async fn panel_member_names(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    people: &[String],
+) -> Result<Vec<(String, String)>, StoreError> {
+    if people.is_empty() {
+        return Ok(Vec::new());
+    }
+    let rows: Vec<(Option<String>, String)> = on!(
+        conn,
+        load(
+            panel_members::table
+                .filter(panel_members::council.eq(council.as_str()))
+                .filter(panel_members::person_ref.eq_any(people))
+                .order(panel_members::id.asc())
+                .select((panel_members::person_ref, panel_members::name))
+        )
+    )?;
+    Ok(rows.into_iter().filter_map(|(person, name)| Some((person?, name))).collect())
+}

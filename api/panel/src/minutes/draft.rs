@@ -62,6 +62,7 @@ pub(super) async fn drafted(
     let present =
         attended.attendance.iter().filter(|entry| !entry.is_absent()).map(|entry| MinutesPerson {
             booking_id: entry.booking_id,
+            capacity: Some(entry.capacity),
             role: entry.role.clone(),
             name: attended.names.get(&entry.id).cloned(),
         });
@@ -77,6 +78,7 @@ pub(super) async fn drafted(
                 name: one.person_ref.and_then(|who| away.by_reference(&who).map(str::to_owned)),
                 role: one.role,
                 booking_id: None,
+                capacity: None,
             })
             .collect(),
         opening: before.and_then(|before| before.opening.clone()),
@@ -131,7 +133,8 @@ fn item(
 ) -> MinutesItem {
     let booking = &heard.booking;
     let chair = chair_of(&attended.sitting, booking, &attended.attendance, &attended.names);
-    let chair = chair.map(|(role, name)| MinutesPerson { role, name, booking_id: None });
+    let chair =
+        chair.map(|(role, name)| MinutesPerson { role, name, booking_id: None, capacity: None });
     let minuted = |one: Made| made(policy, one, chair.as_ref());
     let mut recommendation = heard.recommendation.map(minuted);
     let decision = heard.decision.map(minuted).or_else(|| recommendation.take());
@@ -209,5 +212,8 @@ fn decider(decision: &Decision, chair: Option<&MinutesPerson>) -> Option<Minutes
     let recorder = decision.details().recorded_by;
     let holder = recorder.filter(|recorder| recorder.role.as_deref() == Some(role.as_str()));
     let name = on_behalf_of(decision).or_else(|| holder?.name).or_else(|| chair?.name.clone());
-    Some(MinutesPerson { role, name, booking_id: None })
+    // The note on the page says who was named instead of a holder.
+    let is_misnamed = OnBehalf::all_in(&decision.details).iter().any(|note| note.names_worker);
+    let name = name.filter(|_| !is_misnamed);
+    Some(MinutesPerson { role, name, booking_id: None, capacity: None })
 }

@@ -8,6 +8,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use super::facts;
 use super::record::{MinutesDecision, MinutesItem, MinutesPerson, MinutesStatus};
 use super::service::Shown;
+use crate::attendance::record::Capacity;
 use crate::decisions::record::DecisionKind;
 use crate::sittings::page::{date_text, day_text, in_words, opened};
 use crate::sittings::record::Sitting;
@@ -79,8 +80,12 @@ pub(crate) fn minutes(
 /// Whether the text is final.
 fn standing(shown: &Shown) -> Text {
     let minutes = &shown.minutes;
+    let is_for_chair = minutes.details.on_behalf.as_ref().is_some_and(|note| !note.permitted);
     let text = match (minutes.status, minutes.approved_on, &minutes.approved_by) {
         (MinutesStatus::Superseded, ..) => "Replaced by a corrected revision".to_owned(),
+        (_, Some(on), Some(_)) if is_for_chair => {
+            format!("Approved on behalf of the chair on {}", day_text(on))
+        }
         (_, Some(on), Some(by)) => format!("Approved by {by} on {}", day_text(on)),
         _ => "Draft, not approved by the chair".to_owned(),
     };
@@ -90,9 +95,15 @@ fn standing(shown: &Shown) -> Text {
 
 fn named(policy: &Policy, person: &MinutesPerson) -> String {
     let role = label(policy, person.role.as_str());
+    let capacity = match person.capacity {
+        Some(Capacity::Observer) => " (observer)",
+        Some(Capacity::Presenter) => " (presenting)",
+        Some(Capacity::Substitute) => " (substitute)",
+        Some(Capacity::Member) | None => "",
+    };
     match &person.name {
-        Some(name) => format!("{name}, {role}"),
-        None => role,
+        Some(name) => format!("{name}, {role}{capacity}"),
+        None => format!("{role}{capacity}"),
     }
 }
 

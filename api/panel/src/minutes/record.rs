@@ -8,6 +8,7 @@ use permanence_store::ids::{BookingId, CaseId, MinutesId, SittingId};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
+use crate::attendance::record::Capacity;
 use crate::decisions::record::{DecisionKind, MemberView};
 use crate::follow_ups::distribution::{Disclosure, joined};
 use crate::posts::record::OnBehalf;
@@ -108,6 +109,9 @@ pub struct MinutesPerson {
     /// The booking for which the person attended, if it was only one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub booking_id: Option<BookingId>,
+    /// Only for those present. Minutes of earlier versions have none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub capacity: Option<Capacity>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -7,12 +7,13 @@ use permanence_core::contract::code::{MINUTES, PANEL_CHAIR};
 use permanence_core::life_cycle::MinutesMove;
 use permanence_service::rights::Right;
 use permanence_service::{Admits, CouncilContext, ServiceError};
-use permanence_store::CaseScope;
 use permanence_store::ids::{MinutesId, SittingId};
+use permanence_store::{CaseScope, Conn};
 
 use super::record::{Minutes, MinutesStatus};
 use super::service::{Shown, load, shown, update_in_txn};
 use super::store::minutes_list_of_sitting;
+use crate::attendance::store::attendance_list_of_sitting;
 use crate::follow_ups::approval::Approval;
 use crate::follow_ups::completion::Completion;
 use crate::follow_ups::corrections::corrected_in_txn;
@@ -152,8 +153,10 @@ async fn for_chair(
     is_declared: bool,
 ) -> Result<Option<OnBehalf>, ServiceError> {
     let sitting = sitting(context, id).await?;
-    let chair = sitting.chaired_by(None).filter(|_| sitting.sessions.len() <= 1);
-    let posts = Posts::of(context, on).await?.chaired_by(chair);
+    let council = &context.caller.council;
+    let read = async |conn: &mut Conn| attendance_list_of_sitting(conn, council, id).await;
+    let attendance = context.services.store.read(read).await?;
+    let posts = Posts::of(context, on).await?.sitting(&sitting, &attendance);
     Ok(Code::new(PANEL_CHAIR).ok().and_then(|post| match is_declared {
         true => Some(posts.declared(&post)),
         false => posts.on_behalf(&post, None),

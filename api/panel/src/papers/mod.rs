@@ -1,5 +1,6 @@
 //! Papers submitted for bookings.
 
+pub(crate) mod approvals;
 pub mod external;
 pub mod record;
 mod recorded;

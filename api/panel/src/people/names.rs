@@ -11,6 +11,7 @@ use permanence_store::ids::{CaseId, PersonId};
 
 use super::record::Person;
 use super::store::person_list_known;
+use crate::members::store::panel_member_names;
 
 /// Names for a list of records. The caller may see all of its records, so also the names.
 #[derive(Debug, Default)]
@@ -18,6 +19,8 @@ pub struct Names {
     cases: HashMap<CaseId, Case>,
     people: HashMap<PersonId, String>,
     references: HashMap<String, (PersonId, String)>,
+    /// The names of panel members who have no record as a person, by their references.
+    appointed: HashMap<String, String>,
 }
 
 impl Names {
@@ -31,19 +34,24 @@ impl Names {
         let (cases, people) = (cases_of(cases), people.into_iter().collect::<Vec<_>>());
         let references: Vec<String> = references.into_iter().collect();
         let work = context.work();
-        let (cases, people) = work
+        let (cases, people, appointed) = work
             .list(async move |conn, caller| {
                 let cases = match cases.is_empty() {
                     true => Vec::new(),
                     false => case_list_by_ids(conn, &caller.council, &cases).await?,
                 };
                 let people = person_list_known(conn, &caller.council, &people, &references).await?;
-                Ok::<_, StoreError>((cases, people))
+                let is_unknown =
+                    |id: &&String| people.iter().all(|it| it.reference.as_ref() != Some(*id));
+                let unknown: Vec<String> = references.iter().filter(is_unknown).cloned().collect();
+                let appointed = panel_member_names(conn, &caller.council, &unknown).await?;
+                Ok::<_, StoreError>((cases, people, appointed))
             })
             .await?;
         let by_reference =
             |person: &Person| Some((person.reference.clone()?, (person.id, person.name.clone())));
         Ok(Self {
+            appointed: appointed.into_iter().collect(),
             references: people.iter().filter_map(by_reference).collect(),
             people: people.into_iter().map(|person| (person.id, person.name)).collect(),
             cases: cases.into_iter().map(|case| (case.id, case)).collect(),
@@ -62,11 +70,26 @@ impl Names {
 
     #[must_use]
     pub fn by_reference(&self, reference: &str) -> Option<&str> {
-        self.references.get(reference).map(|(_, name)| name.as_str())
+        let of_person = self.references.get(reference).map(|(_, name)| name);
+        of_person.or_else(|| self.appointed.get(reference)).map(String::as_str)
+    }
+
+    /// Whether a typed name stands for the person with this reference: it is their name, or the reference itself.
+    #[must_use]
+    pub fn is_called(&self, reference: &str, name: &str) -> bool {
+        is_same_name(reference, name)
+            || self.by_reference(reference).is_some_and(|own| is_same_name(own, name))
     }
 
     #[must_use]
     pub fn id_of(&self, reference: &str) -> Option<PersonId> {
         self.references.get(reference).map(|(id, _)| *id)
     }
+}
+
+/// Whether two names differ at most in spaces and case. A blank name is nobody's.
+#[must_use]
+pub fn is_same_name(one: &str, other: &str) -> bool {
+    let plain = |name: &str| name.split_whitespace().collect::<String>().to_lowercase();
+    !one.trim().is_empty() && plain(one) == plain(other)
 }

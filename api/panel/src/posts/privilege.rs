@@ -4,9 +4,10 @@ use permanence_core::contract::{Output, Reading, fact};
 use permanence_core::{Capability, ClauseId, Code, Facts};
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::CaseScope;
+use permanence_store::{CaseScope, Conn};
 
 use super::service::Posts;
+use crate::attendance::store::attendance_cases_stood_down;
 
 /// What a caller may read of privileged text.
 #[derive(Debug, Clone, Default)]
@@ -18,9 +19,24 @@ pub struct Privilege {
 }
 
 impl Privilege {
+    /// What the policy or the permission gives, without the cases from which the caller stood down for an interest.
+    pub async fn of(
+        context: &CouncilContext,
+        permitted: Option<CaseScope>,
+        readable: CaseScope,
+    ) -> Result<Self, ServiceError> {
+        let mut privilege = Self::by_post(context, permitted, readable).await?;
+        if let Some(scope) = &mut privilege.scope {
+            let (council, me) = (&context.caller.council, &context.caller.actor.id);
+            let read = async |conn: &mut Conn| attendance_cases_stood_down(conn, council, me).await;
+            scope.hidden.extend(context.services.store.read(read).await?);
+        }
+        Ok(privilege)
+    }
+
     /// Asks the policy about each post of the caller. It can give access within `readable`, the cases that the caller may
     /// read. Where it is silent, `permitted` applies: the scope of `minutes.privileged.read`.
-    pub async fn of(
+    async fn by_post(
         context: &CouncilContext,
         permitted: Option<CaseScope>,
         readable: CaseScope,

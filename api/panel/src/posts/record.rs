@@ -13,6 +13,9 @@ const MEMBER: &str = "onBehalf";
 /// Code of the finding on a caller who acts for a post without holding it, and whose role does not record for others.
 const NOT_HELD: &str = "post_not_held";
 
+const NAMES_WORKER: &str =
+    "The person named for this post is the child's social worker, who does not hold it.";
+
 /// Something that a user recorded for the holder of a post.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -21,6 +24,9 @@ pub struct OnBehalf {
     pub recorded_by: Recorder,
     /// Whether it is the user's job to record for others.
     pub permitted: bool,
+    /// Whether the person whom the request names for the post is the child's social worker.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub names_worker: bool,
 }
 
 impl OnBehalf {
@@ -54,11 +60,14 @@ impl OnBehalf {
         details
     }
 
-    /// The warning, unless it is the user's job to record for others.
+    /// The warning, unless it is the user's job to record for others and they name nobody unfit.
     #[must_use]
     pub fn finding(&self) -> Option<Finding> {
-        let code = Code::new(NOT_HELD).ok().filter(|_| !self.permitted)?;
-        let message = "This was recorded for a post by somebody who does not hold it.";
+        let code = Code::new(NOT_HELD).ok().filter(|_| !self.permitted || self.names_worker)?;
+        let message = match self.names_worker {
+            true => NAMES_WORKER,
+            false => "This was recorded for a post by somebody who does not hold it.",
+        };
         let mut finding = Finding::new(code, Effect::Flag, message);
         finding.responsible_role = Some(self.post.clone());
         Some(finding)
@@ -69,6 +78,7 @@ impl OnBehalf {
     pub fn sentence(&self, policy: &Policy) -> String {
         let Recorder { id, name, .. } = &self.recorded_by;
         let (by, post) = (name.as_ref().unwrap_or(id), label(policy, self.post.as_str()));
-        format!("Recorded by {by} on behalf of: {post}.")
+        let sentence = format!("Recorded by {by} on behalf of: {post}.");
+        if self.names_worker { format!("{sentence} {NAMES_WORKER}") } else { sentence }
     }
 }

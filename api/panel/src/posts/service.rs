@@ -13,8 +13,12 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::{Conn, StoreError};
 
 use super::record::OnBehalf;
+use crate::attendance::record::{Attendance, Capacity};
+use crate::bookings::item::Item;
 use crate::members::store::panel_member_list_of_person;
 use crate::people::store::person_list_known;
+use crate::sittings::chair::chair_role;
+use crate::sittings::record::Sitting;
 
 /// The roles whose job is to record what others did: the administrator keeps the panel's records, and the case system passes
 /// on what people did there.
@@ -39,6 +43,8 @@ pub struct Posts<'a> {
     teams: Vec<String>,
     /// The post that chairs, if the question is about one sitting.
     chairing: Option<Code>,
+    /// Whether the attendance list names another person in the chair.
+    is_chair_taken: bool,
     recorder: Recorder,
     records_for_others: bool,
 }
@@ -65,12 +71,13 @@ impl<'a> Posts<'a> {
             let in_office = terms.iter().filter(|term| term.includes(on));
             roles.extend(in_office.map(|term| term.role.to_string()));
         }
-        let name = person.map(|person| person.name);
+        let name = person.map(|person| person.name).or_else(|| Some(terms.last()?.name.clone()));
         Ok(Self {
             policy: context.policy(on)?,
             roles,
             teams,
             chairing: None,
+            is_chair_taken: false,
             recorder: Recorder { id: me.clone(), role: caller.actor.role.clone(), name },
             records_for_others: RECORD_FOR_OTHERS.iter().any(|role| caller.rights.has_role(*role)),
         })
@@ -82,9 +89,60 @@ impl<'a> Posts<'a> {
         Self { chairing, ..self }
     }
 
+    /// The posts for an item, with its chair as the attendance list has it.
+    pub(crate) fn hearing(self, item: &Item) -> Self {
+        let there: Vec<&Attendance> = item.attended().collect();
+        let is_chair_taken =
+            self.names_another(&item.sitting, item.booking.session.as_ref(), &there);
+        Self { chairing: item.chairing(), is_chair_taken, ..self }
+    }
+
+    /// The posts for a sitting as a whole, for which the chair of any session speaks.
+    pub(crate) fn sitting(self, sitting: &Sitting, attendance: &[Attendance]) -> Self {
+        let there: Vec<&Attendance> = attendance.iter().filter(|it| !it.is_absent()).collect();
+        let is_taken = |session: Option<&Code>| self.names_another(sitting, session, &there);
+        let is_chair_taken = match sitting.sessions.is_empty() {
+            true => is_taken(None),
+            false => sitting.sessions.iter().all(|it| is_taken(Some(&it.session))),
+        };
+        let chairing = sitting.chaired_by(None).filter(|_| sitting.sessions.len() <= 1);
+        Self { chairing, is_chair_taken, ..self }
+    }
+
+    /// Whether somebody else is in the chair. An entry that names nobody could be the caller.
+    fn names_another(
+        &self,
+        sitting: &Sitting,
+        session: Option<&Code>,
+        there: &[&Attendance],
+    ) -> bool {
+        let sits_as = |entry: &Attendance, post: &str| {
+            matches!(entry.capacity, Capacity::Member | Capacity::Substitute)
+                && (entry.role.as_str() == post
+                    || entry.substitute_for.as_ref().is_some_and(|it| it.as_str() == post))
+        };
+        // Unless the list says which post chaired, it is the first of the panel's chairs who is there.
+        let panel = self.policy.panel(Some(sitting.panel.as_str()));
+        let panel = panel.filter(|_| sitting.chaired_by(session).is_none());
+        let mut posts: Vec<Code> = chair_role(sitting, session).into_iter().collect();
+        posts.extend(panel.into_iter().flat_map(|panel| panel.chair.iter().cloned()));
+        let post = posts.iter().find(|post| there.iter().any(|it| sits_as(it, post.as_str())));
+        let mut chairs: Vec<&Attendance> = there.to_vec();
+        chairs.retain(|it| {
+            sits_as(it, PANEL_CHAIR) || post.is_some_and(|post| sits_as(it, post.as_str()))
+        });
+        !chairs.is_empty()
+            && chairs
+                .iter()
+                .all(|it| it.person_ref.as_ref().is_some_and(|id| *id != self.recorder.id))
+    }
+
     /// Whether the caller holds a post: for this child, if the post is the child's social worker or team manager.
     #[must_use]
     pub fn holds(&self, post: &str, case: Option<&Case>) -> bool {
+        if self.is_chair_taken {
+            return !THE_CHAIR.contains(&post) && self.holds_itself(post, case);
+        }
         let is_a_chair = || THE_CHAIR.iter().any(|name| self.holds_itself(name, case));
         if !THE_CHAIR.contains(&post) {
             let chairs = self.chairing.as_ref().is_some_and(|chair| chair.as_str() == post);
@@ -122,7 +180,12 @@ impl<'a> Posts<'a> {
     }
 
     fn note(&self, post: &Code, permitted: bool) -> OnBehalf {
-        OnBehalf { post: post.clone(), recorded_by: self.recorder.clone(), permitted }
+        OnBehalf {
+            post: post.clone(),
+            recorded_by: self.recorder.clone(),
+            permitted,
+            names_worker: false,
+        }
     }
 
     fn holds_itself(&self, post: &str, case: Option<&Case>) -> bool {

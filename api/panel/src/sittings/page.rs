@@ -126,7 +126,11 @@ fn row(policy: &Policy, item: &AgendaItem, is_with: bool) -> Vec<Text> {
         true => label(policy, paper.as_str()),
         false => format!("{} (unknown type)", label(policy, paper.as_str())),
     };
-    let papers: Vec<String> = item.papers.iter().map(paper).collect();
+    let mut papers: Vec<String> = item.papers.iter().map(paper).collect();
+    for (document, note) in &item.unconfirmed {
+        let document = label(policy, document.as_str());
+        papers.push(format!("Approval not confirmed: {document}. {}", note.sentence(policy)));
+    }
     vec![
         Text::bold(&format!("{}\n{time}", item.number)),
         format!("{}\n{}", item.case.full_name(), item.case.reference).into(),

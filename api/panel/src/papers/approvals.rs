@@ -1,0 +1,31 @@
+//! Approvals on papers that somebody recorded without holding the post.
+
+use permanence_core::Code;
+
+use super::record::Paper;
+use crate::posts::record::OnBehalf;
+
+/// Each such approval with its paper. It is settled once a holder, or somebody who records for others, hands the paper in
+/// with the same approval.
+pub(crate) fn unconfirmed(papers: &[Paper]) -> Vec<(Code, OnBehalf)> {
+    let doubtful = |paper: &Paper| -> Vec<OnBehalf> {
+        OnBehalf::all_in(&paper.details).into_iter().filter(|note| !note.permitted).collect()
+    };
+    let is_confirmed = |document: &Code, post: &Code| {
+        papers.iter().any(|paper| {
+            paper.document == *document
+                && paper.approvals.contains(post)
+                && doubtful(paper).iter().all(|note| note.post != *post)
+        })
+    };
+    let mut open: Vec<(Code, OnBehalf)> = Vec::new();
+    for paper in papers {
+        for note in doubtful(paper) {
+            let one = (paper.document.clone(), note);
+            if !is_confirmed(&one.0, &one.1.post) && !open.contains(&one) {
+                open.push(one);
+            }
+        }
+    }
+    open
+}
