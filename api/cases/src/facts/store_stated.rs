@@ -91,7 +91,7 @@ impl Found {
                 && named.record.kind == RecordKind::Decision
                 && let Some(due_on) = named.booking_id.and_then(|id| self.actions_due.get(&id))
             {
-                named.record = named.record.clone().with("action_due_on", *due_on);
+                named.record = named.record.clone().with("open_action_due_on", *due_on);
             }
         }
         self.all
