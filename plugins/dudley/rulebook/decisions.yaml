@@ -68,6 +68,10 @@ recorded:
     from: recommendation
     where: {request_type: permanent_fostering_match, favourable: true, this_booking: true}
     member: date
+  - fact: match_not_recommended_on
+    from: recommendation
+    where: {request_type: permanent_fostering_match, favourable: false, this_booking: true}
+    member: date
 
 rules:
   - clauses: [DUD-DECISION-01]
@@ -119,7 +123,11 @@ rules:
     next_step: Complete the record of the early permanence panel.
     rule:
       must_be_recorded:
-        requires: {all: [{fact: options_discussed, yes: true}, {fact: plan_determined, yes: true}, {fact: next_steps, known: true}]}
+        requires:
+          all:
+            - {fact: options_discussed, yes: true}
+            - any: [{fact: plan_determined, yes: true}, {fact: plan_not_agreed, known: true}]
+            - {fact: next_steps, known: true}
         flag: panel_record_incomplete
         since: early_permanence_panel_on
 
@@ -196,16 +204,20 @@ rules:
         all:
           - reason: recommendation_missing
             settled_by: [recommended_on]
-            requires: &recommended_first
-              all:
-                - &recommended
+            requires:
+              any:
+                - &recommended_first
                   all:
-                    - any:
-                        - {fact: recommended_on, yes: true}
-                        - {fact: match_recommended, yes: true}
-                        - {all: [{fact: recommended_on, absent: true}, {fact: match_status, is: recommended}]}
-                    - {any: [{fact: recommended_by, known: false}, {fact: recommended_by, is: fostering_panel}]}
-                - not: {fact: ratified_on, before: recommended_on}
+                    - &recommended
+                      all:
+                        - any:
+                            - {fact: recommended_on, yes: true}
+                            - {fact: match_recommended, yes: true}
+                            - {all: [{fact: recommended_on, absent: true}, {fact: match_status, is: recommended}]}
+                        - {any: [{fact: recommended_by, known: false}, {fact: recommended_by, is: fostering_panel}]}
+                    - not: {fact: ratified_on, before: recommended_on}
+                # The next rule refuses this, and says why.
+                - &advised_against {all: [*says_yes, {fact: match_not_recommended_on, known: true}]}
           - reason: decision_maker_not_authorised
             requires: &by_a_head
               any:
@@ -214,6 +226,14 @@ rules:
             settled_by: [ratified_by]
         returns: {accepted: accepted, error: error}
     otherwise: {accepted: true}
+
+  - clauses: [DUD-DECISION-04]
+    concerns: *advised_against
+    when: *advised_against
+    responsible: head_of_service
+    message: The fostering panel's recommendation is not in favour of this match, so the match cannot be ratified.
+    rule:
+      must_be_recorded: {requires: *recommended_first, flag: recommendation_missing, effect: block}
 
   - clauses: [DUD-DECISION-04]
     concerns: *about_the_match

@@ -251,6 +251,8 @@ facts:
     type: boolean
     means: Whether the case names a social worker. Every stored case has this fact, so it tells records from a question.
   last_left_care_on: { type: date, means: "When the child last left care." }
+  plan_not_agreed: { type: { one_of: [{ code: options }, boolean] }, means: "The plan that the panel did not agree." }
+  match_not_recommended_on: { type: date, means: "When the fostering panel made a recommendation that was not in favour of this match." }
   early_panel_booked_on: { type: date, means: "When the open booking for the early permanence panel was made." }
   early_panel_booked_for: { type: date, planned: true, means: "The sitting of the early permanence panel on which the child is listed." }
   referral_received_on: { type: date, means: "When the early permanence panel last received either of its two papers." }

@@ -9,7 +9,7 @@ clauses:
       is agreed, and before it the social worker fills in the first parts of the fostering permanency assessment report.
     reading: Which meeting these outcomes belong to is not said; they follow the early permanence panel. Before the planning
       meeting means on an earlier day. Who names the family finder and who agrees the meeting is left open. A plan with a
-      later day than the one asked about sets nothing going yet.
+      later day than the one asked about sets nothing going yet, and nor does one that the panel puts off or does not agree.
     values:
       option: permanent_fostering
       document: fostering_permanency_assessment_report
@@ -41,6 +41,7 @@ rules:
         - {any: [{fact: option, is: permanent_fostering}, {fact: plan_determined, is: permanent_fostering}]}
         - {not: {fact: current_plan, is_not: permanent_fostering}}
         - &plan_made {not: {all: [{fact: permanence_plan_on, absent: false}, {fact: permanence_plan_on, known: false}]}}
+        - &not_turned_down {not: {fact: outcome, one_of: [not_agreed, deferred]}}
     creates: {kind: action, occasion: fostering_chosen_on}
     rule:
       create_actions:
@@ -127,6 +128,7 @@ rules:
         - {any: [{fact: option, is: adoption}, {fact: plan_determined, is: adoption}]}
         - {not: {fact: current_plan, is_not: adoption}}
         - *plan_made
+        - *not_turned_down
     creates: {kind: action, occasion: adoption_chosen_on}
     rule:
       create_actions:
@@ -154,6 +156,7 @@ rules:
         - {any: [{fact: option, is: special_guardianship}, {fact: plan_determined, is: special_guardianship}]}
         - {not: {fact: current_plan, is_not: special_guardianship}}
         - *plan_made
+        - *not_turned_down
     creates: {kind: action, occasion: guardianship_chosen_on}
     rule:
       create_actions:

@@ -18,6 +18,7 @@ recorded:
   - {fact: options_discussed, from: decision, since: last_left_care_on}
   - {fact: next_steps, from: decision, since: last_left_care_on}
   - {fact: plan_determined, from: decision, unless: &no_plan {postponed: true, outcome: not_agreed}, since: last_left_care_on}
+  - {fact: plan_not_agreed, from: decision, where: {outcome: not_agreed}, since: last_left_care_on, member: plan_determined}
   - {fact: first_planning_meeting_on, from: decision, since: last_left_care_on}
   - {fact: planning_meeting_set_for, from: decision, member: first_planning_meeting_on}
   - {fact: planning_meeting_set_for, from: form, member: first_planning_meeting_on}
