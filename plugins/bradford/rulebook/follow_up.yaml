@@ -62,6 +62,8 @@ clauses:
     topic: action
     kind: rule
     says: The tracker shows whether a decision is carried out in time.
+    reading: The days are those of the decision, which are its timescale and the due dates of its actions. A day on the
+      tracking sheet takes the place of the timescale.
 
 forms:
   - code: decision_summary
@@ -83,15 +85,14 @@ trackers:
     schema:
       type: object
       additionalProperties: false
-      required: [decision, decidedOn]
       properties:
-        decision: {type: string, minLength: 1, maxLength: 4000, description: 'The decision, or what names it elsewhere'}
+        decision: {type: string, minLength: 1, maxLength: 4000, description: 'A note on the decision, which the child''s record already holds'}
         decidedOn: {type: string, format: date, description: Day of the decision}
         requestType: {type: string, pattern: '^[a-z0-9_]{1,80}$', description: What the case brought to the panel}
         outcome: {type: string, pattern: '^[a-z0-9_]{1,80}$', description: What came of it}
         enteredOn: {type: string, format: date, description: Day on which it was entered here}
         assignedTo: {type: string, maxLength: 200, description: 'Who carries it out, where it is not the team manager'}
-        targetDate: {type: string, format: date, description: Day by which it is to be carried out}
+        targetDate: {type: string, format: date, description: 'Day by which it is to be carried out, if not the decision''s own'}
         completedOn: {type: string, format: date, description: Day on which it was}
         adherence: {type: string, maxLength: 4000, description: Whether it is kept to}
 
@@ -193,13 +194,19 @@ rules:
 
   - clauses: [BRA-ACTION-02]
     also: [tracking]
-    concerns: {any: [{fact: target_date, absent: false}, {fact: completed_on, absent: false}]}
+    concerns:
+      any:
+        - {fact: target_date, absent: false}
+        - {fact: completed_on, absent: false}
+        - all: [{fact: decision_target_on, known: true}, {fact: section, absent: true}, {fact: request_type, absent: true}]
     responsible: team_manager
     rule:
       due_date:
         from:
           - {fact: target_date, offset: 0 calendar_days}
-        met_by: [completed_on]
+          - {fact: tracked_target_on, offset: 0 calendar_days}
+          - {fact: decision_target_on, offset: 0 calendar_days}
+        met_by: [completed_on, decision_carried_out_on]
         returns: {status: status, due: due_date}
 
   # What follows for stored records: see recorded.yaml. The summary is on a to-do list already, so it is not drift.
@@ -224,4 +231,32 @@ rules:
     rule:
       due_date:
         from: [{fact: tracked_target_on, offset: 0 calendar_days}]
+        flag: decision_not_carried_out
+
+  - clauses: [BRA-ACTION-02]
+    also: [exceptions]
+    responsible: team_manager
+    message: A decision of the panel was not carried out within its timescale.
+    matter: panel_decision
+    next_step: Carry the decision out, and enter the day on the tracking sheet.
+    when:
+      all:
+        - *child
+        - {fact: decision_target_on, known: true}
+        - not: {any: [{fact: tracked_target_on, known: true}, {fact: decision_carried_out_on, known: true}]}
+    rule:
+      due_date:
+        from: [{fact: decision_target_on, offset: 0 calendar_days}]
+        flag: decision_not_carried_out
+
+  - clauses: [BRA-ACTION-02]
+    also: [exceptions]
+    responsible: team_manager
+    message: An action that the panel set is overdue.
+    matter: panel_decision
+    next_step: Carry the action out, and complete it.
+    when: {all: [*child, {fact: open_action_due_on, known: true}, {not: {fact: tracked_target_on, known: true}}]}
+    rule:
+      due_date:
+        from: [{fact: open_action_due_on, offset: 0 calendar_days}]
         flag: decision_not_carried_out

@@ -43,6 +43,10 @@ facts:
   advice_confirmed_panel_on: {type: date, planned: true, means: Day of the last sitting whose advice the lawyer confirmed.}
   open_departure_on: {type: date, means: Day of the first departure from a decision that still lacks a step.}
   tracked_target_on: {type: date, planned: true, means: Day by which the decision on the tracking sheet is still to be carried out.}
+  open_action_due_on: {type: date, planned: true, means: Day on which the next open action that a decision set is due.}
+  last_decided_on: {type: date, means: Day of the last decision on the child that did not put the case off.}
+  decision_target_on: {type: date, planned: true, means: 'The timescale of that decision, if it is a day.'}
+  decision_carried_out_on: {type: date, means: Day on which the tracking sheet says that it was carried out.}
   on_tracker_from: {type: date, means: Day on which the child joined the permanence tracker; only while the child is on it.}
   left_tracker_on: {type: date, means: Day on which the child last left the permanence tracker.}
 
@@ -62,7 +66,9 @@ recorded:
     member: ended_on
   - fact: permanence_achieved
     from: care_event
-    where: {kind: episode, end: [E11, E12, E41, E43, E44, E45, E46, E47, E48]}
+    where: {kind: episode, end: [E4A, E11, E12, E41, E43, E44, E45, E46, E47, E48]}
+    # A short break ends at home as planned too.
+    unless: {legal_status: [V3, V4]}
     dated_by: ended_on
     since: became_looked_after_on
     value: true
@@ -146,6 +152,10 @@ recorded:
   - {completes: [summary], from: form, where: {form: decision_summary}}
   - {completes: [panel_decision_tracker], from: tracker_entry, where: {tracker: panel_decision_tracker}}
   - {fact: tracked_target_on, from: tracker_entry, where: {tracker: panel_decision_tracker, completed_on: null, left_on: null}, member: target_date}
+  - {fact: last_decided_on, from: decision, where: &settled {postponed: false}, member: date}
+  - {fact: decision_target_on, from: decision, where: *settled, since: last_decided_on, member: timescale}
+  - {fact: decision_carried_out_on, from: tracker_entry, where: {tracker: panel_decision_tracker}, dated_by: completed_on, since: last_decided_on, member: completed_on}
+  - {fact: open_action_due_on, from: decision, unless: {open_action_due_on: null}, take: first}
   - {fact: advice_panel_on, from: legal_advice, unless: {kind: lawyer_says_not_required}, member: panel_date}
   - {fact: advice_confirmed_panel_on, from: legal_advice, unless: {confirmed_on: null}, member: panel_date}
   - {completes: [confirm_legal_advice], from: legal_advice, unless: {confirmed_on: null}}

@@ -102,6 +102,8 @@ clauses:
     topic: tracker
     kind: rule
     says: A child leaves the tracker only when permanence has been achieved.
+    reading: Care that ends with a planned return home, adoption, special guardianship or a child arrangements order shows it.
+      After any other end, such as an unplanned return or independence, a planning meeting or the entry has to say so.
   - id: BRA-TRACKER-09
     at: App. 1 s2.4
     topic: tracker

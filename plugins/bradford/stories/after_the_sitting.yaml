@@ -25,7 +25,7 @@ steps:
   clears: [BRA-RECORD-01]
 - panel_administrator recordTrackerEntry:
     tracker: panel_decision_tracker
-    content: { decision: Settle contact., decidedOn: 2026-03-31, targetDate: 2026-04-30 }
+    content: { targetDate: 2026-04-30 }
   gives: { BRA-ACTION-02: { status: open, dueDate: 2026-04-30 } }
 - panel_administrator listRecords:
   has: { items: [{ code: summary, completedOn: 2026-04-01 }, { code: panel_decision_tracker, completedOn: 2026-04-01 }] }
@@ -50,6 +50,7 @@ steps:
     BRA-DECISION-03: { code: variation_incomplete, responsibleRole: service_manager }
 - team_manager updateFormSubmission: { content: { discussedWithChairOn: 2026-05-01, exceptionalCircumstances: The father was in hospital. } }
   has: { check: { findings: [] } }
+- team_manager completeAction: { actionId: $visit_child }
 - panel_administrator updateTrackerEntry: { content: { completedOn: 2026-05-01 } }
   gives: { BRA-ACTION-02: { status: completed_late } }
 - team_manager listExceptions:

@@ -41,3 +41,12 @@ steps:
   has: { status: awaiting_signatures }
 - head_of_service signOffExceptionReport: { role: team_manager }
   has: { status: signed_off, findings: [{ code: post_not_held }] }
+# Whoever records a signature, the name on it tells whose it is.
+- day: 2026-10-16
+- panel_administrator createPerson: { reference: social_worker, name: Sue Example, kind: staff }
+- social_worker createExceptionReport: *report
+- social_worker signOffExceptionReport: { role: social_worker }
+- panel_administrator signOffExceptionReport: { role: team_manager, name: sue  EXAMPLE }
+  has: { status: awaiting_signatures, findings: [{ code: signature_not_counted }] }
+- panel_administrator signOffExceptionReport: { role: team_manager }
+  has: { status: signed_off }

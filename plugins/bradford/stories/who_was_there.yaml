@@ -1,0 +1,42 @@
+title: The agenda and the minutes show who approved, who was there and who was not in the chair
+steps:
+- day: 2026-03-02
+- include: a_year_with_parents
+- include: booked
+  with: { type: care_order_discharge, on: 2026-03-10 }
+- social_worker submitPaperwork: { document: discharge_care_order_referral_form, approvals: [team_manager, service_manager] }
+  has: { findings: [&paper { code: post_not_held, responsibleRole: service_manager }, { code: post_not_held, responsibleRole: team_manager }] }
+- panel_chair getAgendaPage:
+  says: [Approval not confirmed, Recorded by social_worker on behalf of]
+- team_manager submitPaperwork: { document: discharge_care_order_referral_form, approvals: [team_manager] }
+  has: { findings: [*paper] }
+  lacks: { findings: [{ code: post_not_held, responsibleRole: team_manager }] }
+- legal_adviser recordLegalAdvice: { givenBy: local_authority_lawyer, kind: advice_at_meeting, advice: The order can end. }
+- panel_administrator appointMember: { role: iro_manager, name: Kit Harrow, personRef: panel_member }
+- panel_member listLegalAdvice:
+- day: 2026-03-10T17:00
+- panel_administrator recordAttendance:
+    present:
+    - { role: head_of_service, capacity: member, personRef: panel_chair }
+    - { role: social_work_service_manager, capacity: member }
+    - { role: court_consultant, capacity: member }
+    - { role: foster_carer, capacity: observer }
+    - role: iro_manager
+      capacity: member
+      personRef: panel_member
+      interests: [{ bookingId: $item.booking.id, interest: Knows the family., standsDown: true }]
+- panel_member listLegalAdvice:
+  status: 403
+- panel_chair/stranger recordDecision: { outcome: approved, rationale: The child is safe at home. }
+  has:
+    onBehalf: [{ post: panel, recordedBy: { id: stranger }, finding: { code: post_not_held } }]
+    findings: [*paper]
+- panel_administrator draftMinutes:
+- head_of_service approveSittingMinutes:
+  has: { minutes: { onBehalf: [{ post: panel_chair, finding: { code: post_not_held } }] } }
+- panel_chair getMinutesPage:
+  says: [Approved on behalf of the chair, "Kit Harrow, ", (observer)]
+- panel_chair getMinutesPage: { part: restricted }
+  says: [The order can end.]
+- panel_member getMinutesPage: { part: restricted }
+  omits: [The order can end.]
