@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_cases::child::{Child, child_load};
+use permanence_core::contract::code::task::OBTAIN_DECISION;
 use permanence_core::contract::{code, fact};
 use permanence_core::facts::FactValue;
 use permanence_core::panel::Target;
@@ -42,6 +43,8 @@ pub struct Item {
     pub others: Vec<Booking>,
     /// Notices sent about the booking.
     pub notices: Vec<FollowUp>,
+    /// The task to obtain another decision, if the policy takes the recorded one as a recommendation.
+    pub awaited: Option<FollowUp>,
 }
 
 /// Loads an item if its case is within the scope.
@@ -72,6 +75,10 @@ pub async fn item_load(
     let mut others = booking_list_of_sitting(conn, council, sitting.id).await?;
     others.retain(|other| other.id != id);
     let mut notices = follow_up_list_of_booking(conn, council, id).await?;
+    let is_awaited = |one: &&FollowUp| {
+        one.code == *OBTAIN_DECISION && decision_id.is_some() && one.decision_id == decision_id
+    };
+    let awaited = notices.iter().find(is_awaited).cloned();
     notices.retain(|follow_up| follow_up.kind == FollowUpKind::Notice);
     Ok(Some(Item {
         booking,
@@ -83,6 +90,7 @@ pub async fn item_load(
         attendance,
         others,
         notices,
+        awaited,
     }))
 }
 

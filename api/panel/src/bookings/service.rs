@@ -171,6 +171,7 @@ pub(crate) async fn admit(
     let today = context.services.today();
     let policy = context.policy(today)?;
     let item = Item {
+        awaited: None,
         booking,
         decision_id: None,
         sitting,

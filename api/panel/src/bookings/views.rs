@@ -244,6 +244,11 @@ impl BookingSummary {
 
 /// Operations that the state of a booking allows.
 pub(crate) fn operations(booking: &Booking) -> Operations {
+    operations_of(booking, false)
+}
+
+/// The same for a booking whose decision may be only a recommendation, so that another is awaited.
+fn operations_of(booking: &Booking, is_awaited: bool) -> Operations {
     let can = |wanted| booking.status.after(wanted).is_some();
     let is_open = booking.is_active() || booking.status == BookingStatus::Deferred;
     let is_withdrawn = booking.status == BookingStatus::Withdrawn;
@@ -260,7 +265,7 @@ pub(crate) fn operations(booking: &Booking) -> Operations {
         ("adjournBooking", Right::PanelRecord, can(BookingMove::Adjourn)),
         ("overridePaperworkRemoval", Right::PanelDecide, can(BookingMove::Keep)),
         ("recordRecommendation", Right::PanelRecord, can(BookingMove::Decide)),
-        ("recordDecision", Right::PanelRecord, can(BookingMove::Decide)),
+        ("recordDecision", Right::PanelRecord, can(BookingMove::Decide) || is_awaited),
     ])
 }
 
@@ -302,7 +307,10 @@ impl From<&Judged> for BookingView {
         });
         let today = judgement.as_of;
         Self {
-            booking: BookingSummary::new(&item.booking, item.decision_id, Some(&item.child.case)),
+            booking: BookingSummary {
+                operations: operations_of(&item.booking, item.awaited.is_some()),
+                ..BookingSummary::new(&item.booking, item.decision_id, Some(&item.child.case))
+            },
             held_on: item.sitting.held_on,
             facts: Value::Object(item.booking.facts.clone()),
             as_of: judgement.as_of,

@@ -1,5 +1,6 @@
 //! Decisions of panels, and urgent decisions outside panel.
 
+mod awaited;
 pub mod judgement;
 pub(crate) mod outcomes;
 pub mod ratification;

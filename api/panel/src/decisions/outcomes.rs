@@ -9,14 +9,19 @@ use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::Value;
 
+use super::awaited::as_recommended;
 use super::recommendation::recommendation_of;
 use crate::bookings::item::Item;
+use crate::bookings::record::BookingStatus;
 
 /// The outcomes of a decision on the day of the sitting, which is its default date; none if the booking cannot be decided.
 pub(crate) fn outcomes_of(
     context: &CouncilContext,
     item: &Item,
 ) -> Result<Vec<AllowedOutcome>, ServiceError> {
+    if item.awaited.is_some() && item.booking.status == BookingStatus::Decided {
+        return outcomes_of(context, &as_recommended(item.clone())?);
+    }
     if item.booking.status.after(BookingMove::Decide).is_none() {
         return Ok(Vec::new());
     }

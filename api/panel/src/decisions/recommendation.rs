@@ -90,7 +90,10 @@ pub(super) fn forget(booking: &mut Booking) -> Result<(), ServiceError> {
     Ok(refer(booking, None)?)
 }
 
-fn refer(booking: &mut Booking, recommendation: Option<DecisionId>) -> Result<(), StoreError> {
+pub(super) fn refer(
+    booking: &mut Booking,
+    recommendation: Option<DecisionId>,
+) -> Result<(), StoreError> {
     Ok(booking.edit_details(|details| details.recommendation_id = Some(recommendation))?)
 }
 

@@ -15,6 +15,7 @@ use permanence_store::ids::{BookingId, DecisionId, SittingId};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value};
 
+use super::awaited::{as_recommended, make_room_in_txn};
 use super::judgement::{Planned, judge_item};
 use super::record::{
     Decision, DecisionCursor, DecisionFilter, DecisionKind, DecisionPage, MemberView,
@@ -101,7 +102,8 @@ pub async fn record_decision(
     let planned = plan(context, id, &admits, &new).await;
     let work = context.work();
     work.create(once, async move |unit| {
-        let (own, siblings) = planned?;
+        let (mut own, siblings) = planned?;
+        make_room_in_txn(unit, &mut own).await?;
         let decided = write_in_txn(unit, own).await?;
         for sibling in siblings {
             write_in_txn(unit, sibling).await?;
@@ -174,7 +176,7 @@ async fn plan(
     };
     let siblings: Vec<BookingId> =
         item.others.iter().filter(heard_together).map(|other| other.id).collect();
-    let own = judge_item(context, item, new).await?;
+    let own = judge_item(context, as_recommended(item)?, new).await?;
     let mut planned = Vec::new();
     for id in siblings {
         let sibling = match load(context, id).await {

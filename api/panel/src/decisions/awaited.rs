@@ -1,0 +1,73 @@
+//! A decision whose outcome only recommends. The policy says so by creating the action `obtain_decision` with it. The item then
+//! takes one more decision, and the first becomes its recommendation.
+
+use permanence_core::contract::code::task::OBTAIN_DECISION;
+use permanence_core::contract::record::RecordKind;
+use permanence_core::life_cycle::BookingMove;
+use permanence_service::fact_sheet::local_day;
+use permanence_service::{ServiceError, Unit};
+use permanence_store::ids::DecisionId;
+
+use super::judgement::Planned;
+use super::recommendation::{recommendation_of, refer};
+use super::record::{Decision, DecisionKind};
+use super::store::decision_get;
+use super::withdrawal::Withdrawal;
+use crate::bookings::additions::unchanged_in_txn;
+use crate::bookings::item::Item;
+use crate::bookings::record::Booking;
+use crate::follow_ups::cancellation::cancel_overdue_in_txn;
+use crate::follow_ups::completion::complete_by_record;
+use crate::follow_ups::record::FollowUpState;
+
+/// The item as the awaited decision finds it: on the list, with a recommendation. Any other item stays as it is.
+pub(super) fn as_recommended(mut item: Item) -> Result<Item, ServiceError> {
+    if let Some(first) = item.awaited.as_ref().and_then(|task| task.decision_id) {
+        reopen(&mut item.booking, first)?;
+    }
+    Ok(item)
+}
+
+fn reopen(booking: &mut Booking, first: DecisionId) -> Result<(), ServiceError> {
+    booking.status = booking.after(BookingMove::Reopen)?;
+    Ok(refer(booking, Some(first))?)
+}
+
+/// Makes room for the awaited decision, and completes the task to obtain it.
+pub(super) async fn make_room_in_txn(
+    unit: &mut Unit<'_>,
+    (item, decision, drafts): &mut Planned,
+) -> Result<(), ServiceError> {
+    let Some(mut task) = item.awaited.take() else { return Ok(()) };
+    let Some(id) = task.decision_id else { return Ok(()) };
+    if drafts.iter().any(|draft| draft.code == *OBTAIN_DECISION) {
+        let reason =
+            "The panel's recommendation is already recorded. The decision on it is awaited.";
+        return Err(ServiceError::Conflict(reason.into()));
+    }
+    let mut booking = unchanged_in_txn(unit, &item.booking).await?;
+    // A booking has one recommendation, and the later one applies.
+    if let Some(earlier) = recommendation_of(&booking) {
+        let mut earlier = load(unit, earlier).await?;
+        let reason = "The panel's recommendation was recorded again.".to_owned();
+        earlier.withdrawn_on = Some(local_day(unit.now));
+        let withdrawal = Withdrawal { reason, corrected_by: Some(id) };
+        earlier.note(|details| details.withdrawal = Some(withdrawal));
+        unit.update(earlier, None).await?;
+    }
+    let mut first = load(unit, id).await?;
+    first.kind = DecisionKind::Recommendation;
+    unit.update(first, None).await?;
+    reopen(&mut booking, id)?;
+    item.booking = unit.update(booking, None).await?;
+    if task.status == FollowUpState::Open {
+        complete_by_record(&mut task, RecordKind::Decision, decision.decided_on);
+        let task = unit.update(task, None).await?;
+        cancel_overdue_in_txn(unit, &task).await?;
+    }
+    Ok(())
+}
+
+async fn load(unit: &mut Unit<'_>, id: DecisionId) -> Result<Decision, ServiceError> {
+    decision_get(unit.tx, unit.council, id).await?.ok_or(ServiceError::NotFound)
+}
