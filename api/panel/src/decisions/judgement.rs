@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use permanence_cases::assessment::{add_new, is_problem};
-use permanence_core::contract::code::PANEL_CHAIR;
+use permanence_core::contract::code::{PANEL_ADMINISTRATOR, PANEL_CHAIR};
 use permanence_core::contract::{Output, Quorum, fact};
 use permanence_core::evaluation::Severity;
 use permanence_core::facts::FactValue;
@@ -39,7 +39,7 @@ use crate::refusal::{AFTER_DISSENT, Member, refuse};
 const PANEL: &str = "panel";
 
 /// Code of the action to review a decision.
-const REVIEW: &str = "review_decision";
+pub(crate) const REVIEW: &str = "review_decision";
 
 /// The facts that members of a decision set.
 pub(crate) const MEMBERS: [Member; 6] = [
@@ -278,7 +278,11 @@ async fn prepare(
     let without = item.facts(policy, decided_on)?.into_facts();
     let mut actions = new.actions.clone();
     actions.extend(new.review_on.and_then(review));
-    let drafts = arising(context, decided_on, without, judged.facts.clone(), &actions).await?;
+    let mut drafts = arising(context, decided_on, without, judged.facts.clone(), &actions).await?;
+    for draft in drafts.iter_mut().filter(|it| it.code == *REVIEW && it.responsible_role.is_none())
+    {
+        draft.responsible_role = Code::new(PANEL_ADMINISTRATOR).ok();
+    }
     let mut findings = judged.answer.findings.clone();
     add_new(&mut findings, &quorum.findings);
     // What was still wrong with the booking, such as missing legal advice, stays with the decision.

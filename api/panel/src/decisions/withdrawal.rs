@@ -23,6 +23,9 @@ use crate::sittings::store::sitting_lock_in_txn;
 
 pub type Withdrawal = permanence_core::panel::Withdrawal<RecordIds>;
 
+/// Why a booking is listed again, and why follow-ups were cancelled.
+pub(crate) const DECISION_WITHDRAWN: &str = "decision_withdrawn";
+
 /// Returns the id of the decision that this one corrects.
 #[must_use]
 pub fn corrects(decision: &Decision) -> Option<DecisionId> {
@@ -138,7 +141,7 @@ async fn withdraw_in_txn(
     let decision = unit.update(decision, why.clone()).await?;
     let follow_ups = follow_up_list_of_decision(unit.tx, unit.council, decision.id).await?;
     put_right_in_txn(unit, &decision, &follow_ups).await?;
-    cancel_in_txn(unit, follow_ups, "decision_withdrawn").await?;
+    cancel_in_txn(unit, follow_ups, DECISION_WITHDRAWN).await?;
     if let Some(id) = decision.booking_id {
         let found = booking_get(unit.tx, unit.council, id).await?;
         let mut booking = found.ok_or(ServiceError::NotFound)?;
@@ -146,7 +149,7 @@ async fn withdraw_in_txn(
             forget(&mut booking)?;
         } else {
             booking.status = booking.after(BookingMove::Reopen)?;
-            booking.status_reason = Some("decision_withdrawn".into());
+            booking.status_reason = Some(DECISION_WITHDRAWN.into());
         }
         unit.update(booking, why).await?;
     }

@@ -1,6 +1,7 @@
 //! Follow-ups that exist while their cause lasts: each is created once for an occasion, and cancelled when the cause is gone.
 
-use chrono::{DateTime, NaiveDate, Utc};
+use chrono::{DateTime, Days, NaiveDate, Utc};
+use permanence_service::fact_sheet::local_day;
 
 use super::file::File;
 use crate::due_work::closed::CASE_CLOSED;
@@ -10,12 +11,25 @@ use crate::follow_ups::service::{Draft, Origin};
 /// Why a task was cancelled whose cause is gone.
 const NO_LONGER_NEEDED: &str = "no_longer_needed";
 
+/// The time for each of the server's own steps.
+pub(super) const A_WEEK: Days = Days::new(7);
+
+/// Whether a follow-up comes back if a user closes it while its cause lasts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Returns {
+    Never,
+    AfterAWeek,
+    /// The same, but a second cancellation is final, because no other operation can end the request.
+    UntilCancelledTwice,
+}
+
 /// A follow-up that the records call for.
 pub(super) struct Wanted {
     pub(super) draft: Draft,
     pub(super) origin: Origin,
     /// Date of its cause.
     pub(super) on: NaiveDate,
+    pub(super) returns: Returns,
 }
 
 impl Wanted {
@@ -36,6 +50,23 @@ impl Wanted {
         let is_later = self.origin.booking_id.is_none() && one.completed_on > Some(self.on);
         self.is(one) && is_closed && (details.occasion_on == Some(self.on) || is_later)
     }
+
+    /// The follow-up to create today, given those that have dealt with this occasion.
+    fn draft_after(&self, settled: &[&FollowUp], today: NaiveDate) -> Option<Draft> {
+        let mut draft = self.draft.clone().with(|details| details.occasion_on = Some(self.on));
+        let Some(closed_on) = settled.iter().map(|one| local_day(one.updated_at)).max() else {
+            return Some(draft);
+        };
+        let cancelled = settled.iter().filter(|one| one.status == FollowUpState::Cancelled);
+        let is_final = match self.returns {
+            Returns::Never => true,
+            Returns::AfterAWeek => false,
+            Returns::UntilCancelledTwice => cancelled.count() > 1,
+        };
+        let back_on = closed_on.checked_add_days(A_WEEK).filter(|on| !is_final && *on <= today)?;
+        draft.due_on = draft.due_on.max(back_on.checked_add_days(A_WEEK));
+        Some(draft)
+    }
 }
 
 /// Adds the wanted follow-ups that do not exist, and updates the dates of those that are open.
@@ -44,13 +75,18 @@ pub(super) fn create(tasks: &mut Vec<FollowUp>, wanted: &[Wanted], now: DateTime
         let open = tasks.iter_mut().find(|one| one.status == FollowUpState::Open && it.is(one));
         if let Some(open) = open {
             open.set_details(|details| details.occasion_on = Some(it.on));
+            if it.returns != Returns::Never {
+                open.add_details(it.draft.details.clone());
+            }
             // The dates of a policy follow the facts. Those of the server stay, or a task would never be overdue.
             if let Some(due_on) = it.draft.due_on.filter(|_| !it.draft.clauses.is_empty()) {
                 (open.due_on, open.due_key) = (Some(due_on), due_on);
             }
-        } else if !tasks.iter().any(|one| it.is_settled_by(one)) {
-            let draft = it.draft.clone().with(|details| details.occasion_on = Some(it.on));
-            tasks.push(draft.into_follow_up(it.origin, now));
+        } else {
+            let settled: Vec<&FollowUp> =
+                tasks.iter().filter(|one| it.is_settled_by(one)).collect();
+            let draft = it.draft_after(&settled, local_day(now));
+            tasks.extend(draft.map(|draft| draft.into_follow_up(it.origin, now)));
         }
     }
 }

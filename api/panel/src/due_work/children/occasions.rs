@@ -7,7 +7,7 @@ use permanence_core::rulebook::{Creates, Policy, Rule, Step};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{CouncilContext, ServiceError};
 
-use super::caused::Wanted;
+use super::caused::{Returns, Wanted};
 use super::file::File;
 use crate::follow_ups::record::{FollowUp, FollowUpState};
 use crate::follow_ups::service::{Draft, Origin};
@@ -64,7 +64,7 @@ pub(super) async fn wanted(
                     known.on = known.on.max(on);
                     known.draft.add(draft);
                 }
-                None => wanted.push(Wanted { draft, origin, on }),
+                None => wanted.push(Wanted { draft, origin, on, returns: Returns::Never }),
             }
         }
     }

@@ -1,6 +1,6 @@
 //! The server's own tasks: whatever waits for a next step is on somebody's list, under every policy.
 
-use chrono::{Days, NaiveDate};
+use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, TEAM_MANAGER, task};
 use permanence_core::contract::record::RecordKind;
@@ -12,18 +12,17 @@ use permanence_store::ids::FollowUpId;
 use serde_json::json;
 
 use super::assignment::is_for_worker;
-use super::caused::{Wanted, cancel};
+use super::caused::{A_WEEK, Returns, Wanted, cancel};
 use super::file::{File, Shared};
 use crate::bookings::record::{Booking, BookingStatus};
+use crate::decisions::judgement::REVIEW;
 use crate::decisions::recommendation::recommendation_of;
+use crate::decisions::withdrawal::DECISION_WITHDRAWN;
 use crate::due_work::closed::is_deferred_by_closure;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::follow_ups::service::{Draft, Origin, notice};
 use crate::follow_ups::upgraded::is_upgraded;
 use crate::sittings::record::SittingStatus;
-
-/// The time for each of these steps.
-const A_WEEK: Days = Days::new(7);
 
 pub(super) fn wanted(
     tasks: &[FollowUp],
@@ -37,8 +36,29 @@ pub(super) fn wanted(
         let of_booking = |booking: &Booking| next_step(booking, tasks, file, shared, policy);
         wanted.extend(file.bookings.iter().filter_map(of_booking));
         wanted.extend(allocation(tasks, file, shared));
+    } else {
+        wanted.extend(file.bookings.iter().filter_map(|booking| left_behind(booking, shared)));
     }
     wanted
+}
+
+/// An item of a closed case stays on a sitting that took place, because its decision may still have to be recorded.
+fn left_behind(booking: &Booking, shared: &Shared) -> Option<Wanted> {
+    let (held_on, _) = *shared.sittings.get(&booking.sitting_id)?;
+    if booking.status != BookingStatus::Listed || held_on >= shared.today {
+        return None;
+    }
+    let since = listed_since(booking, held_on);
+    let draft = own(task::NOT_REACHED, PANEL_ADMINISTRATOR, "withdrawBooking", since)?;
+    Some(Wanted { draft, origin: Origin::from(booking), on: held_on, returns: Returns::AfterAWeek })
+}
+
+/// The day since which a listed item lacks its decision.
+fn listed_since(booking: &Booking, held_on: NaiveDate) -> NaiveDate {
+    match booking.status_reason.as_deref() {
+        Some(DECISION_WITHDRAWN) => local_day(booking.updated_at).max(held_on),
+        _ => held_on,
+    }
 }
 
 /// The step without which a booking would never lead to a decision.
@@ -55,10 +75,16 @@ fn next_step(
     let is_postponed = || Code::new(reason).is_ok_and(|outcome| postpones(policy, &outcome));
     let (code, operation, since) = match booking.status {
         BookingStatus::Listed if recommendation_of(booking).is_some() => {
-            (task::OBTAIN_DECISION, "recordDecision", held_on)
+            (task::OBTAIN_DECISION, "recordDecision", listed_since(booking, held_on))
         }
-        BookingStatus::Listed if is_over => (task::NOT_REACHED, "moveBooking", held_on),
-        _ if is_booked_again(booking, file) => return None,
+        BookingStatus::Listed if is_over => {
+            (task::NOT_REACHED, "moveBooking", listed_since(booking, held_on))
+        }
+        BookingStatus::Decided if awaits_decision(booking, tasks, shared) => {
+            (task::OBTAIN_DECISION, "recordDecision", shared.today)
+        }
+        // A later booking has taken over the request.
+        _ if later(booking, file).any(|it| it.status != BookingStatus::Withdrawn) => return None,
         BookingStatus::RemovedFromList if is_over => (task::FIND_SITTING, "moveBooking", held_on),
         BookingStatus::Deferred if is_deferred_by_closure(booking) => {
             (task::FIND_SITTING, "moveBooking", local_day(file.case.updated_at))
@@ -68,17 +94,53 @@ fn next_step(
             (task::FIND_SITTING, "moveBooking", since)
         }
         BookingStatus::Decided if is_postponed() && !policy_asks(booking, tasks, policy) => {
-            (task::BOOK_AGAIN, "createBooking", held_on)
+            let before_review =
+                review_on(booking, tasks).and_then(|on| on.checked_sub_days(A_WEEK));
+            (task::BOOK_AGAIN, "createBooking", before_review.map_or(held_on, |on| on.max(held_on)))
         }
         _ => return None,
     };
-    let draft = own(code, PANEL_ADMINISTRATOR, operation, since)?;
-    Some(Wanted { draft, origin: Origin::from(booking), on: held_on })
+    let withdrawn = later(booking, file).filter(|it| it.status == BookingStatus::Withdrawn);
+    let since = withdrawn.map(|it| local_day(it.updated_at)).fold(since, NaiveDate::max);
+    let draft = own(code, responsible(policy, code), operation, since)?;
+    let can_end = booking.is_active() || code == task::OBTAIN_DECISION;
+    let returns = if can_end { Returns::AfterAWeek } else { Returns::UntilCancelledTwice };
+    Some(Wanted { draft, origin: Origin::from(booking), on: held_on, returns })
 }
 
-/// Whether a later booking has taken over the request. If that one is withdrawn, somebody chose to end it.
-fn is_booked_again(booking: &Booking, file: &File) -> bool {
-    file.bookings.iter().any(|it| it.id > booking.id && it.request_type == booking.request_type)
+/// The later bookings for the same request.
+fn later<'a>(booking: &'a Booking, file: &'a File) -> impl Iterator<Item = &'a Booking> {
+    let all = file.bookings.iter();
+    all.filter(move |it| it.id > booking.id && it.request_type == booking.request_type)
+}
+
+/// A policy that creates the same task says whose it is.
+fn responsible<'a>(policy: &'a Policy, code: &str) -> &'a str {
+    let Ok(code) = Code::new(code) else { return PANEL_ADMINISTRATOR };
+    let mut rules = policy.rulebook.rules.iter().filter(|rule| rule.can_create(&code));
+    rules.find_map(|rule| rule.responsible.as_ref()).map_or(PANEL_ADMINISTRATOR, Code::as_str)
+}
+
+/// Whether the decision only recommends, and a user closed the policy's task to obtain the next one a week ago.
+fn awaits_decision(booking: &Booking, tasks: &[FollowUp], shared: &Shared) -> bool {
+    tasks.iter().any(|one| {
+        one.code == *task::OBTAIN_DECISION
+            && one.booking_id == Some(booking.id)
+            && one.status != FollowUpState::Open
+            && one.decision_id.is_some_and(|id| shared.decided_on.contains_key(&id))
+            && one.decision_id != recommendation_of(booking)
+            && local_day(one.updated_at).checked_add_days(A_WEEK) <= Some(shared.today)
+    })
+}
+
+/// The day on which the panel wants to see the case again.
+fn review_on(booking: &Booking, tasks: &[FollowUp]) -> Option<NaiveDate> {
+    let reviews = tasks.iter().filter(|one| {
+        one.code == *REVIEW
+            && one.booking_id == Some(booking.id)
+            && one.status != FollowUpState::Cancelled
+    });
+    reviews.filter_map(|one| one.due_on).max()
 }
 
 /// Whether the policy has its own open task to book the case again.
@@ -112,6 +174,7 @@ fn allocation(tasks: &[FollowUp], file: &File, shared: &Shared) -> Option<Wanted
         draft: own(task::ALLOCATE_WORKER, role, "updateCase", shared.today)?,
         origin: Origin { case_id: Some(case.id), ..Origin::default() },
         on: local_day(case.updated_at),
+        returns: Returns::AfterAWeek,
     })
 }
 
@@ -137,7 +200,7 @@ fn recall(sent: &FollowUp, file: &File, shared: &Shared) -> Option<Wanted> {
     };
     let (to, due_on) = (sent.responsible_role.clone(), Some(local_day(booking.updated_at)));
     let draft = notice(Code::new(code).ok()?, to, due_on, Vec::new(), json!({ "heldOn": held_on }));
-    Some(Wanted { draft, origin: Origin::from(sent), on: held_on })
+    Some(Wanted { draft, origin: Origin::from(sent), on: held_on, returns: Returns::Never })
 }
 
 /// Whether the policy requires this notice because a booking is on a sitting.
