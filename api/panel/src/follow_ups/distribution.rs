@@ -119,6 +119,11 @@ impl Sending {
         done.details.extend(FollowUpDetails::members(|details| details.sent_to = Some(all)));
         done.details.insert(Output::MissingRecipients.name().to_owned(), Value::Array(missing));
         done.details.insert("lastSentOn".to_owned(), json!(on));
+        // The policy's answer on the day of the decision was that they may not go out yet. It has now allowed this sending.
+        if follow_up.details.get("accepted") == Some(&Value::Bool(false)) {
+            done.details.insert("accepted".to_owned(), Value::Bool(true));
+            done.details.insert("error".to_owned(), Value::Null);
+        }
         done.note = done.note.or_else(|| follow_up.note.clone());
         Ok(Self { follow_up, done, is_complete })
     }

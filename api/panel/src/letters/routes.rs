@@ -139,7 +139,8 @@ async fn get_letter_template_page(
 
 /// Get a letter as a page
 ///
-/// Returns an issued letter exactly as it was issued, and any other as it would be issued today.
+/// Returns an issued letter exactly as it was issued, and any other as it would be issued today. If its decision was
+/// withdrawn, a note above the letter says when.
 #[op(get "/v1/councils/{council}/letters/{letterId}/page", tag = "Panel", also(409))]
 async fn get_letter_page(
     who: Authz<scope::PanelRead>,

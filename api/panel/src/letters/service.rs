@@ -2,7 +2,7 @@
 
 use permanence_core::Code;
 use permanence_core::rulebook::Policy;
-use permanence_pages::Document;
+use permanence_pages::{Document, Text};
 use permanence_service::{Admits, Audited, CouncilContext, ServiceError, Subject};
 use permanence_store::ids::{CaseId, FollowUpId, TemplateId};
 use permanence_store::{Conn, StoreError};
@@ -12,8 +12,10 @@ use super::store::{
     issued_letter_get_last, letter_template_get, letter_template_list, letter_template_put_in_txn,
 };
 use super::text;
+use crate::decisions::store::decision_get;
 use crate::follow_ups::judgement::load;
-use crate::follow_ups::record::{FollowUpKind, FollowUpState};
+use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::sittings::page::date_text;
 
 /// Lists the council's own templates, and the default for each other letter of its policy, sorted by code.
 pub async fn list(context: &CouncilContext) -> Result<Vec<LetterTemplate>, ServiceError> {
@@ -109,14 +111,31 @@ pub(crate) async fn page_with_case(
     id: FollowUpId,
 ) -> Result<(Option<CaseId>, Document), ServiceError> {
     let letter = load(context, (FollowUpKind::Letter, id)).await?;
-    if letter.status == FollowUpState::Completed {
+    let mut page = as_written(context, &letter).await?;
+    if let Some(decision_id) = letter.decision_id {
         let council = &context.caller.council;
-        let read = async |conn: &mut Conn| issued_letter_get_last(conn, council, id).await;
-        if let Some(issued) = context.services.store.read(read).await? {
-            return Ok((letter.case_id, issued.content));
+        let read = async |conn: &mut Conn| decision_get(conn, council, decision_id).await;
+        let decision = context.services.store.read::<_, StoreError, _>(read).await?;
+        if let Some(on) = decision.and_then(|it| it.withdrawn_on).map(date_text) {
+            let note =
+                format!("Note added later: the decision in this letter was withdrawn on {on}.");
+            page.paragraph(Text::bold(&note));
+            // The note goes above the letter.
+            page.blocks.rotate_right(1);
         }
     }
-    Ok((letter.case_id, text::letter(context, &letter).await?))
+    Ok((letter.case_id, page))
+}
+
+async fn as_written(context: &CouncilContext, letter: &FollowUp) -> Result<Document, ServiceError> {
+    if letter.status == FollowUpState::Completed {
+        let (council, id) = (&context.caller.council, letter.id);
+        let read = async |conn: &mut Conn| issued_letter_get_last(conn, council, id).await;
+        if let Some(issued) = context.services.store.read(read).await? {
+            return Ok(issued.content);
+        }
+    }
+    text::letter(context, letter).await
 }
 
 impl Audited for LetterTemplate {

@@ -23,6 +23,7 @@ use crate::decisions::recommendation::recommendation_of;
 use crate::decisions::record::Decision;
 use crate::decisions::recorder::on_behalf_of;
 use crate::decisions::store::decision_get;
+use crate::due_work::closed::is_deferred_by_closure;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::people::names::Names;
@@ -57,7 +58,9 @@ pub(super) async fn drafted(
         let (case, id) = (cases.get(&heard.booking.case_id)?, heard.booking.id);
         let known =
             before.and_then(|before| before.items.iter().find(|item| item.booking_id == id));
-        Some(item(policy, &attended, case, heard, known))
+        let has_text = known.is_some_and(|it| it.discussion.is_some() || it.privileged.is_some());
+        let is_minuted = has_text || !had_left(&heard, case, sitting);
+        is_minuted.then(|| item(policy, &attended, case, heard, known))
     });
     let present =
         attended.attendance.iter().filter(|entry| !entry.is_absent()).map(|entry| MinutesPerson {
@@ -86,6 +89,14 @@ pub(super) async fn drafted(
         closing: before.and_then(|before| before.closing.clone()),
     };
     Ok((attended.sitting, content))
+}
+
+/// Whether the case was closed before the panel came to it.
+fn had_left(heard: &Heard, case: &Case, sitting: &Sitting) -> bool {
+    let was_closed = case.closed_on.is_some_and(|on| on < sitting.held_on);
+    heard.decision.is_none()
+        && heard.recommendation.is_none()
+        && (was_closed || is_deferred_by_closure(&heard.booking))
 }
 
 /// Loads the bookings that the panel heard or postponed, whoever may see them.
@@ -190,6 +201,8 @@ fn made(
     };
     let details = decision.details();
     MinutesDecision {
+        decision_id: Some(decision.id),
+        withdrawn_on: None,
         decided_by: decider(&decision, chair),
         decided_on: Some(decision.decided_on),
         review_on: details.review_on.flatten(),

@@ -12,3 +12,4 @@ pub mod sign_off;
 pub mod store;
 pub(crate) mod views;
 pub(crate) mod views_decision;
+mod withdrawn;

@@ -131,7 +131,7 @@ fn case(document: &mut Document, policy: &Policy, item: &MinutesItem, names_chai
         decision(document, policy, made);
     }
     if let Some(reason) = &item.postponed {
-        document.heading(3, "Postponed").paragraph(reason.clone());
+        document.heading(3, "Postponed").paragraph(format!("Reason: {}", label(policy, reason)));
     } else if item.decision.is_none() {
         document.paragraph("No decision is recorded.");
     }
@@ -142,8 +142,13 @@ fn decision(document: &mut Document, policy: &Policy, made: &MinutesDecision) {
         DecisionKind::Recommendation => ("Recommendation", "Recommended"),
         _ => ("Decision", "Decided"),
     };
+    document.heading(3, title);
+    if let Some(on) = made.withdrawn_on {
+        let (what, on) = (title.to_lowercase(), date_text(on));
+        let note = format!("Note added later: this {what} was withdrawn on {on}.");
+        document.paragraph(Text::bold(&note));
+    }
     document
-        .heading(3, title)
         .paragraph(Text::bold(&label(policy, made.outcome.as_str())))
         .paragraph(format!("Reasons: {}", made.rationale));
     let mut lines: Vec<String> = Vec::new();

@@ -4,7 +4,7 @@ use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
 use permanence_api_macros::dto;
 use permanence_core::Code;
 use permanence_core::life_cycle::{LifeCycle as _, MinutesMove, MinutesState};
-use permanence_store::ids::{BookingId, CaseId, MinutesId, SittingId};
+use permanence_store::ids::{BookingId, CaseId, DecisionId, MinutesId, SittingId};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
@@ -145,6 +145,12 @@ pub struct MinutesItem {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MinutesDecision {
+    /// Minutes of earlier versions have none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub decision_id: Option<DecisionId>,
+    /// Looked up for each reader and never stored, because approved minutes do not change.
+    #[serde(skip)]
+    pub withdrawn_on: Option<NaiveDate>,
     pub kind: DecisionKind,
     pub outcome: Code,
     pub rationale: String,

@@ -182,6 +182,7 @@ pub(super) async fn shown(
     let is_shown = |id: BookingId| items.iter().any(|item: &MinutesItem| item.booking_id == id);
     present.retain(|person| person.booking_id.is_none_or(is_shown));
     minutes.content.items = items;
+    super::withdrawn::mark(conn, caller, &mut minutes).await?;
     let unsent = unsent(conn, caller, &minutes).await?;
     Ok(Shown { minutes, restricted, unsent })
 }
@@ -238,7 +239,11 @@ pub async fn update(
         // A refresh drops the items that have left the sitting, but not text that the caller cannot read.
         let seen = shown(unit.tx, unit.caller, privileged.as_ref(), stored.clone()).await?;
         let seen = seen.minutes.content.items;
-        for item in stored.content.items.into_iter().filter(|item| !seen.contains(item)) {
+        let is_seen = |item: &MinutesItem| {
+            seen.iter()
+                .any(|it| it.booking_id == item.booking_id && it.privileged == item.privileged)
+        };
+        for item in stored.content.items.into_iter().filter(|item| !is_seen(item)) {
             let has_text = item.discussion.is_some() || item.privileged.is_some();
             let items = &mut minutes.content.items;
             if has_text && items.iter().all(|kept| kept.booking_id != item.booking_id) {

@@ -50,6 +50,9 @@ pub struct MinutesDecisionView {
     /// Date on which it is reviewed.
     #[schema(example = "2026-08-26")]
     pub review_on: Option<NaiveDate>,
+    /// Date on which it was withdrawn, after these minutes copied it.
+    #[schema(example = "2026-04-02")]
+    pub withdrawn_on: Option<NaiveDate>,
     /// Facts that were sent with it, such as the plan that was chosen. Legal advice is left out.
     #[schema(value_type = Object, example = json!({}))]
     pub facts: Map<String, Value>,
@@ -89,6 +92,7 @@ impl From<&MinutesDecision> for MinutesDecisionView {
             decided_by: decision.decided_by.as_ref().map(MinutesPersonView::from),
             decided_on: decision.decided_on,
             review_on: decision.review_on,
+            withdrawn_on: decision.withdrawn_on,
             facts: decision.facts.clone(),
         }
     }
