@@ -18,7 +18,7 @@ steps:
   refused:
     DUD-DECISION-04:
       code: recommendation_missing
-      detail: The fostering panel's recommendation is not in favour of this match, so the match cannot be ratified.
+      message: The fostering panel's recommendation is not in favour of this match, so the match cannot be ratified.
 # The child's social worker cannot have ratified.
 - social_worker createCase: { reference: CH-3, givenName: Linden, familyName: Example }
 - social_worker createBooking: *match
