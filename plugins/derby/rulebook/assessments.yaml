@@ -226,7 +226,10 @@ rules:
         flag: carer_approached_directly
         since: approach_on
   - <<: *approach
-    also: [plan_check]
+    also: [plan_check, exceptions]
+    responsible: team_manager
+    matter: carer_approach
+    next_step: Have the supervising social worker take it up with the carers, and record that approach.
     concerns: &stored_approach { all: [*stored, *approached] }
     when: *stored_approach
 

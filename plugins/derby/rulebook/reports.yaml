@@ -15,7 +15,9 @@ clauses:
     Once a year: how many support plans, Staying Put arrangements and permanent placements the panel agreed, and how
     they held.
   reading: >-
-    The year and "held" are not defined: 1 April to 31 March unless asked otherwise, and an arrangement has held if
+    The year and "held" are not defined. The report is owed for 1 April to 31 March, and a question to the rules without
+    a period is about that year. The report from the records covers the twelve months up to today, unless it is asked
+    for with other dates. An arrangement has held if
     it goes on at the end of the period. It ends when the child leaves the foster home; an order or the eighteenth
     birthday does not end it. What was decided outside panel was not agreed by it. Of a period with one end
     told, the other is a year away.

@@ -9,8 +9,12 @@ steps:
   clears: [DER-ASSESSMENT-01]
 - social_worker submitForm: { form: carer_exploration, content: { approachOn: 2026-02-10, approachedBy: social_worker } }
   finds: { DER-ASSESSMENT-03: carer_approached_directly }
+- team_manager listExceptions:
+  finds: { DER-ASSESSMENT-03: carer_approached_directly }
 - social_worker updateFormSubmission:
     content: { supervisingSocialWorkerDiscussionOn: 2026-02-24, approachOn: 2026-02-24, approachedBy: supervising_social_worker }
+  clears: [DER-ASSESSMENT-03]
+- team_manager listExceptions:
   clears: [DER-ASSESSMENT-03]
 - social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-03-02, details: { option: permanent_fostering } }
 - team_manager updateCase: { service: children_in_care }

@@ -27,3 +27,4 @@ steps:
   clears: [DER-MINUTES-02]
 - panel_administrator completeDistribution: { sentTo: [panel_chair, social_worker, team_manager, panel_attendees] }
   clears: [DER-DISTRIBUTION-01]
+  has: { details: { accepted: true, error: null } }

@@ -10,7 +10,8 @@ clauses:
   reading: >-
     The codes of outcomes are ours; the page only says "recommend" and "advise". That the Head decides follows from the
     recommendations being addressed to that post. The Head may decide otherwise than the panel recommends, and the
-    decision may be recorded with the recommendation or alone. If it is missing who made a decision, it is not accepted, and the answer says that this cannot be known.
+    decision may be recorded with the recommendation or alone. Until then the Head has the task to decide.
+    If it is missing who made a decision, it is not accepted, and the answer says that this cannot be known.
   values:
     panel_outcomes:
       special_guardianship_application: [recommend_support, recommend_not_support]
@@ -76,3 +77,21 @@ rules:
         needed_when: { fact: decision, known: true }
         error: decision_maker_not_authorised
         returns: { accepted: accepted, error: error }
+  # A stored recommendation waits for the Head, also if it was sent as the item's decision.
+  - clauses: [ERY-DECISION-02]
+    also: [follow_up]
+    concerns: &only_recommended
+      all:
+        - { fact: has_social_worker, absent: false }
+        - { fact: outcome, one_of: [recommend_support, recommend_not_support] }
+        - not: { fact: decision, known: true }
+        - not: { fact: decided_by, is: head_of_childrens_social_care }
+    when: *only_recommended
+    responsible: head_of_childrens_social_care
+    message: The panel has recommended, and the Head of Children's Social Care decides.
+    rule:
+      create_actions:
+        actions:
+          - action: obtain_decision
+            responsible: head_of_childrens_social_care
+            with: { operation: recordDecision }

@@ -30,6 +30,8 @@ steps:
 - panel_chair recordRecommendation: { bookingId: $application, outcome: recommend_support, rationale: Wren is settled there. }
 - team_manager listExceptions:
   clears: [ERY-ROUTE-02]
+- head_of_service listTasks: { mine: true }
+  has: { items: [{ operation: recordDecision, followUp: { code: obtain_decision } }] }
 
 - day: 2026-05-15
 - head_of_service recordDecision:

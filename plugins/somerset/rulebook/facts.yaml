@@ -12,6 +12,20 @@ codes:
     title: Actions
     codes:
       provide_deferred_information: {label: Provide the information for which the panel deferred}
+      add_minutes_to_child_file: {label: Add the minutes to the child's file}
+      add_minutes_to_carer_file: {label: Add the minutes to the carers' file}
+      present_carers_to_fostering_panel: {label: Present the carers to the Fostering Panel}
+      refer_to_complex_cases_panel: {label: Refer the child to the Complex Cases Panel}
+  roles:
+    title: Roles
+    codes:
+      childrens_finance_manager: {label: Children's finance manager}
+      deputy_director_children_and_families: {label: Deputy Director for Children and Families}
+      operations_manager_cla: {label: Operations manager for children looked after}
+      operations_manager_leaving_care: {label: Operations manager for leaving care}
+      operations_manager_other: {label: Other operations manager}
+      p2i_coordinator: {label: P2i coordinator}
+      strategic_manager_resources: {label: Strategic Manager Resources}
 
 facts:
   has_social_worker:
