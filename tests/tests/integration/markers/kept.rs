@@ -68,7 +68,8 @@ on_both_databases!(
                 .await
                 .expect(200);
         }
-        sitting.patch(ADMINISTRATOR, &path, json!({ "refresh": true })).await.expect(200);
+        // Under Bradford's policy the administrator reads privileged text, and the chair does not.
+        sitting.patch(Role::PanelChair, &path, json!({ "refresh": true })).await.expect(200);
         let kept = sitting.day.get(HEAD, &path).await.text;
         assert!(kept.contains("Her aunt spoke.") && kept.contains("Counsel advises."), "{kept}");
     }

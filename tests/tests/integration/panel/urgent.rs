@@ -190,9 +190,9 @@ on_both_databases!(
         let later = anytown(database, "2026-03-13T09:30:00Z").await;
         let late =
             later.get(Role::PanelAdministrator, "/actions?overdue=true").await.expect(200).json();
-        assert_eq!(late["items"][0]["decisionId"], decision.as_str(), "{late}");
-        assert_eq!(late["items"][0]["status"], "overdue");
-        assert_eq!(codes(&late["items"]), ["ratify_urgent_decision"]);
+        assert_eq!(codes(&late["items"]), ["move_item_not_reached", "ratify_urgent_decision"]);
+        assert_eq!(late["items"][1]["decisionId"], decision.as_str(), "{late}");
+        assert_eq!(late["items"][1]["status"], "overdue");
     }
 );
 
