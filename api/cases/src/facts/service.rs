@@ -5,15 +5,16 @@ use permanence_core::facts::Dictionary;
 use permanence_core::{FactName, Facts};
 use permanence_service::fact_sheet::sentence;
 use permanence_service::{
-    Admits, Audited, Caller, Fault, ServiceError, Services, Subject, Unit, current,
+    Admits, Audited, Caller, Fault, ServiceError, Services, Subject, current,
 };
+use permanence_store::Conn;
 use permanence_store::ids::CaseId;
 use serde_json::{Map, Value};
 use sha2::{Digest as _, Sha256};
 
 use super::record::CaseFact;
 use super::store::{case_fact_get, case_fact_put_in_txn};
-use super::store_sources::source_facts_list_for_cases;
+use crate::child::child_load;
 use crate::service::case_of;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -51,6 +52,9 @@ pub async fn put_fact(
         return Err(ServiceError::Invalid(faults.into_iter().map(fault).collect()));
     }
     let name = dictionary.by_wire_name(&name.camel()).map_or(name, |(known, _)| known.clone());
+    // The caller has read the value of another source, which has version 0, and overrides it.
+    let overrides = admits.as_ref().is_some_and(|admits| admits(0))
+        && is_recorded(services, caller, case_id, &name, dictionary).await?;
     let stored = services.work(caller).write(async move |unit| {
         case_of(unit.tx, unit.caller, case_id).await?;
         let before = case_fact_get(unit.tx, unit.council, case_id, &name).await?;
@@ -60,8 +64,7 @@ pub async fn put_fact(
             (Some(before), Some(admits)) if !admits(before.version) => {
                 return Err(ServiceError::Stale);
             }
-            // The caller has read the value of an imported list (version 0) and overrides it.
-            (None, Some(admits)) if admits(0) && is_listed(unit, case_id, &name).await? => {}
+            (None, Some(_)) if overrides => {}
             (None, Some(_)) => return Err(ServiceError::Stale),
             (Some(_), Some(_)) | (None, None) => {}
         }
@@ -109,15 +112,21 @@ pub async fn withdraw_fact(
     withdrawn.await
 }
 
-/// Whether an imported list has the fact.
-async fn is_listed(
-    unit: &mut Unit<'_>,
+/// Whether the child's records or an imported list give the fact.
+async fn is_recorded(
+    services: &Services,
+    caller: &Caller,
     case_id: CaseId,
     name: &FactName,
+    dictionary: &Dictionary,
 ) -> Result<bool, ServiceError> {
-    let lists = source_facts_list_for_cases(unit.tx, unit.council, &[case_id]).await?;
-    let mut facts = lists.iter().flat_map(|list| &list.facts);
-    Ok(facts.any(|fact| fact.name == name.as_str()))
+    let read =
+        async |conn: &mut Conn| child_load(conn, &caller.council, &caller.scope, case_id).await;
+    let child = services.store.read(read).await?.ok_or(ServiceError::NotFound)?;
+    let mut listed = child.listed.iter().flat_map(|list| &list.facts);
+    let accounts = child.accounts(dictionary, services.today())?;
+    Ok(listed.any(|fact| fact.name == name.as_str())
+        || accounts.iter().any(|account| account.facts.contains_key(name.as_str())))
 }
 
 impl Audited for CaseFact {
