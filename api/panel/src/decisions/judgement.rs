@@ -1,42 +1,32 @@
-//! Checking a decision against the council's policy before it is stored: quorum, outcome and decision maker. Also
-//! prepares the decision record and its follow-ups.
+//! Checking a decision against the council's policy before it is stored: quorum, outcome and decision maker.
 
 use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
-use permanence_cases::assessment::{add_new, is_problem};
-use permanence_core::contract::code::{PANEL_ADMINISTRATOR, PANEL_CHAIR};
-use permanence_core::contract::{Output, Quorum, fact};
-use permanence_core::evaluation::Severity;
+use permanence_core::contract::{Quorum, fact};
 use permanence_core::facts::FactValue;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::rulebook::Policy;
-use permanence_core::{Answer, Capability, ClauseId, Code, FactName, Facts, Finding};
+use permanence_core::{Answer, Capability, ClauseId, FactName, Facts};
 use permanence_service::ask::fault;
 use permanence_service::codes::{known_code, postpones};
 use permanence_service::fact_sheet::{FactSheet, read_sent, record};
 use permanence_service::{CouncilContext, Fault, ServiceError};
-use permanence_store::ids::{CaseId, DecisionId};
-use permanence_store::{Conn, StoreError};
-use serde_json::{Value, json};
+use serde_json::json;
 use sha2::{Digest as _, Sha256};
 
-use super::recommendation::recommendation_of;
-use super::record::{Decision, DecisionKind};
-use super::recorder::{note_posts, own_post, recorder};
-use super::service::{NewAction, NewDecision};
-use super::store_list::decision_ids_of_bookings;
+use super::preparation::prepare;
+use super::record::Decision;
+use super::service::NewDecision;
 use crate::attendance::quorum::quorum_facts;
 use crate::attendance::record::Attendance;
 use crate::attendance::terms::InOffice;
 use crate::bookings::item::Item;
-use crate::follow_ups::creation::arising;
 use crate::follow_ups::service::Draft;
-use crate::letters::people::without_known_names;
 use crate::refusal::{AFTER_DISSENT, Member, refuse};
 
 /// Recorded as the decision maker if the policy names no role.
-const PANEL: &str = "panel";
+pub(super) const PANEL: &str = "panel";
 
 /// Code of the action to review a decision.
 pub(crate) const REVIEW: &str = "review_decision";
@@ -264,134 +254,4 @@ pub(crate) async fn ask(
         Sha256::digest(question.to_string()).iter().map(|byte| format!("{byte:02x}")).collect();
     let answer = context.ask(capability, as_of, facts.clone()).await?;
     Ok(Judged { answer, hash, facts })
-}
-
-async fn prepare(
-    context: &CouncilContext,
-    policy: &Policy,
-    item: &Item,
-    new: &NewDecision,
-    decided_on: NaiveDate,
-    judged: Judged,
-    quorum: Answer,
-) -> Result<(Decision, Vec<Draft>), ServiceError> {
-    let without = item.facts(policy, decided_on)?.into_facts();
-    let mut actions = new.actions.clone();
-    actions.extend(new.review_on.and_then(review));
-    let mut drafts = arising(context, decided_on, without, judged.facts.clone(), &actions).await?;
-    for draft in drafts.iter_mut().filter(|it| it.code == *REVIEW && it.responsible_role.is_none())
-    {
-        draft.responsible_role = Code::new(PANEL_ADMINISTRATOR).ok();
-    }
-    let mut findings = judged.answer.findings.clone();
-    add_new(&mut findings, &quorum.findings);
-    // What was still wrong with the booking, such as missing legal advice, stays with the decision.
-    let of_booking = item.judge(context, decided_on).await?.findings;
-    let is_open = |it: &&Finding| is_problem(it) && it.severity != Severity::Information;
-    add_new(&mut findings, of_booking.iter().filter(is_open));
-    let findings = serde_json::to_value(findings).map_err(StoreError::from)?;
-    let said = Output::DecidedBy.code(policy, &judged.answer).known().map(String::from);
-    let by_chair = said.as_deref().is_some_and(|role| is_chair(policy, item, role));
-    let own = own_post(context, item, new, decided_on).await?;
-    let named = new.decided_by.as_ref().map(Code::to_string);
-    let decided_by = named.or(said).or(own).unwrap_or_else(|| PANEL.to_owned());
-    let kind = if by_chair { DecisionKind::Chair } else { DecisionKind::Panel };
-    let mut decision =
-        decision(context, item.booking.case_id, kind, new, decided_on, decided_by, &judged);
-    decision.booking_id = Some(item.booking.id);
-    decision.sitting_id = Some(item.sitting.id);
-    decision.findings = findings;
-    decision.quorum = serde_json::to_value(&quorum).map_err(StoreError::from)?;
-    let recorded_by = recorder(context).await?;
-    let previous = previous(context, item).await?;
-    decision.note(|details| {
-        details.chair = Some(item.chaired_by());
-        details.results = Some(judged.answer.results);
-        details.recorded_by = Some(recorded_by);
-        details.on_behalf_of = Some(new.on_behalf_of.clone());
-        details.review_on = Some(new.review_on);
-        details.previous_decision_id = Some(previous);
-        details.recommendation_id = Some(recommendation_of(&item.booking));
-    });
-    note_posts(context, &mut decision, &item.child.case, Some(item)).await?;
-    let drafts = without_known_names(context, &decision, drafts).await?;
-    Ok((decision, drafts))
-}
-
-/// The action to review a decision.
-fn review(on: NaiveDate) -> Option<NewAction> {
-    Some(NewAction {
-        action: Code::new(REVIEW).ok()?,
-        description: None,
-        responsible_role: None,
-        assigned_to: None,
-        due_on: Some(on),
-    })
-}
-
-/// The decision that postponed the item, if this booking continues an earlier one.
-async fn previous(
-    context: &CouncilContext,
-    item: &Item,
-) -> Result<Option<DecisionId>, ServiceError> {
-    let Some(earlier) = item.booking.continues_id else { return Ok(None) };
-    let council = &context.caller.council;
-    let read = async |conn: &mut Conn| decision_ids_of_bookings(conn, council, &[earlier]).await;
-    Ok(context.services.store.read(read).await?.remove(&earlier))
-}
-
-/// Whether a role is the chair's: the general role, a chair named for the panel in the rulebook, or the role that is to
-/// chair this item.
-fn is_chair(policy: &Policy, item: &Item, role: &str) -> bool {
-    let panel = policy.panel(Some(item.sitting.panel.as_str()));
-    let named = panel.is_some_and(|panel| panel.chair.iter().any(|chair| *chair == *role));
-    role == PANEL_CHAIR || named || item.chair_role().is_some_and(|chair| *chair == *role)
-}
-
-/// Builds the decision record, including the edition and the plugin that assessed it.
-pub(crate) fn decision(
-    context: &CouncilContext,
-    case_id: CaseId,
-    kind: DecisionKind,
-    new: &NewDecision,
-    decided_on: NaiveDate,
-    decided_by: String,
-    judged: &Judged,
-) -> Decision {
-    let now = context.services.now();
-    let plugin = context.council.plugin();
-    let dissent = new.member_views.iter().any(|view| view.dissents);
-    let mut decision = Decision {
-        id: DecisionId::generate(),
-        case_id,
-        booking_id: None,
-        sitting_id: None,
-        kind,
-        outcome: new.outcome.clone(),
-        rationale: new.rationale.clone(),
-        conditions: new.conditions.clone(),
-        timescale: new.timescale.clone(),
-        dissent: new.member_views.clone(),
-        consensus: if dissent { Some(false) } else { new.consensus },
-        decided_by,
-        decided_on,
-        ratified_on: None,
-        ratified_by: None,
-        facts: Value::Object(judged.facts.to_json()),
-        findings: Value::Array(Vec::new()),
-        quorum: Value::Null,
-        details: json!({}),
-        edition: judged.answer.edition.clone(),
-        plugin_id: plugin.id.clone(),
-        plugin_version: plugin.version.clone(),
-        plugin_digest: plugin.digest.to_string(),
-        operation: Capability::Decision.as_str().to_owned(),
-        request_hash: judged.hash.clone(),
-        version: 1,
-        created_at: now,
-        updated_at: now,
-        withdrawn_on: None,
-    };
-    decision.note(|details| details.facts = Some(new.facts.clone()));
-    decision
 }

@@ -3,6 +3,7 @@
 mod awaited;
 pub mod judgement;
 pub(crate) mod outcomes;
+mod preparation;
 pub mod ratification;
 pub mod recommendation;
 pub mod record;

@@ -6,7 +6,8 @@ use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceEr
 use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, DecisionId};
 
-use super::judgement::{check, decision, not_before_sitting, quorum, refuse_without_quorum};
+use super::judgement::{check, not_before_sitting, quorum, refuse_without_quorum};
+use super::preparation::decision;
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, recorder};
 use super::service::{Decided, NewDecision, create_in_txn, decided_by_whom, held_in_txn, keep};

@@ -15,7 +15,8 @@ use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError};
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 
-use super::judgement::{MEMBERS, add_decision, ask, decision, not_ahead};
+use super::judgement::{MEMBERS, add_decision, ask, not_ahead};
+use super::preparation::decision;
 use super::ratification::asked_for;
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, recorder};
