@@ -112,7 +112,7 @@ fn having_no_record_gives_way_to_any_other_source() {
 fn an_entry_that_could_never_work_is_rejected() {
     let table = [
         (json!({ "member": "dated" }), "the record has no member dated"),
-        (json!({ "where": { "outcome": "aproved" } }), "aproved is not a"),
+        (json!({ "where": { "outcome": "endorsed_twice" } }), "endorsed_twice is not a"),
         (json!({ "fact": "herd_on" }), "the fact herd_on, which no dictionary defines"),
         (json!({ "since": "move_on" }), "the fact move_on, which no dictionary defines"),
         (json!({ "take": "count" }), "which heard_on cannot have"),

@@ -4,8 +4,8 @@ steps:
 - panel_administrator createSitting: { heldOn: 2026-03-03, startTime: "13:30" }
 - social_worker createCase: { reference: CH-1, givenName: Wren, familyName: Example }
 - social_worker createBooking: { requestType: permanent_fostering_match, requestedBy: social_worker }
-- social_worker submitPaperwork: { document: matching_reprot }
-  has: { findings: [{ code: unknown_document, evidence: { documents: [matching_reprot] } }] }
+- social_worker submitPaperwork: { document: matching_note }
+  has: { findings: [{ code: unknown_document, evidence: { documents: [matching_note] } }] }
 - panel_administrator recordAttendance:
     present:
     - { role: head_of_service, capacity: member }

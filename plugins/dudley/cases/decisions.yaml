@@ -1,9 +1,9 @@
 # What the two panels can say.
 
 - clause: DUD-DECISION-01
-  about: a misspelt outcome is flagged
+  about: an outcome that the panel does not have is flagged
   as_of: 2025-05-12
-  facts: {request_type: early_permanence_consideration, outcome: agred}
+  facts: {request_type: early_permanence_consideration, outcome: go_ahead}
   findings: [outcome_not_allowed]
 
 - clause: DUD-DECISION-04

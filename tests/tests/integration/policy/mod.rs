@@ -252,10 +252,12 @@ on_both_servers!(
                 ("evaluateReports", "reports"),
             ] {
                 let operation = spec.operation(operation);
-                let rules = format!(
-                    "/v1/councils/{code}/clauses?kind=rule&capability={capability}&limit=1"
-                );
-                let has_rules = !all(app, &token, &rules).await.is_empty();
+                // A rule can serve a capability that is not the one of its clauses.
+                let wanted = serde_json::from_value(json!(capability)).expect("a capability");
+                let councils = councils();
+                let council = councils.iter().find(|council| council.code().as_str() == code);
+                let editions = council.expect("it is loaded").policy().editions();
+                let has_rules = editions.iter().any(|policy| policy.rules(wanted).next().is_some());
                 let example = operation.body_example().expect("an example");
                 let asked =
                     app.post(&operation.at(&[("council", &code)])).token(&token).json(&example);

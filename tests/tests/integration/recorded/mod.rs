@@ -180,7 +180,9 @@ impl<'a> Walk<'a> {
             });
             let place = format!("/cases/{case}/tracker-entries");
             let read = self.post(&place, &body).await;
-            let read = read.map_err(|fault| format!("{reference}: {fault}"))?;
+            let mut read = read.map_err(|fault| format!("{reference}: {fault}"))?;
+            // Lists do not ask the rules about each entry.
+            read["check"] = Value::Null;
             if read["content"] != content || read["section"] != json!(section) {
                 return Err(format!("{content} was read back as {read}"));
             }
