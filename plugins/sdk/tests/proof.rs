@@ -34,12 +34,13 @@ impl CouncilPlugin for Anytown {
 }
 
 /// The template's files that the checks read, with their places in the crate.
-const FILES: [(&str, &str); 6] = [
+const FILES: [(&str, &str); 7] = [
     ("council.yaml.txt", "rulebook/council.yaml"),
     ("clauses.yaml.txt", "rulebook/clauses.yaml"),
     ("checkpoints.yaml.txt", "rulebook/checkpoints.yaml"),
     ("register.csv.txt", "register.csv"),
     ("cases.yaml.txt", "cases/clauses.yaml"),
+    ("story.yaml.txt", "stories/permanence_plan.yaml"),
     ("POLICY.md.txt", "POLICY.md"),
 ];
 

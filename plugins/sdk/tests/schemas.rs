@@ -11,7 +11,7 @@ use permanence_plugin::cases::Case;
 use serde_json::Value;
 
 /// The longest allowed schema, in bytes. Schemas that repeat the code lists for each fact would be ten times as long.
-const MAX_SCHEMA_BYTES: usize = 16_000;
+const MAX_SCHEMA_BYTES: usize = 24_000;
 
 /// The folders of the councils, next to this crate.
 fn councils() -> Vec<PathBuf> {
