@@ -34,7 +34,7 @@ pub(super) struct Call {
     pub omits: Vec<Value>,
 }
 
-/// Somebody with one role.
+/// A person with one role.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Person {
     pub role: Role,

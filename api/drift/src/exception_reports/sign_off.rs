@@ -76,7 +76,7 @@ pub async fn sign(
     };
     if signature.set_aside && report.signatures.iter().any(is_repeated) {
         let message =
-            "One person cannot sign for two posts. Somebody else has to sign for this one.";
+            "One person cannot sign for two posts. Another person has to sign for this one.";
         return Err(ServiceError::Conflict(message.into()));
     }
     report.signatures.push(signature);

@@ -12,7 +12,7 @@ pub(super) fn weigh(report: &mut ExceptionReport, case: &Case, names: &Names, ne
     let worker = Role::SocialWorker.as_str();
     let is_workers_report = report.sign_off.missing.iter().any(|role| *role == worker)
         || report.signatures.iter().any(|one| one.role == worker);
-    // Whoever records the social worker's own signature, the social worker cannot add the one that checks it.
+    // The social worker cannot add the signature that checks their own, also if another user recorded theirs.
     let is_the_worker = case.social_worker.as_ref().is_some_and(|id| {
         *id == new.recorded_by || stated(new).is_some_and(|name| names.is_called(id, name))
     });
@@ -32,7 +32,7 @@ pub(super) fn weigh(report: &mut ExceptionReport, case: &Case, names: &Names, ne
     }
 }
 
-/// The name on a signature that was recorded for somebody else.
+/// The name on a signature that was recorded for another person.
 fn stated(signature: &Signature) -> Option<&str> {
     signature.on_behalf.as_ref().and(signature.name.as_deref())
 }

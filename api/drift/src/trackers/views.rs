@@ -86,7 +86,7 @@ pub struct TrackerFeedbackView {
     #[rule(len(1, 80))]
     #[schema(example = "team_manager")]
     pub given_by: String,
-    /// That post, if somebody who does not hold it recorded the feedback.
+    /// That post, if a user who does not hold it recorded the feedback.
     #[rule(items(0, 1))]
     #[schema(example = json!([]))]
     pub on_behalf: Vec<OnBehalfView>,

@@ -64,7 +64,7 @@ impl InOffice {
     }
 }
 
-/// Whether an appointment is to the post in which somebody attends. A former member may still attend as a substitute.
+/// Whether an appointment is to the post in which a person attends. A former member may still attend as a substitute.
 fn is_of(entry: &Attendance, term: &PanelMember) -> bool {
     let is_named = entry.person_ref.is_some() && entry.person_ref == term.person_ref;
     entry.member_id() == Some(term.id)

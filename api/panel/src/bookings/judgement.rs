@@ -155,7 +155,7 @@ impl Item {
         notes
     }
 
-    /// The warnings on what was recorded with the booking by somebody who does not hold the post.
+    /// The warnings on what was recorded with the booking by a user who does not hold the post.
     fn posts_not_held(&self, policy: &Policy) -> Vec<Finding> {
         let mut findings: Vec<Finding> =
             self.on_behalf().iter().filter_map(OnBehalf::finding).collect();
@@ -164,7 +164,7 @@ impl Item {
             let Some(mut finding) = note.finding() else { continue };
             let (paper, post) = (label(policy, paper.as_str()), label(policy, note.post.as_str()));
             finding.message = format!(
-                "{paper}: an approval was recorded by somebody who does not hold the post ({post})."
+                "{paper}: an approval was recorded by a user who does not hold the post ({post})."
             );
             findings.push(finding);
         }

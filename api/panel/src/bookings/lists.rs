@@ -67,7 +67,7 @@ pub struct AgendaItem {
     pub listed: Listed,
     pub case: Case,
     pub papers: Vec<Code>,
-    /// The papers with an approval that somebody recorded without holding the post.
+    /// The papers with an approval that a user recorded without holding the post.
     pub unconfirmed: Vec<(Code, OnBehalf)>,
     /// Role and name of each person who presents the case.
     pub presenters: Vec<(Code, Option<String>)>,

@@ -205,7 +205,7 @@ async fn create_booking(
 }
 
 pub(super) fn new_booking(caller: &Caller, body: BookingCreate) -> Reply<NewBooking> {
-    // A system books for somebody, and has to say for whom.
+    // A system books for a person, and has to say for whom.
     let own = caller.actor.role.as_ref().filter(|role| *role != Role::IntegrationClient.as_str());
     let Some(requested_by) = body.requested_by.as_ref().or(own) else {
         let message = "Your token has no role of a person, so the role that requests the booking is required.";

@@ -34,8 +34,8 @@ pub(super) async fn own_post(
     new: &NewDecision,
     on: NaiveDate,
 ) -> Result<Option<String>, ServiceError> {
-    let names_somebody = new.decided_by.is_some() || new.on_behalf_of.is_some();
-    if names_somebody || recommendation_of(&item.booking).is_none() {
+    let names_decider = new.decided_by.is_some() || new.on_behalf_of.is_some();
+    if names_decider || recommendation_of(&item.booking).is_none() {
         return Ok(None);
     }
     let posts = Posts::of(context, on).await?.hearing(item);

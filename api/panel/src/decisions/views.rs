@@ -123,7 +123,7 @@ pub struct DecisionSummary {
     /// Date of the decision.
     #[schema(example = "2026-02-25")]
     pub decided_on: NaiveDate,
-    /// The posts that decided or ratified, if somebody else recorded it on their behalf.
+    /// The posts that decided or ratified, if another user recorded it on their behalf.
     #[rule(items(0, 2))]
     #[schema(example = json!([]))]
     pub on_behalf: Vec<OnBehalfView>,
@@ -218,7 +218,7 @@ pub struct DecisionView {
     #[rule(len(1, 200))]
     #[schema(example = "Rowan Ashdown")]
     pub on_behalf_of: Option<String>,
-    /// The posts that decided or ratified, if somebody else recorded it on their behalf.
+    /// The posts that decided or ratified, if another user recorded it on their behalf.
     #[rule(items(0, 2))]
     #[schema(example = json!([]))]
     pub on_behalf: Vec<OnBehalfView>,

@@ -63,7 +63,7 @@ pub(crate) async fn settle(context: &CouncilContext, as_of: NaiveDate) -> Result
         for change in changes(policy, duty, &evidence, (start, since, as_of)) {
             let work = context.services.work(&caller);
             match work.write(async move |unit| carry_out_in_txn(unit, change, today).await).await {
-                // Somebody else has changed the action; the next request looks at it again.
+                // Another request has changed the action; the next request looks at it again.
                 Ok(()) | Err(ServiceError::Stale) => {}
                 Err(other) => return Err(other),
             }

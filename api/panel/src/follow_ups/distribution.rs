@@ -19,7 +19,7 @@ use super::record::{FollowUp, FollowUpDetails};
 use crate::sittings::chair::chair_role;
 use crate::sittings::service::get as sitting;
 
-/// What was obtained before minutes went to somebody outside the panel.
+/// What was obtained before minutes went to a recipient outside the panel.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct Disclosure {

@@ -54,7 +54,7 @@ pub struct FollowUpView {
     #[rule(len(1, 300))]
     #[schema(example = "sw-104")]
     pub completed_by: Option<String>,
-    /// The responsible post, if somebody who does not hold it completed the follow-up.
+    /// The responsible post, if a user who does not hold it completed the follow-up.
     #[rule(items(0, 1))]
     #[schema(example = json!([]))]
     pub on_behalf: Vec<OnBehalfView>,

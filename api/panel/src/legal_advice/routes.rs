@@ -84,7 +84,7 @@ pub struct LegalAdviceView {
     #[rule(len(1, 20000))]
     #[schema(example = "The order can be discharged.")]
     pub advice: Option<String>,
-    /// The post that gave the advice, if somebody who does not hold it recorded it.
+    /// The post that gave the advice, if a user who does not hold it recorded it.
     #[rule(items(0, 1))]
     #[schema(example = json!([]))]
     pub on_behalf: Vec<OnBehalfView>,

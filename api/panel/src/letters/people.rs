@@ -55,7 +55,7 @@ impl People {
             if let Some((post, name)) = chair {
                 (people.chair_post, people.chair) = (Some(post), name);
             }
-            // Somebody who attends the whole sitting need not be this child's carer or worker.
+            // A person who attends the whole sitting need not be this child's carer or worker.
             for entry in item.attended().filter(|entry| entry.booking_id.is_some()) {
                 let known = by_role.entry(entry.role.to_string()).or_default();
                 known.extend(names.get(&entry.id).cloned());

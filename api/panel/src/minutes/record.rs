@@ -77,7 +77,7 @@ pub struct MinutesDetails {
     /// What was obtained for recipients outside the panel.
     #[serde(flatten)]
     pub disclosure: Disclosure,
-    /// Only if somebody recorded the approval for the chair.
+    /// Only if another user recorded the approval for the chair.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub on_behalf: Option<OnBehalf>,
 }
@@ -180,7 +180,7 @@ pub struct MinutesAction {
 }
 
 impl Minutes {
-    /// The status after they are sent to these roles; `None` if that is not possible. They can be sent again to somebody new.
+    /// The status after they are sent to these roles; `None` if that is not possible. They can be sent again to a new recipient.
     pub(super) fn after_sending(&self, sent_to: &[Code]) -> Option<MinutesStatus> {
         let is_new = sent_to.iter().any(|role| !self.details.sent_to.contains(role));
         let again = (self.status == MinutesStatus::Distributed && is_new).then_some(self.status);

@@ -35,7 +35,7 @@ pub struct MinutesSummary {
     #[rule(len(1, 500))]
     #[schema(example = "Rowan Ashdown")]
     pub approved_by: Option<String>,
-    /// The chair, if somebody else recorded the approval on their behalf.
+    /// The chair, if another user recorded the approval on their behalf.
     #[rule(items(0, 1))]
     #[schema(example = json!([]))]
     pub on_behalf: Vec<OnBehalfView>,

@@ -35,7 +35,7 @@ pub struct MinutesDecisionView {
     /// Views of the members.
     #[rule(items(0, 100))]
     pub member_views: Vec<MemberViewRecord>,
-    /// The posts that decided or ratified, if somebody else recorded it on their behalf.
+    /// The posts that decided or ratified, if another user recorded it on their behalf.
     #[rule(items(0, 2))]
     #[schema(example = json!([]))]
     pub on_behalf: Vec<OnBehalfView>,

@@ -1,11 +1,11 @@
-//! Approvals on papers that somebody recorded without holding the post.
+//! Approvals on papers that a user recorded without holding the post.
 
 use permanence_core::Code;
 
 use super::record::Paper;
 use crate::posts::record::OnBehalf;
 
-/// Each such approval with its paper. It is settled once a holder, or somebody who records for others, hands the paper in
+/// Each such approval with its paper. It is settled once a holder, or a user who records for others, hands the paper in
 /// with the same approval.
 pub(crate) fn unconfirmed(papers: &[Paper]) -> Vec<(Code, OnBehalf)> {
     let doubtful = |paper: &Paper| -> Vec<OnBehalf> {

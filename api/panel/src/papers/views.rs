@@ -31,7 +31,7 @@ pub struct PaperView {
     #[rule(items(0, 20))]
     #[schema(example = json!(["team_manager"]))]
     pub approvals: Vec<String>,
-    /// The approvals that were recorded by somebody who does not hold the post.
+    /// The approvals that were recorded by a user who does not hold the post.
     #[rule(items(0, 20))]
     #[schema(example = json!([]))]
     pub on_behalf: Vec<OnBehalfView>,

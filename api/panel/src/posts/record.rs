@@ -66,7 +66,7 @@ impl OnBehalf {
         let code = Code::new(NOT_HELD).ok().filter(|_| !self.permitted || self.names_worker)?;
         let message = match self.names_worker {
             true => NAMES_WORKER,
-            false => "This was recorded for a post by somebody who does not hold it.",
+            false => "This was recorded for a post by a user who does not hold it.",
         };
         let mut finding = Finding::new(code, Effect::Flag, message);
         finding.responsible_role = Some(self.post.clone());

@@ -24,7 +24,7 @@ use crate::sittings::record::Sitting;
 /// on what people did there.
 const RECORD_FOR_OTHERS: [Role; 2] = [Role::PanelAdministrator, Role::IntegrationClient];
 
-/// The names of the shared vocabulary for whoever chairs. The chair also speaks for the panel as a whole.
+/// The names of the shared vocabulary for the chair. The chair also speaks for the panel as a whole.
 const THE_CHAIR: [&str; 3] = [PANEL_CHAIR, "chair", "panel"];
 
 /// Posts of the shared vocabulary that are a role of the API under another name.
@@ -109,7 +109,7 @@ impl<'a> Posts<'a> {
         Self { chairing, is_chair_taken, ..self }
     }
 
-    /// Whether somebody else is in the chair. An entry that names nobody could be the caller.
+    /// Whether another person is in the chair. An entry that names nobody could be the caller.
     fn names_another(
         &self,
         sitting: &Sitting,

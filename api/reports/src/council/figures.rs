@@ -31,7 +31,7 @@ pub struct Calculated {
     pub reasons: Option<HashMap<CaseId, String>>,
 }
 
-/// A text that somebody wrote for a report.
+/// A text that a user wrote for a report.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Note {
     pub subject: String,

@@ -53,7 +53,7 @@ pub struct ReportFigures {
     pub findings: Vec<Finding>,
 }
 
-/// A text that somebody wrote for a report.
+/// A text that a user wrote for a report.
 #[dto]
 pub struct ReportNote {
     /// What it is about: a section of a tracker, or an indicator.

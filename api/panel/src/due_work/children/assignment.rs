@@ -1,4 +1,4 @@
-//! Keeps a task with somebody who can do it: it passes to a child's new social worker, and back to its role when a person leaves.
+//! Keeps a task with a person who can do it: it passes to a child's new social worker, and back to its role when a person leaves.
 
 use std::collections::HashMap;
 

@@ -1,4 +1,4 @@
-//! The server's own tasks: whatever waits for a next step is on somebody's list, under every policy.
+//! The server's own tasks: each item that waits for a next step is on a to-do list, under every policy.
 
 use chrono::NaiveDate;
 use permanence_core::Code;
@@ -183,7 +183,7 @@ fn own(code: &str, role: &str, operation: &str, since: NaiveDate) -> Option<Draf
     Some(draft.with(|details| details.operation = Some(operation.to_owned())))
 }
 
-/// Whoever was told of an item is told that it will not be heard at that sitting.
+/// A role that had a notice about an item gets one that it will not be heard at that sitting.
 fn recall(sent: &FollowUp, file: &File, shared: &Shared) -> Option<Wanted> {
     if sent.status != FollowUpState::Completed || !is_about_place(sent) || sent.is_about_removal() {
         return None;
