@@ -54,7 +54,9 @@ fn allowed(name: &str) -> Option<Vec<String>> {
         return Some(allowed_outside_server(name)?.iter().map(ToString::to_string).collect());
     };
     let below = BASE.iter().chain(LEVELS.into_iter().take(level).flatten());
-    Some(below.map(|name| format!("permanence-{name}")).collect())
+    // The program reads rulebook files with the same code as a plugin's build.
+    let sdk = (short == "api").then_some(&"plugin");
+    Some(below.chain(sdk).map(|name| format!("permanence-{name}")).collect())
 }
 
 fn allowed_outside_server(name: &str) -> Option<&'static [&'static str]> {
