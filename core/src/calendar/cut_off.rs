@@ -6,24 +6,28 @@ use serde::{Deserialize, Serialize};
 
 use super::{Weekday, working_days};
 
-/// A weekday and time in the calendar week (Monday to Sunday) before the sitting's own week.
+/// A weekday and time before a sitting, such as `{ weekday: thursday, time: "13:00:00" }`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CutOff {
-    /// Day of the week before the sitting's week.
+    /// The day. It is in the week (Monday to Sunday) before the sitting's week, unless `same_week` is set.
     pub weekday: Weekday,
     /// Local time, up to and including that minute.
     #[schemars(with = "String")]
     pub time: NaiveTime,
+    /// Whether it is the last such day before the sitting: Tuesday 10 March for Thursday 12 March. If the weekday is the
+    /// sitting's own or a later one, that day is still in the week before.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub same_week: bool,
 }
 
 impl CutOff {
     /// The cut-off for a sitting on that day, in local time.
     pub fn before(&self, sitting: NaiveDate) -> Option<NaiveDateTime> {
-        let monday = sitting
-            .checked_sub_days(Days::new(u64::from(sitting.weekday().num_days_from_monday() + 7)))?;
-        let weekday: chrono::Weekday = self.weekday.into();
-        let day = monday.checked_add_days(Days::new(u64::from(weekday.num_days_from_monday())))?;
+        let own = sitting.weekday().num_days_from_monday();
+        let wanted = chrono::Weekday::from(self.weekday).num_days_from_monday();
+        let back = if self.same_week && wanted < own { own - wanted } else { own + 7 - wanted };
+        let day = sitting.checked_sub_days(Days::new(u64::from(back)))?;
         Some(day.and_time(self.time))
     }
 
@@ -48,7 +52,11 @@ mod tests {
 
     #[test]
     fn thursday_one_o_clock_before_a_tuesday() {
-        let rule = CutOff { weekday: Weekday::Thursday, time: "13:00:00".parse().unwrap() };
+        let rule = CutOff {
+            weekday: Weekday::Thursday,
+            time: "13:00:00".parse().unwrap(),
+            same_week: false,
+        };
         let at = |day: &str| rule.before(day.parse().unwrap()).unwrap();
         assert_eq!(at("2025-06-24").to_string(), "2025-06-19 13:00:00");
         // A sitting that does not fit the pattern uses the Thursday of the week before its own.

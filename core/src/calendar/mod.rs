@@ -5,6 +5,7 @@
 
 pub mod bank_holidays;
 pub mod cut_off;
+mod day_sets;
 pub mod london;
 pub mod offset;
 pub mod pattern;
@@ -13,6 +14,7 @@ pub mod proclaimed;
 pub mod working_days;
 
 pub use cut_off::CutOff;
+pub use day_sets::{MonthDays, WeekDays};
 pub use offset::{Offset, Unit};
 pub use pattern::{OnBankHoliday, Pattern, Weekday};
 pub use period::Period;

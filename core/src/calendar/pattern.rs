@@ -1,10 +1,12 @@
 //! The pattern of a panel's sittings: last Wednesday of the month, every Tuesday, every second Thursday from an anchor.
 
+use std::fmt;
+
 use chrono::{Datelike, Days, NaiveDate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{Period, bank_holidays::is_bank_holiday};
+use super::{MonthDays, Period, WeekDays, bank_holidays::is_bank_holiday};
 
 /// A day of the week.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -42,7 +44,11 @@ pub enum Pattern {
     LastOfMonth(Weekday),
     /// That weekday of every week.
     EveryWeek(Weekday),
-    /// A sitting every given number of days, counted from an anchor date that is a setting (the fact `anchor_date`).
+    /// These days of every week, such as `[tuesday, thursday]`.
+    Weekly(WeekDays),
+    /// These days of every month, such as `[first tuesday, third tuesday, last friday]`.
+    Monthly(MonthDays),
+    /// A sitting every given number of days, counted from the panel's `anchor` or from the setting `anchor_date`.
     EveryDays {
         /// Days between two sittings.
         days: u32,
@@ -114,12 +120,15 @@ impl Pattern {
     pub fn takes_anchor(&self, anchor: NaiveDate) -> bool {
         match *self {
             Self::EveryDays { weekday, .. } => anchor.weekday() == weekday.into(),
-            Self::LastOfMonth(_) | Self::EveryWeek(_) | Self::AsCalled => true,
+            _ => true,
         }
     }
 
     fn days(&self, period: Period, anchor: Option<NaiveDate>) -> Vec<NaiveDate> {
+        let all = || period.from.iter_days().take_while(|day| *day <= period.to);
         match *self {
+            Self::Weekly(days) => all().filter(|day| days.contains(*day)).collect(),
+            Self::Monthly(days) => all().filter(|day| days.contains(*day)).collect(),
             Self::LastOfMonth(weekday) => period
                 .months()
                 .into_iter()
@@ -146,6 +155,21 @@ impl Pattern {
                 every(first, days, period.to)
             }
             Self::AsCalled => Vec::new(),
+        }
+    }
+}
+
+/// The words that follow "The panel sits", such as `on the first and third Tuesday of each month`.
+impl fmt::Display for Pattern {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match *self {
+            Self::LastOfMonth(weekday) => write!(f, "on the last {weekday} of each month"),
+            Self::Monthly(days) => write!(f, "on {days} of each month"),
+            Self::EveryWeek(weekday) => write!(f, "every {weekday}"),
+            Self::Weekly(days) => write!(f, "every {days}"),
+            Self::EveryDays { days: 14, weekday } => write!(f, "every second {weekday}"),
+            Self::EveryDays { days, weekday } => write!(f, "every {days} days from a {weekday}"),
+            Self::AsCalled => f.write_str("when it is called"),
         }
     }
 }

@@ -142,13 +142,18 @@ impl<'a> Context<'a> {
         self.policy.panel(self.facts.code("panel").map(Code::as_str))
     }
 
+    /// The day from which the panel's pattern is counted: that of the question, otherwise the panel's own.
+    pub(crate) fn anchor_of(&self, panel: &Panel) -> Option<NaiveDate> {
+        self.facts.date("anchor_date").or(panel.anchor)
+    }
+
     /// The panel's sittings in a period: those that the question lists under `panel_dates`, otherwise those of its
     /// pattern.
     pub fn sittings(&self, panel: &Panel, period: Period) -> Dates {
         let listed: Vec<NaiveDate> =
             self.facts.list("panel_dates").iter().filter_map(FactValue::as_date).collect();
         if listed.is_empty() {
-            return panel.sits.dates(period, self.facts.date("anchor_date"), panel.on_bank_holiday);
+            return panel.sits.dates(period, self.anchor_of(panel), panel.on_bank_holiday);
         }
         let mut sittings: Vec<NaiveDate> =
             listed.into_iter().filter(|day| period.contains(*day)).collect();

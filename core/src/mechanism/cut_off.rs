@@ -18,7 +18,7 @@ use crate::facts::FactValue;
 use crate::rulebook::Rule;
 
 /// The fact with the time at which the question is asked, to the minute.
-const ASKED_AT: &str = "asked_at";
+pub(super) const ASKED_AT: &str = "asked_at";
 
 /// Parameters.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -26,7 +26,7 @@ const ASKED_AT: &str = "asked_at";
 pub struct CutOffRule {
     /// The fact that holds the sitting's day.
     pub sitting: FactName,
-    /// The weekday and time in the week before the sitting's.
+    /// The weekday and time before the sitting.
     pub at: CutOff,
     /// Facts with the time of arrival: the first known one is used; an arrival after the day in question is left out.
     #[serde(default)]

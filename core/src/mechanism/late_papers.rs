@@ -1,19 +1,21 @@
 //! Papers that arrived after their due date for a sitting, or that are still missing after it.
 //!
-//! The due date is that of the panel. Without any fact about papers none is reported as missing, and a paper dated after
-//! `as_of` has not arrived yet.
+//! The deadline is that of the panel, with its time of day. Without any fact about papers none is reported as missing,
+//! and a paper dated after `as_of` has not arrived yet.
 
 use std::collections::BTreeSet;
 
-use chrono::NaiveDate;
+use chrono::{NaiveDate, NaiveDateTime};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{Context, Mechanism, Works};
+use super::cut_off::ASKED_AT;
+use super::{Context, Mechanism, Works, give, names};
+use crate::calendar::CutOff;
 use crate::code::{ClauseId, Code, FactName};
 use crate::evaluation::{ClauseAnswer, Effect};
 use crate::facts::FactValue;
-use crate::rulebook::{Rule, Rulebook};
+use crate::rulebook::{PapersDue, Rule, Rulebook};
 
 /// Parameters.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -37,8 +39,32 @@ pub struct LatePapers {
     /// Papers that may arrive late, or not at all.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub optional: Vec<Code>,
+    /// Whether only the checklists count: papers are then late if those that arrived in time do not complete them.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub only_required: bool,
     /// Flag for papers that arrived late or are missing after the due date.
     pub flag: Code,
+    /// Name of the result that says whether they are late, such as `papers_late`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub returns: Option<FactName>,
+}
+
+/// The last day for papers, and its cut-off if the panel has one.
+#[derive(Clone, Copy)]
+struct Deadline {
+    on: NaiveDate,
+    at: Option<NaiveDateTime>,
+}
+
+impl Deadline {
+    /// Whether a day, a moment, or the arrival of a paper is after it. A day without a time is in time on the last day.
+    fn is_missed_by(self, arrival: &FactValue) -> bool {
+        match (arrival, self.at) {
+            (FactValue::DateTime(moment), Some(at)) => !CutOff::met(at, *moment),
+            (FactValue::Record(members), _) => members.values().any(|it| self.is_missed_by(it)),
+            _ => arrival.as_date().is_some_and(|day| day > self.on),
+        }
+    }
 }
 
 impl LatePapers {
@@ -55,29 +81,41 @@ impl LatePapers {
         self.received.iter().filter_map(|fact| context.facts().get(fact.as_str())).collect()
     }
 
-    /// The dates on which papers arrived, up to `as_of`.
-    fn days(&self, context: &Context<'_>) -> Vec<NaiveDate> {
-        let mut days: Vec<NaiveDate> = match context.facts().get(self.papers.as_str()) {
+    /// The arrivals of papers up to `as_of`: days, moments, or entries that have one.
+    fn arrivals<'a>(&self, context: &Context<'a>) -> Vec<&'a FactValue> {
+        let mut all: Vec<&FactValue> = match context.facts().get(self.papers.as_str()) {
             Some(FactValue::List(papers)) => {
-                let required = papers.iter().filter(|paper| !self.is_optional(code_of(paper)));
-                required.filter_map(FactValue::member_date).collect()
+                papers.iter().filter(|paper| !self.is_optional(code_of(paper))).collect()
             }
             Some(FactValue::Record(papers)) => {
                 let required = papers.iter().filter(|(name, _)| {
                     !self.optional.iter().any(|paper| paper.as_str() == name.as_str())
                 });
-                required.filter_map(|(_, came)| came.as_date()).collect()
+                required.map(|(_, came)| came).collect()
             }
             _ => Vec::new(),
         };
-        days.extend(self.received(context).into_iter().flat_map(days_of));
-        days.retain(|day| *day <= context.as_of());
-        days
+        all.extend(self.received(context).into_iter().flat_map(each));
+        all.retain(|it| it.as_date().or(it.member_date()).is_some_and(|on| on <= context.as_of()));
+        all
+    }
+
+    /// Whether the papers that met the deadline leave a checklist incomplete.
+    fn lacked_required(&self, context: &Context<'_>, deadline: Deadline) -> bool {
+        let Some(papers) = context.facts().get(self.papers.as_str()) else { return false };
+        let mut facts = context.facts().clone();
+        if let FactValue::List(papers) = papers {
+            let in_time = papers.iter().filter(|paper| !deadline.is_missed_by(paper));
+            facts.insert(self.papers.clone(), FactValue::List(in_time.cloned().collect()));
+        }
+        self.lacks_required(&Context::new(context.policy(), context.as_of(), &facts))
     }
 
     /// Whether any fact shows that papers are missing on `as_of`.
     fn are_missing(&self, context: &Context<'_>) -> bool {
-        let has_come = |days: &FactValue| days_of(days).any(|day| day <= context.as_of());
+        let has_come = |days: &FactValue| {
+            each(days).iter().filter_map(FactValue::as_date).any(|day| day <= context.as_of())
+        };
         if self.received(context).into_iter().any(|days| !has_come(days)) {
             return true;
         }
@@ -107,29 +145,40 @@ fn code_of(entry: &FactValue) -> Option<&Code> {
     entry.as_code().or_else(named)
 }
 
-/// The day of a fact, or the days of its list.
-fn days_of(fact: &FactValue) -> impl Iterator<Item = NaiveDate> + '_ {
-    let days = match fact {
-        FactValue::List(days) => days.as_slice(),
-        day => std::slice::from_ref(day),
-    };
-    days.iter().filter_map(FactValue::as_date)
+/// The entries of a list, or the single value.
+fn each(fact: &FactValue) -> &[FactValue] {
+    match fact {
+        FactValue::List(entries) => entries,
+        one => std::slice::from_ref(one),
+    }
 }
 
 impl Works for LatePapers {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let sitting = context.facts().date(self.sitting.as_str());
-        let due = sitting.and_then(|sitting| context.panel()?.papers_due_on(sitting));
-        let Some((sitting, due)) = sitting.zip(due) else {
-            return;
+        let Some((sitting, panel)) = sitting.zip(context.panel()) else { return };
+        let Some(due) = panel.papers_due_on(sitting) else { return };
+        let at = match panel.papers {
+            PapersDue::At(cut_off) => cut_off.before(sitting),
+            PapersDue::On(_) | PapersDue::NotSaid => None,
         };
-        let came_late = self.days(context).into_iter().any(|day| day > due);
-        if !came_late && (context.as_of() <= due || !self.are_missing(context)) {
+        let deadline = Deadline { on: due, at };
+        let came_late = self.arrivals(context).into_iter().any(|it| deadline.is_missed_by(it));
+        let passed = context.as_of() > due
+            || context.facts().get(ASKED_AT).is_some_and(|now| deadline.is_missed_by(now));
+        let late = match self.only_required {
+            true => (came_late || passed) && self.lacked_required(context, deadline),
+            false => came_late || (passed && self.are_missing(context)),
+        };
+        give(answer, &self.returns, late);
+        if !late {
             return;
         }
         let days = (sitting - due).num_days();
+        let time = at.map(|at| at.format(" %H:%M").to_string()).unwrap_or_default();
         let mut finding = context.finding(rule, &self.flag, Effect::Flag, |_| {
-            format!("Papers were due by {due}, {days} days before panel.")
+            let unit = if days == 1 { "day" } else { "days" };
+            format!("Papers were due by {due}{time}, {days} {unit} before panel.")
         });
         finding.due_on = Some(due);
         finding.ran_out_on = due.succ_opt();
@@ -139,10 +188,11 @@ impl Works for LatePapers {
     fn facts(&self, into: &mut BTreeSet<FactName>) {
         into.extend([&self.sitting, &self.papers].into_iter().cloned());
         into.extend(self.received.iter().chain(&self.paper).chain(&self.missing).cloned());
+        into.extend(FactName::new(ASKED_AT).ok());
     }
 
     fn returns(&self) -> Vec<FactName> {
-        Vec::new()
+        names([&self.returns])
     }
 
     fn problems(&self, rulebook: &Rulebook) -> Vec<String> {

@@ -71,7 +71,7 @@ impl SittingCalendar {
         answer: &mut ClauseAnswer,
         panel: &Panel,
     ) -> Option<NaiveDate> {
-        let anchor = context.facts().date("anchor_date")?;
+        let anchor = context.anchor_of(panel)?;
         let taken = panel.sits.takes_anchor(anchor);
         let error = self.anchor_error.as_ref().filter(|_| !taken);
         give(answer, &self.returns.accepted, taken);
@@ -138,8 +138,7 @@ impl Works for SittingCalendar {
             raised.push((flag, Vec::from_iter(strange).join(", ")));
         }
         if let (Some(flag), Some(start)) = (&self.flag_time, self.start(context))
-            && (panel.starts_from.is_some_and(|from| start < from)
-                || panel.starts_before.is_some_and(|before| start >= before))
+            && !panel.may_start_at(start)
         {
             raised.push((flag, start.format("%H:%M").to_string()));
         }

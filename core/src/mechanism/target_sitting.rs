@@ -210,6 +210,7 @@ impl Works for TargetSitting {
         };
         let no_calendar = target.is_none()
             && panel.sits.needs_anchor()
+            && panel.anchor.is_none()
             && context.facts().list("panel_dates").is_empty()
             && context.facts().is_absent(ANCHOR);
         give(answer, &self.returns.target, day(target));

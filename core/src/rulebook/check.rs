@@ -93,6 +93,11 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
     for (place, text) in schemas(rulebook) {
         add(place, text);
     }
+    for panel in &rulebook.panels {
+        for text in panel.calendar_problems() {
+            add(format!("panel {}", panel.code), text);
+        }
+    }
     for letter in &rulebook.letters {
         for text in letter.problems(rulebook, dictionary) {
             add(format!("letter {}", letter.code), text);

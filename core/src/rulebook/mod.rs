@@ -9,6 +9,7 @@ mod held;
 mod letter;
 mod limits;
 mod mentioned;
+mod panel;
 mod policy;
 mod reads;
 mod recorded;
@@ -224,6 +225,9 @@ pub struct Panel {
     pub clauses: Vec<ClauseId>,
     /// When it sits.
     pub sits: Pattern,
+    /// For `every_days`: the date of any one sitting, such as `2026-01-08`. The setting `anchor_date` overrides it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub anchor: Option<NaiveDate>,
     /// What happens to a sitting on a bank holiday.
     pub on_bank_holiday: OnBankHoliday,
     /// Earliest start in local time, if the policy gives a part of the day (`HH:MM:SS`).
@@ -234,6 +238,10 @@ pub struct Panel {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
     pub starts_before: Option<chrono::NaiveTime>,
+    /// Local time at which a sitting ends, such as `"15:00:00"`. A slot that ends later is refused.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<String>")]
+    pub ends_by: Option<chrono::NaiveTime>,
     /// When papers for a sitting are due.
     pub papers: PapersDue,
     /// The parts of a sitting; empty if it has none.
@@ -258,7 +266,7 @@ pub struct Panel {
 pub enum PapersDue {
     /// By the end of the day at this offset from the sitting, such as `-7 calendar_days`.
     On(Offset),
-    /// By a weekday and time of the week before.
+    /// By a weekday and time before the sitting.
     At(CutOff),
     /// The policy gives no day, so no paper is late.
     NotSaid,

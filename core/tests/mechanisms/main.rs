@@ -3,6 +3,7 @@
 
 mod accepted_forms;
 mod calendar_rules;
+mod calendar_words;
 mod clocks;
 mod conditions;
 mod contract;

@@ -85,7 +85,7 @@ fn policy_with_panel(topic: &str, panel: Value, mut rule: Value) -> Policy {
     policy_of(topic, &json!({ "panels": [panel], "rules": [rule] }))
 }
 
-fn policy_of(topic: &str, more: &Value) -> Policy {
+pub fn policy_of(topic: &str, more: &Value) -> Policy {
     let mut edition = json!({
         "edition": { "id": "1", "title": "Policy of Anytown" },
         "silent": [{ "topic": "appeals" }],

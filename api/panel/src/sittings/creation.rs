@@ -151,7 +151,8 @@ async fn plan(
             panel: panel.code.clone(),
             held_on: draft.held_on,
             starts_at: draft.starts_at,
-            ends_at: new.ends_at,
+            // A sitting that is called for a later hour has no usual end.
+            ends_at: new.ends_at.or(panel.ends_by.filter(|end| draft.starts_at < Some(*end))),
             sessions: sessions_of(panel),
             capacity: new.capacity,
             slot_minutes: new.slot_minutes,
@@ -187,9 +188,7 @@ fn no_sitting(panel: &Panel) -> Fault {
         Pattern::AsCalled => {
             "This panel has no fixed pattern. Create a single sitting with heldOn."
         }
-        Pattern::LastOfMonth(_) | Pattern::EveryWeek(_) | Pattern::EveryDays { .. } => {
-            "The panel's pattern has no sitting in this period."
-        }
+        _ => "The panel's pattern has no sitting in this period.",
     };
     Fault::new("/to", "no_sitting_in_period", message).citing(panel.clauses.iter().cloned())
 }
@@ -208,19 +207,20 @@ fn drafts<'a>(
         known_code(context.policy(on)?, "roles", "/chairRole", role)?;
     }
     let starts_at = new.starts_at.or(panel.starts_from);
-    let draft = |held_on| Draft { held_on, starts_at, anchor: new.anchor };
+    let anchor = new.anchor.or(panel.anchor);
+    let draft = |held_on| Draft { held_on, starts_at, anchor };
     let period = match new.days {
         Days::ByHand(held_on) => return Ok((panel, vec![draft(held_on)], Vec::new())),
         Days::ByPattern(period) => period,
     };
-    if panel.sits.needs_anchor() && new.anchor.is_none() {
+    if panel.sits.needs_anchor() && anchor.is_none() {
         return Err(ServiceError::invalid(
             "/anchorOn",
             "required",
             "Required for this panel, because its pattern has a fixed interval: the date of any of its sittings.",
         ));
     }
-    let dates = panel.sits.dates(period, new.anchor, panel.on_bank_holiday);
+    let dates = panel.sits.dates(period, anchor, panel.on_bank_holiday);
     if dates.sittings.len() > MAX_SITTINGS {
         return Err(ServiceError::invalid(
             "/to",

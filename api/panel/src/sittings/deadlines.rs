@@ -32,15 +32,10 @@ pub(crate) struct Draft {
 
 /// Whether the date or start time does not fit the panel's pattern.
 pub(crate) fn is_off_pattern(panel: &Panel, draft: &Draft) -> bool {
-    let outside = |start: NaiveTime| {
-        panel.starts_from.is_some_and(|from| start < from)
-            || panel.starts_before.is_some_and(|before| start >= before)
-    };
     // A pattern with a fixed interval can only be checked if its anchor date is known.
-    let dated = draft.anchor.is_some()
-        || !matches!(panel.sits, permanence_core::calendar::Pattern::EveryDays { .. });
+    let dated = draft.anchor.is_some() || !panel.sits.needs_anchor();
     (dated && !panel.sits.matches(draft.held_on, draft.anchor))
-        || draft.starts_at.is_some_and(outside)
+        || draft.starts_at.is_some_and(|start| !panel.may_start_at(start))
 }
 
 /// The clauses that say when a panel sits.
@@ -54,14 +49,14 @@ pub(crate) fn calendar_clauses(policy: &Policy, panel: &Panel) -> Vec<ClauseId> 
         .collect()
 }
 
-/// For a pattern with a fixed interval: the nearest sitting on record that fits it, from which it can be counted.
+/// For a pattern with a fixed interval: the panel's anchor, or else the nearest sitting on record that fits it.
 pub(crate) async fn anchor_on_record(
     context: &CouncilContext,
     panel: &Panel,
     day: NaiveDate,
 ) -> Result<Option<NaiveDate>, ServiceError> {
-    if !panel.sits.needs_anchor() {
-        return Ok(None);
+    if !panel.sits.needs_anchor() || panel.anchor.is_some() {
+        return Ok(panel.anchor);
     }
     let filter = SittingFilter {
         from: day.checked_sub_months(Months::new(6)),
