@@ -14,4 +14,5 @@ pub mod routes;
 pub mod routes_external;
 pub mod service;
 pub mod store;
+mod tasks;
 pub mod views;

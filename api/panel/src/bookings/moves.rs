@@ -21,9 +21,11 @@ use super::continuation::Carried;
 use super::item::Item;
 use super::record::{Booking, BookingStatus};
 use super::service::{Judged, admit, judged, load};
+use super::tasks::follow_booking_in_txn;
 use crate::due_work::closed::is_deferred_by_closure;
 use crate::due_work::{About, Extent, catch_up};
 use crate::follow_ups::cancellation::cancel_notices_in_txn;
+use crate::follow_ups::creation::asked_for;
 use crate::sittings::free::{Wanted, rooms_after};
 use crate::sittings::places::{
     MAX_TRIES, Place, check_place_in_txn, check_return_in_txn, join_in_txn, lost_slot, places,
@@ -186,6 +188,7 @@ async fn move_once(
     )?;
     let carried = Carried { papers: item.papers, advice: item.advice };
     let admitted = admit(context, moved, (child, sitting, others), carried).await?;
+    let asked = asked_for(&admitted.judgement.booking);
     let Item { booking: mut goal, sitting: seen, .. } = admitted.item;
     goal.status_reason = Some(reason.clone());
     let today = context.services.today();
@@ -201,6 +204,7 @@ async fn move_once(
         if before.sitting_id != changed.sitting_id {
             cancel_notices_in_txn(unit, &before, "booking_moved").await?;
         }
+        follow_booking_in_txn(unit, &changed, asked, "booking_moved").await?;
         if before.status == BookingStatus::Listed {
             fill_places_in_txn(unit, before.sitting_id).await?;
         }
@@ -236,6 +240,7 @@ pub(crate) async fn change(
             if !changed.is_active() {
                 let because = format!("booking_{}", changed.status.as_str());
                 cancel_notices_in_txn(unit, &changed, &because).await?;
+                follow_booking_in_txn(unit, &changed, Vec::new(), &because).await?;
             }
             if was == BookingStatus::Listed {
                 fill_places_in_txn(unit, seen.sitting_id).await?;
