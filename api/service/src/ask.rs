@@ -5,6 +5,7 @@
 use std::sync::Arc;
 
 use chrono::{Months, NaiveDate};
+use permanence_core::calendar::Pattern;
 use permanence_core::contract::fact;
 use permanence_core::facts::FactValue;
 use permanence_core::rulebook::{Panel, Policy};
@@ -57,11 +58,12 @@ impl CouncilContext {
     /// [`ServiceError::Invalid`] if the policy has no such panel.
     pub fn panel(&self, on: NaiveDate, code: Option<&str>) -> Result<&Panel, ServiceError> {
         self.policy(on)?.panel(code).ok_or_else(|| {
-            ServiceError::invalid(
-                "/panel",
-                "unknown_code",
-                "The council has no panel with this code.",
-            )
+            let has_it = |policy: &Policy| policy.panel(code).is_some();
+            let message = match self.council.policy().editions().iter().any(has_it) {
+                true => format!("The council's policy has no such panel on {on}."),
+                false => "The council has no panel with this code.".to_owned(),
+            };
+            ServiceError::invalid("/panel", "unknown_code", message)
         })
     }
 
@@ -87,8 +89,8 @@ impl CouncilContext {
         Ok(self.council.evaluate_several(capabilities, asked).await?)
     }
 
-    /// If a panel's pattern counts from an anchor date, adds the dates of the sittings on record, because the pattern alone does
-    /// not give them.
+    /// Adds the dates of the sittings on record if the panel's pattern alone does not give them: it counts from an anchor
+    /// date, or the panel sits as called and a rule looks for its sittings.
     async fn with_calendar(
         &self,
         capabilities: &[Capability],
@@ -96,10 +98,15 @@ impl CouncilContext {
         mut facts: Facts,
     ) -> Result<Facts, ServiceError> {
         let told = !facts.is_absent(fact::PANEL_DATES) || !facts.is_absent(fact::ANCHOR_DATE);
-        let panel = self
-            .policy(as_of)?
-            .panel(facts.code(fact::PANEL).map(Code::as_str))
-            .filter(|panel| panel.sits.needs_anchor());
+        let policy = self.policy(as_of)?;
+        let is_read = || {
+            FactName::new(fact::PANEL_DATES).is_ok_and(|dates| {
+                capabilities.iter().any(|capability| policy.capability_reads(*capability, &dates))
+            })
+        };
+        let panel = policy.panel(facts.code(fact::PANEL).map(Code::as_str));
+        let panel = panel
+            .filter(|it| it.sits.needs_anchor() || (it.sits == Pattern::AsCalled && is_read()));
         let Some(panel) = panel.filter(|_| !told && *capabilities != [Capability::Sittings]) else {
             return Ok(facts);
         };

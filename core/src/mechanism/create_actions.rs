@@ -129,7 +129,7 @@ impl Works for CreateActions {
         for spec in &self.actions {
             into.extend(spec.due.iter().flat_map(Due::facts).cloned());
             if let Some(Due::NextSittingAfter(_)) = spec.due {
-                into.extend(FactName::new("full_sittings").ok());
+                into.extend(FactName::all(["full_sittings", "panel_dates"]));
             }
             if let Some(when) = &spec.when {
                 when.facts(into);

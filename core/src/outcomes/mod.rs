@@ -65,19 +65,23 @@ pub struct AllowedOutcome {
 }
 
 /// The outcomes that the policy allows on these facts, favourable ones first. If the type of request is not known, those
-/// of every type that a panel hears.
+/// of every type that the panel hears, or that any panel hears.
 pub fn allowed(policy: &Policy, question: &Question) -> Vec<AllowedOutcome> {
     let is_open = |name: &FactName| *name != fact::OUTCOME && *name != fact::DECIDED_BY;
     let known = question.facts.iter().filter(|(name, _)| is_open(name));
     let mut facts: Facts = known.map(|(name, value)| (name.clone(), value.clone())).collect();
     let mut all: Vec<AllowedOutcome> = Vec::new();
+    let panel = question.facts.code(fact::PANEL);
     let types: Vec<Code> = match facts.code(fact::REQUEST_TYPE) {
         Some(request_type) => vec![request_type.clone()],
-        None => policy.rulebook.panels.iter().flat_map(|it| it.request_types.clone()).collect(),
+        None => match panel.and_then(|code| policy.panel(Some(code.as_str()))) {
+            Some(panel) => panel.request_types.clone(),
+            None => policy.rulebook.panels.iter().flat_map(|it| it.request_types.clone()).collect(),
+        },
     };
     for request_type in &types {
         set(&mut facts, fact::REQUEST_TYPE, request_type);
-        for outcome in candidates(policy) {
+        for outcome in candidates(policy, panel) {
             if all.iter().all(|known| known.code != outcome) {
                 let asked = Question { as_of: question.as_of, facts: facts.clone() };
                 all.extend(AllowedOutcome::of(policy, asked, outcome));
@@ -103,8 +107,9 @@ impl AllowedOutcome {
     /// `None` if the rules allow the outcome to nobody.
     fn of(policy: &Policy, mut question: Question, code: Code) -> Option<Self> {
         set(&mut question.facts, fact::OUTCOME, &code);
+        let heard_by = question.facts.code(fact::PANEL).cloned();
         let is_usual = USUAL.contains(&code.as_str())
-            || named_codes(policy, fact::OUTCOME).tested.contains(&code);
+            || named_codes(policy, heard_by.as_ref(), fact::OUTCOME).tested.contains(&code);
         let verdict = |question: &Question| {
             let verdict = Verdict::of(&Context::new(policy, question.as_of, &question.facts));
             let is_offered = verdict.is_listed.unwrap_or(is_usual);
@@ -119,7 +124,7 @@ impl AllowedOutcome {
         let mut roles: Vec<Code> = Vec::new();
         let mut of_role: Option<Verdict> = None;
         if !(is_for_anyone && of_panel.is_some()) {
-            for role in named_codes(policy, fact::DECIDED_BY).all() {
+            for role in named_codes(policy, heard_by.as_ref(), fact::DECIDED_BY).all() {
                 if let Some(verdict) = by_role(&role) {
                     roles.push(role);
                     of_role.get_or_insert(verdict);
@@ -145,9 +150,10 @@ impl AllowedOutcome {
 }
 
 /// Every outcome that might be allowed.
-fn candidates(policy: &Policy) -> Vec<Code> {
+fn candidates(policy: &Policy, panel: Option<&Code>) -> Vec<Code> {
     let usual = USUAL.into_iter().filter_map(|code| Code::new(code).ok());
-    let mut codes = distinct(named_codes(policy, fact::OUTCOME).all().into_iter().chain(usual));
+    let mut codes =
+        distinct(named_codes(policy, panel, fact::OUTCOME).all().into_iter().chain(usual));
     // A form begins with the yes, and ends with the postponement.
     let dictionary = policy.dictionary();
     codes.sort_by_key(|code| (!is_favourable(dictionary, code), postpones(dictionary, code)));

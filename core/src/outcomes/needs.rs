@@ -215,9 +215,9 @@ impl Named {
     }
 }
 
-pub(super) fn named_codes(policy: &Policy, fact: &str) -> Named {
+pub(super) fn named_codes(policy: &Policy, panel: Option<&Code>, fact: &str) -> Named {
     let mut named = Named::default();
-    for rule in rules(policy) {
+    for rule in rules(policy).filter(|rule| panel.is_none_or(|it| !rule.is_for_other_panels(it))) {
         let mut conditions: Vec<&Condition> = rule.when.iter().chain(&rule.concerns).collect();
         match &rule.rule {
             Mechanism::ClosedList(list) if list.fact == fact => {

@@ -19,6 +19,9 @@ pub struct DecisionDetails<I: Ids> {
     /// Type of request of a decision outside panel.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub request_type: Option<Code>,
+    /// The panel that hears this type of request, and ratifies the decision.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub panel: Option<Code>,
     /// Why it could not wait for the panel.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<Option<String>>,
@@ -65,6 +68,7 @@ impl<I: Ids> Default for DecisionDetails<I> {
         Self {
             chair: None,
             request_type: None,
+            panel: None,
             reason: None,
             facts: None,
             results: None,

@@ -129,11 +129,13 @@ impl Item {
         findings.extend(unknown::warning(policy, &self.papers));
         findings.extend(self.posts_not_held(policy));
         add_new(&mut findings, routing.findings.iter().filter(|finding| is_problem(finding)));
+        let mut rules = policy.rules(Capability::Paperwork);
+        let needs_none = rules.all(|rule| rule.is_for_other_panels(&self.sitting.panel));
         Ok(Judgement {
             as_of,
             edition: paperwork.edition.clone(),
             checklist: self.checklist(&papers, late),
-            papers_complete: papers.is_complete(),
+            papers_complete: papers.is_complete() || needs_none,
             missing_papers: papers.missing.known(),
             papers_due_on,
             dates,

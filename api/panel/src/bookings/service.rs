@@ -184,7 +184,9 @@ pub(crate) async fn admit(
     };
     let judgement = item.judge(context, today).await?;
     refuse_blocked([&judgement.routing, &judgement.booking], "/requestType")?;
-    if let Some(panel) = policy.panel(Some(item.sitting.panel.as_str())) {
+    // A panel that a later edition adds can be booked ahead.
+    let (code, later) = (Some(item.sitting.panel.as_str()), context.policy(item.sitting.held_on)?);
+    if let Some(panel) = policy.panel(code).or_else(|| later.panel(code)) {
         panel_takes(policy, panel, &item.booking.request_type, &judgement.routing)?;
     }
     Ok(Judged { item, judgement })
@@ -197,7 +199,7 @@ fn panel_takes(
     kind: &Code,
     routing: &Answer,
 ) -> Result<(), ServiceError> {
-    if panel.request_types.is_empty() || panel.request_types.contains(kind) {
+    if panel.hears(kind) {
         return Ok(());
     }
     let cited = Output::InRemit.clauses(policy, routing);

@@ -239,6 +239,8 @@ async fn judge(
         item.with_recorded_papers(context, decided_on).await?.facts(policy, decided_on)?;
     sheet.code(fact::FORUM, Some(&item.sitting.panel));
     add_decision(&mut sheet, new, decided_on, policy);
+    // A fact that was sent cannot choose the rules of another panel.
+    sheet.code(fact::PANEL, Some(&item.sitting.panel));
     ask(context, Capability::Decision, decided_on, sheet.into_facts()).await
 }
 

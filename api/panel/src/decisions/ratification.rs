@@ -49,7 +49,7 @@ pub(super) fn asked_for(answers: [&Answer; 2]) -> Option<(Ratification, Draft)> 
 ///
 /// # Errors
 /// Any error of recording a decision; [`ServiceError::Conflict`] if the urgent decision is not awaiting ratification;
-/// [`ServiceError::Invalid`] if the booking belongs to another case or type of request.
+/// [`ServiceError::Invalid`] if the booking belongs to another case, panel or type of request.
 pub async fn ratify(
     context: &CouncilContext,
     id: DecisionId,
@@ -102,6 +102,14 @@ async fn plan(
         return Err(other_item(
             "The booking must have the same case and type of request as the urgent decision.",
         ));
+    }
+    // If an edition has since given the request to another panel, that one ratifies.
+    let hearing = context.policy(item.sitting.held_on)?;
+    let own = urgent.details().panel.and_then(|code| hearing.panel(Some(code.as_str())));
+    if own
+        .is_some_and(|own| own.code != item.sitting.panel && own.hears(&item.booking.request_type))
+    {
+        return Err(other_item("The booking must be on a sitting of the panel that ratifies."));
     }
     let (item, mut decision, drafts) =
         judge_item(context, item, new).await.map_err(|error| error.below("/decision"))?;

@@ -28,6 +28,10 @@ pub struct UrgentDecisionRecord {
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "special_guardianship_support")]
     pub request_type: String,
+    /// The panel whose rules apply and which ratifies the decision. Default: the first that hears this type of request.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = "permanence_panel")]
+    pub panel: Option<String>,
     /// Role that decided.
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "head_of_service")]
@@ -65,7 +69,7 @@ pub struct UrgentDecisionRecord {
 /// The panel's decision that ratifies or refuses an urgent decision.
 #[dto(input)]
 pub struct RatificationRecord {
-    /// Id of the panel booking, for the same case and type of request as the urgent decision.
+    /// Id of the panel booking, for the same case, panel and type of request as the urgent decision.
     pub booking_id: Uuid,
     /// The panel's decision on that booking.
     #[rule(nested)]
@@ -78,6 +82,7 @@ impl UrgentDecisionRecord {
         Ok(NewUrgentDecision {
             case_id: self.case_id.into(),
             request_type: code("/requestType", &self.request_type)?,
+            panel: self.panel.as_deref().map(|panel| code("/panel", panel)).transpose()?,
             reason: self.reason,
             decision: NewDecision {
                 outcome: code("/outcome", &self.outcome)?,

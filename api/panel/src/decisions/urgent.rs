@@ -7,11 +7,11 @@ use permanence_cases::closure::refuse_after_closure;
 use permanence_cases::record::Case;
 use permanence_core::contract::fact;
 use permanence_core::facts::FactValue;
-use permanence_core::rulebook::Policy;
+use permanence_core::rulebook::{Panel, Policy};
 use permanence_core::{Capability, Code};
 use permanence_service::codes::known_code;
 use permanence_service::fact_sheet::{FactSheet, read_sent};
-use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError};
+use permanence_service::{CouncilContext, Creation, Fault, Idempotent, ServiceError};
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 
@@ -30,6 +30,8 @@ use crate::sittings::service::days_after;
 pub struct NewUrgentDecision {
     pub case_id: CaseId,
     pub request_type: Code,
+    /// The panel whose business it is. Default: the first that hears this type of request.
+    pub panel: Option<Code>,
     /// Role that decided.
     pub decided_by: Code,
     /// Reason why the decision could not wait for the panel.
@@ -77,16 +79,19 @@ async fn plan(
     known_code(policy, "request_types", "/requestType", &new.request_type)?;
     known_code(policy, "roles", "/decidedBy", &new.decided_by)?;
     known_code(policy, "outcomes", "/outcome", &new.decision.outcome)?;
-    read_sent("/facts", &new.decision.facts, policy.dictionary())?;
+    let sent = read_sent("/facts", &new.decision.facts, policy.dictionary())?;
+    let panel = panel_of(context, &new, sent.code(fact::PANEL), decided_on)?;
+    let code = panel.map(|panel| &panel.code);
     let mut without = FactSheet::from(child.facts(policy.dictionary(), decided_on)?);
     without
         .code(fact::REQUEST_TYPE, Some(&new.request_type))
         .answer(fact::DECIDED_OUTSIDE_PANEL, Some(true))
-        .set(fact::PANEL_DATES, sittings_after(context, policy, decided_on).await?)
+        .code(fact::PANEL, code)
+        .set(fact::PANEL_DATES, sittings_after(context, policy, panel, decided_on).await?)
         .text(fact::REASON, new.reason.as_deref().filter(|reason| !reason.trim().is_empty()));
     let mut with = without.clone();
     add_decision(&mut with, &new.decision, decided_on, policy);
-    with.code(fact::DECIDED_BY, Some(&new.decided_by));
+    with.code(fact::DECIDED_BY, Some(&new.decided_by)).code(fact::PANEL, code);
     let with = with.into_facts();
     let judged = ask(context, Capability::UrgentDecision, decided_on, with.clone()).await?;
     let outcomes = context.ask(Capability::Decision, decided_on, with.clone()).await?;
@@ -114,6 +119,7 @@ async fn plan(
     let recorded_by = recorder(context).await?;
     decided.note(|details| {
         details.request_type = Some(new.request_type);
+        details.panel = code.cloned();
         details.reason = Some(new.reason);
         details.results = Some(judged.answer.results);
         details.silent = Some(judged.answer.silent);
@@ -124,13 +130,36 @@ async fn plan(
     Ok((decided, child.case, drafts))
 }
 
+/// The panel whose business the request is. The fact `panel` can choose among those that hear it, as the member does.
+fn panel_of<'a>(
+    context: &'a CouncilContext,
+    new: &NewUrgentDecision,
+    sent: Option<&Code>,
+    on: NaiveDate,
+) -> Result<Option<&'a Panel>, ServiceError> {
+    let Some(named) = &new.panel else {
+        let policy = context.policy(on)?;
+        let sent = sent.and_then(|code| policy.panel(Some(code.as_str())));
+        let sent = sent.filter(|panel| panel.hears(&new.request_type));
+        return Ok(sent.or_else(|| policy.panel_for(&new.request_type)));
+    };
+    let panel = context.panel(on, Some(named.as_str()))?;
+    if panel.hears(&new.request_type) {
+        return Ok(Some(panel));
+    }
+    let message = "The panel does not hear this type of request.";
+    let fault = Fault::new("/panel", "request_type_not_panel_business", message);
+    Err(ServiceError::Refused(vec![fault.citing(panel.clauses.iter().cloned())]))
+}
+
 /// The dates of the scheduled sittings after a day. `None` if there are none; the policy then uses the panel's pattern.
 async fn sittings_after(
     context: &CouncilContext,
     policy: &Policy,
+    panel: Option<&Panel>,
     day: NaiveDate,
 ) -> Result<Option<FactValue>, ServiceError> {
-    let Some(panel) = policy.panel(None) else {
+    let Some(panel) = panel.or_else(|| policy.panel(None)) else {
         return Ok(None);
     };
     let days = days_after(context, &panel.code, day).await?;

@@ -26,7 +26,11 @@ pub enum RatificationStatus {
 pub struct RatificationView {
     /// Status of the ratification.
     pub status: RatificationStatus,
-    /// Date of the sitting at which the policy requires ratification; null if it gives none.
+    /// The panel that ratifies; null for a decision that was recorded without one.
+    #[rule(len(1, 80))]
+    #[schema(example = "permanence_panel")]
+    pub panel: Option<String>,
+    /// Date of the sitting at which the policy requires ratification; null if it gives none, or none is called yet.
     #[schema(example = "2026-03-25")]
     pub due_on: Option<NaiveDate>,
     /// Clauses that require ratification.
@@ -97,6 +101,7 @@ impl RatificationView {
         let ratification = Ratification::of(decision)?;
         Some(Self {
             status: ratification.state.into(),
+            panel: decision.details().panel.map(String::from),
             due_on: ratification.due_on,
             clauses: texts(&ratification.clauses),
             decision_id: ratification.decision_id.map(Uuid::from),

@@ -123,7 +123,7 @@ pub async fn complete_distribution(
     }
     refuse_forbidden(context, &follow_up, on).await?;
     if is_minutes {
-        Disclosure::of(&done).check(context, on, &sent_to).await?;
+        Disclosure::of(&done).check(context, (on, follow_up.sitting_id), &sent_to).await?;
     }
     let done = done.for_post(context, &follow_up).await?;
     let sending = Sending::of(context, follow_up, done, &sent_to).await?;

@@ -10,6 +10,7 @@ use permanence_core::rulebook::{Part, Policy};
 use permanence_core::{Capability, Code};
 use permanence_service::fact_sheet::{FactSheet, code_list, sentence};
 use permanence_service::{CouncilContext, Fault, ServiceError, Unit};
+use permanence_store::ids::SittingId;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
@@ -48,18 +49,23 @@ impl Disclosure {
     pub(crate) async fn check(
         self,
         context: &CouncilContext,
-        on: NaiveDate,
+        (on, sitting_id): (NaiveDate, Option<SittingId>),
         sent_to: &[Code],
     ) -> Result<(), ServiceError> {
         let policy = context.policy(on)?;
         let Some(capability) = confidentiality(policy) else { return Ok(()) };
+        let panel = match sitting_id {
+            Some(id) => Some(sitting(context, id).await?.panel),
+            None => None,
+        };
         let mut faults: Vec<Fault> = Vec::new();
         for (index, role) in sent_to.iter().enumerate() {
-            if is_of_panel(policy, role) {
+            if is_of_panel(policy, panel.as_ref(), role) {
                 continue;
             }
             let mut sheet = FactSheet::default();
             sheet
+                .code(fact::PANEL, panel.as_ref())
                 .code(fact::REQUESTED_BY, Some(role))
                 .answer(fact::LEGAL_ADVICE_TAKEN, Some(self.legal_advice_taken == Some(true)))
                 .answer(fact::CHAIR_CONSENT, Some(self.chair_consent == Some(true)));
@@ -91,8 +97,9 @@ fn confidentiality(policy: &Policy) -> Option<Capability> {
 }
 
 /// The chair, the members and the staff of a panel are never outside it.
-fn is_of_panel(policy: &Policy, role: &Code) -> bool {
-    let mut posts = policy.rulebook.panels.iter().flat_map(|panel| &panel.members);
+fn is_of_panel(policy: &Policy, panel: Option<&Code>, role: &Code) -> bool {
+    let panels = policy.rulebook.panels.iter().filter(|it| panel.is_none_or(|own| it.code == *own));
+    let mut posts = panels.flat_map(|panel| &panel.members);
     *role == *PANEL_CHAIR || posts.any(|post| post.role == *role && post.part != Part::Invited)
 }
 

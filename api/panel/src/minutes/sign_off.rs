@@ -124,7 +124,7 @@ pub(super) async fn disclose(
     let on = dated(context, &minutes, on, "/distributedOn").await?;
     let mut done = Completion { on: Some(on), note: None, details: disclosure.details() };
     done.sent_to(context, &sent_to)?;
-    disclosure.check(context, on, &sent_to).await?;
+    disclosure.check(context, (on, Some(minutes.sitting_id)), &sent_to).await?;
     let mut open = of_sitting(context, minutes.sitting_id, FollowUpKind::Distribution).await?;
     open.retain(|one| one.status == FollowUpState::Open);
     let mut sendings = Vec::new();

@@ -41,6 +41,8 @@ pub struct Posts<'a> {
     /// The roles of the token and of the person's record, and the appointments whose term includes the day.
     roles: BTreeSet<String>,
     teams: Vec<String>,
+    /// The panel of the sitting in question.
+    panel: Option<Code>,
     /// The post that chairs, if the question is about one sitting.
     chairing: Option<Code>,
     /// Whether the attendance list names another person in the chair.
@@ -76,6 +78,7 @@ impl<'a> Posts<'a> {
             policy: context.policy(on)?,
             roles,
             teams,
+            panel: None,
             chairing: None,
             is_chair_taken: false,
             recorder: Recorder { id: me.clone(), role: caller.actor.role.clone(), name },
@@ -94,7 +97,8 @@ impl<'a> Posts<'a> {
         let there: Vec<&Attendance> = item.attended().collect();
         let is_chair_taken =
             self.names_another(&item.sitting, item.booking.session.as_ref(), &there);
-        Self { chairing: item.chairing(), is_chair_taken, ..self }
+        let panel = Some(item.sitting.panel.clone());
+        Self { panel, chairing: item.chairing(), is_chair_taken, ..self }
     }
 
     /// The posts for a sitting as a whole, for which the chair of any session speaks.
@@ -106,7 +110,7 @@ impl<'a> Posts<'a> {
             false => sitting.sessions.iter().all(|it| is_taken(Some(&it.session))),
         };
         let chairing = sitting.chaired_by(None).filter(|_| sitting.sessions.len() <= 1);
-        Self { chairing, is_chair_taken, ..self }
+        Self { panel: Some(sitting.panel.clone()), chairing, is_chair_taken, ..self }
     }
 
     /// Whether another person is in the chair. An entry that names nobody could be the caller.
@@ -154,7 +158,8 @@ impl<'a> Posts<'a> {
                 Some(chair) => chairs(chair),
                 None => self.policy.rulebook.panels.iter().any(|panel| {
                     let of_sessions = panel.sessions.iter().flat_map(|session| &session.chair);
-                    panel.chair.iter().chain(of_sessions).any(chairs)
+                    self.panel.as_ref().is_none_or(|own| panel.code == *own)
+                        && panel.chair.iter().chain(of_sessions).any(chairs)
                 }),
             }
     }

@@ -1,5 +1,7 @@
 //! Changing, moving and cancelling a sitting, with the effect on its bookings.
 
+use std::slice::from_ref;
+
 use chrono::{NaiveDate, NaiveTime};
 use permanence_core::Code;
 use permanence_core::panel::SessionSettings;
@@ -13,7 +15,7 @@ use super::deadlines::{Draft, anchor_on_record, is_off_pattern, judge};
 use super::dependents::{
     cancel_old_notices_in_txn, due_days, keep_due_days_in_txn, shift_slots_in_txn,
 };
-use super::ratifications::follow_calendar_in_txn;
+use super::ratifications::{Changed, follow_calendar_in_txn};
 use super::record::{Sitting, SittingStatus};
 use super::reinstatement::defer_in_txn;
 use super::service::get;
@@ -67,6 +69,11 @@ pub async fn update(
     changes.clone().apply(&mut after);
     let policy = context.policy(after.held_on)?;
     let panel = policy.panel(Some(after.panel.as_str()));
+    let sits = panel.map(|panel| panel.sits);
+    if panel.is_none() && after.held_on != before.held_on {
+        let message = "The council's policy has no such panel on this date.";
+        return Err(ServiceError::invalid("/heldOn", "unknown_code", message));
+    }
     let timed = changes.starts_at.is_some() || changes.ends_at.is_some();
     let timed = timed || !changes.sessions.is_empty();
     if timed {
@@ -79,8 +86,7 @@ pub async fn update(
         let anchor = anchor_on_record(context, panel, after.held_on).await?;
         let draft = Draft { held_on: after.held_on, starts_at: after.starts_at, anchor };
         after.off_pattern = is_off_pattern(panel, &draft);
-        let said =
-            judge(context, panel, std::slice::from_ref(&draft)).await?.pop().unwrap_or_default();
+        let said = judge(context, panel, from_ref(&draft)).await?.pop().unwrap_or_default();
         after.deadlines = serde_json::to_value(said).map_err(StoreError::from)?;
     }
     let cancelled = after.status == SittingStatus::Cancelled;
@@ -102,7 +108,8 @@ pub async fn update(
         let changed = unit.update(after, why.clone()).await?;
         sitting_day_add_in_txn(unit.tx, unit.council, &changed).await?;
         if cancelled || moved {
-            follow_calendar_in_txn(unit, (&before, &changed), why.clone()).await?;
+            let (before, after) = (from_ref(&before), from_ref(&changed));
+            follow_calendar_in_txn(unit, Changed { sits, before, after }, why.clone()).await?;
         }
         if cancelled {
             defer_in_txn(unit, &changed, why).await?;

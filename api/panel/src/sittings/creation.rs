@@ -16,6 +16,7 @@ use serde_json::json;
 
 use super::calendar::{Unknown, clash_in_txn, known_days};
 use super::deadlines::{Draft, anchor_on_record, calendar_clauses, is_off_pattern, judge};
+use super::ratifications::{Changed, follow_calendar_in_txn};
 use super::record::{Sitting, SittingStatus};
 use super::store_days::{sitting_day_add_in_txn, sitting_days_lock_in_txn};
 use crate::duties::findings::add_to_sittings;
@@ -68,6 +69,7 @@ pub struct SittingsMade {
 #[derive(Debug, Clone)]
 struct Plan {
     panel: Code,
+    sits: Pattern,
     /// Each sitting as it is stored, and as it is returned.
     sittings: Vec<(Sitting, Sitting)>,
     skipped: Vec<NaiveDate>,
@@ -91,7 +93,7 @@ pub async fn create(
     let planned = plan(context, &new, work.now).await;
     let by_hand = matches!(new.days, Days::ByHand(_));
     work.create(once, async move |unit| {
-        let Plan { panel, sittings: planned, skipped, clauses } = planned?;
+        let Plan { panel, sits, sittings: planned, skipped, clauses } = planned?;
         sitting_days_lock_in_txn(unit.tx, unit.council, &panel).await?;
         let mut known = Default::default();
         if !by_hand {
@@ -113,6 +115,8 @@ pub async fn create(
             sitting_day_add_in_txn(unit.tx, unit.council, &sitting).await?;
             outcome.made.push(returned);
         }
+        let changed = Changed { sits: Some(sits), before: &[], after: &outcome.made };
+        follow_calendar_in_txn(unit, changed, None).await?;
         Ok(outcome)
     })
     .await
@@ -124,7 +128,7 @@ async fn plan(
     now: DateTime<Utc>,
 ) -> Result<Plan, ServiceError> {
     let today = context.services.today();
-    let (panel, mut drafts, skipped) = drafts(context, new, today)?;
+    let (panel, mut drafts, skipped) = drafts(context, new)?;
     if let (Days::ByHand(_), [draft @ Draft { anchor: None, .. }]) =
         (new.days, drafts.as_mut_slice())
     {
@@ -175,6 +179,7 @@ async fn plan(
     add_to_sittings(context, &mut returned).await?;
     Ok(Plan {
         panel: panel.code.clone(),
+        sits: panel.sits,
         sittings: planned.into_iter().zip(returned).collect(),
         skipped,
         clauses: calendar_clauses(context.policy(today)?, panel),
@@ -196,10 +201,9 @@ fn no_sitting(panel: &Panel) -> Fault {
 fn drafts<'a>(
     context: &'a CouncilContext,
     new: &NewSittings,
-    today: NaiveDate,
 ) -> Result<(&'a Panel, Vec<Draft>, Vec<NaiveDate>), ServiceError> {
     let on = match new.days {
-        Days::ByPattern(period) => period.from.max(today),
+        Days::ByPattern(period) => period.from,
         Days::ByHand(held_on) => held_on,
     };
     let panel = context.panel(on, new.panel.as_ref().map(Code::as_str))?;
@@ -213,6 +217,7 @@ fn drafts<'a>(
         Days::ByHand(held_on) => return Ok((panel, vec![draft(held_on)], Vec::new())),
         Days::ByPattern(period) => period,
     };
+    same_throughout(context, panel, period)?;
     if panel.sits.needs_anchor() && anchor.is_none() {
         return Err(ServiceError::invalid(
             "/anchorOn",
@@ -229,4 +234,25 @@ fn drafts<'a>(
         ));
     }
     Ok((panel, dates.sittings.into_iter().map(draft).collect(), dates.skipped))
+}
+
+/// Refuses a period in which a new edition drops the panel, or changes its days or hours.
+fn same_throughout(
+    context: &CouncilContext,
+    panel: &Panel,
+    period: Period,
+) -> Result<(), ServiceError> {
+    for policy in context.council.policy().editions() {
+        let later = policy.panel(Some(panel.code.as_str()));
+        if let Some(from) = policy.rulebook.edition.effective_from
+            && period.contains(from)
+            && !later.is_some_and(|later| later.sits_like(panel))
+        {
+            let message = format!(
+                "The policy changes this panel's sittings on {from}. Send a period that ends before that day."
+            );
+            return Err(ServiceError::invalid("/to", "edition_changes", message));
+        }
+    }
+    Ok(())
 }

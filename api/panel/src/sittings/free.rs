@@ -13,7 +13,7 @@ use super::store::sitting_list;
 use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_sitting;
 
-/// Maximum number of sittings that are searched: more than two years of weekly ones.
+/// Maximum number of sittings of a panel that are searched: more than two years of weekly ones.
 const MAX_SITTINGS: i64 = 120;
 
 /// How many sittings ahead a deferred item can be put.
@@ -48,8 +48,7 @@ impl Wanted {
     pub(crate) fn panels<'a>(&'a self, policy: &'a Policy) -> impl Iterator<Item = &'a Panel> {
         policy.rulebook.panels.iter().filter(|panel| {
             self.panel.as_ref().is_none_or(|code| panel.code == *code)
-                && (panel.request_types.is_empty()
-                    || panel.request_types.contains(&self.request_type))
+                && panel.hears(&self.request_type)
         })
     }
 
@@ -107,16 +106,19 @@ pub async fn next_free(
     let work = context.work();
     work.list(async move |conn, caller| {
         let Some(policy) = owner.policy().on(wanted.from) else { return Ok(None) };
-        let filter = SittingFilter {
-            from: Some(wanted.from),
-            status: vec![SittingStatus::Scheduled],
-            ..SittingFilter::default()
-        };
-        let page = SittingPage { descending: false, after: None, limit: MAX_SITTINGS };
-        for sitting in sitting_list(conn, &caller.council, &filter, page).await? {
-            if wanted.panels(policy).all(|panel| panel.code != sitting.panel) {
-                continue;
-            }
+        let mut sittings = Vec::new();
+        for panel in wanted.panels(policy) {
+            let filter = SittingFilter {
+                from: Some(wanted.from),
+                to: None,
+                panel: Some(panel.code.clone()),
+                status: vec![SittingStatus::Scheduled],
+            };
+            let page = SittingPage { descending: false, after: None, limit: MAX_SITTINGS };
+            sittings.extend(sitting_list(conn, &caller.council, &filter, page).await?);
+        }
+        sittings.sort_by_key(|sitting| (sitting.held_on, sitting.id));
+        for sitting in sittings {
             let bookings = booking_list_of_sitting(conn, &caller.council, sitting.id).await?;
             if let Some(free) = wanted.room(sitting, &bookings, policy) {
                 return Ok(Some(free));

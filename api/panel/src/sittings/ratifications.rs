@@ -1,9 +1,12 @@
 //! An urgent decision is ratified at the panel's next sitting. If the sittings change, its due date follows.
 
 use chrono::NaiveDate;
+use permanence_core::Code;
+use permanence_core::calendar::Pattern;
 use permanence_service::{ServiceError, Unit};
 use permanence_store::CaseScope;
 
+use super::calendar::known_days;
 use super::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use super::store::sitting_list;
 use crate::decisions::ratification::{RATIFY, Ratification};
@@ -15,15 +18,25 @@ use crate::follow_ups::store::follow_up_list;
 /// Maximum number of urgent decisions that await their ratification.
 const MAX_DECISIONS: i64 = 500;
 
-/// Moves the due dates of open ratifications that were due at the panel's next sitting, after a sitting was moved,
-/// cancelled or reinstated.
+/// Sittings of one panel that were created, moved, cancelled or reinstated.
+pub(crate) struct Changed<'a> {
+    /// The panel's pattern, if the policy still has the panel.
+    pub(crate) sits: Option<Pattern>,
+    /// As they were; empty if they are new.
+    pub(crate) before: &'a [Sitting],
+    pub(crate) after: &'a [Sitting],
+}
+
+/// Moves the due dates of the panel's open ratifications to its next sitting. A date that the policy did not take from the
+/// calendar stays.
 pub(crate) async fn follow_calendar_in_txn(
     unit: &mut Unit<'_>,
-    (before, after): (&Sitting, &Sitting),
+    changed: Changed<'_>,
     why: Option<String>,
 ) -> Result<(), ServiceError> {
+    let Some(panel) = changed.after.first().map(|sitting| &sitting.panel) else { return Ok(()) };
     let filter = FollowUpFilter {
-        code: permanence_core::Code::new(RATIFY).into_iter().collect(),
+        code: Code::new(RATIFY).into_iter().collect(),
         status: vec![FollowUpStanding::Open],
         ..FollowUpFilter::default()
     };
@@ -33,15 +46,29 @@ pub(crate) async fn follow_calendar_in_txn(
     for mut action in open {
         let Some(id) = action.decision_id else { continue };
         let Some(decision) = decision_get(unit.tx, unit.council, id).await? else { continue };
-        let others = others_after(unit, after, decision.decided_on).await?;
-        let next = |sitting: &Sitting| {
-            let takes_place = sitting.status == SittingStatus::Scheduled;
-            let own = Some(sitting.held_on).filter(|on| takes_place && *on > decision.decided_on);
-            own.into_iter().chain(others).min()
+        if decision.details().panel.is_some_and(|own| own != *panel) {
+            continue;
+        }
+        let others = others_after(unit, panel, changed.after, decision.decided_on).await?;
+        let next = |sittings: &[Sitting]| {
+            let scheduled = sittings.iter().filter(|it| it.status == SittingStatus::Scheduled);
+            let days = scheduled.map(|it| it.held_on).filter(|on| *on > decision.decided_on);
+            days.chain(others).min()
         };
-        // A date that the policy did not take from the calendar stays.
-        let due_on = next(after).filter(|_| action.due_on == next(before));
-        if let Some(due_on) = due_on.filter(|due_on| action.due_on != Some(*due_on)) {
+        let Some(due_on) = next(changed.after).filter(|on| action.due_on != Some(*on)) else {
+            continue;
+        };
+        let follows = match (action.due_on, next(changed.before)) {
+            // No sitting was ahead: the date is that of the pattern, or of a sitting that was cancelled.
+            (Some(old), None) => {
+                let is_usual = |sits: Pattern| sits != Pattern::AsCalled && sits.matches(old, None);
+                let known = known_days(unit.tx, unit.council, panel, &[old]).await?;
+                (due_on < old && changed.sits.is_some_and(is_usual))
+                    || known.get(&old).is_some_and(|it| it.status == SittingStatus::Cancelled)
+            }
+            (old, before) => old == before,
+        };
+        if follows {
             (action.due_on, action.due_key) = (Some(due_on), due_on);
             keep(unit, action, decision, why.clone()).await?;
         }
@@ -49,16 +76,19 @@ pub(crate) async fn follow_calendar_in_txn(
     Ok(())
 }
 
-/// The date of the panel's next scheduled sitting after a day, apart from the one that changes.
+/// The date of the panel's next scheduled sitting after a day, apart from those that change.
 async fn others_after(
     unit: &mut Unit<'_>,
-    changed: &Sitting,
+    panel: &Code,
+    changed: &[Sitting],
     day: NaiveDate,
 ) -> Result<Option<NaiveDate>, ServiceError> {
-    let filter = SittingFilter::scheduled_after(day, Some(changed.panel.clone()));
-    let page = SittingPage { descending: false, after: None, limit: 2 };
+    let filter = SittingFilter::scheduled_after(day, Some(panel.clone()));
+    let limit = i64::try_from(changed.len() + 1).unwrap_or(i64::MAX);
+    let page = SittingPage { descending: false, after: None, limit };
     let next = sitting_list(unit.tx, unit.council, &filter, page).await?;
-    Ok(next.iter().find(|other| other.id != changed.id).map(|other| other.held_on))
+    let is_other = |other: &&Sitting| changed.iter().all(|own| own.id != other.id);
+    Ok(next.iter().find(is_other).map(|other| other.held_on))
 }
 
 async fn keep(

@@ -1,5 +1,7 @@
 //! Cancelling a sitting defers its bookings; reinstating it puts them back.
 
+use std::slice::from_ref;
+
 use permanence_cases::record::CaseStatus;
 use permanence_cases::store::case_get;
 use permanence_core::life_cycle::BookingMove;
@@ -8,7 +10,7 @@ use permanence_store::CaseScope;
 use permanence_store::ids::SittingId;
 
 use super::calendar::{Unknown, clash_in_txn};
-use super::ratifications::follow_calendar_in_txn;
+use super::ratifications::{Changed, follow_calendar_in_txn};
 use super::record::{Sitting, SittingStatus};
 use super::service::get;
 use super::store::sitting_lock_in_txn;
@@ -39,6 +41,7 @@ pub async fn reinstate(
     if before.status != SittingStatus::Cancelled {
         return Err(ServiceError::Conflict("The sitting is not cancelled.".into()));
     }
+    let sits = context.policy(before.held_on)?.panel(Some(before.panel.as_str())).map(|it| it.sits);
     let why = Some(reason);
     let after = Sitting {
         status: SittingStatus::Scheduled,
@@ -54,7 +57,8 @@ pub async fn reinstate(
         }
         sitting_lock_in_txn(unit.tx, unit.council, id).await?;
         let after = unit.update(after, why.clone()).await?;
-        follow_calendar_in_txn(unit, (&before, &after), why.clone()).await?;
+        let changed = Changed { sits, before: from_ref(&before), after: from_ref(&after) };
+        follow_calendar_in_txn(unit, changed, why.clone()).await?;
         for booking in booking_list_of_sitting(unit.tx, unit.council, id).await? {
             if let Some(booking) = put_back(unit, booking).await? {
                 unit.update(booking, why.clone()).await?;
