@@ -10,6 +10,7 @@
 
 mod break_limits;
 mod last_seen;
+mod leaving;
 mod reviews;
 mod short_breaks;
 mod statutory;
@@ -48,6 +49,7 @@ pub fn facts(history: &CareHistory, as_of: NaiveDate) -> CareFacts {
     reviews::add(&mut facts, history, &standing, as_of);
     adoption_decision(&mut facts, history, &standing, as_of);
     statutory::add(&mut facts, history, &standing, as_of);
+    leaving::add(&mut facts, history, &standing, as_of);
     facts
 }
 

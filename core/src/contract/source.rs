@@ -6,8 +6,12 @@ use crate::code::FactName;
 use crate::rulebook::{About, Policy};
 
 /// Facts that care events give, beside those of [`fact::OF_CHILD`].
-const OF_CARE_EVENTS: [&str; 14] = [
+const OF_CARE_EVENTS: [&str; 18] = [
+    "eligible_child_on",
     "interim_care_order_on",
+    "last_care_started_on",
+    "last_legal_status",
+    "left_care_on",
     "legal_status",
     "looked_after_before_remand",
     "matched",

@@ -12,6 +12,7 @@ use serde::Deserialize;
 use crate::code::FactName;
 use crate::condition::{Condition, Literal, Test};
 use crate::facts::FactDefinition;
+use crate::mechanism::Mechanism;
 use crate::rulebook::{Clause, Council, Edition, PolicyDocument, Rule, Rulebook};
 
 /// The first and the last day of the amendments of S.I. 2020/445.
@@ -23,6 +24,14 @@ const RELAXED: [Option<NaiveDate>; 2] =
 pub(super) struct Law {
     council: Council,
     editions: Vec<Edition>,
+    provisions: Vec<Provision>,
+    facts: BTreeMap<FactName, FactDefinition>,
+}
+
+/// Further provisions, with the facts that only they read.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Part {
     provisions: Vec<Provision>,
     facts: BTreeMap<FactName, FactDefinition>,
 }
@@ -55,6 +64,9 @@ impl Provision {
     /// Its rule in the edition that begins on a day.
     fn rule_on(&self, day: NaiveDate) -> Rule {
         let mut rule = self.rule.clone();
+        if let Mechanism::DueDate(due) = &mut rule.rule {
+            due.returns.non_working_day = FactName::new("due_on_non_working_day").ok();
+        }
         if self.relaxed_in_2020
             && is_relaxed(day)
             && let Ok(fact) = FactName::new("review_reasonably_practicable")
@@ -69,6 +81,14 @@ impl Provision {
 }
 
 impl Law {
+    pub(super) fn embedded() -> serde_json::Result<Self> {
+        let mut law: Self = serde_json::from_str(include_str!("england.json"))?;
+        let part: Part = serde_json::from_str(include_str!("recorded.json"))?;
+        law.provisions.extend(part.provisions);
+        law.facts.extend(part.facts);
+        Ok(law)
+    }
+
     pub(super) fn into_document(self) -> PolicyDocument {
         let editions = self.editions.into_iter().map(|edition| {
             let first_day = edition.effective_from.unwrap_or(NaiveDate::MIN);
@@ -112,7 +132,7 @@ mod tests {
 
     #[test]
     fn an_edition_begins_whenever_a_provision_begins_or_ends() {
-        let law: Law = serde_json::from_str(include_str!("england.json")).unwrap();
+        let law = Law::embedded().unwrap();
         let first_days: Vec<NaiveDate> =
             law.editions.iter().filter_map(|edition| edition.effective_from).collect();
         for provision in &law.provisions {

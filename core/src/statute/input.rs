@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use chrono::NaiveDate;
 
 use super::reviews::Reviews;
-use super::{adoption, editions, plan, proceedings};
+use super::{adoption, approvals, connected, editions, pathway, plan, proceedings};
 use crate::care::ADULT_AGE;
 use crate::code::{Code, FactName};
 use crate::facts::{FactValue, Facts};
@@ -23,16 +23,30 @@ const AS_SENT: [&str; 7] = [
 ];
 
 /// Facts from which the others are derived.
-const SOURCES: [&str; 31] = [
+const SOURCES: &[&str] = &[
     "adoption_consent_on",
     "adoption_order_on",
     "age",
     "date_of_birth",
+    "eligible_child_on",
     "first_statutory_review_on",
+    "full_approval_on",
     "interim_care_order_on",
+    "last_care_started_on",
+    "last_legal_status",
+    "leaving_care_approved_on",
+    "leaving_care_conditions",
+    "leaving_care_director_approved_on",
+    "left_care_on",
     "legal_status",
+    "long_term_fostering_conditions",
     "looked_after",
     "looked_after_before_remand",
+    "matched",
+    "parent_placement_approved_on",
+    "parent_placement_before_assessment",
+    "parent_placement_conditions",
+    "pathway_assessment_completed_on",
     "placed_for_adoption_on",
     "placement_order_on",
     "placement_order_revocation_decided_on",
@@ -55,6 +69,11 @@ const SOURCES: [&str; 31] = [
     "short_break_over_17_days_on",
     "short_breaks_over_75_days_on",
     "short_breaks_reviewed_on",
+    "temporary_approval_extension_conditions",
+    "temporary_approval_extensions",
+    "temporary_approval_on",
+    "temporary_approval_review_ended_on",
+    "temporary_approval_review_from",
 ];
 
 /// A question, and the facts that have been derived from it so far.
@@ -62,6 +81,16 @@ pub(super) struct Input<'a> {
     pub(super) sent: &'a Facts,
     pub(super) as_of: NaiveDate,
     derived: Facts,
+    quiet: Quiet,
+}
+
+/// The clauses that raise no finding about a child.
+#[derive(Default)]
+pub(super) struct Quiet {
+    /// No import shows their duty, and the council has recorded nothing about it.
+    pub(super) unrecorded: Vec<&'static str>,
+    /// Their step is only proposed, so that only a decision gets their findings.
+    pub(super) proposed: Vec<&'static str>,
 }
 
 /// A day as far as it is known.
@@ -79,19 +108,21 @@ pub(super) fn reads(fact: &str) -> bool {
 }
 
 /// The facts for the statutory rules.
-pub(super) fn derive(sent: &Facts, as_of: NaiveDate) -> Facts {
-    let mut input = Input { sent, as_of, derived: Facts::default() };
+pub(super) fn derive(sent: &Facts, as_of: NaiveDate) -> (Facts, Quiet) {
+    let mut input = Input { sent, as_of, derived: Facts::default(), quiet: Quiet::default() };
     if input.is_adult() {
-        return input.derived;
+        return (input.derived, input.quiet);
     }
     AS_SENT.iter().for_each(|name| input.copy(name));
     proceedings::add(&mut input);
     if input.has_short_breaks() {
         short_breaks(&mut input);
-    } else if !input.has_left_care() {
+    } else if input.has_left_care() {
+        approvals::add_leaving(&mut input, true);
+    } else {
         in_care(&mut input);
     }
-    input.derived
+    (input.derived, input.quiet)
 }
 
 fn in_care(input: &mut Input<'_>) {
@@ -100,6 +131,11 @@ fn in_care(input: &mut Input<'_>) {
     if adoption::is_placed(input) {
         return adoption::add_placed(input, reviews);
     }
+    connected::add(input);
+    pathway::add(input);
+    approvals::add_long_term(input);
+    approvals::add_parent(input);
+    approvals::add_leaving(input, false);
     let series = reviews.add_ordinary(input);
     plan::add(input, &reviews, series);
     if !adoption::add_returned(input, &reviews) {
@@ -163,7 +199,7 @@ impl Input<'_> {
         // Shared, because most of these are set for every child.
         static NAMES: LazyLock<BTreeSet<FactName>> = LazyLock::new(|| {
             let own = super::on(NaiveDate::MAX).into_iter().flat_map(|it| it.rulebook.facts.keys());
-            let shared = AS_SENT.iter().chain(&SOURCES);
+            let shared = AS_SENT.iter().chain(SOURCES);
             shared.filter_map(|name| FactName::new(*name).ok()).chain(own.cloned()).collect()
         });
         debug_assert!(NAMES.contains(name), "{name} is not a fact of the law");
@@ -192,6 +228,30 @@ impl Input<'_> {
         let mut bounds = self.derived.list("lower_bounds").to_vec();
         bounds.extend(Code::new(name).ok().map(FactValue::Code));
         self.set("lower_bounds", FactValue::List(bounds));
+    }
+
+    /// Sets the first day of a clock.
+    pub(super) fn set_start(&mut self, name: &str, day: NaiveDate, is_bound: bool) {
+        if is_bound { self.set_bound(name, day) } else { self.set_day(name, day) }
+    }
+
+    /// Lets a clause give its dates, but no finding and no status.
+    pub(super) fn withhold(&mut self, clause: &'static str) {
+        self.quiet.unrecorded.push(clause);
+    }
+
+    /// Adds the list of conditions that are met for a step, if it has been taken or the list shows that it is proposed.
+    pub(super) fn add_conditions(&mut self, clause: &'static str, name: &str, is_taken: bool) {
+        match (self.sent.is_absent(name), is_taken) {
+            (true, false) => return,
+            (true, true) => self.withhold(clause),
+            (false, false) => self.quiet.proposed.push(clause),
+            (false, true) => {}
+        }
+        self.set(name, FactValue::List(self.sent.list(name).to_vec()));
+        if editions::is_relaxed(self.as_of) {
+            self.set_yes("placement_plan_may_follow");
+        }
     }
 
     pub(super) fn set_known(&mut self, name: &str, known: Known) {

@@ -7,8 +7,11 @@
 //! at legislation.gov.uk under the Open Government Licence v3.0.
 
 mod adoption;
+mod approvals;
+mod connected;
 mod editions;
 mod input;
+pub(crate) mod pathway;
 mod plan;
 mod proceedings;
 mod reviews;
@@ -16,10 +19,12 @@ mod reviews;
 use std::sync::OnceLock;
 
 use chrono::NaiveDate;
+use serde_json::{Map, Value};
 
 use crate::code::FactName;
 use crate::evaluation::{Answer, Capability, Question};
 use crate::evaluator::{Extent, NoCodedRules, parts};
+use crate::facts::Facts;
 use crate::rulebook::{CouncilPolicy, Policy};
 
 /// The law in force on a day; `None` only if the embedded rulebook is invalid, which a test of this module rules out.
@@ -29,8 +34,7 @@ pub fn on(day: NaiveDate) -> Option<&'static Policy> {
 }
 
 fn read() -> Result<CouncilPolicy, String> {
-    let law: editions::Law =
-        serde_json::from_str(include_str!("england.json")).map_err(|error| error.to_string())?;
+    let law = editions::Law::embedded().map_err(|error| error.to_string())?;
     CouncilPolicy::new(law.into_document()).map_err(|problems| {
         let texts: Vec<String> = problems.iter().map(ToString::to_string).collect();
         texts.join("\n")
@@ -39,31 +43,38 @@ fn read() -> Result<CouncilPolicy, String> {
 
 /// Whether the law reads a fact when it answers questions of a capability.
 pub(crate) fn reads(capability: Capability, as_of: NaiveDate, fact: &FactName) -> bool {
-    has_answers(capability)
-        && on(as_of).is_some_and(|law| {
+    match capability {
+        Capability::Checkpoints | Capability::Exceptions => on(as_of).is_some_and(|law| {
             law.capability_reads(capability, fact) || input::reads(fact.as_str())
-        })
+        }),
+        Capability::Decision => approvals::CONDITIONS.contains(&fact.as_str()),
+        _ => false,
+    }
 }
 
-fn has_answers(capability: Capability) -> bool {
-    matches!(capability, Capability::Checkpoints | Capability::Exceptions)
+fn has_answers(capability: Capability, facts: &Facts) -> bool {
+    match capability {
+        Capability::Checkpoints | Capability::Exceptions => true,
+        Capability::Decision => approvals::CONDITIONS.iter().any(|name| !facts.is_absent(name)),
+        _ => false,
+    }
 }
 
-/// Adds the law's answers to those of a council, one for each wanted capability: findings for due dates and for drift,
-/// dates for due dates.
+/// Adds the law's answers to those of a council, one for each wanted capability: findings for due dates, for drift and
+/// for decisions, dates for due dates.
 pub fn beside<const N: usize>(
     wanted: [(Capability, Extent); N],
     question: &Question,
     answers: &mut [Answer; N],
 ) {
-    if !wanted.iter().any(|(capability, _)| has_answers(*capability)) {
+    if !wanted.iter().any(|(capability, _)| has_answers(*capability, &question.facts)) {
         return;
     }
     let Some(law) = on(question.as_of) else {
         return;
     };
-    let mut settled =
-        Question { as_of: question.as_of, facts: input::derive(&question.facts, question.as_of) };
+    let (facts, quiet) = input::derive(&question.facts, question.as_of);
+    let mut settled = Question { as_of: question.as_of, facts };
     crate::evaluator::inherit(&question.facts, &mut settled.facts);
     // None of its rules is coded, so this cannot fail.
     let parts = parts(law, wanted, &[&settled], &NoCodedRules);
@@ -73,15 +84,31 @@ pub fn beside<const N: usize>(
     for (((capability, extent), answer), parts) in wanted.into_iter().zip(answers).zip(parts) {
         let with_dates = capability == Capability::Checkpoints && extent != Extent::Findings;
         for part in parts {
-            answer.findings.extend(part.said.findings);
+            let Some(clause) = part.clauses.first() else { continue };
+            let is_unrecorded = quiet.unrecorded.contains(&clause.as_str());
+            let is_proposed = quiet.proposed.contains(&clause.as_str());
+            if !is_unrecorded && (!is_proposed || capability == Capability::Decision) {
+                answer.findings.extend(part.said.findings);
+            }
             if with_dates {
-                let dates = part.said.results;
-                for clause in part.clauses.iter() {
-                    answer.statute.insert(clause.clone(), dates.clone());
-                }
+                answer.statute.insert(clause.clone(), shown(part.said.results, is_unrecorded));
             }
         }
     }
+}
+
+/// The results of a clause as they are returned: a due date is marked only if it is a non-working day, and nothing is
+/// claimed about a duty that is not recorded.
+fn shown(mut results: Map<String, Value>, is_unrecorded: bool) -> Map<String, Value> {
+    results.retain(|name, value| name != "dueOnNonWorkingDay" || *value == true);
+    for (name, value) in results.iter_mut().filter(|_| is_unrecorded) {
+        if name.ends_with("Status") {
+            *value = "not_known".into();
+        } else if name.ends_with("Met") || name.ends_with("Missing") {
+            *value = Value::Null;
+        }
+    }
+    results
 }
 
 #[cfg(test)]

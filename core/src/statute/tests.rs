@@ -1,6 +1,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod duties;
+mod recorded;
 
 use serde_json::{Map, Value, json};
 
@@ -55,7 +56,7 @@ fn dates(as_of: &str, facts: Value, clause: &str) -> Value {
 #[test]
 fn the_embedded_rulebook_is_valid_and_every_flag_has_its_label() {
     let law = read().unwrap();
-    assert_eq!(law.editions().len(), 5);
+    assert_eq!(law.editions().len(), 6);
     for edition in law.editions() {
         for clause in &edition.rulebook.clauses {
             assert!(clause.id.as_str().starts_with("ENG-"));
@@ -65,7 +66,7 @@ fn the_embedded_rulebook_is_valid_and_every_flag_has_its_label() {
     let vocabulary = Vocabulary::shared();
     let flags = &vocabulary.lists()["flags"].codes;
     for rule in law.editions().iter().flat_map(|edition| &edition.rulebook.rules) {
-        let flag = &json!(rule.rule)["due_date"]["flag"];
+        let flag = json!(rule.rule).as_object().unwrap().values().next().unwrap()["flag"].clone();
         assert!(!flags[flag.as_str().unwrap()].label.is_empty(), "{flag}");
         assert!(rule.matter.is_some() && rule.next_step.is_some() && rule.responsible.is_some());
     }
@@ -129,7 +130,7 @@ fn later_reviews_follow_every_six_months() {
         { "reviewOn": "2025-08-31", "reviewNumber": 3 }] });
     assert_eq!(
         dates("2026-01-01", facts.clone(), "ENG-REVIEW-03"),
-        json!({ "nextStatutoryReviewDueOn": "2026-02-28", "nextStatutoryReviewStatus": "open" })
+        json!({ "nextStatutoryReviewDueOn": "2026-02-28", "nextStatutoryReviewStatus": "open", "dueOnNonWorkingDay": true })
     );
     assert_eq!(certain("2026-02-28", facts.clone()), Vec::<String>::new());
     assert_eq!(certain("2026-03-01", facts), ["ENG-REVIEW-03"]);
@@ -197,7 +198,7 @@ fn proceedings_last_twenty_six_weeks_beginning_with_the_day_of_issue() {
         "proceedingsExtendedTo": null });
     assert_eq!(
         dates("2025-09-02", facts.clone(), "ENG-PROCEEDINGS-01"),
-        json!({ "careProceedingsDueOn": "2026-03-01", "careProceedingsStatus": "open" })
+        json!({ "careProceedingsDueOn": "2026-03-01", "careProceedingsStatus": "open", "dueOnNonWorkingDay": true })
     );
     assert_eq!(certain("2026-03-01", facts.clone()), Vec::<String>::new());
     assert_eq!(certain("2026-03-02", facts), ["ENG-PROCEEDINGS-01"]);
@@ -313,7 +314,8 @@ fn each_day_is_judged_by_the_law_in_force_on_it() {
     for (last, next) in [
         (("2011-03-31", "before-2011-04-01"), ("2011-04-01", "2011-04-01")),
         (("2014-04-21", "2011-04-01"), ("2014-04-22", "2014-04-22")),
-        (("2020-04-23", "2014-04-22"), ("2020-04-24", "2020-04-24")),
+        (("2015-03-31", "2014-04-22"), ("2015-04-01", "2015-04-01")),
+        (("2020-04-23", "2015-04-01"), ("2020-04-24", "2020-04-24")),
         (("2020-09-25", "2020-04-24"), ("2020-09-26", "2020-09-26")),
     ] {
         assert_eq!((edition(last.0), edition(next.0)), (last.1.into(), next.1.into()));
@@ -378,7 +380,10 @@ fn every_fact_that_the_law_looks_up_counts_as_read() {
     let dictionary = Dictionary::new(Vocabulary::shared(), &Default::default());
     let code = concat!(
         include_str!("adoption.rs"),
+        include_str!("approvals.rs"),
+        include_str!("connected.rs"),
         include_str!("input.rs"),
+        include_str!("pathway.rs"),
         include_str!("plan.rs"),
         include_str!("proceedings.rs"),
         include_str!("reviews.rs")

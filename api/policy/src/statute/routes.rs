@@ -60,10 +60,9 @@ pub struct StatutoryRule {
 
 /// List statutory rules
 ///
-/// Returns the rules on reviews of looked-after children, the plan for permanence and the length of care proceedings, with
-/// citations.
-/// They are added to the answers on checkpoints and exceptions of every council. They do not change the results of a council's
-/// policy, and a stricter council rule still applies.
+/// Returns the rules on reviews, plans, care proceedings, placements and leaving care, with citations.
+/// They are added to the answers on checkpoints and exceptions of every council, and those on conditions also to decisions. They do
+/// not change the results of a council's policy, and a stricter council rule still applies.
 #[op(get "/v1/statute", tag = "Policy")]
 async fn list_statutory_rules(
     _who: Permitted<scope::PolicyRead>,

@@ -14,7 +14,7 @@ fn child(later: &[&str], more: Value) -> Value {
     with(facts, more)
 }
 
-fn with(mut facts: Value, more: Value) -> Value {
+pub(super) fn with(mut facts: Value, more: Value) -> Value {
     facts.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
     facts
 }
@@ -26,13 +26,13 @@ fn listed(review: &str, more: Value) -> Value {
     with(child(&[], list), more)
 }
 
-fn of(clause: &str, as_of: &str, facts: &Value) -> Option<Finding> {
+pub(super) fn of(clause: &str, as_of: &str, facts: &Value) -> Option<Finding> {
     found(as_of, facts.clone()).into_iter().find(|it| it.clauses[0].as_str() == clause)
 }
 
 /// Checks that `last` is the last day in time, and returns the finding of the day after it.
 #[track_caller]
-fn due(clause: &str, last: &str, certainty: Certainty, facts: &Value) -> Finding {
+pub(super) fn due(clause: &str, last: &str, certainty: Certainty, facts: &Value) -> Finding {
     let day: NaiveDate = last.parse().unwrap();
     assert_eq!(of(clause, last, facts), None);
     let finding = of(clause, &day.succ_opt().unwrap().to_string(), facts).unwrap();

@@ -27,6 +27,16 @@ on_both_servers!(
             "ENG-ADOPTION-07",
             "ENG-BREAKS-01",
             "ENG-BREAKS-02",
+            "ENG-CONNECTED-01",
+            "ENG-CONNECTED-02",
+            "ENG-CONNECTED-03",
+            "ENG-FOSTERING-01",
+            "ENG-LEAVING-01",
+            "ENG-LEAVING-02",
+            "ENG-LEAVING-03",
+            "ENG-PARENT-01",
+            "ENG-PARENT-02",
+            "ENG-PATHWAY-01",
             "ENG-PLAN-01",
             "ENG-PROCEEDINGS-01",
             "ENG-PROCEEDINGS-02",
@@ -39,8 +49,15 @@ on_both_servers!(
         assert_eq!(ids, expected);
         for rule in &rules {
             let citation = rule["citation"].as_str().expect("a citation");
-            assert!(citation.contains("reg. ") || citation.contains("s. 32"), "{citation}");
-            assert_eq!(rule["capabilities"], json!(["checkpoints", "exceptions"]));
+            assert!(
+                ["reg. ", "regs ", "s. 32"].iter().any(|it| citation.contains(it)),
+                "{citation}"
+            );
+            let mut capabilities = vec!["checkpoints", "exceptions"];
+            if rule["returns"].to_string().contains("ConditionsMet") {
+                capabilities.push("decision");
+            }
+            assert_eq!(rule["capabilities"], json!(capabilities));
         }
     }
 
