@@ -298,6 +298,16 @@ impl Finding {
             next_step: None,
         }
     }
+
+    /// Adds facts to `missing`, each once. With any, the finding cannot be known.
+    pub(crate) fn lacks(&mut self, facts: impl IntoIterator<Item = FactName>) {
+        for name in facts.into_iter().map(|name| name.camel()) {
+            self.certainty = Certainty::CannotBeKnown;
+            if !self.missing.contains(&name) {
+                self.missing.push(name);
+            }
+        }
+    }
 }
 
 /// The answer of one rule: results and findings, and the clauses they come from.

@@ -9,6 +9,7 @@ mod follow_ups;
 mod inferred;
 mod last_day;
 mod one_rule;
+mod unknown;
 
 use std::borrow::{Borrow, Cow};
 
@@ -17,8 +18,9 @@ pub(crate) use last_day::{REVIEWS_KNOWN_TO, inherit, is_read_for_limits};
 use one_rule::{answer, not_applicable};
 
 use crate::code::ClauseId;
+use crate::derived::Deriving;
 use crate::evaluation::{Answer, Capability, ClauseAnswer, Question};
-use crate::mechanism::{Coded, Context};
+use crate::mechanism::Coded;
 use crate::rulebook::{ClauseKind, Creates, Policy, Rule};
 
 /// Evaluates the rules that are written in code.
@@ -186,7 +188,7 @@ pub(crate) struct Part<'a> {
     pub(crate) said: ClauseAnswer,
     /// The rule.
     rule: &'a Rule,
-    /// Whether its condition holds.
+    /// Whether its condition holds, or may hold.
     applies: bool,
     /// The follow-up that it creates; none if it does not apply.
     creates: Option<&'a Creates>,
@@ -250,10 +252,14 @@ fn run<'a>(
 ) -> Result<Vec<Parts<'a>>, EvaluationError> {
     let mut parts: Vec<Parts<'a>> =
         questions.iter().map(|_| Vec::with_capacity(rules.len())).collect();
+    let mut questions: Vec<Deriving<'_>> =
+        questions.iter().map(|question| Deriving::new(Cow::Borrowed(*question))).collect();
     for (at, rule) in rules.iter().enumerate() {
+        questions.iter_mut().for_each(|question| question.add(policy, &rule.plan.to_run));
         let by_code = match rule.rule.coded() {
             Some(coded_rule) => {
-                let answers = coded.answer(coded_rule, questions)?;
+                let questions: Vec<&Question> = questions.iter().map(|it| &*it.question).collect();
+                let answers = coded.answer(coded_rule, &questions)?;
                 if answers.len() != questions.len() {
                     return Err(EvaluationError::Failed {
                         rule: coded_rule.name.to_string(),
@@ -265,24 +271,32 @@ fn run<'a>(
             None => None,
         };
         let mut by_code = by_code.into_iter().flatten();
-        for (question, parts) in questions.iter().zip(&mut parts) {
+        for (question, parts) in questions.iter_mut().zip(&mut parts) {
             let given = by_code.next();
-            let context = Context::new(policy, question.as_of, &question.facts);
+            let context = question.context(policy);
             let concerned = rule.concerns.as_ref().is_none_or(|it| it.holds(&context));
             if concerned || asked == Asked::Clause {
-                let applies = rule.when.as_ref().is_none_or(|when| when.holds(&context));
-                let mut said = if applies {
-                    answer(&context, rule, given)?
-                } else {
-                    not_applicable(&context, rule)
+                let applies = rule.applies(&context);
+                if applies != Some(false) {
+                    question.add(policy, &rule.plan.all);
+                }
+                let context = question.context(policy);
+                let mut said = match applies {
+                    Some(false) => not_applicable(&context, rule),
+                    _ => answer(&context, rule, given)?,
                 };
+                if applies.is_none() {
+                    unknown::may_not_apply(&context, rule, &mut said);
+                }
                 let limit = if said.findings.is_empty() { None } else { policy.limit(rule) };
-                certainty::settle(policy, rule, limit, question, &mut said);
+                certainty::settle(policy, rule, limit, &question.question, &mut said);
                 let drift_has_ended = limit.is_some_and(|it| it.drift_has_ended(rule, &context));
                 let clauses = Cow::Borrowed(rule.clauses.as_slice());
                 let creates = rule.creates.as_ref().filter(|creates| {
-                    applies && creates.when.as_ref().is_none_or(|when| when.holds(&context))
+                    applies == Some(true)
+                        && creates.when.as_ref().is_none_or(|when| when.holds(&context))
                 });
+                let applies = applies != Some(false);
                 parts.push((
                     at,
                     Some(Part { clauses, said, rule, applies, creates, drift_has_ended }),

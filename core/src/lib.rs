@@ -12,6 +12,7 @@ pub mod compare;
 pub mod condition;
 pub mod contract;
 pub mod coverage;
+pub mod derived;
 pub mod evaluation;
 pub mod evaluator;
 pub mod facts;

@@ -60,6 +60,11 @@ impl Offset {
             (Unit::WorkingDays, _) => working_days::shift(day, self.amount),
         }
     }
+
+    /// The day at this offset before `day`.
+    pub fn back_from(self, day: NaiveDate) -> Option<NaiveDate> {
+        Self { amount: self.amount.checked_neg()?, ..self }.from(day)
+    }
 }
 
 impl fmt::Display for Offset {

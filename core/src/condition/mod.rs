@@ -4,7 +4,9 @@
 //! An unknown fact passes only the tests `known: false`, `absent: true` and `yes: false`; an event dated after `as_of`
 //! does not exist yet.
 
+mod answers;
 mod moment;
+mod subject;
 mod test;
 
 use std::collections::BTreeSet;
@@ -12,12 +14,14 @@ use std::collections::BTreeSet;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::calendar::Offset;
 use crate::code::{Code, FactName};
 use crate::mechanism::Context;
 
-pub use moment::{Moved, When};
+pub(crate) use answers::{has_code, is_numbered, says_yes};
+pub use moment::{Moved, OfEntry, When};
+use subject::Subject;
 pub use test::{Literal, Number, Test};
-pub(crate) use test::{has_code, is_numbered, says_yes};
 
 /// A predicate.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -32,6 +36,8 @@ pub enum Condition {
     Not(Box<Condition>),
     /// The fact passes the test.
     Fact(FactName, Test),
+    /// The member of the entry at hand passes the test.
+    Member(FactName, Test),
 }
 
 /// A condition as it is written.
@@ -46,6 +52,10 @@ pub struct Spec {
     not: Option<Box<Condition>>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     fact: Option<FactName>,
+    /// In place of `fact`, under `where`: a member of the entry, such as `outcome`. An entry that is a plain value has the
+    /// member `entry`. A later day is neither `known` nor a `yes`, but comparisons of dates see it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    member: Option<FactName>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     absent: Option<bool>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -78,12 +88,26 @@ pub struct Spec {
     at_least: Option<Number>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     at_most: Option<Number>,
+    /// A day in the period that ends on the day in question, such as `12 calendar_months`. On 15 June, that period begins on
+    /// 16 June of the year before.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    within_last: Option<Offset>,
+    /// It equals another fact or one of its entries, such as `people_informed`. Capitals make no difference.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    among: Option<FactName>,
 }
 
 impl TryFrom<Spec> for Condition {
     type Error = &'static str;
 
     fn try_from(spec: Spec) -> Result<Self, Self::Error> {
+        if spec.within_last.is_some_and(|period| period.amount <= 0) {
+            return Err("within_last needs a period above zero, such as 12 calendar_months");
+        }
+        if spec.fact.is_some() && spec.member.is_some() {
+            return Err("a condition tests either a fact or a member");
+        }
+        let leaf = if spec.member.is_some() { Self::Member } else { Self::Fact };
         let tests: Vec<Test> = [
             spec.absent.map(Test::Absent),
             spec.known.map(Test::Known),
@@ -101,17 +125,19 @@ impl TryFrom<Spec> for Condition {
             spec.on_or_after.map(Test::OnOrAfter),
             spec.at_least.map(Test::AtLeast),
             spec.at_most.map(Test::AtMost),
+            spec.within_last.map(Test::WithinLast),
+            spec.among.map(Test::Among),
         ]
         .into_iter()
         .flatten()
         .collect();
-        match (spec.all, spec.any, spec.not, spec.fact) {
+        match (spec.all, spec.any, spec.not, spec.fact.or(spec.member)) {
             (Some(all), None, None, None) if tests.is_empty() => Ok(Self::All(all)),
             (None, Some(any), None, None) if tests.is_empty() => Ok(Self::Any(any)),
             (None, None, Some(not), None) if tests.is_empty() => Ok(Self::Not(not)),
             (None, None, None, Some(fact)) => {
                 let mut tests: Vec<Self> =
-                    tests.into_iter().map(|test| Self::Fact(fact.clone(), test)).collect();
+                    tests.into_iter().map(|test| leaf(fact.clone(), test)).collect();
                 match tests.len() {
                     0 => Err(
                         "a condition on a fact needs a test such as is, one_of, known or before",
@@ -128,12 +154,13 @@ impl TryFrom<Spec> for Condition {
 impl From<Condition> for Spec {
     fn from(condition: Condition) -> Self {
         let mut spec = Self::default();
+        let is_member = matches!(condition, Condition::Member(..));
         match condition {
             Condition::All(all) => spec.all = Some(all),
             Condition::Any(any) => spec.any = Some(any),
             Condition::Not(not) => spec.not = Some(not),
-            Condition::Fact(fact, test) => {
-                spec.fact = Some(fact);
+            Condition::Fact(name, test) | Condition::Member(name, test) => {
+                *(if is_member { &mut spec.member } else { &mut spec.fact }) = Some(name);
                 match test {
                     Test::Absent(absent) => spec.absent = Some(absent),
                     Test::Known(known) => spec.known = Some(known),
@@ -151,6 +178,8 @@ impl From<Condition> for Spec {
                     Test::OnOrAfter(when) => spec.on_or_after = Some(when),
                     Test::AtLeast(number) => spec.at_least = Some(number),
                     Test::AtMost(number) => spec.at_most = Some(number),
+                    Test::WithinLast(period) => spec.within_last = Some(period),
+                    Test::Among(fact) => spec.among = Some(fact),
                 }
             }
         }
@@ -165,7 +194,9 @@ impl Condition {
             Self::All(all) => all.iter().all(|condition| condition.holds(context)),
             Self::Any(any) => any.iter().any(|condition| condition.holds(context)),
             Self::Not(not) => !not.holds(context),
-            Self::Fact(fact, test) => test.passes(fact, context),
+            Self::Fact(name, test) | Self::Member(name, test) => {
+                test.passes(self.subject(name, context))
+            }
         }
     }
 
@@ -175,24 +206,55 @@ impl Condition {
             Self::All(all) => one_decides(all, context, false),
             Self::Any(any) => one_decides(any, context, true),
             Self::Not(not) => not.settled(context).map(|holds| !holds),
-            Self::Fact(fact, test) => {
-                (!test.is_open(fact, context)).then(|| test.passes(fact, context))
+            Self::Fact(name, test) | Self::Member(name, test) => {
+                let subject = self.subject(name, context);
+                (!test.is_open(subject)).then(|| test.passes(subject))
             }
         }
     }
 
-    /// The facts that it reads.
-    pub fn facts(&self, into: &mut BTreeSet<FactName>) {
+    /// Whether it holds; `None` only if unknown facts are reported and one of them could change the result.
+    pub(crate) fn decided(&self, context: &Context<'_>, reports_unknown: bool) -> Option<bool> {
+        if reports_unknown { self.settled(context) } else { Some(self.holds(context)) }
+    }
+
+    /// The facts that a user can enter to settle it; empty if it is settled.
+    pub fn missing(&self, context: &Context<'_>) -> BTreeSet<FactName> {
+        let mut missing = BTreeSet::new();
         match self {
+            _ if self.settled(context).is_some() => {}
             Self::All(all) | Self::Any(all) => {
-                all.iter().for_each(|condition| condition.facts(into))
+                missing.extend(all.iter().flat_map(|condition| condition.missing(context)));
             }
-            Self::Not(not) => not.facts(into),
-            Self::Fact(fact, test) => {
-                if fact != "as_of" {
-                    into.insert(fact.clone());
-                }
-                test.facts(into);
+            Self::Not(not) => return not.missing(context),
+            Self::Fact(name, test) | Self::Member(name, test) => {
+                test.subjects(self.subject(name, context)).for_each(|it| it.missing(&mut missing));
+            }
+        }
+        missing
+    }
+
+    fn subject<'c, 'a>(&self, name: &'c FactName, context: &'c Context<'a>) -> Subject<'c, 'a> {
+        match self {
+            Self::Member(..) => Subject::member(name, context),
+            _ => Subject::fact(name, context),
+        }
+    }
+
+    /// The facts that it reads. Without an entry at hand, a member is the fact of the same name.
+    pub fn facts(&self, into: &mut BTreeSet<FactName>) {
+        let names = self.names().into_iter().map(|(name, _)| name);
+        into.extend(names.filter(|name| **name != "as_of").cloned());
+    }
+
+    /// The names in it, each with whether it is that of a member.
+    pub(crate) fn names(&self) -> Vec<(&FactName, bool)> {
+        match self {
+            Self::All(all) | Self::Any(all) => all.iter().flat_map(Self::names).collect(),
+            Self::Not(not) => not.names(),
+            Self::Fact(name, test) | Self::Member(name, test) => {
+                let own = (name, matches!(self, Self::Member(..)));
+                std::iter::once(own).chain(test.compared_with()).collect()
             }
         }
     }

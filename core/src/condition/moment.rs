@@ -4,6 +4,7 @@ use chrono::{NaiveDate, NaiveDateTime};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::subject::Subject;
 use crate::calendar::Offset;
 use crate::code::FactName;
 use crate::facts::FactValue;
@@ -19,6 +20,19 @@ pub enum When {
     Fact(FactName),
     /// One of them, moved by an offset.
     Moved(Moved),
+    /// Another member of the same entry, such as `{ member: occurred_on }`.
+    Member(OfEntry),
+}
+
+/// A member of the entry at hand.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct OfEntry {
+    /// The member, such as `occurred_on`.
+    pub member: FactName,
+    /// How far it is moved, such as `5 working_days`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub offset: Option<Offset>,
 }
 
 /// A fact, or `as_of`, moved by an offset.
@@ -33,26 +47,45 @@ pub struct Moved {
 
 impl When {
     /// The fact, or `as_of`, that it names.
-    pub(super) fn fact(&self) -> Option<&FactName> {
+    pub fn fact(&self) -> Option<&FactName> {
         match self {
-            Self::Day(_) => None,
+            Self::Day(_) | Self::Member(_) => None,
             Self::Fact(fact) | Self::Moved(Moved { fact, .. }) => Some(fact),
         }
     }
 
-    pub(super) fn moment(&self, context: &Context<'_>) -> Option<Moment> {
-        let of = |fact: &FactName| {
-            if fact == "as_of" {
-                Some(Moment::Day(context.as_of()))
-            } else {
-                Moment::of(context.value(fact)?)
-            }
-        };
+    /// The member that it names.
+    pub fn member(&self) -> Option<&FactName> {
         match self {
-            Self::Day(day) => Some(Moment::Day(*day)),
-            Self::Fact(fact) => of(fact),
-            Self::Moved(moved) => Some(Moment::Day(moved.offset.from(of(&moved.fact)?.day())?)),
+            Self::Member(it) => Some(&it.member),
+            _ => None,
         }
+    }
+
+    pub(crate) fn offset(&self) -> Option<Offset> {
+        match self {
+            Self::Moved(it) => Some(it.offset),
+            Self::Member(it) => it.offset,
+            _ => None,
+        }
+    }
+
+    pub(crate) fn day(&self, context: &Context<'_>) -> Option<NaiveDate> {
+        self.moment(context).map(Moment::day)
+    }
+
+    pub(super) fn moment(&self, context: &Context<'_>) -> Option<Moment> {
+        let subject = match self {
+            Self::Day(day) => return Some(Moment::Day(*day)),
+            Self::Fact(fact) | Self::Moved(Moved { fact, .. }) => Subject::fact(fact, context),
+            Self::Member(it) => Subject::member(&it.member, context),
+        };
+        let moment = if subject.is_today() {
+            Moment::Day(context.as_of())
+        } else {
+            Moment::of(subject.compared()?)?
+        };
+        self.offset().map_or(Some(moment), |offset| offset.from(moment.day()).map(Moment::Day))
     }
 }
 
@@ -72,7 +105,7 @@ impl Moment {
         }
     }
 
-    fn day(self) -> NaiveDate {
+    pub(super) fn day(self) -> NaiveDate {
         match self {
             Self::Day(day) => day,
             Self::Time(time) => time.date(),
@@ -88,11 +121,11 @@ impl Moment {
     }
 
     /// The moments of a fact: its own, or those of the list entries that exist on the day in question.
-    pub(super) fn all(fact: &FactName, context: &Context<'_>) -> Vec<Self> {
-        match context.value(fact) {
-            _ if fact == "as_of" => vec![Self::Day(context.as_of())],
+    pub(super) fn all(subject: Subject<'_, '_>) -> Vec<Self> {
+        match subject.compared() {
+            _ if subject.is_today() => vec![Self::Day(subject.context.as_of())],
             Some(FactValue::List(_)) => {
-                context.entries(fact).into_iter().filter_map(Self::of).collect()
+                subject.entries().into_iter().filter_map(Self::of).collect()
             }
             Some(value) => Self::of(value).into_iter().collect(),
             None => Vec::new(),

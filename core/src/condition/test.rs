@@ -1,16 +1,17 @@
 //! Tests of one fact.
 
 use std::cmp::Ordering;
-use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::answers::{has_code, is_numbered, says_yes};
 use super::moment::{Moment, When};
+use super::subject::Subject;
+use crate::calendar::Offset;
 use crate::code::{Code, FactName};
 use crate::facts::FactValue;
-use crate::mechanism::Context;
 
 /// A test of one fact.
 #[derive(Debug, Clone, PartialEq)]
@@ -47,6 +48,10 @@ pub enum Test {
     AtLeast(Number),
     /// A number of at most this much; for a list its length.
     AtMost(Number),
+    /// A day in the period of this length that ends on the day in question; for a list one of its days.
+    WithinLast(Offset),
+    /// It equals another fact, or an entry of that list; for a list one of its entries does.
+    Among(FactName),
 }
 
 /// A value written in a rulebook.
@@ -76,18 +81,22 @@ pub enum Number {
 }
 
 impl Test {
-    pub(super) fn passes(&self, fact: &FactName, context: &Context<'_>) -> bool {
+    pub(super) fn passes(&self, subject: Subject<'_, '_>) -> bool {
+        if let Some(passes) = self.of_range(subject) {
+            return passes;
+        }
+        let context = subject.context;
         let today = FactValue::Date(context.as_of());
-        let value = if fact == "as_of" { Some(&today) } else { context.value(fact) };
+        let value = if subject.is_today() { Some(&today) } else { subject.value() };
         let known = value.is_some_and(FactValue::is_answered);
         let compared = |when: &When, passes: fn(Ordering) -> bool| {
             when.moment(context).is_some_and(|other| {
-                Moment::all(fact, context).into_iter().any(|moment| passes(moment.compare(other)))
+                Moment::all(subject).into_iter().any(|moment| passes(moment.compare(other)))
             })
         };
         match self {
             Self::Known(wanted) => known == *wanted,
-            Self::Absent(wanted) => context.facts().is_absent(fact.as_str()) == *wanted,
+            Self::Absent(wanted) => subject.is_absent() == *wanted,
             Self::Yes(wanted) => value.is_some_and(FactValue::is_yes) == *wanted,
             Self::Is(literal) => value.is_some_and(|value| literal.equals(value)),
             Self::IsNot(literal) => known && value.is_some_and(|value| !literal.equals(value)),
@@ -98,185 +107,141 @@ impl Test {
                 Some(FactValue::Record(answers)) if answers.contains_key(code.as_str()) => {
                     answers.get(code.as_str()).is_some_and(says_yes)
                 }
-                _ => context.entries(fact).into_iter().any(|item| has_code(item, code)),
+                _ => subject.entries().into_iter().any(|item| has_code(item, code)),
             },
-            Self::HasMember(names) => context.entries(fact).into_iter().any(|entry| {
+            Self::HasMember(names) => subject.entries().into_iter().any(|entry| {
                 let mut members = names.iter().filter_map(|name| entry.member(name.as_str()));
                 members.any(FactValue::is_answered)
             }),
             Self::Numbered(number) => {
-                context.entries(fact).into_iter().any(|entry| is_numbered(entry, *number))
+                subject.entries().into_iter().any(|entry| is_numbered(entry, *number))
             }
-            Self::HasEntry(codes) => context
-                .entries(fact)
+            Self::HasEntry(codes) => subject
+                .entries()
                 .into_iter()
                 .any(|item| codes.iter().all(|code| has_code(item, code))),
+            Self::Among(fact) => {
+                let others = context.entries(fact);
+                subject.entries().into_iter().any(|own| others.iter().any(|it| is_same(own, it)))
+            }
             Self::Before(when) => compared(when, Ordering::is_lt),
             Self::OnOrBefore(when) => compared(when, Ordering::is_le),
             Self::After(when) => compared(when, Ordering::is_gt),
             Self::OnOrAfter(when) => compared(when, Ordering::is_ge),
-            Self::AtLeast(number) => compare(fact, number, context).is_some_and(Ordering::is_ge),
-            Self::AtMost(number) => compare(fact, number, context).is_some_and(Ordering::is_le),
+            Self::WithinLast(period) => {
+                let before = period.back_from(context.as_of());
+                let mut days = Moment::all(subject).into_iter().map(Moment::day);
+                days.any(|day| Some(day) > before && day <= context.as_of())
+            }
+            Self::AtLeast(number) => {
+                spans(subject, number).is_some_and(|((least, _), (_, most))| least >= most)
+            }
+            Self::AtMost(number) => {
+                spans(subject, number).is_some_and(|((_, most), (least, _))| most <= least)
+            }
+        }
+    }
+
+    /// For a count that is in doubt, the result if it is the same for each number of its range.
+    fn of_range(&self, subject: Subject<'_, '_>) -> Option<bool> {
+        let (least, most) = subject.range().filter(|_| subject.is_absent())?;
+        let may_be = |it: &Literal| matches!(it, Literal::Integer(n) if (least..=most).contains(n));
+        match self {
+            Self::Is(literal) => (!may_be(literal)).then_some(false),
+            Self::IsNot(literal) => (!may_be(literal)).then_some(true),
+            Self::OneOf(literals) => (!literals.iter().any(may_be)).then_some(false),
+            Self::Yes(wanted) => (least > 0).then_some(*wanted),
+            _ => None,
         }
     }
 
     /// Whether a missing fact could change the result. Tests for a missing fact, or for an answer other than yes, are
     /// decided by the absence.
-    pub(super) fn is_open(&self, fact: &FactName, context: &Context<'_>) -> bool {
-        let absent = |fact: &FactName| fact != "as_of" && context.facts().is_absent(fact.as_str());
+    pub(super) fn is_open(&self, subject: Subject<'_, '_>) -> bool {
         match self {
-            Self::Absent(_) | Self::Known(false) | Self::Yes(false) => false,
-            _ => absent(fact) || self.compared_with().is_some_and(absent),
+            Self::Absent(_) | Self::Known(false) | Self::Yes(false) => return false,
+            Self::AtLeast(number) => {
+                if let Some((own, other)) = spans(subject, number) {
+                    return own.0 < other.1 && own.1 >= other.0;
+                }
+            }
+            Self::AtMost(number) => {
+                if let Some((own, other)) = spans(subject, number) {
+                    return own.1 > other.0 && own.0 <= other.1;
+                }
+            }
+            _ if self.of_range(subject).is_some() => return false,
+            _ => {}
         }
+        // An entry that a derived list may lack can only make a test pass.
+        let may_grow = |it: Subject<'_, '_>| it.range().is_some() && !self.passes(subject);
+        self.subjects(subject).any(|it| it.is_unknown() || may_grow(it))
     }
 
-    pub(super) fn facts(&self, into: &mut BTreeSet<FactName>) {
-        into.extend(self.compared_with().filter(|fact| *fact != "as_of").cloned());
+    /// The subject, and what it is compared with.
+    pub(super) fn subjects<'c, 'a>(
+        &'c self,
+        subject: Subject<'c, 'a>,
+    ) -> impl Iterator<Item = Subject<'c, 'a>> {
+        let other = self.compared_with().map(|(name, is_member)| {
+            let of = if is_member { Subject::member } else { Subject::fact };
+            of(name, subject.context)
+        });
+        std::iter::once(subject).chain(other)
     }
 
-    /// The other fact of a comparison.
-    fn compared_with(&self) -> Option<&FactName> {
+    /// The other name of a comparison, and whether it is that of a member.
+    pub(super) fn compared_with(&self) -> Option<(&FactName, bool)> {
         match self {
             Self::Before(when)
             | Self::OnOrBefore(when)
             | Self::After(when)
-            | Self::OnOrAfter(when) => when.fact(),
-            Self::AtLeast(Number::Fact(fact)) | Self::AtMost(Number::Fact(fact)) => Some(fact),
+            | Self::OnOrAfter(when) => {
+                when.fact().map(|fact| (fact, false)).or(when.member().map(|name| (name, true)))
+            }
+            Self::AtLeast(Number::Fact(fact))
+            | Self::AtMost(Number::Fact(fact))
+            | Self::Among(fact) => Some((fact, false)),
             _ => None,
         }
     }
 }
 
-/// Whether an entry of a list is this code, or a record that contains it.
-pub(crate) fn has_code(item: &FactValue, code: &Code) -> bool {
-    match item {
-        FactValue::Code(own) => own == code,
-        FactValue::Text(own) => own == code.as_str(),
-        FactValue::Record(members) => {
-            // A person is not present because a substitute came for them.
-            members
-                .iter()
-                .filter(|(name, _)| **name != *"substitute_for")
-                .any(|(_, member)| member.as_code() == Some(code))
-                && !says_no(members)
-        }
-        _ => false,
-    }
-}
-
-/// Whether an entry of a list is this number, or a record of the step with this number.
-pub(crate) fn is_numbered(entry: &FactValue, number: i64) -> bool {
-    let number = FactValue::Integer(number);
-    match entry {
-        FactValue::Record(members) => members.get("step") == Some(&number) && !says_no(members),
-        plain => *plain == number,
-    }
-}
-
-/// Codes that mean that an item is not there or not done yet.
-const NOT_YET: [&str; 9] = [
-    "absent",
-    "apologies",
-    "deferred",
-    "missing",
-    "not_considered",
-    "not_consulted",
-    "not_done",
-    "open",
-    "outstanding",
-];
-
-/// Whether an answer is something other than no or not yet.
-pub(crate) fn says_yes(value: &FactValue) -> bool {
-    value.is_yes()
-        && !value.as_code().is_some_and(|code| NOT_YET.contains(&code.as_str()))
-        && !matches!(value, FactValue::Record(members) if none_without_reason(members))
-}
-
-/// Whether a record says that there is none, or that none is needed, without a reason.
-fn none_without_reason(members: &BTreeMap<FactName, FactValue>) -> bool {
-    let is = |name: &str, answer: bool| members.get(name) == Some(&FactValue::Boolean(answer));
-    let status = members.get("status").and_then(FactValue::as_code);
-    let none = is("needed", false)
-        || is("none", true)
-        || status.is_some_and(|status| ["none", "not_needed"].contains(&status.as_str()));
-    let why = ["reason", "reasons"].iter().filter_map(|name| members.get(*name));
-    none && !why.into_iter().any(FactValue::is_answered)
-}
-
-/// Whether a record says that its item is not there yet: `{document, complete: false}`,
-/// `{document, received_on: null}`, `{part, outcome: deferred}`, `{route, status: null}`.
-pub(crate) fn says_no(members: &BTreeMap<FactName, FactValue>) -> bool {
-    const SAYING: [&str; 20] = [
-        "agreed",
-        "approved",
-        "attended",
-        "complete",
-        "completed",
-        "confirmed",
-        "considered",
-        "consulted",
-        "covered",
-        "decided",
-        "done",
-        "given",
-        "held",
-        "met",
-        "notified",
-        "present",
-        "received",
-        "sent",
-        "signed",
-        "uploaded",
-    ];
-    const DAYS: [(&str, &str); 6] = [
-        ("consulted_on", "consulted_at"),
-        ("decided_on", "decided_at"),
-        ("done_on", "completed_on"),
-        ("received_on", "received_at"),
-        ("sent_on", "sent_at"),
-        ("signed_on", "signed_at"),
-    ];
-    // An item that does not apply is not required: `{role, consulted: false, status: not_applicable}`.
-    let status = members.get("status").and_then(FactValue::as_code);
-    if status.is_some_and(|status| *status == "not_applicable") {
-        return false;
-    }
-    let no = |name: &str| match members.get(name) {
-        Some(FactValue::Boolean(answer)) => !answer,
-        Some(FactValue::None) => true,
-        _ => false,
-    };
-    let not_yet = |name: &str| {
-        members
-            .get(name)
-            .and_then(FactValue::as_code)
-            .is_some_and(|code| NOT_YET.contains(&code.as_str()))
-    };
-    let no_day = |(one, other): (&str, &str)| {
-        let days = [members.get(one), members.get(other)];
-        days.contains(&Some(&FactValue::None))
-            && days.iter().flatten().all(|day| !day.is_answered())
-    };
-    let none = |name: &str| members.get(name) == Some(&FactValue::None);
-    let dayless = || !members.values().any(|member| member.as_date().is_some());
-    SAYING.into_iter().any(no)
-        || ["attended", "decision", "outcome", "status"].into_iter().any(not_yet)
-        || ["decision", "outcome"].into_iter().any(none)
-        || (none("status") && dayless())
-        || DAYS.into_iter().any(no_day)
-}
-
-/// Compares a number, or the number of list entries that exist on the day in question, with another number.
-fn compare(fact: &FactName, with: &Number, context: &Context<'_>) -> Option<Ordering> {
+/// The least and the greatest value of a number or a list's length, and of the number that it is compared with.
+fn spans(subject: Subject<'_, '_>, with: &Number) -> Option<((i64, i64), (i64, i64))> {
     let other = match with {
-        Number::Fixed(number) => *number,
-        Number::Fact(fact) => context.size(fact)?,
+        Number::Fixed(number) => (*number, *number),
+        Number::Fact(fact) => Subject::fact(fact, subject.context).span()?,
     };
-    Some(context.size(fact)?.cmp(&other))
+    Some((subject.span()?, other))
+}
+
+/// Whether two values are equal. A text equals a code of the same letters, in capitals too.
+fn is_same(one: &FactValue, other: &FactValue) -> bool {
+    fn words(value: &FactValue) -> Option<&str> {
+        match value {
+            FactValue::Text(text) => Some(text.trim()),
+            other => other.as_code().map(Code::as_str),
+        }
+    }
+    let letters = |text| str::chars(text).flat_map(char::to_lowercase);
+    match (words(one), words(other)) {
+        (Some(one), Some(other)) => letters(one).eq(letters(other)),
+        _ => one == other,
+    }
 }
 
 impl Literal {
+    pub(crate) fn value(&self) -> FactValue {
+        match self {
+            Self::Boolean(answer) => FactValue::Boolean(*answer),
+            Self::Integer(number) => FactValue::Integer(*number),
+            Self::Date(day) => FactValue::Date(*day),
+            Self::Code(code) => FactValue::Code(code.clone()),
+            Self::Text(text) => FactValue::Text(text.clone()),
+        }
+    }
+
     fn equals(&self, value: &FactValue) -> bool {
         match (self, value) {
             (Self::Boolean(one), FactValue::Boolean(two)) => one == two,

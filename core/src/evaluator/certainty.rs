@@ -6,7 +6,7 @@
 use chrono::NaiveDate;
 use serde_json::Value;
 
-use super::last_day;
+use super::{last_day, unknown};
 use crate::evaluation::{Certainty, ClauseAnswer, Effect, Finding, Question};
 use crate::mechanism::{Context, Mechanism};
 use crate::rulebook::{Limit, Policy, Rule, Step};
@@ -43,6 +43,7 @@ pub(super) fn settle(
             withdraw_status(rule, answer);
         }
     }
+    unknown::withdraw_results(rule, answer);
     answer.findings.iter_mut().filter(|it| is_unknown(it)).for_each(reword);
 }
 
@@ -58,10 +59,16 @@ fn was_raised(then: &Context<'_>, rule: &Rule, limit: &Limit, flag: &Finding) ->
     if !limit.is_drift {
         return true;
     }
+    // The derived facts in the question are those of the later day.
+    let question = (!rule.plan.all.is_empty())
+        .then(|| Question { as_of: then.as_of(), facts: then.facts().clone() });
+    let question = question.as_ref().map(|it| then.policy().with_derived([rule], it));
+    let then =
+        &question.as_ref().map_or(*then, |it| Context::new(then.policy(), it.as_of, &it.facts));
     let mut earlier = ClauseAnswer::default();
     rule.rule.works().answer(then, rule, &mut earlier);
     rule.unmet.iter().for_each(|unmet| unmet.raise(then, rule, &mut earlier));
-    rule.when.as_ref().is_none_or(|when| when.holds(then))
+    rule.applies(then) != Some(false)
         && (rule.rule.coded().is_some() || earlier.findings.iter().any(|it| it.code == flag.code))
 }
 
@@ -82,7 +89,7 @@ fn leave_out_untracked(rule: &Rule, question: &Question, answer: &mut ClauseAnsw
 }
 
 /// Takes back the results that repeat the findings.
-fn withdraw_status(rule: &Rule, answer: &mut ClauseAnswer) {
+pub(super) fn withdraw_status(rule: &Rule, answer: &mut ClauseAnswer) {
     let raised = match &rule.rule {
         Mechanism::DueDate(it) => it.returns.overdue.as_ref(),
         Mechanism::Threshold(it) => it.returns.due.as_ref(),

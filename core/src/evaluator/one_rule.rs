@@ -51,6 +51,7 @@ pub(super) fn answer(
     for unmet in &rule.unmet {
         unmet.raise(context, rule, &mut answer);
     }
+    rule.plan.explain(context, &mut answer);
     for finding in &mut answer.findings {
         if finding.clauses.is_empty() {
             finding.clauses = rule.clauses.clone();

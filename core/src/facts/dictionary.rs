@@ -119,6 +119,7 @@ pub struct Dictionary {
     by_wire_name: HashMap<String, FactName>,
     vocabulary: Vocabulary,
     recorded: Vec<Recorded>,
+    derived: BTreeMap<FactName, Vec<FactName>>,
 }
 
 /// A fact with the older forms in which it is also accepted.
@@ -135,8 +136,13 @@ impl Dictionary {
             (name.clone(), Known { fact: fact.clone(), older: None })
         };
         let facts = vocabulary.facts().iter().map(known).collect();
-        let mut dictionary =
-            Self { facts, by_wire_name: HashMap::new(), vocabulary, recorded: Vec::new() };
+        let mut dictionary = Self {
+            facts,
+            by_wire_name: HashMap::new(),
+            vocabulary,
+            recorded: Vec::new(),
+            derived: BTreeMap::new(),
+        };
         let shared = dictionary.vocabulary.clone();
         dictionary = dictionary.with_older_forms(shared.older_forms());
         dictionary.facts.extend(own.iter().map(known));
@@ -186,6 +192,22 @@ impl Dictionary {
             self.by_wire_name.insert(name.camel(), name.clone());
             self.facts.insert(name, Known { fact, older: None });
         }
+    }
+
+    pub(crate) fn add_derived(
+        &mut self,
+        name: FactName,
+        fact: FactDefinition,
+        from: Vec<FactName>,
+    ) {
+        self.by_wire_name.insert(name.camel(), name.clone());
+        self.derived.insert(name.clone(), from);
+        self.facts.insert(name, Known { fact, older: None });
+    }
+
+    /// For a derived fact, the facts that it is worked out from, none of which is derived; `None` for other facts.
+    pub fn derived_from(&self, name: &str) -> Option<&[FactName]> {
+        self.derived.get(name).map(Vec::as_slice)
     }
 
     fn index(&mut self) {

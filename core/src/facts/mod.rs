@@ -6,6 +6,7 @@
 
 mod closest;
 pub mod dictionary;
+mod entries;
 mod older;
 mod read;
 mod schema;
@@ -53,7 +54,7 @@ pub enum FactValue {
 pub struct FactError {
     /// JSON pointer below `facts`.
     pub pointer: String,
-    /// `unknown_fact`, `wrong_type`, `unknown_code` or `too_long`.
+    /// `unknown_fact`, `wrong_type`, `unknown_code`, `too_long` or `derived_fact`.
     pub code: &'static str,
     /// The rule that was broken.
     pub message: String,
@@ -61,7 +62,16 @@ pub struct FactError {
 
 /// The facts of one question.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Facts(BTreeMap<FactName, FactValue>);
+pub struct Facts(BTreeMap<FactName, FactValue>, BTreeMap<FactName, Doubt>);
+
+/// What is not known about a derived fact. Without a range, a day that it has may be too late.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Doubt {
+    /// The facts that would settle it; none of them is derived.
+    pub(crate) missing: BTreeSet<FactName>,
+    /// The least and the greatest value of a count, or length of a list.
+    pub(crate) range: Option<(i64, i64)>,
+}
 
 impl Facts {
     /// Reads facts from JSON (names in camel case) and reports all errors.
@@ -106,12 +116,30 @@ impl Facts {
     #[must_use]
     pub fn only(&self, names: &BTreeSet<FactName>) -> Self {
         let named = self.0.iter().filter(|(name, _)| names.contains(*name));
-        Self(named.map(|(name, value)| (name.clone(), value.clone())).collect())
+        named.map(|(name, value)| (name.clone(), value.clone())).collect()
     }
 
     /// Sets a fact; the caller is responsible for its type.
     pub fn insert(&mut self, name: FactName, value: FactValue) {
         self.0.insert(name, value);
+    }
+
+    /// Sets a derived fact, or makes it unknown.
+    pub(crate) fn set_derived(
+        &mut self,
+        name: &FactName,
+        value: Option<FactValue>,
+        doubt: Option<Doubt>,
+    ) {
+        self.0.remove(name);
+        self.1.remove(name);
+        self.0.extend(value.map(|value| (name.clone(), value)));
+        self.1.extend(doubt.map(|doubt| (name.clone(), doubt)));
+    }
+
+    /// What is in doubt about a derived fact.
+    pub(crate) fn doubt(&self, name: &str) -> Option<&Doubt> {
+        self.1.get(name)
     }
 
     /// Every fact in the order of names.
@@ -174,7 +202,7 @@ impl Facts {
 
 impl FromIterator<(FactName, FactValue)> for Facts {
     fn from_iter<I: IntoIterator<Item = (FactName, FactValue)>>(facts: I) -> Self {
-        Self(facts.into_iter().collect())
+        Self(facts.into_iter().collect(), BTreeMap::new())
     }
 }
 

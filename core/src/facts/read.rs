@@ -56,6 +56,12 @@ fn read(
             None => reader.unknown(&at, "this fact is not in the council's dictionary", || {
                 dictionary.closest(wire)
             }),
+            Some((name, ..)) if dictionary.derived_from(name.as_str()).is_some() => {
+                let from = dictionary.derived_from(name.as_str()).into_iter().flatten();
+                let from = from.map(FactName::camel).collect::<Vec<_>>().join(", ");
+                let message = format!("the rules work this fact out; send these instead: {from}");
+                reader.refuse(&at, "derived_fact", message);
+            }
             Some((_, fact, _)) if value.is_object() && fact.kind.tells().is_some() => {
                 told.extend(reader.told_facts(&at, value, &fact.kind));
             }

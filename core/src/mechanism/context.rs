@@ -1,6 +1,6 @@
 //! The input of a rule: the policy, the day in question and the facts as of that day.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{Datelike, Months, NaiveDate};
 
@@ -17,12 +17,23 @@ pub struct Context<'a> {
     policy: &'a Policy,
     as_of: NaiveDate,
     facts: &'a Facts,
+    entry: Option<(&'a FactName, &'a FactValue)>,
 }
 
 impl<'a> Context<'a> {
     /// A context for one question.
     pub fn new(policy: &'a Policy, as_of: NaiveDate, facts: &'a Facts) -> Self {
-        Self { policy, as_of, facts }
+        Self { policy, as_of, facts, entry: None }
+    }
+
+    /// The same for one entry of a list, whose members conditions can test with `member`.
+    #[must_use]
+    pub fn for_entry(&self, list: &'a FactName, entry: &'a FactValue) -> Self {
+        Self { entry: Some((list, entry)), ..*self }
+    }
+
+    pub(crate) fn entry(&self) -> Option<(&'a FactName, &'a FactValue)> {
+        self.entry
     }
 
     /// The day in question.
@@ -63,16 +74,48 @@ impl<'a> Context<'a> {
     /// The entries of a list, or the single value of a fact that is not a list. Entries with a day after `as_of`
     /// (received, held, sent) and people who sent apologies are left out.
     pub fn entries(&self, name: &(impl AsRef<str> + ?Sized)) -> Vec<&'a FactValue> {
-        let items = match self.value(name) {
-            Some(FactValue::List(items)) => items.as_slice(),
-            Some(FactValue::None) | None => return Vec::new(),
-            Some(single) => std::slice::from_ref(single),
-        };
+        self.existing(self.value(name), || self.is_planned(name.as_ref()))
+    }
+
+    /// The same for a value.
+    pub(crate) fn existing(
+        &self,
+        value: Option<&'a FactValue>,
+        is_planned: impl Fn() -> bool,
+    ) -> Vec<&'a FactValue> {
+        let items = value.into_iter().flat_map(FactValue::as_entries);
         items
-            .iter()
-            .filter(|item| self.exists(item) || self.is_planned(name.as_ref()))
-            .filter(|item| !matches!(item, FactValue::Record(members) if stayed_away(members)))
+            .filter(|item| (self.exists(item) || is_planned()) && !Self::is_absentee(item))
             .collect()
+    }
+
+    /// Whether an entry is a person who is recorded as absent.
+    pub(crate) fn is_absentee(entry: &FactValue) -> bool {
+        matches!(entry, FactValue::Record(members) if stayed_away(members))
+    }
+
+    /// The day of a fact, or the days of the entries of a list, as of `as_of`.
+    pub fn days(&self, name: &FactName) -> Vec<NaiveDate> {
+        let Some(FactValue::List(entries)) = self.value(name) else {
+            return self.date(name).into_iter().collect();
+        };
+        let fact = self.policy.dictionary().get(name.as_str());
+        let dating = fact.and_then(|fact| fact.kind.dating_member());
+        let day = |entry: &FactValue| match dating.and_then(|member| entry.member(member)) {
+            Some(own) => own.as_date(),
+            None => entry.as_date().or_else(|| entry.member_date()),
+        };
+        let days = entries.iter().filter_map(day);
+        days.filter(|day| *day <= self.as_of || self.is_planned(name.as_str())).collect()
+    }
+
+    /// The facts that a user can enter to settle a fact: itself, or for a derived fact those that it lacks.
+    pub fn would_settle(&self, name: &FactName) -> BTreeSet<FactName> {
+        if let Some(doubt) = self.facts.doubt(name.as_str()) {
+            return doubt.missing.clone();
+        }
+        let from = self.policy.dictionary().derived_from(name.as_str());
+        from.unwrap_or(std::slice::from_ref(name)).iter().cloned().collect()
     }
 
     /// How many: the number itself, or the entries of a list that exist on `as_of`.
@@ -123,7 +166,8 @@ impl<'a> Context<'a> {
             .collect()
     }
 
-    fn exists(&self, item: &FactValue) -> bool {
+    /// Whether all days of an entry have come.
+    pub(crate) fn exists(&self, item: &FactValue) -> bool {
         match item {
             FactValue::Record(members) => {
                 members.values().filter_map(FactValue::as_date).all(|day| day <= self.as_of)
@@ -237,10 +281,9 @@ impl<'a> Context<'a> {
 
     /// Whether the true date of a fact may be earlier than the one given (the fact `lower_bounds` lists it).
     pub fn is_lower_bound(&self, name: &FactName) -> bool {
-        self.facts
-            .list("lower_bounds")
-            .iter()
-            .any(|item| item.as_code().is_some_and(|code| code.as_str() == name.as_str()))
+        let is_named = |item: &FactValue| item.as_code().is_some_and(|code| *code == name.as_str());
+        self.facts.list("lower_bounds").iter().any(is_named)
+            || (self.facts.doubt(name.as_str()).is_some() && self.date(name).is_some())
     }
 
     /// Records the anchor of a clock in a finding: its day, the fact it comes from, and whether it may be earlier.

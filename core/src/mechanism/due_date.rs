@@ -15,7 +15,8 @@ use super::{Context, Works, day, give, names, started};
 use crate::calendar::{Offset, working_days};
 use crate::code::{Code, FactName};
 use crate::condition::{Condition, has_code};
-use crate::evaluation::{ClauseAnswer, Effect};
+use crate::derived::known_from;
+use crate::evaluation::{ClauseAnswer, Effect, Finding};
 use crate::facts::FactValue;
 use crate::rulebook::{Rule, Step};
 
@@ -32,7 +33,12 @@ pub struct DueDate {
     /// Shows that the clock is running although its first day is unknown: the flag is then raised, but is not certain.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub started_when: Option<Condition>,
-    /// Facts that meet it; the earliest day is used.
+    /// Makes it repeat, such as `6 weeks`. The first is due at the anchor's offset. Each day of `met_by` or `met_in` on or
+    /// after the anchor starts the next period. With `step`, it counts from `steps_tracked_from` at the earliest.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub then_every: Option<Offset>,
+    /// Facts that meet it: days, or lists of days or of dated entries, such as `[planning_meetings]`. The earliest day is
+    /// used.
     #[serde(default)]
     pub met_by: Vec<FactName>,
     /// Lists with entries that meet it, each on its own day.
@@ -156,12 +162,55 @@ impl DueDate {
             self.from.iter().filter_map(|anchor| Some((anchor, context.date(&anchor.fact)?)));
         let (anchor, since) =
             if self.latest { known.max_by_key(|(_, since)| *since)? } else { known.next()? };
-        let tracked_from = rule.tracked_from(Step::Repeating, context.facts());
-        let mut due = anchor.offset.from(tracked_from.map_or(since, |from| from.max(since)))?;
+        let last = self.then_every.and_then(|period| {
+            let days =
+                self.met_days(context).filter(|(day, _)| (since..=context.as_of()).contains(day));
+            days.max_by_key(|(day, _)| *day).map(|(day, fact)| (period, day, fact))
+        });
+        let (period, since, fact) = last.unwrap_or((anchor.offset, since, &anchor.fact));
+        let mut due = period.from(self.start(context, rule, since))?;
         if let Some(floor) = self.not_before.as_ref().and_then(|fact| context.date(fact)) {
             due = due.max(floor);
         }
-        Some((due, since, &anchor.fact))
+        Some((due, since, fact))
+    }
+
+    /// The day from which the period counts.
+    fn start(&self, context: &Context<'_>, rule: &Rule, since: NaiveDate) -> NaiveDate {
+        let step = rule.step.filter(|_| self.then_every.is_some()).unwrap_or(Step::Repeating);
+        rule.tracked_from(step, context.facts()).map_or(since, |from| from.max(since))
+    }
+
+    /// The facts of `met_by` and `met_in`.
+    pub(crate) fn met_facts(&self) -> impl Iterator<Item = &FactName> {
+        self.met_by.iter().chain(self.met_in.iter().map(|met| &met.list))
+    }
+
+    /// The days on which it was done, each with its fact.
+    fn met_days(&self, context: &Context<'_>) -> impl Iterator<Item = (NaiveDate, &FactName)> {
+        let by = self.met_by.iter().map(|fact| (context.days(fact), fact));
+        let listed = self.met_in.iter().map(|met| (met.days(context), &met.list));
+        by.chain(listed).flat_map(|(days, fact)| days.into_iter().map(move |day| (day, fact)))
+    }
+
+    /// Names the facts that may hide a day on which it was done.
+    fn doubt(&self, finding: &mut Finding, context: &Context<'_>, rule: &Rule, since: NaiveDate) {
+        let (facts, reports) = (context.facts(), rule.reports_unknown(context));
+        let counts_from = (self.since_start || self.then_every.is_some())
+            .then(|| self.start(context, rule, since));
+        for fact in self.met_facts() {
+            // Only a repeating deadline is still overdue after a yes without a day.
+            let is_undated = facts.boolean(fact.as_str()) == Some(true);
+            let may_lack_days = || {
+                facts.is_absent(fact.as_str())
+                    || facts.doubt(fact.as_str()).is_some()
+                    || facts.date(&known_from(fact)) > counts_from
+            };
+            if (is_undated && self.then_every.is_some()) || (reports && may_lack_days()) {
+                finding.lacks(context.would_settle(fact));
+            }
+        }
+        self.met_when.iter().for_each(|met| rule.doubt(finding, met, context));
     }
 }
 
@@ -173,13 +222,16 @@ impl Works for DueDate {
         // A plain yes means that it was done on an unknown day.
         let done_some_day =
             |fact: &FactName| context.value(fact) == Some(&FactValue::Boolean(true));
-        let met = self.met_by.iter().any(done_some_day)
-            || self.met_when.as_ref().is_some_and(|condition| condition.holds(context));
+        let holds =
+            |it: &Condition| it.decided(context, rule.reports_unknown(context)) == Some(true);
+        // A repeating deadline is never finished.
+        let is_once = self.then_every.is_none();
+        let met = is_once
+            && (self.met_by.iter().any(done_some_day) || self.met_when.as_ref().is_some_and(holds));
         let done = self
-            .met_by
-            .iter()
-            .filter_map(|fact| context.date(fact))
-            .chain(self.met_in.iter().flat_map(|list| list.days(context)))
+            .met_days(context)
+            .map(|(day, _)| day)
+            .filter(|_| is_once)
             .filter(|day| !self.since_start || clock.is_none_or(|(_, since, _)| *day >= since))
             .filter(|day| {
                 let only_planned = *day > context.as_of();
@@ -212,6 +264,7 @@ impl Works for DueDate {
         if let (true, Some(flag), Some((due, since, fact))) = (raised, &self.flag, clock) {
             let mut finding = context
                 .finding(rule, flag, Effect::Flag, |label| format!("{label}: due by {due}."));
+            self.doubt(&mut finding, context, rule, since);
             context.anchor(&mut finding, fact, since);
             finding.due_on = Some(due);
             finding.ran_out_on = due.succ_opt();
@@ -237,8 +290,7 @@ impl Works for DueDate {
 
     fn facts(&self, into: &mut BTreeSet<FactName>) {
         into.extend(self.anchors().cloned());
-        into.extend(self.met_by.iter().cloned());
-        into.extend(self.met_in.iter().map(|met| met.list.clone()));
+        into.extend(self.met_facts().cloned());
         into.extend(self.not_before.clone());
         for condition in self.met_when.iter().chain(&self.ends_when).chain(&self.started_when) {
             condition.facts(into);
@@ -259,9 +311,22 @@ impl Works for DueDate {
     }
 
     fn problems(&self, _: &crate::Rulebook) -> Vec<String> {
-        if self.from.is_empty() {
-            return vec!["a due date needs at least one anchor under from".into()];
-        }
-        Vec::new()
+        let repeats = self.then_every.is_some();
+        let mistakes = [
+            (self.from.is_empty(), "a due date needs at least one anchor under from"),
+            (
+                self.then_every.is_some_and(|period| period.amount <= 0),
+                "then_every needs a period above zero, such as 6 weeks",
+            ),
+            (
+                repeats && self.met_facts().next().is_none(),
+                "then_every needs met_by or met_in, whose days start the next period",
+            ),
+            (
+                repeats && (self.met_when.is_some() || self.flag_late || self.until_held),
+                "met_when, flag_late and until_held do not apply with then_every; ends_when ends it",
+            ),
+        ];
+        mistakes.into_iter().filter(|(is_made, _)| *is_made).map(|(_, text)| text.into()).collect()
     }
 }

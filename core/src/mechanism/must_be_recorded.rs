@@ -50,15 +50,17 @@ pub struct Returns {
 
 impl Works for MustBeRecorded {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
-        let met = self.requires.holds(context);
+        let decided = self.requires.decided(context, rule.reports_unknown(context));
+        let met = decided == Some(true);
         let raised = self.flag.as_ref().filter(|_| !met);
-        give(answer, &self.returns.met, met);
-        give(answer, &self.returns.raised, !met);
+        give(answer, &self.returns.met, decided);
+        give(answer, &self.returns.raised, decided.map(|met| !met));
         give(answer, &self.returns.reasons, super::codes(raised));
         give(answer, &self.returns.accepted, met);
         give(answer, &self.returns.error, raised.map(|code| code.as_str()));
         if let Some(flag) = raised {
             let mut finding = context.labelled(rule, flag, self.effect);
+            rule.doubt(&mut finding, &self.requires, context);
             if let Some((fact, since)) =
                 self.since.as_ref().and_then(|fact| Some((fact, context.date(fact)?)))
             {

@@ -59,8 +59,9 @@ fn reason() -> Effect {
 
 impl Works for Requirements {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
-        let lacking: Vec<&Requirement> =
-            self.all.iter().filter(|one| !one.requires.holds(context)).collect();
+        let reports = rule.reports_unknown(context);
+        let is_met = |one: &Requirement| one.requires.decided(context, reports) == Some(true);
+        let lacking: Vec<&Requirement> = self.all.iter().filter(|one| !is_met(one)).collect();
         let reasons: Vec<&Code> = lacking.iter().map(|one| &one.reason).collect();
         let it = &self.returns;
         give(answer, &it.met, reasons.is_empty());
@@ -73,6 +74,7 @@ impl Works for Requirements {
             if !settled {
                 context.unsettled(&mut finding, &one.settled_by);
             }
+            rule.doubt(&mut finding, &one.requires, context);
             answer.findings.push(finding);
         }
     }

@@ -111,6 +111,7 @@ impl AllowedOutcome {
         let is_usual = USUAL.contains(&code.as_str())
             || named_codes(policy, heard_by.as_ref(), fact::OUTCOME).tested.contains(&code);
         let verdict = |question: &Question| {
+            let question = policy.with_derived(rules(policy), question);
             let verdict = Verdict::of(&Context::new(policy, question.as_of, &question.facts));
             let is_offered = verdict.is_listed.unwrap_or(is_usual);
             (is_offered && verdict.may_decide).then_some(verdict)

@@ -129,7 +129,10 @@ impl Verdict {
 
     fn add(&mut self, context: &Context<'_>, rule: &Rule, need: Need) {
         let policy = context.policy();
-        if is_of_other_record(&need.fact) || policy.dictionary().get(need.fact.as_str()).is_none() {
+        if is_of_other_record(&need.fact)
+            || policy.dictionary().get(need.fact.as_str()).is_none()
+            || policy.rulebook.derived.contains_key(&need.fact)
+        {
             return;
         }
         self.clauses.extend(rule.clauses.iter().cloned());
@@ -187,7 +190,7 @@ fn wanted(condition: &Condition, context: &Context<'_>) -> Option<Vec<Need>> {
             Some(first)
         }
         Condition::Not(_) => None,
-        Condition::Fact(name, test) => {
+        Condition::Fact(name, test) | Condition::Member(name, test) => {
             let values: Vec<Value> = match test {
                 Test::Absent(true) | Test::Known(false) | Test::Yes(false) => return None,
                 Test::Is(value) => vec![json!(value)],
@@ -245,7 +248,7 @@ fn tested(condition: &Condition, fact: &str, into: &mut Vec<Code>) {
         Condition::Not(not) => return tested(not, fact, into),
         Condition::Fact(name, Test::Is(value)) if *name == fact => std::slice::from_ref(value),
         Condition::Fact(name, Test::OneOf(values)) if *name == fact => values,
-        Condition::Fact(..) => &[],
+        Condition::Fact(..) | Condition::Member(..) => &[],
     };
     for value in values {
         if let Literal::Code(code) = value {

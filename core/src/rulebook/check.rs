@@ -57,6 +57,20 @@ pub(super) fn editions(document: &PolicyDocument) -> Vec<Problem> {
     problems
 }
 
+/// Adds the derived facts to the dictionary. The server reads the facts of records and letters without them.
+pub(super) fn derived(rulebook: &Rulebook, dictionary: &mut Dictionary) -> Vec<Problem> {
+    let mut found = crate::derived::define(&rulebook.derived, dictionary);
+    let recorded = rulebook.recorded.iter().flat_map(|it| it.fact.iter().chain(&it.since));
+    let named = recorded.chain(rulebook.letters.iter().flat_map(|it| it.names.values()));
+    for name in named.filter(|name| rulebook.derived.contains_key(*name)) {
+        let text = "only rules can read it, but recorded or a letter names it";
+        found.push((format!("derived {name}"), text.to_owned()));
+    }
+    let edition = &rulebook.edition.id;
+    let problem = |(place, text)| Problem { place: format!("edition {edition}, {place}"), text };
+    found.into_iter().map(problem).collect()
+}
+
 pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Problem> {
     let mut problems = Vec::new();
     let edition = &rulebook.edition.id;
@@ -137,7 +151,7 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
             }
         }
         let mut facts: BTreeSet<FactName> = BTreeSet::new();
-        rule.facts(&mut facts);
+        rule.named_facts(&mut facts);
         for fact in facts {
             if fact != "as_of" && dictionary.get(fact.as_str()).is_none() {
                 add(format!("it reads the fact {fact}, which no dictionary defines"));

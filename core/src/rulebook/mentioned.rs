@@ -15,6 +15,7 @@ impl Rulebook {
         collect(&self.clauses, &mut found);
         collect(&self.panels, &mut found);
         collect(&self.rules, &mut found);
+        collect(&self.derived, &mut found);
         collect(&self.forms, &mut found);
         collect(&self.trackers, &mut found);
         collect(&self.reports, &mut found);

@@ -2,6 +2,7 @@
 //!
 //! The types here are what an officer writes in the rulebook files; [`Policy`] is one edition, checked and indexed.
 
+mod applies;
 mod check;
 mod creates;
 mod duty;
@@ -23,6 +24,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+pub use crate::derived::Derived;
+pub use applies::IfUnknown;
 pub use check::Problem;
 pub use creates::Creates;
 pub use duty::Duty;
@@ -40,6 +43,7 @@ pub(crate) use policy::SURROUNDINGS;
 use crate::calendar::{CutOff, Offset, OnBankHoliday, Pattern};
 use crate::code::{ClauseId, Code, CouncilCode, FactName};
 use crate::condition::Condition;
+use crate::derived::Plan;
 use crate::evaluation::{Capability, Request, Severity};
 use crate::facts::{FactDefinition, OlderForms};
 use crate::mechanism::Mechanism;
@@ -124,6 +128,9 @@ pub struct Rulebook {
     /// Facts that only this council's clauses use.
     #[serde(default)]
     pub facts: BTreeMap<FactName, FactDefinition>,
+    /// Facts that are worked out from other facts, such as a count or the first entry of a list.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub derived: BTreeMap<FactName, Derived>,
     /// Older forms in which these facts are also accepted.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub older_forms: BTreeMap<FactName, OlderForms>,
@@ -320,6 +327,12 @@ pub struct Rule {
     /// absent. It always takes part in a question to the clause itself.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub concerns: Option<Condition>,
+    /// With `report`, a missing fact neither silences the rule nor makes a finding certain. If it could change `when`, the
+    /// rule runs as if it applied, but creates no action. If it could change `when`, `met_by`, `met_in`, `met_when` or
+    /// `requires`, the finding is `cannot_be_known` and names it, and the status is `not_known`. A missing anchor, or a
+    /// missing fact under `ends_when` or `concerns`, raises no doubt: most children have no order. Default: `ignore`.
+    #[serde(default, skip_serializing_if = "IfUnknown::is_default")]
+    pub if_unknown: IfUnknown,
     /// How it works.
     pub rule: Mechanism,
     /// The role that must act on its findings.
@@ -369,4 +382,7 @@ pub struct Rule {
     /// The follow-up that it creates when it applies.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub creates: Option<Creates>,
+    /// The derived facts that it reads.
+    #[serde(skip)]
+    pub plan: Plan,
 }

@@ -9,6 +9,7 @@ use super::{
 };
 use crate::code::{ClauseId, Code, FactName};
 use crate::contract::{Names, name_papers};
+use crate::derived;
 use crate::evaluation::Capability;
 use crate::evaluator::REVIEWS_KNOWN_TO;
 use crate::facts::{Dictionary, Facts};
@@ -97,13 +98,17 @@ impl Policy {
             .with_recorded(&rulebook.recorded);
         for rule in &rulebook.rules {
             for name in rule.rule.works().answers() {
-                dictionary.add_answer(name);
+                if !rulebook.derived.contains_key(&name) {
+                    dictionary.add_answer(name);
+                }
             }
         }
-        let problems = check::rulebook(&rulebook, &dictionary);
+        let problems = check::derived(&rulebook, &mut dictionary);
+        let problems = [problems, check::rulebook(&rulebook, &dictionary)].concat();
         if !problems.is_empty() {
             return Err(problems);
         }
+        derived::resolve(&mut rulebook, &dictionary);
         let clauses: HashMap<ClauseId, usize> = rulebook
             .clauses
             .iter()
@@ -298,8 +303,16 @@ impl Policy {
 }
 
 impl Rule {
-    /// The facts that it reads.
+    /// The facts that it reads. For a rule of a [`Policy`], derived facts are replaced by those that they come from.
     pub fn facts(&self, into: &mut BTreeSet<FactName>) {
+        let mut own = BTreeSet::new();
+        self.named_facts(&mut own);
+        self.plan.replace(&mut own);
+        into.extend(own);
+    }
+
+    /// The facts that it names, derived ones included.
+    pub fn named_facts(&self, into: &mut BTreeSet<FactName>) {
         let creates = self.creates.iter().filter_map(|creates| creates.when.as_ref());
         let own = self.when.iter().chain(&self.concerns).chain(&self.certain_when);
         let unmet = self.unmet.iter().filter_map(|unmet| unmet.when.as_ref());

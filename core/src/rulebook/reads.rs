@@ -26,23 +26,33 @@ pub(super) fn by_capability(
 /// For a rule about the papers of a list, the facts that show whether all of them are present: those of the checklist
 /// of these papers.
 pub(super) fn of_its_papers(rulebook: &Rulebook, rule: &Rule) -> BTreeSet<FactName> {
-    let is_asked = |other: &Rule| match (&rule.rule, &other.rule) {
-        (
-            Mechanism::CutOff(CutOffRule { submitted_in: Some(papers), .. }),
-            Mechanism::Checklist(list),
-        ) => list.required_by.is_some() && list.given.contains(papers),
-        (Mechanism::LatePapers(late), Mechanism::Checklist(_)) => {
-            other.clauses.iter().any(|clause| late.required_by.contains(clause))
-        }
-        _ => false,
-    };
-    let mut facts = BTreeSet::new();
-    for other in rulebook.rules.iter().filter(|other| is_asked(other)) {
-        other.rule.works().facts(&mut facts);
-        // Late papers are missing only from a checklist that applies.
-        if let Mechanism::LatePapers(_) = rule.rule {
-            other.facts(&mut facts);
-        }
-    }
+    let mut facts = rulebook.named_for_papers(rule);
+    // The rule's own plan has the facts that these come from.
+    facts.retain(|name| !rulebook.derived.contains_key(name));
     facts
+}
+
+impl Rulebook {
+    /// The same as the checklist names them.
+    pub(crate) fn named_for_papers(&self, rule: &Rule) -> BTreeSet<FactName> {
+        let is_asked = |other: &Rule| match (&rule.rule, &other.rule) {
+            (
+                Mechanism::CutOff(CutOffRule { submitted_in: Some(papers), .. }),
+                Mechanism::Checklist(list),
+            ) => list.required_by.is_some() && list.given.contains(papers),
+            (Mechanism::LatePapers(late), Mechanism::Checklist(_)) => {
+                other.clauses.iter().any(|clause| late.required_by.contains(clause))
+            }
+            _ => false,
+        };
+        let mut facts = BTreeSet::new();
+        for other in self.rules.iter().filter(|other| is_asked(other)) {
+            other.rule.works().facts(&mut facts);
+            // Late papers are missing only from a checklist that applies.
+            if let Mechanism::LatePapers(_) = rule.rule {
+                other.named_facts(&mut facts);
+            }
+        }
+        facts
+    }
 }

@@ -103,6 +103,7 @@ impl Law {
                 clauses,
                 rules,
                 facts: self.facts.clone(),
+                derived: BTreeMap::new(),
                 silent: Vec::new(),
                 panels: Vec::new(),
                 forms: Vec::new(),

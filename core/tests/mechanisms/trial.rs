@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::rulebook::{CouncilPolicy, Policy};
-use permanence_core::{Answer, Facts, NoCodedRules, PolicyDocument, Question};
+use permanence_core::{Answer, Certainty, Facts, NoCodedRules, PolicyDocument, Question};
 use serde_json::{Value, json};
 
 /// A policy with one clause `ANY-RULE-01` of a topic, a panel on every Tuesday whose papers are due on Thursday at 13:00,
@@ -86,6 +86,17 @@ fn policy_with_panel(topic: &str, panel: Value, mut rule: Value) -> Policy {
 }
 
 pub fn policy_of(topic: &str, more: &Value) -> Policy {
+    checked(topic, more).unwrap()
+}
+
+/// A policy with further entries of an edition and one rule, or its problems.
+pub fn policy_with(topic: &str, mut more: Value, mut rule: Value) -> Result<Policy, Vec<String>> {
+    rule["clauses"] = json!(["ANY-RULE-01"]);
+    more["rules"] = json!([rule]);
+    checked(topic, &more)
+}
+
+fn checked(topic: &str, more: &Value) -> Result<Policy, Vec<String>> {
     let mut edition = json!({
         "edition": { "id": "1", "title": "Policy of Anytown" },
         "silent": [{ "topic": "appeals" }],
@@ -99,7 +110,13 @@ pub fn policy_of(topic: &str, more: &Value) -> Policy {
         "editions": [edition]
     }))
     .unwrap();
-    CouncilPolicy::new(document).unwrap().editions()[0].clone()
+    // A plugin writes its rulebook, and the server reads it again.
+    let read_again = PolicyDocument::from_json(&serde_json::to_string(&document).unwrap()).unwrap();
+    assert_eq!(read_again, document);
+    match CouncilPolicy::new(document) {
+        Ok(policy) => Ok(policy.editions()[0].clone()),
+        Err(problems) => Err(problems.iter().map(ToString::to_string).collect()),
+    }
 }
 
 /// Asks the only clause.
@@ -113,6 +130,14 @@ pub fn ask(policy: &Policy, as_of: &str, facts: Value) -> Answer {
 /// The codes of the findings.
 pub fn codes(answer: &Answer) -> Vec<&str> {
     answer.findings.iter().map(|finding| finding.code.as_str()).collect()
+}
+
+/// The certainty of the only finding, and what it says is missing.
+pub fn open(answer: &Answer) -> (Certainty, Vec<&str>) {
+    assert_eq!(answer.findings.len(), 1, "{:?}", answer.findings);
+    let finding = &answer.findings[0];
+    let missing = finding.missing.iter().map(String::as_str).collect();
+    (finding.certainty, missing)
 }
 
 /// A day so many days after 2000-01-01.

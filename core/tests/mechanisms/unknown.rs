@@ -1,18 +1,9 @@
 //! Facts that matter and are missing: an answer says that it cannot be known, and never that all is well.
 
-use permanence_core::Answer;
 use permanence_core::evaluation::Certainty;
 use serde_json::{Value, json};
 
-use super::trial::{ask, codes, fortnightly_policy, policy, policy_with_facts};
-
-/// The certainty of the only finding, and what it says is missing.
-fn open(answer: &Answer) -> (Certainty, Vec<&str>) {
-    assert_eq!(answer.findings.len(), 1, "{:?}", answer.findings);
-    let finding = &answer.findings[0];
-    let missing = finding.missing.iter().map(String::as_str).collect();
-    (finding.certainty, missing)
-}
+use super::trial::{ask, codes, fortnightly_policy, open, policy, policy_with_facts};
 
 #[test]
 fn a_decision_is_not_accepted_while_it_is_missing_who_decides() {

@@ -198,7 +198,9 @@ impl<P: CouncilPlugin> CodedRules for InProcess<'_, P> {
             .map(|question| {
                 // As with the compiled library, the rule gets only the facts that it declares.
                 let facts = policy.facts_for(coded, &question.facts);
-                let context = Context::new(policy, question.as_of, &facts);
+                let question = Question { as_of: question.as_of, facts };
+                let question = policy.with_derived([rule], &question);
+                let context = Context::new(policy, question.as_of, &question.facts);
                 self.plugin.coded(&coded.name, &context, rule).map_err(|error| match error {
                     CodedError::Refused { code, message, clause } => EvaluationError::Refused {
                         rule: coded.name.to_string(),

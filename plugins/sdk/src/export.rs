@@ -184,7 +184,9 @@ fn answer_one(
 ) -> Result<CodedReply, Failure> {
     let facts = Facts::read(&question.facts, policy.dictionary())
         .map_err(|errors| bad_request(format!("{} facts cannot be read", errors.len())))?;
-    let context = Context::new(policy, question.as_of, &facts);
+    let question = permanence_core::Question { as_of: question.as_of, facts };
+    let question = policy.with_derived([rule], &question);
+    let context = Context::new(policy, question.as_of, &question.facts);
     match coded(name, &context, rule) {
         Ok(answer) => Ok(CodedReply::Answer(answer)),
         Err(CodedError::Refused { code, message, clause }) => {

@@ -71,7 +71,7 @@ impl Code<'_> {
             let context = Context::new(self.policy, question.as_of, &question.facts);
             let concerned =
                 self.one_clause || rule.concerns.as_ref().is_none_or(|it| it.holds(&context));
-            concerned && rule.when.as_ref().is_none_or(|when| when.holds(&context))
+            concerned && rule.applies(&context) != Some(false)
         };
         let mut answers = vec![ClauseAnswer::default(); questions.len()];
         let (wanted, questions): (Vec<usize>, Vec<CodedQuestion>) = questions

@@ -161,6 +161,7 @@ fn assemble(
         recorded: Vec::new(),
         holders: BTreeMap::new(),
         facts: BTreeMap::new(),
+        derived: BTreeMap::new(),
         codes: BTreeMap::new(),
         older_forms: BTreeMap::new(),
         examples: BTreeMap::new(),
@@ -184,6 +185,12 @@ fn assemble(
         for (name, fact) in part.facts {
             if rulebook.facts.insert(name.clone(), fact).is_some() {
                 let text = format!("the fact {name} is defined twice");
+                problems.push(RulebookProblem::of(&path, text));
+            }
+        }
+        for (name, derived) in part.derived {
+            if rulebook.derived.insert(name.clone(), derived.value).is_some() {
+                let text = format!("the derived fact {name} is defined twice");
                 problems.push(RulebookProblem::of(&path, text));
             }
         }

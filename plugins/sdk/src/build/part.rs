@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 
 use permanence_core::facts::{FactDefinition, OlderForms};
 use permanence_core::rulebook::{
-    Clause, Council, Duty, Edition, Form, Letter, Panel, Problem, Recorded, Report, Rule, Rulebook,
-    Silence, Tracker,
+    Clause, Council, Derived, Duty, Edition, Form, Letter, Panel, Problem, Recorded, Report, Rule,
+    Rulebook, Silence, Tracker,
 };
 use permanence_core::vocabulary::CodeList;
 use permanence_core::{Code, FactName};
@@ -34,6 +34,7 @@ pub(super) struct Part {
     pub recorded: Vec<Spanned<Recorded>>,
     pub holders: BTreeMap<Code, Vec<Code>>,
     pub facts: BTreeMap<FactName, FactDefinition>,
+    pub derived: BTreeMap<FactName, Spanned<Derived>>,
     /// Other names that questions may use for a fact.
     pub older_names: BTreeMap<FactName, Vec<FactName>>,
     /// Other forms than its type in which questions may give a fact.
@@ -75,6 +76,7 @@ impl Part {
             && self.recorded.is_empty()
             && self.holders.is_empty()
             && self.facts.is_empty()
+            && self.derived.is_empty()
             && self.older_names.is_empty()
             && self.older_forms.is_empty()
             && self.codes.is_empty()
@@ -102,6 +104,9 @@ impl Places {
                 format!("recorded {}", so_far.recorded.len() + index + 1),
                 entry.referenced.line(),
             );
+        }
+        for (name, derived) in &part.derived {
+            note(format!("derived {name}"), derived.referenced.line());
         }
         if part.edition.is_some() {
             self.0.insert(format!("edition {edition}"), (path.to_owned(), 1));

@@ -37,6 +37,7 @@ pub(super) async fn wanted(
     let from = facts.date(Step::TRACKED_FROM).or(entered_on.checked_sub_days(HISTORY));
     let origin = Origin { case_id: Some(file.case.id), ..Origin::default() };
     for (rule, creates) in rules_with_occasion(policy) {
+        let facts = &policy.with_derived([rule], &asked.question).facts;
         let on = creates.occasion.as_ref().and_then(|name| facts.date(name.as_str()));
         let (Some(on), Some(clause)) = (on.filter(|_| on >= from), rule.clauses.first()) else {
             continue;

@@ -1,0 +1,115 @@
+//! Finds mistakes in the definition of a derived fact.
+
+use std::collections::BTreeSet;
+
+use super::{Derived, Names, Way, kind};
+use crate::code::FactName;
+use crate::condition::{Condition, When};
+use crate::facts::{Dictionary, FactType, closest_word};
+
+const WAYS: &str = "count, entries, first, last, nth, all, earliest, latest, date, holds, first_of";
+
+/// Keys that are missing, or that do not fit together.
+pub(super) fn keys(derived: &Derived) -> Vec<String> {
+    let mut ways = derived.ways();
+    let (Some(way), None) = (ways.next(), ways.next()) else {
+        return vec![format!("it needs exactly one of {WAYS}")];
+    };
+    let takes = matches!(way, Way::First | Way::Last | Way::Nth | Way::All);
+    let selects = takes || matches!(way, Way::Count | Way::Entries);
+    let is_empty = match way {
+        Way::Earliest(dates) | Way::Latest(dates) => dates.is_empty(),
+        Way::FirstOf(choices) => choices.is_empty(),
+        Way::Count | Way::Entries => derived.lists().is_empty(),
+        _ => takes && derived.taken().is_empty(),
+    };
+    let mistakes = [
+        (is_empty, "an empty list gives nothing to work it out from"),
+        (takes && derived.lists().is_empty(), "it needs the list to read, under of"),
+        (!takes && derived.of.is_some(), "of belongs to first, last, nth and all"),
+        (
+            matches!(way, Way::Nth) != derived.position.is_some(),
+            "nth and position belong together, such as nth: review_on with position: 2",
+        ),
+        (
+            !selects && (!derived.only.is_empty() || derived.dated_by.is_some()),
+            "where and dated_by belong to count, entries, first, last, nth and all",
+        ),
+        (derived.distinct && !matches!(way, Way::All), "distinct belongs to all"),
+        (derived.planned && matches!(way, Way::Holds(_)), "planned does not apply to holds"),
+        (
+            derived.cases().any(|case| case.fact.is_some() && case.value.is_some()),
+            "a choice has either fact or value",
+        ),
+        (
+            !selects && members(derived).next().is_some(),
+            "only the conditions under where can name a member",
+        ),
+    ];
+    mistakes.into_iter().filter(|(is_made, _)| *is_made).map(|(_, text)| text.to_owned()).collect()
+}
+
+/// Names that are unknown or of the wrong type. The dictionary has the derived facts that this one reads.
+pub(super) fn names(derived: &Derived, dictionary: &Dictionary) -> Vec<String> {
+    let named: BTreeSet<&FactName> = derived.named_facts().collect();
+    let unknown = named.into_iter().filter(|name| dictionary.get(name.as_str()).is_none());
+    let mut problems: Vec<String> = unknown
+        .map(|name| {
+            let closest = closest(name, dictionary.iter().map(|(name, _)| name));
+            format!("it reads the fact {name}, which no dictionary defines{closest}")
+        })
+        .collect();
+    if !problems.is_empty() {
+        return problems;
+    }
+    let own = derived.taken().iter().chain(Names::of(&derived.dated_by)).chain(members(derived));
+    problems.extend(unknown_members(derived.lists(), own, dictionary));
+    let of_lists = dictionary.members(derived.lists());
+    let is_no_date = |kind: &FactType| !kind.may_be_date();
+    for name in Names::of(&derived.dated_by) {
+        if of_lists.get(name).is_some_and(is_no_date) {
+            problems.push(format!("the member {name} under dated_by is not a date"));
+        }
+    }
+    for name in derived.dates().filter_map(When::fact).chain(&derived.date) {
+        if dictionary.get(name.as_str()).is_some_and(|fact| is_no_date(&fact.kind)) {
+            problems.push(format!("the fact {name} is not a date"));
+        }
+    }
+    if problems.is_empty() && derived.offset.is_some() && is_no_date(&kind::of(derived, dictionary))
+    {
+        problems.push("offset moves a date, but the result is not a date".to_owned());
+    }
+    problems
+}
+
+/// The problems of those names that are not members of the entries of these lists.
+pub(super) fn unknown_members<'a>(
+    lists: &[FactName],
+    names: impl Iterator<Item = &'a FactName>,
+    dictionary: &Dictionary,
+) -> Vec<String> {
+    let members = dictionary.members(lists);
+    let unknown: BTreeSet<&FactName> = names.filter(|name| !members.contains_key(*name)).collect();
+    let text = |name: &FactName| {
+        let (lists, closest) = (joined(lists), closest(name, members.keys()));
+        format!("the entries of {lists} have no member {name}{closest}")
+    };
+    unknown.into_iter().map(text).collect()
+}
+
+pub(super) fn joined<'a>(names: impl IntoIterator<Item = &'a FactName>) -> String {
+    names.into_iter().map(FactName::as_str).collect::<Vec<_>>().join(", ")
+}
+
+fn closest<'a>(name: &FactName, known: impl Iterator<Item = &'a FactName>) -> String {
+    let closest = closest_word(name.as_str(), &known.map(FactName::as_str).collect::<Vec<_>>());
+    closest.map(|word| format!("; the closest one is {word}")).unwrap_or_default()
+}
+
+/// The members that its conditions and dates name.
+fn members(derived: &Derived) -> impl Iterator<Item = &FactName> {
+    let tested = derived.conditions().flat_map(Condition::names);
+    let tested = tested.filter(|(_, is_member)| *is_member).map(|(name, _)| name);
+    tested.chain(derived.dates().filter_map(When::member))
+}

@@ -1,0 +1,254 @@
+//! Puts derived facts in order when a policy is loaded, and works them out in that order for a question.
+
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::{Value, json};
+
+use super::{Derived, check, kind, known_from};
+use crate::code::FactName;
+use crate::evaluation::{ClauseAnswer, Effect, Question};
+use crate::facts::{Dictionary, FactDefinition, FactValue};
+use crate::mechanism::{Context, Mechanism};
+use crate::rulebook::{IfUnknown, Policy, Rule, Rulebook};
+
+type Definitions = BTreeMap<FactName, Derived>;
+
+/// The derived facts that a rule reads. A [`Policy`] fills it in; it is not part of a rulebook's text.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Plan {
+    /// Those that the rule names.
+    named: BTreeSet<FactName>,
+    /// Those that decide whether it runs, each after those that it reads.
+    pub(crate) to_run: Vec<FactName>,
+    /// All that it needs, in such an order.
+    pub(crate) all: Vec<FactName>,
+    /// The facts that it reads without naming them.
+    underlying: BTreeSet<FactName>,
+}
+
+/// Adds the derived facts to the dictionary, and returns the problems with their places.
+pub(crate) fn define(all: &Definitions, dictionary: &mut Dictionary) -> Vec<(String, String)> {
+    if all.len() > Derived::MAX_FACTS {
+        let text = format!("an edition can have at most {} derived facts", Derived::MAX_FACTS);
+        return vec![("derived".to_owned(), text)];
+    }
+    let mut problems = Vec::new();
+    let mut add = |name: &FactName, text: String| problems.push((format!("derived {name}"), text));
+    let mut waiting: BTreeMap<&FactName, BTreeSet<&FactName>> = BTreeMap::new();
+    for (name, derived) in all {
+        if *name == "as_of" || dictionary.by_wire_name(&name.camel()).is_some() {
+            add(name, "there is already a fact of this name: choose another".to_owned());
+        } else {
+            waiting.insert(name, derived.named_facts().collect());
+        }
+    }
+    // The depth and the number of joined lists of each fact without a problem.
+    let mut sizes: BTreeMap<&FactName, (usize, usize)> = BTreeMap::new();
+    let mut faulty: BTreeSet<&FactName> = BTreeSet::new();
+    while let Some((name, circle)) = next(&waiting) {
+        let (Some(reads), Some(derived)) = (waiting.remove(name), all.get(name)) else { break };
+        let size = |name: &FactName| sizes.get(name).copied().unwrap_or((0, 1));
+        let depth = reads.iter().map(|name| size(name).0).max().unwrap_or(0) + 1;
+        let chosen = derived.chosen().map(|name| size(name).1).max().unwrap_or(1);
+        let lists = derived.lists().iter().map(|name| size(name).1).sum::<usize>().max(chosen);
+        let mut own = check::keys(derived);
+        // A fact that reads a faulty one has nothing more to report.
+        let follows = reads.iter().any(|name| faulty.contains(name));
+        if !circle.is_empty() {
+            let path: Vec<&str> = circle.iter().map(|name| name.as_str()).collect();
+            own.push(format!(
+                "it is worked out from itself: {} reads {name}",
+                path.join(" reads ")
+            ));
+        } else if own.is_empty() && !follows {
+            own = check::names(derived, dictionary);
+            if depth > Derived::MAX_DEPTH {
+                own.push(format!("derived facts can be at most {} deep", Derived::MAX_DEPTH));
+            }
+            if lists > Derived::MAX_LISTS {
+                own.push(format!("it joins more than {} lists", Derived::MAX_LISTS));
+            }
+        }
+        if follows || !own.is_empty() {
+            faulty.insert(name);
+        } else {
+            sizes.insert(name, (depth, lists));
+        }
+        own.into_iter().for_each(|text| add(name, text));
+        let of_lists = derived.lists().iter().filter(|_| derived.reports_unknown());
+        let from: BTreeSet<FactName> =
+            underlying(reads, dictionary).chain(first_days(of_lists, dictionary)).collect();
+        let mut means = derived.means.clone();
+        if !from.is_empty() {
+            let names: Vec<String> = from.iter().map(FactName::camel).collect();
+            means = format!("{means} The rules work it out from {}.", names.join(", "));
+        }
+        let (kind, means) = (kind::of(derived, dictionary), means.trim().to_owned());
+        // Events of later days were left out when it was worked out, so its own day may be a later one.
+        let fact = FactDefinition { kind, means, planned: true, aliases: Vec::new() };
+        dictionary.add_derived(name.clone(), fact, from.into_iter().collect());
+    }
+    problems
+}
+
+/// A fact that reads none of the others, or one that is worked out from itself, with that circle.
+fn next<'a>(
+    waiting: &BTreeMap<&'a FactName, BTreeSet<&'a FactName>>,
+) -> Option<(&'a FactName, Vec<&'a FactName>)> {
+    let mut path: Vec<&FactName> = Vec::new();
+    let mut on_path: BTreeSet<&FactName> = BTreeSet::new();
+    let mut name: &FactName = waiting.keys().next()?;
+    while on_path.insert(name) {
+        path.push(name);
+        match waiting.get(name)?.iter().find(|read| waiting.contains_key(**read)) {
+            Some(read) => name = read,
+            None => return Some((name, Vec::new())),
+        }
+    }
+    Some((name, path.into_iter().skip_while(|other| *other != name).collect()))
+}
+
+/// These facts, with those that are derived replaced by the facts that they come from.
+fn underlying<'a>(
+    names: impl IntoIterator<Item = &'a FactName>,
+    dictionary: &'a Dictionary,
+) -> impl Iterator<Item = FactName> {
+    let from = |name: &'a FactName| {
+        dictionary.derived_from(name.as_str()).unwrap_or(std::slice::from_ref(name))
+    };
+    names.into_iter().flat_map(from).cloned()
+}
+
+/// The facts with the days from which these lists are complete.
+fn first_days<'a>(
+    lists: impl Iterator<Item = &'a FactName>,
+    dictionary: &'a Dictionary,
+) -> impl Iterator<Item = FactName> {
+    let names = lists.map(known_from).filter(|name| dictionary.get(name).is_some());
+    names.filter_map(|name| FactName::new(name).ok())
+}
+
+/// Adds the derived ones of these facts to an order, each after those that it reads.
+fn order<'a>(
+    names: impl IntoIterator<Item = &'a FactName>,
+    all: &Definitions,
+    into: &mut Vec<FactName>,
+) {
+    for name in names {
+        if let Some(derived) = all.get(name).filter(|_| !into.contains(name)) {
+            order(derived.named_facts().collect::<Vec<_>>(), all, into);
+            into.push(name.clone());
+        }
+    }
+}
+
+/// Gives each rule of a checked rulebook its plan.
+pub(crate) fn resolve(rulebook: &mut Rulebook, dictionary: &Dictionary) {
+    let plan = |rule: &Rule| {
+        let mut plan = Plan::default();
+        if let (Mechanism::DueDate(due), IfUnknown::Report) = (&rule.rule, rule.if_unknown) {
+            plan.underlying.extend(first_days(due.met_facts(), dictionary));
+        }
+        if rulebook.derived.is_empty() {
+            return plan;
+        }
+        let mut gates = BTreeSet::new();
+        rule.concerns.iter().chain(&rule.when).for_each(|it| it.facts(&mut gates));
+        order(&gates, &rulebook.derived, &mut plan.to_run);
+        plan.named = rulebook.named_for_papers(rule);
+        rule.named_facts(&mut plan.named);
+        plan.named.extend(rule.creates.as_ref().and_then(|it| it.occasion.clone()));
+        plan.named.retain(|name| rulebook.derived.contains_key(name));
+        order(&plan.named, &rulebook.derived, &mut plan.all);
+        plan.underlying.extend(underlying(&plan.named, dictionary));
+        plan
+    };
+    let plans: Vec<Plan> = rulebook.rules.iter().map(plan).collect();
+    for (rule, plan) in rulebook.rules.iter_mut().zip(plans) {
+        rule.plan = plan;
+    }
+}
+
+impl Plan {
+    /// Replaces the derived facts among those that the rule names by the facts that they come from.
+    pub(crate) fn replace(&self, facts: &mut BTreeSet<FactName>) {
+        facts.retain(|name| !self.named.contains(name));
+        facts.extend(self.underlying.iter().cloned());
+    }
+
+    /// Shows the derived values in the findings of the rule, and names as missing only facts that a user can enter.
+    pub(crate) fn explain(&self, context: &Context<'_>, answer: &mut ClauseAnswer) {
+        for name in &self.named {
+            for finding in &mut answer.findings {
+                let wire = name.camel();
+                if finding.missing.contains(&wire) {
+                    finding.missing.retain(|missing| *missing != wire);
+                    finding.lacks(context.would_settle(name));
+                }
+                // The evidence of an action becomes the details of its follow-up.
+                if finding.effect != Effect::CreateAction
+                    && let Some(value) = evidence(name, context)
+                {
+                    finding.evidence.entry(wire).or_insert(value);
+                }
+            }
+        }
+    }
+}
+
+/// The value of a derived fact for a finding. Texts and lists are left out, because they may name a person.
+fn evidence(name: &FactName, context: &Context<'_>) -> Option<Value> {
+    match context.facts().get(name.as_str()) {
+        Some(FactValue::None | FactValue::Text(_) | FactValue::List(_) | FactValue::Record(_)) => {
+            None
+        }
+        Some(value) => Some(value.to_json()),
+        None => {
+            let (least, most) = context.facts().doubt(name.as_str())?.range?;
+            Some(json!({ "atLeast": least, "atMost": (most < i64::MAX).then_some(most) }))
+        }
+    }
+}
+
+/// A question with the derived facts that were needed so far. It is copied when the first one is added.
+pub(crate) struct Deriving<'a> {
+    pub(crate) question: Cow<'a, Question>,
+    done: BTreeSet<FactName>,
+}
+
+impl<'a> Deriving<'a> {
+    pub(crate) fn new(question: Cow<'a, Question>) -> Self {
+        Self { question, done: BTreeSet::new() }
+    }
+
+    pub(crate) fn context<'c>(&'c self, policy: &'c Policy) -> Context<'c> {
+        Context::new(policy, self.question.as_of, &self.question.facts)
+    }
+
+    /// Works out the facts of a plan.
+    pub(crate) fn add(&mut self, policy: &Policy, names: &[FactName]) {
+        for name in names {
+            if self.done.insert(name.clone())
+                && let Some(derived) = policy.rulebook.derived.get(name)
+            {
+                let (value, doubt) = derived.work_out(name, &self.context(policy));
+                self.question.to_mut().facts.set_derived(name, value, doubt);
+            }
+        }
+    }
+}
+
+impl Policy {
+    /// A question with the derived facts that these rules of the policy read. The evaluator does this itself; it is needed
+    /// to make a [`Context`] for their conditions elsewhere.
+    pub fn with_derived<'q, 'r>(
+        &self,
+        rules: impl IntoIterator<Item = &'r Rule>,
+        question: &'q Question,
+    ) -> Cow<'q, Question> {
+        let mut deriving = Deriving::new(Cow::Borrowed(question));
+        rules.into_iter().for_each(|rule| deriving.add(self, &rule.plan.all));
+        deriving.question
+    }
+}

@@ -1,0 +1,177 @@
+//! The entries of lists that pass conditions: those that do for certain, those that may, and those that may be missing.
+
+use std::collections::BTreeSet;
+
+use chrono::{NaiveDate, NaiveDateTime, NaiveTime};
+
+use crate::code::FactName;
+use crate::condition::{Condition, Test};
+use crate::facts::FactValue;
+use crate::mechanism::Context;
+
+/// The name of the fact with the day from which a list is complete.
+pub(crate) fn known_from(list: &FactName) -> String {
+    format!("{list}_known_from")
+}
+
+/// Which entries are wanted.
+pub(super) struct Wanted<'d> {
+    pub(super) lists: &'d [FactName],
+    pub(super) only: &'d [Condition],
+    /// Members that date an entry, as the rulebook states them.
+    pub(super) dated_by: &'d [FactName],
+    /// Members of which an entry must have one.
+    pub(super) taken: &'d [FactName],
+    /// Whether these are dates.
+    pub(super) takes_dates: bool,
+    pub(super) planned: bool,
+    pub(super) reports_unknown: bool,
+}
+
+/// An entry that passes, or may pass.
+pub(super) struct Row<'a> {
+    /// The member that is taken, otherwise the entry; `None` if it is unknown.
+    pub(super) value: Option<&'a FactValue>,
+    pub(super) at: Option<NaiveDateTime>,
+    pub(super) is_certain: bool,
+}
+
+/// The entries in the order of their lists.
+pub(super) struct Selection<'a> {
+    pub(super) rows: Vec<Row<'a>>,
+    /// How many further entries there may be; `i64::MAX` for any number.
+    pub(super) more: i64,
+    /// Further entries are dated before this day.
+    pub(super) more_before: NaiveDate,
+    /// The facts that would remove the doubts.
+    pub(super) missing: BTreeSet<FactName>,
+}
+
+impl Wanted<'_> {
+    pub(super) fn select<'a>(&self, context: &Context<'a>) -> Selection<'a> {
+        let mut selection = Selection {
+            rows: Vec::new(),
+            more: 0,
+            more_before: NaiveDate::MIN,
+            missing: BTreeSet::new(),
+        };
+        for list in self.lists {
+            let fact = context.policy().dictionary().get(list.as_str());
+            let stated = match self.dated_by {
+                [] if self.takes_dates => self.taken,
+                stated => stated,
+            };
+            let dating: Vec<&str> = match stated {
+                [] => fact.and_then(|fact| fact.kind.dating_member()).into_iter().collect(),
+                names => names.iter().map(FactName::as_str).collect(),
+            };
+            let planned =
+                self.planned || (self.dated_by.is_empty() && fact.is_some_and(|it| it.planned));
+            let entries = context.facts().get(list.as_str()).map_or(&[][..], FactValue::as_entries);
+            for entry in entries.iter().filter(|entry| !Context::is_absentee(entry)) {
+                let at = dating.iter().find_map(|name| moment(entry.entry_member(name)?));
+                let exists = match stated {
+                    [] => context.exists(entry),
+                    _ => at.is_none_or(|at| at.date() <= context.as_of()),
+                };
+                if exists || planned {
+                    self.add(context, (list, entry), at, &mut selection);
+                }
+            }
+            if self.reports_unknown {
+                self.add_unlisted(context, list, &dating, &mut selection);
+            }
+        }
+        selection
+    }
+
+    fn add<'a>(
+        &self,
+        context: &Context<'a>,
+        (list, entry): (&FactName, &'a FactValue),
+        at: Option<NaiveDateTime>,
+        selection: &mut Selection<'a>,
+    ) {
+        let of_entry = context.for_entry(list, entry);
+        let mut is_certain = true;
+        for condition in self.only {
+            match condition.decided(&of_entry, self.reports_unknown) {
+                Some(true) => {}
+                Some(false) => return,
+                None => is_certain = false,
+            }
+        }
+        let members = || self.taken.iter().filter_map(|name| entry.entry_member(name.as_str()));
+        let value = match self.taken {
+            [] => Some(entry),
+            _ => members().find(|member| member.is_answered()),
+        };
+        if value.is_none() {
+            if !self.reports_unknown || members().next().is_some() {
+                return;
+            }
+            selection.missing.extend(context.would_settle(list));
+        }
+        if !is_certain {
+            selection.missing.extend(self.only.iter().flat_map(|it| it.missing(&of_entry)));
+        }
+        selection.rows.push(Row { value, at, is_certain: is_certain && value.is_some() });
+    }
+
+    /// Notes the entries that a list may lack.
+    fn add_unlisted(
+        &self,
+        context: &Context<'_>,
+        list: &FactName,
+        dating: &[&str],
+        selection: &mut Selection<'_>,
+    ) {
+        let facts = context.facts();
+        let range = facts.doubt(list.as_str()).and_then(|doubt| doubt.range);
+        let (more, before) = if facts.is_absent(list.as_str()) {
+            (i64::MAX, NaiveDate::MAX)
+        } else if let Some((least, most)) = range {
+            (if most == i64::MAX { most } else { most - least }, NaiveDate::MAX)
+        } else if let Some(from) = facts.date(&known_from(list))
+            && Some(from) > first_day(self.only, dating, context)
+        {
+            (i64::MAX, from)
+        } else {
+            return;
+        };
+        selection.more = selection.more.saturating_add(more);
+        selection.more_before = selection.more_before.max(before);
+        selection.missing.extend(context.would_settle(list));
+    }
+}
+
+impl Selection<'_> {
+    /// The number of entries that are certain, and the number that is possible.
+    pub(super) fn range(&self) -> (i64, i64) {
+        let number = |count: usize| i64::try_from(count).unwrap_or(i64::MAX);
+        let certain = self.rows.iter().filter(|row| row.is_certain).count();
+        (number(certain), number(self.rows.len()).saturating_add(self.more))
+    }
+}
+
+/// The earliest day that an entry can have if it passes all these conditions.
+fn first_day(all: &[Condition], dating: &[&str], context: &Context<'_>) -> Option<NaiveDate> {
+    let of = |condition: &Condition| match condition {
+        Condition::All(all) => first_day(all, dating, context),
+        Condition::Member(name, test) if dating == [name.as_str()] => match test {
+            Test::WithinLast(period) => period.back_from(context.as_of())?.succ_opt(),
+            Test::OnOrAfter(when) if when.member().is_none() => when.day(context),
+            Test::After(when) if when.member().is_none() => when.day(context)?.succ_opt(),
+            _ => None,
+        },
+        _ => None,
+    };
+    all.iter().filter_map(of).max()
+}
+
+fn moment(value: &FactValue) -> Option<NaiveDateTime> {
+    match value {
+        FactValue::DateTime(moment) => Some(*moment),
+        other => other.as_date().map(|day| day.and_time(NaiveTime::MIN)),
+    }
+}

@@ -1,0 +1,117 @@
+//! What the type of a fact says about its entries.
+
+use std::collections::BTreeMap;
+
+use super::{Dictionary, FactType, FactValue};
+use crate::code::FactName;
+
+/// The member under which an entry that is not a record gives itself.
+const ENTRY: &str = "entry";
+
+impl FactType {
+    /// The members of its entries; a fact that is not a list counts as one entry. An entry that is a plain value has the
+    /// member `entry`.
+    pub fn members(&self) -> BTreeMap<FactName, FactType> {
+        members_of(self.of_entries())
+    }
+
+    /// The types that one of its entries can have.
+    pub(crate) fn of_entries(&self) -> Vec<FactType> {
+        let record = |key: &FactName, kind: FactType, members: &BTreeMap<FactName, FactType>| {
+            let mut all = members.clone();
+            all.insert(key.clone(), kind);
+            vec![Self::Record(all)]
+        };
+        match self {
+            Self::List(of) => of.of_entries(),
+            Self::OneOf(kinds) => kinds.iter().flat_map(Self::of_entries).collect(),
+            Self::Entries { key, list, members } => record(key, Self::Code(list.clone()), members),
+            Self::Dated { key, members } => record(key, Self::Date, members),
+            Self::Keyed { key, kind, members } => record(key, (**kind).clone(), members),
+            Self::Tells(_) => Vec::new(),
+            single => vec![single.clone()],
+        }
+    }
+
+    /// The type that accepts each of these.
+    pub(crate) fn any_of(kinds: impl IntoIterator<Item = Self>) -> Self {
+        let mut all: Vec<Self> = Vec::new();
+        for kind in kinds {
+            let forms = if let Self::OneOf(forms) = kind { forms } else { vec![kind] };
+            for form in forms {
+                if !all.contains(&form) && !matches!(form, Self::Tells(_)) {
+                    all.push(form);
+                }
+            }
+        }
+        match <[Self; 1]>::try_from(all) {
+            Ok([one]) => one,
+            Err(none) if none.is_empty() => Self::Answer,
+            Err(several) => Self::OneOf(several),
+        }
+    }
+
+    /// Whether a value of this type can be a day or a moment.
+    pub(crate) fn may_be_date(&self) -> bool {
+        match self {
+            Self::Date | Self::DateTime | Self::Month | Self::MonthEnd | Self::Answer => true,
+            Self::OneOf(kinds) => kinds.iter().any(Self::may_be_date),
+            _ => false,
+        }
+    }
+
+    /// The member with the day of an entry: the key of dated entries, otherwise the only member that is a date.
+    pub(crate) fn dating_member(&self) -> Option<&str> {
+        match self {
+            Self::Dated { key, .. } => Some(key.as_str()),
+            Self::List(of) => of.dating_member(),
+            Self::OneOf(kinds) => kinds.iter().find_map(Self::dating_member),
+            Self::Record(members) | Self::Entries { members, .. } | Self::Keyed { members, .. } => {
+                let mut dates = members.iter().filter(|(_, kind)| kind.may_be_date());
+                dates.next().filter(|_| dates.next().is_none()).map(|(name, _)| name.as_str())
+            }
+            plain => plain.may_be_date().then_some(ENTRY),
+        }
+    }
+}
+
+fn members_of(entries: Vec<FactType>) -> BTreeMap<FactName, FactType> {
+    let mut all: BTreeMap<FactName, Vec<FactType>> = BTreeMap::new();
+    for entry in entries {
+        let members = match entry {
+            FactType::Record(members) => members,
+            plain => FactName::all([ENTRY]).map(|name| (name, plain.clone())).collect(),
+        };
+        for (name, kind) in members {
+            all.entry(name).or_default().push(kind);
+        }
+    }
+    all.into_iter().map(|(name, kinds)| (name, FactType::any_of(kinds))).collect()
+}
+
+impl Dictionary {
+    /// The members of the entries of these lists.
+    pub fn members(&self, lists: &[FactName]) -> BTreeMap<FactName, FactType> {
+        let facts = lists.iter().filter_map(|name| self.get(name.as_str()));
+        members_of(facts.flat_map(|fact| fact.kind.of_entries()).collect())
+    }
+}
+
+impl FactValue {
+    /// A member of an entry of a list, where `entry` is the entry itself if it is not a record.
+    pub(crate) fn entry_member(&self, name: &str) -> Option<&Self> {
+        match self {
+            Self::Record(members) => members.get(name),
+            plain => (name == ENTRY).then_some(plain),
+        }
+    }
+
+    /// The entries of a list, or the value itself if it is not a list.
+    pub(crate) fn as_entries(&self) -> &[Self] {
+        match self {
+            Self::List(items) => items,
+            Self::None => &[],
+            single => std::slice::from_ref(single),
+        }
+    }
+}
