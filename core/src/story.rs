@@ -120,6 +120,7 @@ fn raises(rule: &Rule) -> bool {
         Mechanism::Threshold(it) => it.flag.is_some(),
         Mechanism::SittingCalendar(it) => it.flag_date.is_some() || it.flag_time.is_some(),
         Mechanism::Seats(it) => it.blocks.is_some(),
+        Mechanism::Quorum(_) | Mechanism::SameGrade(_) => true,
         Mechanism::LatePapers(_) | Mechanism::Slots(_) => true,
         _ => false,
     };

@@ -36,6 +36,8 @@ pub mod task {
     pub const FIND_SITTING: &str = "find_new_sitting";
     /// The panel postponed a case, and it has no new booking.
     pub const BOOK_AGAIN: &str = "book_case_again";
+    /// The decision maker has not received a recommendation with the approved minutes.
+    pub const SEND_RECOMMENDATION: &str = "send_recommendation";
     /// A recommendation has no decision.
     pub const OBTAIN_DECISION: &str = "obtain_decision";
     /// A social worker's task is open, and the child has none.
@@ -51,8 +53,14 @@ pub mod task {
     /// The notice that an item left its sitting, to those who had been told of it.
     pub const ITEM_TAKEN_OFF: &str = "item_taken_off";
     /// The actions that only chase a next step. Reports do not count them.
-    pub const CHASING: [&str; 5] =
-        [NOT_REACHED, FIND_SITTING, BOOK_AGAIN, OBTAIN_DECISION, ALLOCATE_WORKER];
+    pub const CHASING: [&str; 6] = [
+        NOT_REACHED,
+        FIND_SITTING,
+        BOOK_AGAIN,
+        SEND_RECOMMENDATION,
+        OBTAIN_DECISION,
+        ALLOCATE_WORKER,
+    ];
 }
 
 /// Whether an outcome only postpones the item, so that it still needs a decision.

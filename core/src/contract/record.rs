@@ -13,9 +13,14 @@ use crate::facts::Dictionary;
 pub const DATE: &str = "date";
 /// The member that is true for the records of the booking that a question is about.
 pub const THIS_BOOKING: &str = "this_booking";
+/// The member of a recommendation with the day on which the decision maker received it with the approved minutes.
+pub const MINUTES_RECEIVED_ON: &str = "minutes_received_on";
+/// The member of a recommendation with the day of the decision on it.
+pub const DECISION_ON: &str = "decision_on";
 
 /// Members with the date of a later step. They are absent on earlier days.
-const LATER: [&str; 4] = ["confirmed_on", "ended_on", "left_on", "signed_off_on"];
+const LATER: [&str; 6] =
+    ["confirmed_on", "ended_on", "left_on", "signed_off_on", MINUTES_RECEIVED_ON, DECISION_ON];
 
 /// A kind of record about a child.
 #[derive(
@@ -102,7 +107,10 @@ impl RecordKind {
             }
         };
         let of_booking = ["request_type", "panel", "panel_date", THIS_BOOKING];
-        own.iter().copied().chain(of_booking.into_iter().filter(|_| self.has_booking())).collect()
+        let later = [MINUTES_RECEIVED_ON, DECISION_ON];
+        let own =
+            own.iter().copied().chain(later.into_iter().filter(|_| self == Self::Recommendation));
+        own.chain(of_booking.into_iter().filter(|_| self.has_booking())).collect()
     }
 
     /// Whether the facts that are sent with such a record are its members too.

@@ -86,6 +86,17 @@ impl FactType {
         }
     }
 
+    fn add_member(&mut self, name: &FactName, kind: &Self) {
+        match self {
+            Self::Entries { members, .. } | Self::Keyed { members, .. } | Self::Record(members) => {
+                members.entry(name.clone()).or_insert_with(|| kind.clone());
+            }
+            Self::List(of) => of.add_member(name, kind),
+            Self::OneOf(kinds) => kinds.iter_mut().for_each(|one| one.add_member(name, kind)),
+            _ => {}
+        }
+    }
+
     pub(super) fn is_list(&self) -> bool {
         matches!(
             self,
@@ -208,6 +219,13 @@ impl Dictionary {
     /// For a derived fact, the facts that it is worked out from, none of which is derived; `None` for other facts.
     pub fn derived_from(&self, name: &str) -> Option<&[FactName]> {
         self.derived.get(name).map(Vec::as_slice)
+    }
+
+    /// Lets the entries of a list have a further member, unless they have one of that name.
+    pub(crate) fn add_member(&mut self, list: &str, name: &str, kind: &FactType) {
+        if let (Some(known), Ok(name)) = (self.facts.get_mut(list), FactName::new(name)) {
+            known.fact.kind.add_member(&name, kind);
+        }
     }
 
     fn index(&mut self) {

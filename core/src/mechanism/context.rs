@@ -7,6 +7,7 @@ use chrono::{Datelike, Months, NaiveDate};
 use crate::calendar::{Period, pattern::Dates};
 use crate::code::{Code, FactName};
 use crate::condition::{has_code, says_yes};
+use crate::contract::fact;
 use crate::evaluation::{Certainty, Effect, Finding};
 use crate::facts::{FactValue, Facts};
 use crate::rulebook::{Panel, PapersDue, Policy, Rule};
@@ -170,7 +171,9 @@ impl<'a> Context<'a> {
     pub(crate) fn exists(&self, item: &FactValue) -> bool {
         match item {
             FactValue::Record(members) => {
-                members.values().filter_map(FactValue::as_date).all(|day| day <= self.as_of)
+                // A person attends also before they have qualified.
+                let own = members.iter().filter(|(name, _)| **name != fact::QUALIFIED_ON);
+                own.filter_map(|(_, value)| value.as_date()).all(|day| day <= self.as_of)
             }
             FactValue::Date(day) => *day <= self.as_of,
             _ => true,

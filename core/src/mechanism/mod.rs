@@ -17,6 +17,7 @@ mod every_month;
 mod late_papers;
 mod lookup;
 mod must_be_recorded;
+mod quorum;
 mod recipients;
 mod requirements;
 mod seats;
@@ -46,6 +47,7 @@ pub use every_month::EveryMonth;
 pub use late_papers::LatePapers;
 pub use lookup::{Lookup, Row};
 pub use must_be_recorded::MustBeRecorded;
+pub use quorum::{QuorumNeed, QuorumRule, SameGrade, Substitutes};
 pub use recipients::Recipients;
 pub use requirements::{Requirement, Requirements};
 pub use seats::{Seat, Seats};
@@ -58,6 +60,7 @@ pub use threshold::{Comparison, Threshold};
 
 use crate::code::{Code, FactName};
 use crate::evaluation::{ClauseAnswer, Effect};
+use crate::facts::FactType;
 use crate::rulebook::{Rule, Rulebook};
 
 /// How a rule works.
@@ -80,6 +83,10 @@ pub enum Mechanism {
     CreateActions(CreateActions),
     /// A quorum counted in seats.
     Seats(Seats),
+    /// A quorum counted in people, with the roles and qualities that some of them must have.
+    Quorum(QuorumRule),
+    /// A substitute has the same grade as the member.
+    SameGrade(SameGrade),
     /// The session in which an item is heard.
     SessionOf(SessionOf),
     /// The calendar of sittings, and whether a sitting fits it.
@@ -144,6 +151,10 @@ pub(crate) trait Works {
     fn answers(&self) -> Vec<FactName> {
         Vec::new()
     }
+    /// Members that the entries of `present` and `attended` can have because it reads them.
+    fn of_attendees(&self) -> Vec<(&'static str, FactType)> {
+        Vec::new()
+    }
     /// The results it returns.
     fn returns(&self) -> Vec<FactName>;
     /// Its yes-or-no results that are combined if several rules return them.
@@ -179,6 +190,8 @@ impl Mechanism {
             Self::ClosedList(it) => it,
             Self::CreateActions(it) => it,
             Self::Seats(it) => it,
+            Self::Quorum(it) => it,
+            Self::SameGrade(it) => it,
             Self::SessionOf(it) => it,
             Self::SittingCalendar(it) => it,
             Self::EveryMonth(it) => it,
@@ -207,6 +220,8 @@ impl Mechanism {
             Self::ClosedList(_) => "closed_list",
             Self::CreateActions(_) => "create_actions",
             Self::Seats(_) => "seats",
+            Self::Quorum(_) => "quorum",
+            Self::SameGrade(_) => "same_grade",
             Self::SessionOf(_) => "session_of",
             Self::SittingCalendar(_) => "sitting_calendar",
             Self::EveryMonth(_) => "every_month",

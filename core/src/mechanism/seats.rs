@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use people::People;
+pub(super) use people::person_named;
 
 use super::{Context, Works, codes};
 use crate::code::{Code, FactName};
@@ -98,7 +99,7 @@ fn capacity(entry: &FactValue) -> Option<&Code> {
         .find_map(|name| entry.member(name).and_then(FactValue::as_code))
 }
 
-fn substitute(entry: &FactValue) -> bool {
+pub(super) fn substitute(entry: &FactValue) -> bool {
     let is = |name: &str| entry.member(name).is_some_and(FactValue::is_yes);
     capacity(entry).is_some_and(|code| *code == "substitute")
         || is("substitute")
@@ -107,7 +108,7 @@ fn substitute(entry: &FactValue) -> bool {
 }
 
 /// Whether a person attended as a presenter, an observer, a guest or in support of the panel.
-fn not_a_member(entry: &FactValue) -> bool {
+pub(super) fn not_a_member(entry: &FactValue) -> bool {
     const OTHERS: [&str; 9] = [
         "presenter",
         "presenters",
@@ -122,7 +123,7 @@ fn not_a_member(entry: &FactValue) -> bool {
     capacity(entry).is_some_and(|code| OTHERS.contains(&code.as_str()))
 }
 
-fn absent(entry: &FactValue) -> bool {
+pub(super) fn absent(entry: &FactValue) -> bool {
     ["attended", "present"].into_iter().any(|name| match entry.member(name) {
         Some(FactValue::Boolean(came)) => !came,
         Some(FactValue::Code(code)) => *code == "apologies",

@@ -49,6 +49,9 @@ pub struct DecisionDetails<I: Ids> {
     /// The panel's recommendation on which it was decided.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub recommendation_id: Option<Option<I::Decision>>,
+    /// For a recommendation, the day on which the decision maker received it with the approved minutes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub minutes_received_on: Option<NaiveDate>,
     /// Only if the policy requires one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ratification: Option<Ratification<I>>,
@@ -78,6 +81,7 @@ impl<I: Ids> Default for DecisionDetails<I> {
             review_on: None,
             previous_decision_id: None,
             recommendation_id: None,
+            minutes_received_on: None,
             ratification: None,
             ratifies: None,
             corrects: None,

@@ -111,6 +111,9 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
         for text in panel.calendar_problems() {
             add(format!("panel {}", panel.code), text);
         }
+        if let Some(text) = panel.recommends.as_ref().and_then(|it| it.problem()) {
+            add(format!("panel {}", panel.code), text.to_owned());
+        }
     }
     for letter in &rulebook.letters {
         for text in letter.problems(rulebook, dictionary) {
@@ -170,6 +173,7 @@ fn entries(rulebook: &Rulebook) -> Vec<(String, &[crate::ClauseId])> {
     for panel in &rulebook.panels {
         let place = format!("panel {}", panel.code);
         all.push((place.clone(), &panel.clauses));
+        all.extend(panel.recommends.iter().map(|it| (place.clone(), it.clauses.as_slice())));
         for session in &panel.sessions {
             all.push((place.clone(), &session.clauses));
         }

@@ -35,7 +35,7 @@ pub use limits::Step;
 pub(crate) use policy::OLDER_NAMES_OF_DUE_ON;
 pub use policy::{CouncilPolicy, Policy};
 pub use recorded::{Recorded, Take, recorded_facts};
-pub use records::{About, Form, Held, Part, Post, Report, Tracker, TrackerSection};
+pub use records::{About, Form, Held, Part, Post, Recommends, Report, Tracker, TrackerSection};
 pub use unmet::Unmet;
 
 pub(crate) use policy::SURROUNDINGS;
@@ -265,6 +265,9 @@ pub struct Panel {
     /// The posts on it.
     #[serde(default)]
     pub members: Vec<Post>,
+    /// Who decides, if the panel only recommends.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub recommends: Option<Recommends>,
 }
 
 /// When papers are due for a sitting.

@@ -8,7 +8,7 @@ use super::{
     Clause, Council, Limit, Panel, PolicyDocument, Problem, Rule, Rulebook, Step, check, reads,
 };
 use crate::code::{ClauseId, Code, FactName};
-use crate::contract::{Names, name_papers};
+use crate::contract::{Names, fact, name_papers};
 use crate::derived;
 use crate::evaluation::Capability;
 use crate::evaluator::REVIEWS_KNOWN_TO;
@@ -101,6 +101,10 @@ impl Policy {
                 if !rulebook.derived.contains_key(&name) {
                     dictionary.add_answer(name);
                 }
+            }
+            for (name, kind) in rule.rule.works().of_attendees() {
+                dictionary.add_member(fact::PRESENT, name, &kind);
+                dictionary.add_member(fact::ATTENDED, name, &kind);
             }
         }
         let problems = check::derived(&rulebook, &mut dictionary);

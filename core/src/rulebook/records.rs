@@ -84,6 +84,32 @@ pub enum Part {
     Support,
 }
 
+/// The decision maker of a panel that only recommends. They receive a recommendation on the day on which the approved minutes
+/// are sent to them, and then have the task to decide.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Recommends {
+    /// The roles that decide, such as `[fostering_agency_decision_maker]`. The first has the task.
+    pub to: Vec<Code>,
+    /// The time for the decision from that day, such as `7 working_days`. Default: the task is due after a week.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub within: Option<Offset>,
+    /// Clauses that say so.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub clauses: Vec<ClauseId>,
+}
+
+impl Recommends {
+    /// What is wrong with it.
+    pub(super) fn problem(&self) -> Option<&'static str> {
+        if self.to.is_empty() {
+            return Some("recommends: to names the role that decides");
+        }
+        let is_before = self.within.is_some_and(|within| within.amount < 0);
+        is_before.then_some("recommends: within is a time after the recommendation arrives")
+    }
+}
+
 /// A tracker: an entry for each child in it, in one of its sections.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]

@@ -19,6 +19,7 @@ mod if_unknown;
 mod last_day;
 mod lists;
 mod papers;
+mod people;
 mod quorum;
 mod reading_facts;
 mod recorded;

@@ -19,15 +19,7 @@ impl<'a> People<'a> {
     /// Adds an entry of the attendance. Entries with the same name are one person; an entry without a name is a
     /// separate person.
     pub(super) fn add(&mut self, entry: &FactValue, seats: impl IntoIterator<Item = &'a Code>) {
-        let name = match entry.member("name") {
-            Some(FactValue::Text(name)) => Some(name.as_str()),
-            Some(FactValue::Code(name)) => Some(name.as_str()),
-            _ => None,
-        };
-        let name = name
-            .map(|name| name.split_whitespace().collect::<Vec<_>>().join(" "))
-            .filter(|name| !name.is_empty())
-            .map(|name| name.to_lowercase());
+        let name = person_named(entry);
         let known = self.0.iter_mut().find(|person| name.is_some() && person.name == name);
         match known {
             Some(person) => person.seats.extend(seats),
@@ -69,4 +61,15 @@ impl<'a> People<'a> {
         }
         false
     }
+}
+
+/// The name by which entries of an attendance are recognised as one person.
+pub(in crate::mechanism) fn person_named(entry: &FactValue) -> Option<String> {
+    let name = match entry.member("name")? {
+        FactValue::Text(name) => name.as_str(),
+        FactValue::Code(name) => name.as_str(),
+        _ => return None,
+    };
+    let name = name.split_whitespace().collect::<Vec<_>>().join(" ");
+    (!name.is_empty()).then(|| name.to_lowercase())
 }

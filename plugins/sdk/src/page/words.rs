@@ -100,6 +100,8 @@ pub(super) fn mechanism(name: &str) -> &'static str {
         "closed_list" => "whether the choice is one that the policy allows",
         "create_actions" => "the next actions, who is responsible for them and when they are due",
         "seats" => "whether the meeting is quorate, and who may chair it",
+        "quorum" => "whether the members whom the panel needs are present",
+        "same_grade" => "whether each substitute has the same grade as the member",
         "session_of" => "the session for an item, and its chair",
         "sitting_calendar" => "the dates of the panel",
         "every_month" => "whether something happened in each month",
