@@ -5,7 +5,7 @@ use std::sync::Arc;
 use actix_web::web;
 use actix_web::web::Data;
 use permanence_host::plugins;
-use permanence_host::plugins::{Councils, LoadError, PluginsConfigError};
+use permanence_host::plugins::{Compile, Councils, LoadError, LoadSettings, PluginsConfigError};
 use permanence_service::Services;
 use permanence_service::config::{Config, ConfigError};
 use permanence_store::audit::read_journal::ReadJournal;
@@ -50,6 +50,11 @@ pub enum StartError {
 impl AppState {
     /// Opens everything that the configuration names.
     pub async fn open(config: Config) -> Result<Self, StartError> {
+        Self::open_with(config, None).await
+    }
+
+    /// The same, with a reader for rulebooks in YAML.
+    pub async fn open_with(config: Config, compile: Option<Compile>) -> Result<Self, StartError> {
         let key = match config.is_development() {
             true => {
                 Some(DevelopmentKey::open(&config.auth.development_key).map_err(StartError::Key)?)
@@ -57,7 +62,8 @@ impl AppState {
             false => None,
         };
         let auth = Authenticator::new(&config.auth, &config.limits, key.as_ref());
-        let settings = config.plugins.settings(config.is_development())?;
+        let settings =
+            LoadSettings { compile, ..config.plugins.settings(config.is_development())? };
         let loaded = web::block(move || plugins::load(&settings)).await;
         let loaded = loaded.map_err(std::io::Error::other)??;
         let store = Store::connect(&config.database.url).await?;

@@ -3,6 +3,7 @@
 //! Each check runs in a separate child process, so that a crash does not affect the others.
 
 use std::fmt::Display;
+use std::os::fd::OwnedFd;
 use std::time::{Duration, Instant};
 
 use chrono::{Days, NaiveDate};
@@ -15,8 +16,9 @@ use serde_json::{Map, Value};
 use super::digest::Digest;
 use super::library::{CallFailure, Instance, Library};
 use super::load::{Inspected, inspect};
+use super::platform::Platform;
 use super::problem::{LoadCode, LoadProblem};
-use super::schemas;
+use super::rulebook;
 
 const MAX_BATCH_DURATION: Duration = Duration::from_secs(2);
 
@@ -46,6 +48,8 @@ pub enum Check {
     FullBatch,
     /// Its answers do not depend on the time zone, the language or the folder.
     Elsewhere,
+    /// It is a consistent rulebook without coded rules. This is the only check of a rulebook file, and none of a library.
+    Rulebook,
 }
 
 struct Coded<'a> {
@@ -58,7 +62,7 @@ struct Coded<'a> {
 type Outcome = Result<Option<String>, Vec<LoadProblem>>;
 
 impl Check {
-    /// All checks, in the order in which they run.
+    /// All checks of a library, in the order in which they run.
     pub const ALL: [Self; 11] = [
         Self::Loads,
         Self::SameRulebook,
@@ -87,6 +91,7 @@ impl Check {
             Self::BatchAsSingles => "batch_as_singles",
             Self::FullBatch => "full_batch",
             Self::Elsewhere => "elsewhere",
+            Self::Rulebook => "rulebook",
         }
     }
 
@@ -108,28 +113,28 @@ impl Check {
             Self::Elsewhere => {
                 "its answers do not depend on the time zone, the language or the folder"
             }
+            Self::Rulebook => "it is a consistent rulebook without coded rules",
         }
     }
 
-    /// Runs the check in this process. Returns a fingerprint of the answers if they are compared later.
+    /// Runs the check in this process. Returns a fingerprint of the answers if they are compared later, and for
+    /// [`Check::Loads`] the code of the council.
     pub(super) fn perform(
         self,
-        library: &'static Library,
+        file: OwnedFd,
+        name: &str,
         also: fn(&Policy) -> Vec<String>,
     ) -> Outcome {
-        let Inspected { instance, policy, manifest, .. } = inspect(library)?;
-        schemas::check(&policy)?;
-        let errors = policy.editions().iter().flat_map(also);
-        let problems: Vec<LoadProblem> = errors
-            .map(|error| format!("its rulebook: {error}"))
-            .map(|message| LoadProblem::new(LoadCode::RulebookContradiction, message))
-            .collect();
-        if !problems.is_empty() {
-            return Err(problems);
+        if self == Self::Rulebook {
+            let policy = rulebook::policy_without_code(&rulebook::text_of(file)?)?;
+            return rulebook::check_contents(&policy, also).map(|()| None);
         }
+        let library = Library::map(Platform::NATIVE, file, name)?;
+        let Inspected { instance, policy, manifest, .. } = inspect(library)?;
+        rulebook::check_contents(&policy, also)?;
         let by_code = manifest.answers_by_code();
         match self {
-            Self::Loads => Ok(None),
+            Self::Loads | Self::Rulebook => Ok(Some(policy.council.code.to_string())),
             Self::SameRulebook => same_rulebook(library, &instance),
             Self::UnknownOperation => {
                 expect_status(&instance, u32::MAX, b"{}", &[status::UNSUPPORTED])

@@ -11,6 +11,7 @@ use super::file::Trust;
 use super::list;
 use super::load::LoadSettings;
 use super::problem::RefusedLibrary;
+use super::rulebook::FileKind;
 use super::source::{PinnedLibrary, Source};
 
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
@@ -21,7 +22,7 @@ pub struct PluginsConfig {
     pub list: PathBuf,
     /// Councils to load from `list`; empty for all.
     pub councils: Vec<CouncilCode>,
-    /// Development mode only: a folder whose council libraries are all loaded, if `libraries` is empty.
+    /// Development mode only: a folder whose libraries and built rulebooks are all loaded, if `libraries` is empty.
     pub folder: PathBuf,
     /// Maximum duration of a plugin call in milliseconds.
     pub call_budget_ms: u64,
@@ -30,11 +31,28 @@ pub struct PluginsConfig {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(try_from = "Entry")]
 pub struct LibraryConfig {
+    /// A library or a rulebook.
     pub file: PathBuf,
-    /// Required SHA-256, as printed by `permanence plugin check`.
+    /// Required SHA-256, as printed by `permanence plugin check`; [`Digest::NONE`] for a rulebook without one.
     pub sha256: Digest,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Entry {
+    file: PathBuf,
+    sha256: Option<Digest>,
+}
+
+impl TryFrom<Entry> for LibraryConfig {
+    type Error = &'static str;
+
+    fn try_from(Entry { file, sha256 }: Entry) -> Result<Self, Self::Error> {
+        let unpinned = (FileKind::of(&file) != FileKind::Library).then_some(Digest::NONE);
+        Ok(Self { file, sha256: sha256.or(unpinned).ok_or("missing field `sha256`")? })
+    }
 }
 
 #[derive(Debug, thiserror::Error)]

@@ -28,19 +28,21 @@ const MAX_INLINE_QUESTIONS: usize = 8;
 
 pub struct Council {
     policy: Arc<CouncilPolicy>,
-    schemas: Schemas,
+    /// The JSON from which the policy was read.
+    document: Arc<str>,
+    schemas: Arc<Schemas>,
     plugin: PluginIdentity,
-    handle: Option<Handle>,
+    handle: Option<Arc<Handle>>,
     steps_tracked_from: OnceLock<NaiveDate>,
 }
 
-/// Identifies the library that assessed a record; stored with every decision.
+/// Identifies the library or rulebook file that assessed a record; stored with every decision.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct PluginIdentity {
-    /// The `id` in its manifest.
+    /// The `id` in its manifest; `CODE.rulebook` for a rulebook file.
     pub id: String,
-    /// The `version` in its manifest.
+    /// The `version` in its manifest; the id of the last edition for a rulebook file.
     pub version: String,
     pub digest: Digest,
 }
@@ -74,12 +76,36 @@ impl std::fmt::Debug for Council {
 impl Council {
     pub(super) fn new(
         policy: CouncilPolicy,
+        document: &str,
         plugin: PluginIdentity,
         handle: Option<Handle>,
     ) -> Self {
         let policy = Arc::new(policy);
-        let schemas = Schemas::new(Arc::clone(&policy));
-        Self { schemas, policy, plugin, handle, steps_tracked_from: OnceLock::new() }
+        let schemas = Arc::new(Schemas::new(Arc::clone(&policy)));
+        let (document, handle) = (document.into(), handle.map(Arc::new));
+        Self { schemas, policy, document, plugin, handle, steps_tracked_from: OnceLock::new() }
+    }
+
+    /// The same rules and code, ready for the settings of another configuration.
+    pub(super) fn without_settings(&self) -> Self {
+        Self {
+            policy: Arc::clone(&self.policy),
+            document: Arc::clone(&self.document),
+            schemas: Arc::clone(&self.schemas),
+            plugin: self.plugin.clone(),
+            handle: self.handle.clone(),
+            steps_tracked_from: OnceLock::new(),
+        }
+    }
+
+    /// Whether its rules come from a library, so that the digest is not that of the document.
+    pub(super) fn is_library(&self) -> bool {
+        self.plugin.digest != Digest::of(self.document.as_bytes())
+    }
+
+    /// Its rulebook as JSON, exactly as the file or the library provides it.
+    pub fn document(&self) -> &str {
+        &self.document
     }
 
     /// Sets the day from which the council's own process steps are tracked in stored cases. The first call counts.
@@ -110,13 +136,13 @@ impl Council {
 
     /// The handle for calling the library; `None` if the policy has no coded rules.
     pub(super) fn handle(&self) -> Option<&Handle> {
-        self.handle.as_ref()
+        self.handle.as_deref()
     }
 
     /// A plugin without coded rules is never called, and so is always in service.
     pub fn health(&self) -> PluginHealth {
         let idle = PluginHealth { serving: true, faults_in_a_row: 0, lost_threads: 0 };
-        self.handle.as_ref().map_or(idle, Handle::health)
+        self.handle().map_or(idle, Handle::health)
     }
 
     /// Selects the edition for a request and validates its facts; `today` is used if the request has no date.

@@ -1,4 +1,4 @@
-//! The SHA-256 of a library, pinned in the configuration and stored with every decision.
+//! The SHA-256 of a library or a rulebook file, pinned in the configuration and stored with every decision.
 
 use std::fmt;
 use std::io::{BufRead as _, BufReader, Read};
@@ -17,6 +17,9 @@ pub struct Digest([u8; 32]);
 pub struct DigestError;
 
 impl Digest {
+    /// The pin of a rulebook that is listed without a digest, which only development mode loads. No file has it.
+    pub const NONE: Self = Self([0; 32]);
+
     #[must_use]
     pub fn of(bytes: &[u8]) -> Self {
         Self(Sha256::digest(bytes).into())

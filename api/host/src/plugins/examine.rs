@@ -1,4 +1,4 @@
-//! Runs all checks of a library, for developers and operators.
+//! Runs all checks of a library or a rulebook file, for developers and operators.
 
 use std::fmt;
 use std::os::fd::OwnedFd;
@@ -11,8 +11,10 @@ use super::check::Check;
 use super::digest::Digest;
 use super::file;
 use super::file::Trust;
+use super::platform::Platform;
 use super::probe::Probe;
 use super::problem::{LoadCode, LoadProblem};
+use super::rulebook::{self, Compile, FileKind};
 use super::source::name_of;
 
 /// Maximum duration of a check, with time to spare for a busy machine.
@@ -48,14 +50,30 @@ pub struct CheckResult {
 ///
 /// If the library does not load, the other checks are skipped, because they would fail for the same reason.
 pub fn examine(path: &Path, program: &Path) -> Examination {
+    examine_with(path, program, None)
+}
+
+/// The same for a library or a rulebook. The digest of a rulebook in YAML is that of the built file.
+pub fn examine_with(path: &Path, program: &Path, compile: Option<Compile>) -> Examination {
     let file = path.display().to_string();
     let trust = Trust { only_warn: true, ..Trust::PRODUCTION };
-    let opened = match file::open(path, trust, None) {
+    let kind = FileKind::of(path);
+    let (opened, wanted) = match kind {
+        FileKind::Library => (file::open(path, trust, None), Check::ALL.as_slice()),
+        _ => (
+            rulebook::open(Platform::NATIVE, path, trust, None, compile),
+            [Check::Rulebook].as_slice(),
+        ),
+    };
+    let opened = match opened {
         Ok(opened) => opened,
         Err(problems) => {
             let check = CheckResult {
                 check: "opens",
-                sentence: "it can be opened, and its path has no symbolic links",
+                sentence: match kind {
+                    FileKind::Yaml => "it can be built",
+                    _ => "it can be opened, and its path has no symbolic links",
+                },
                 passed: false,
                 problems,
             };
@@ -69,8 +87,8 @@ pub fn examine(path: &Path, program: &Path) -> Examination {
         }
     };
     let name = name_of(path);
-    let mut checks = Vec::with_capacity(Check::ALL.len());
-    for check in Check::ALL {
+    let mut checks = Vec::with_capacity(wanted.len());
+    for &check in wanted {
         let problems = problems_of(check, program, &opened.descriptor, &name);
         let passed = problems.is_empty();
         checks.push(CheckResult {
@@ -133,9 +151,16 @@ impl fmt::Display for Examination {
         for note in &self.notes {
             writeln!(f, "  note   production mode would reject this location: {note}")?;
         }
-        match self.passed {
-            true => write!(f, "This library can be used."),
-            false => write!(f, "This library must not be used."),
+        match (FileKind::of(Path::new(&self.file)), self.passed) {
+            (FileKind::Library, true) => write!(f, "This library can be used."),
+            (FileKind::Library, false) => write!(f, "This library must not be used."),
+            (FileKind::Built, true) => write!(f, "This rulebook can be used."),
+            (FileKind::Yaml, true) => write!(
+                f,
+                "This rulebook can be used in development mode. For production mode run `permanence rulebook build {}`.",
+                self.file
+            ),
+            (_, false) => write!(f, "This rulebook must not be used."),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Loads libraries and builds the councils from them; defines the order of the checks and the handling of failures.
+//! Loads libraries and rulebook files and builds the councils from them; defines the order of the checks and the handling of failures.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -6,10 +6,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use permanence_core::CouncilCode;
-use permanence_core::rulebook::{CouncilPolicy, PolicyDocument};
+use permanence_core::rulebook::CouncilPolicy;
 use permanence_plugin_abi::operation;
 
 use super::breaker::BreakerLimits;
+use super::check::Check;
 use super::council::{Council, PluginIdentity};
 use super::councils::Councils;
 use super::embedded::EmbeddedLibrary;
@@ -21,6 +22,7 @@ use super::platform::Platform;
 use super::pool::PoolLimits;
 use super::probe::Probe;
 use super::problem::{LoadCode, LoadError, LoadProblem, RefusedLibrary};
+use super::rulebook::{self, Compile, FileKind};
 use super::source::{Candidate, Source, name_of};
 
 const LOG_TARGET: &str = "permanence_api::plugins::load";
@@ -38,6 +40,8 @@ pub struct LoadSettings {
     pub pool: PoolLimits,
     /// When a failing plugin is taken out of service, and for how long.
     pub breaker: BreakerLimits,
+    /// Reads a rulebook in YAML; without it only built files are loaded.
+    pub compile: Option<Compile>,
 }
 
 #[derive(Debug)]
@@ -54,6 +58,7 @@ pub(super) struct Inspected {
     pub instance: Instance,
     pub manifest: Manifest,
     pub policy: CouncilPolicy,
+    pub document: String,
 }
 
 impl LoadSettings {
@@ -67,6 +72,7 @@ impl LoadSettings {
             probe_processor_seconds: 10,
             pool: PoolLimits::default(),
             breaker: BreakerLimits::default(),
+            compile: None,
         }
     }
 }
@@ -81,10 +87,30 @@ pub fn load_on(
     settings: &LoadSettings,
     embedded: &'static [EmbeddedLibrary],
 ) -> Result<Loaded, LoadError> {
+    load_beside(&Councils::default(), platform, settings, embedded)
+}
+
+/// Loads the councils for a server that already serves the `active` ones, whose libraries are used again.
+///
+/// # Errors
+///
+/// All problems of all files, also in a folder. A library that has changed is one, because none can be unloaded.
+pub fn load_again(settings: &LoadSettings, active: &Councils) -> Result<Councils, LoadError> {
+    let Loaded { councils, refused } =
+        load_beside(active, Platform::NATIVE, settings, super::embedded::EMBEDDED)?;
+    if refused.is_empty() { Ok(councils) } else { Err(LoadError { refused }) }
+}
+
+fn load_beside(
+    active: &Councils,
+    platform: Platform,
+    settings: &LoadSettings,
+    embedded: &'static [EmbeddedLibrary],
+) -> Result<Loaded, LoadError> {
     let candidates = settings.source.candidates(embedded)?;
     let mut refused = Vec::new();
     let mut councils: BTreeMap<CouncilCode, (String, Arc<Council>)> = BTreeMap::new();
-    for (path, outcome) in load_all(platform, &candidates, settings) {
+    for (path, outcome) in load_all(active, platform, &candidates, settings) {
         let file = path.display().to_string();
         let council = match outcome {
             Ok(council) => council,
@@ -116,6 +142,7 @@ pub fn load_on(
 
 /// Checks and loads all libraries in parallel, because a check mostly waits for its process.
 fn load_all<'a>(
+    active: &Councils,
     platform: Platform,
     candidates: &'a [Candidate],
     settings: &LoadSettings,
@@ -124,19 +151,7 @@ fn load_all<'a>(
         let threads: Vec<_> = candidates
             .iter()
             .map(|candidate| {
-                let handle = scope.spawn(move || {
-                    let path = candidate.path();
-                    platform.check_trust(settings.trust)?;
-                    let file = candidate.open(platform, settings.trust)?;
-                    let (program, seconds) =
-                        (&settings.probe_program, settings.probe_processor_seconds);
-                    Probe::first_steps(program, settings.probe_limit, seconds).run_on(
-                        platform,
-                        &file.descriptor,
-                        &name_of(path),
-                    )?;
-                    load_checked(platform, file, path, settings)
-                });
+                let handle = scope.spawn(move || load_one(active, platform, candidate, settings));
                 (candidate.path(), handle)
             })
             .collect();
@@ -151,35 +166,67 @@ fn load_all<'a>(
     })
 }
 
-/// Loads a checked library into this process and builds the council from it.
-fn load_checked(
+/// Opens a file, lets a child process check it, and builds its council.
+fn load_one(
+    active: &Councils,
     platform: Platform,
-    file: CheckedFile,
-    path: &Path,
+    candidate: &Candidate,
     settings: &LoadSettings,
 ) -> Result<Council, Vec<LoadProblem>> {
-    let name = name_of(path);
+    platform.check_trust(settings.trust)?;
+    let name = name_of(candidate.path());
+    let (file, check) = match candidate {
+        Candidate::File { path, pin } if FileKind::of(path) != FileKind::Library => (
+            rulebook::open(platform, path, settings.trust, *pin, settings.compile)?,
+            Check::Rulebook,
+        ),
+        _ => (candidate.open(platform, settings.trust)?, Check::Loads),
+    };
+    if let Some(same) = active.iter().find(|council| council.plugin().digest == file.digest) {
+        return Ok(same.without_settings());
+    }
+    let (program, seconds) = (&settings.probe_program, settings.probe_processor_seconds);
+    let probe = Probe { check, ..Probe::first_steps(program, settings.probe_limit, seconds) };
+    let code = probe.run_on(platform, &file.descriptor, &name)?;
+    if code.and_then(|code| active.get(&code)).is_some_and(|council| council.is_library()) {
+        let message = "the library of its council has changed; restart the server to load it";
+        return Err(LoadProblem::new(LoadCode::NeedsRestart, message).into());
+    }
     for warning in &file.warnings {
         tracing::warn!(target: LOG_TARGET, plugin = name, "{warning}");
     }
-    let digest = file.digest;
-    let Inspected { library, instance, manifest, policy } =
-        inspect(Library::map(platform, file.descriptor, &name)?)?;
-    let identity =
-        PluginIdentity { id: manifest.id.clone(), version: manifest.version.clone(), digest };
+    let (council, rustc) = match check {
+        Check::Rulebook => (rulebook::from_document(&rulebook::text_of(file.descriptor)?)?, None),
+        _ => load_library(platform, file, &name, settings)?,
+    };
+    let PluginIdentity { id, version, digest } = council.plugin();
     tracing::info!(
         target: LOG_TARGET,
-        plugin = identity.id,
-        version = identity.version,
+        plugin = id,
+        version,
         sha256 = %digest,
-        council = %policy.council.code,
-        rustc = manifest.rustc,
+        council = %council.code(),
+        rustc,
         "plugin loaded"
     );
+    Ok(council)
+}
+
+/// Loads a checked library into this process. Returns its council, and its compiler if known.
+fn load_library(
+    platform: Platform,
+    file: CheckedFile,
+    name: &str,
+    settings: &LoadSettings,
+) -> Result<(Council, Option<String>), Vec<LoadProblem>> {
+    let Inspected { library, instance, manifest, policy, document } =
+        inspect(Library::map(platform, file.descriptor, name)?)?;
     let handle = manifest
         .answers_by_code()
-        .then(|| Handle::new(&identity.id, library, instance, settings.pool, settings.breaker));
-    Ok(Council::new(policy, identity, handle))
+        .then(|| Handle::new(&manifest.id, library, instance, settings.pool, settings.breaker));
+    let identity =
+        PluginIdentity { id: manifest.id, version: manifest.version, digest: file.digest };
+    Ok((Council::new(policy, &document, identity, handle), manifest.rustc))
 }
 
 /// Runs the start-up check of a loaded library: manifest, instance, rulebook and their consistency. The child process also checks
@@ -187,7 +234,8 @@ fn load_checked(
 pub(super) fn inspect(library: &'static Library) -> Result<Inspected, Vec<LoadProblem>> {
     let manifest = Manifest::read(library.manifest())?;
     let instance = library.create()?;
-    let policy = read_rulebook(&instance)?;
+    let document = read_rulebook(&instance)?;
+    let policy = rulebook::policy_of(&document)?;
     let coded = policy
         .editions()
         .iter()
@@ -200,10 +248,10 @@ pub(super) fn inspect(library: &'static Library) -> Result<Inspected, Vec<LoadPr
         );
         return Err(LoadProblem::new(LoadCode::BadManifest, message).into());
     }
-    Ok(Inspected { library, instance, manifest, policy })
+    Ok(Inspected { library, instance, manifest, policy, document })
 }
 
-fn read_rulebook(instance: &Instance) -> Result<CouncilPolicy, Vec<LoadProblem>> {
+fn read_rulebook(instance: &Instance) -> Result<String, Vec<LoadProblem>> {
     let bad = |message: String| vec![LoadProblem::new(LoadCode::BadRulebook, message)];
     let bytes = instance.call(operation::RULEBOOK, &[]).map_err(|failure| {
         bad(match failure {
@@ -218,14 +266,7 @@ fn read_rulebook(instance: &Instance) -> Result<CouncilPolicy, Vec<LoadProblem>>
             }
         })
     })?;
-    let text = str::from_utf8(&bytes)
-        .map_err(|error| bad(format!("its rulebook cannot be read: {error}")))?;
-    let document = PolicyDocument::from_json(text)
-        .map_err(|error| bad(format!("its rulebook cannot be read: {error}")))?;
-    CouncilPolicy::new(document).map_err(|problems| {
-        let texts = problems.iter().map(|problem| format!("its rulebook: {problem}"));
-        texts.map(|text| LoadProblem::new(LoadCode::RulebookContradiction, text)).collect()
-    })
+    String::from_utf8(bytes).map_err(|error| bad(format!("its rulebook cannot be read: {error}")))
 }
 
 /// Loads all libraries, also those inside the program. Blocks for up to the maximum duration of a check.

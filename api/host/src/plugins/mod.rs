@@ -1,6 +1,6 @@
 //! Council plugins: loading, evaluation and isolation of failures.
 //!
-//! [`load`](load()) builds the [`Councils`] from libraries, and the rest of the server uses [`Council`] to evaluate a policy.
+//! [`load`](load()) builds the [`Councils`] from libraries and rulebook files, and the rest of the server uses [`Council`] to evaluate a policy.
 //! A faulty library is rejected before it is loaded here, because a child process runs the start-up check first.
 //! A failed call affects only its own request, which gets [`EvaluateError::PluginFailed`] and never a default answer.
 //! Nevertheless a plugin is native code with all permissions of this process, so load only trusted libraries.
@@ -27,6 +27,7 @@ mod platform;
 mod pool;
 pub mod probe;
 pub mod problem;
+mod rulebook;
 mod schemas;
 mod source;
 pub mod template;
@@ -37,12 +38,15 @@ pub use council::{Asked, Council, PluginIdentity, QuestionError};
 pub use councils::Councils;
 pub use digest::Digest;
 pub use embedded::EmbeddedLibrary;
-pub use examine::{CheckResult, Examination, examine};
+pub use examine::{CheckResult, Examination, examine, examine_with};
 pub use failure::EvaluateError;
 pub use handle::PluginHealth;
-pub use load::{LoadSettings, Loaded, load, load_on};
+pub use load::{LoadSettings, Loaded, load, load_again, load_on};
 pub use platform::Platform;
 pub use pool::PoolLimits;
 pub use problem::{LoadError, RefusedLibrary};
+pub use rulebook::{
+    Compile, FileKind, MAX_RULEBOOK_BYTES, MAX_RULEBOOK_DEPTH, RULEBOOK_SUFFIX, from_document,
+};
 pub use schemas::{Schemas, What};
 pub use source::{PinnedLibrary, Source, name_of};

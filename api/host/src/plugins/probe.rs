@@ -17,7 +17,6 @@ use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, kill_process_group, wa
 use serde::{Deserialize, Serialize};
 
 use super::check::Check;
-use super::library::Library;
 use super::platform::Platform;
 use super::problem::{LoadCode, LoadProblem};
 
@@ -133,10 +132,7 @@ pub fn answer(library: OwnedFd, name: &str, check: Check) {
 /// templates of letters.
 #[expect(clippy::print_stdout, reason = "the report is read by the parent process")]
 pub fn answer_with(library: OwnedFd, name: &str, check: Check, also: fn(&Policy) -> Vec<String>) {
-    let report = match Library::map(Platform::NATIVE, library, name)
-        .map_err(Vec::from)
-        .and_then(|library| check.perform(library, also))
-    {
+    let report = match check.perform(library, name, also) {
         Ok(fingerprint) => Report { problems: Vec::new(), fingerprint },
         Err(problems) => Report { problems, fingerprint: None },
     };

@@ -37,6 +37,8 @@ pub enum LoadCode {
     Misbehaves,
     CouncilTaken,
     ProbeUnavailable,
+    /// A running server cannot replace a library.
+    NeedsRestart,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -12,6 +12,7 @@ use super::file;
 use super::file::{CheckedFile, Trust};
 use super::platform::Platform;
 use super::problem::{LoadCode, LoadError, LoadProblem, RefusedLibrary};
+use super::rulebook::{FileKind, RULEBOOK_SUFFIX};
 
 /// File name prefix of council plugins; other libraries in a folder are ignored.
 const LIBRARY_PREFIX: &str = "libpermanence_council_";
@@ -21,7 +22,7 @@ const LIBRARY_PREFIX: &str = "libpermanence_council_";
 pub enum Source {
     /// Libraries listed in the configuration with their digests. If one fails, the server does not start.
     Pinned(Vec<PinnedLibrary>),
-    /// All libraries in a folder, in development mode only. Libraries that fail are reported, and the others are used.
+    /// All libraries and built rulebooks in a folder, in development mode only. Those that fail are reported, and the others are used.
     Folder(PathBuf),
     /// The libraries inside this program, in development mode only. Failures are treated as those of a folder.
     Embedded,
@@ -46,7 +47,8 @@ impl Source {
     pub fn of_program(program: &Path) -> Self {
         let beside = program.parent().map(Path::to_owned).unwrap_or_default();
         let installed = beside.join("../lib/permanence");
-        let has_some = |folder: &PathBuf| scan(folder).is_ok_and(|found| !found.is_empty());
+        let is_library = |path: &PathBuf| FileKind::of(path) == FileKind::Library;
+        let has_some = |folder: &PathBuf| scan(folder).is_ok_and(|it| it.iter().any(is_library));
         [beside, installed].into_iter().find(has_some).map_or(Self::Embedded, Self::Folder)
     }
 
@@ -97,17 +99,16 @@ impl Candidate {
     }
 }
 
-/// Lists the council libraries in a folder by name. The folder's real path is used, because a checkout can be reached through a
-/// symbolic link.
+/// Lists the council libraries and built rulebooks in a folder by name. The folder's real path is used, because a checkout can be
+/// reached through a symbolic link.
 fn scan(folder: &Path) -> std::io::Result<Vec<PathBuf>> {
     let mut files = Vec::new();
     for entry in std::fs::read_dir(folder.canonicalize()?)? {
         let path = entry?.path();
-        let is_council = path
-            .file_name()
-            .and_then(OsStr::to_str)
-            .is_some_and(|name| name.starts_with(LIBRARY_PREFIX));
-        if is_council && path.extension().is_some_and(|extension| extension == DLL_EXTENSION) {
+        let name = path.file_name().and_then(OsStr::to_str).unwrap_or_default();
+        let is_library = name.starts_with(LIBRARY_PREFIX)
+            && path.extension().is_some_and(|extension| extension == DLL_EXTENSION);
+        if is_library || name.ends_with(RULEBOOK_SUFFIX) {
             files.push(path);
         }
     }
@@ -115,8 +116,11 @@ fn scan(folder: &Path) -> std::io::Result<Vec<PathBuf>> {
     Ok(files)
 }
 
-/// The council whose library has this name: `permanence plugin new` and the build name it after the council.
+/// The council whose file has this name: `permanence plugin new` and the builds name it after the council.
 pub(super) fn council_of(file: &str) -> Option<CouncilCode> {
+    if let Some(path) = file.strip_suffix(RULEBOOK_SUFFIX) {
+        return CouncilCode::new(Path::new(path).file_name()?.to_str()?).ok();
+    }
     let name = name_of(Path::new(file));
     CouncilCode::new(name.strip_prefix(LIBRARY_PREFIX)?.replace('_', "-")).ok()
 }
