@@ -9,7 +9,7 @@ use permanence_service::config::{Config, Mode};
 use permanence_store::Store;
 use permanence_store::audit::read_journal::ReadJournal;
 
-use super::Failure;
+use super::{Failure, rulebooks};
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -67,7 +67,7 @@ fn providers(config: &Config) -> Result<String, Failure> {
 }
 
 fn councils(config: &Config) -> Result<String, Failure> {
-    let loaded = plugins::load(&config.plugins.settings(config.is_development())?)?;
+    let loaded = plugins::load(&rulebooks::settings(config, config.is_development())?)?;
     config.apply_to(&loaded.councils)?;
     let codes: Vec<String> =
         loaded.councils.iter().map(|council| council.code().to_string()).collect();

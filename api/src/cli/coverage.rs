@@ -6,7 +6,7 @@ mod text;
 use std::io::{Write, stderr};
 use std::path::PathBuf;
 
-use clap::Args;
+use clap::{ArgGroup, Args};
 use permanence_core::coverage::{Met, coverage};
 use permanence_core::story::Standing;
 use permanence_core::{ClauseId, CouncilCode};
@@ -15,10 +15,12 @@ use permanence_service::config::Config;
 use serde_json::{Value, json};
 
 use super::Failure;
+use super::rulebooks::Rulebooks;
 use crate::stories::{self, Book, Outcome, Report};
 
 /// Options of the command.
 #[derive(Debug, Args)]
+#[command(group = ArgGroup::new("chosen").args(["council", "rulebook"]).multiple(true))]
 pub struct Options {
     /// Only this council
     #[arg(long, value_name = "CODE")]
@@ -30,7 +32,7 @@ pub struct Options {
     #[arg(long)]
     json: bool,
     /// Run the story in this file, or those in this folder, in place of the stories in the plugin
-    #[arg(long, value_name = "PATH", requires = "council")]
+    #[arg(long, value_name = "PATH", requires = "chosen")]
     stories: Option<PathBuf>,
     /// Run no story, and show only how the clauses are implemented
     #[arg(long, conflicts_with_all = ["stories", "verbose"])]
@@ -38,6 +40,8 @@ pub struct Options {
     /// Show every request of the stories with its response
     #[arg(long, conflicts_with = "json")]
     verbose: bool,
+    #[command(flatten)]
+    rulebooks: Rulebooks,
 }
 
 struct Covered {
@@ -76,7 +80,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
 }
 
 fn covered(options: &Options, config: &Config) -> Result<Vec<Covered>, Failure> {
-    let councils = super::councils(config)?;
+    let councils = options.rulebooks.councils(config)?;
     let mut books: Vec<Book> = Vec::new();
     for council in councils.iter() {
         if options.council.as_ref().is_none_or(|code| code == council.code()) {

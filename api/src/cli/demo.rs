@@ -22,6 +22,7 @@ use permanence_store::{StoreError, migrations};
 use self::panel::Panel;
 use super::Failure;
 use super::remote::Remote;
+use super::rulebooks::{Rulebooks, compile};
 use crate::server::build_server;
 
 /// Number of children for a council whose policy does not state its usual number.
@@ -50,6 +51,8 @@ pub struct Options {
     /// Stop after importing the data instead of serving it
     #[arg(long)]
     once: bool,
+    #[command(flatten)]
+    rulebooks: Rulebooks,
 }
 
 struct Council {
@@ -83,7 +86,7 @@ pub fn run(options: &Options, file: Option<&Path>, out: &mut impl Write) -> Resu
         let address = format!("http://{}", listener.local_addr()?);
         let key_file = config.auth.development_key.clone();
         let audience = config.auth.audience.clone();
-        let state = AppState::open(config).await?;
+        let state = AppState::open_with(config, Some(compile)).await?;
         let councils = councils(&state, options);
         if councils.is_empty() {
             let refused: Vec<_> =
@@ -156,7 +159,7 @@ fn configuration(options: &Options, file: Option<&Path>, folder: &Path) -> Resul
     let filter = "warn,permanence_api::events::webhooks::sender=error";
     let quiet = [("PERMANENCE__LOG__FILTER".to_owned(), filter.to_owned())];
     let variables = quiet.into_iter().chain(std::env::vars()).chain(settings);
-    Ok(super::configured(file, variables)?)
+    Ok(options.rulebooks.apply(super::configured(file, variables)?))
 }
 
 fn councils(state: &AppState, options: &Options) -> Vec<Council> {

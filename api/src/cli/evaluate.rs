@@ -13,6 +13,7 @@ use permanence_host::batch::{Settings, judge};
 use permanence_service::config::Config;
 
 use super::Failure;
+use super::rulebooks::Rulebooks;
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -29,6 +30,8 @@ pub struct Options {
     /// Number of threads [default: two for each core, because half of them wait for a plugin]
     #[arg(long)]
     workers: Option<usize>,
+    #[command(flatten)]
+    rulebooks: Rulebooks,
 }
 
 /// Evaluates every line, and writes the totals to standard error.
@@ -38,7 +41,7 @@ pub fn run(
     out: &mut (impl Write + Send),
 ) -> Result<(), Failure> {
     let started = Instant::now();
-    let councils = super::councils(config)?;
+    let councils = options.rulebooks.councils(config)?;
     let settings = Settings {
         today: match options.as_of {
             Some(day) => day,

@@ -15,6 +15,7 @@ use permanence_service::config::Config;
 use serde_json::{Map, Value};
 
 use super::Failure;
+use super::rulebooks::Rulebooks;
 
 /// Number of children generated at a time.
 const BATCH_SIZE: u32 = 1_000;
@@ -36,8 +37,10 @@ pub struct Options {
     seed: u64,
     /// Write the returns and Annex A lists of one well-run council into this new or empty folder, and print its 25
     /// overdue children as CSV
-    #[arg(long, value_name = "FOLDER")]
+    #[arg(long, value_name = "FOLDER", conflicts_with = "rulebook")]
     files: Option<PathBuf>,
+    #[command(flatten)]
+    rulebooks: Rulebooks,
 }
 
 /// Writes one child on each line, or the files of a council.
@@ -50,7 +53,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
         let wanted = Wanted { seed: options.seed, ..Wanted::new(options.children, as_of) };
         return write_council(&wanted, folder, out);
     }
-    let councils = super::councils(config)?;
+    let councils = options.rulebooks.councils(config)?;
     if councils.is_empty() {
         return Err("no council is loaded".into());
     }

@@ -9,6 +9,7 @@ use permanence_http::app::AppState;
 use permanence_service::config::Config;
 
 use super::Failure;
+use super::rulebooks::compile;
 use crate::jobs;
 
 /// Options of the command.
@@ -35,7 +36,7 @@ enum Command {
 pub(crate) fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<(), Failure> {
     let Command::Run { as_of, council } = &options.command;
     let (reports, skipped, missing) = actix_web::rt::System::new().block_on(async {
-        let state = AppState::open(config).await?;
+        let state = AppState::open_with(config, Some(compile)).await?;
         let missing: Vec<String> =
             state.councils.missing().iter().map(ToString::to_string).collect();
         let wanted = |code: &&CouncilCode| council.as_ref().is_none_or(|only| only == *code);

@@ -13,6 +13,7 @@ pub mod openapi;
 pub mod plugin;
 mod remote;
 pub mod report;
+pub(crate) mod rulebooks;
 pub mod serve;
 pub mod token;
 mod workbook;
@@ -22,9 +23,9 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
-use permanence_host::plugins;
-use permanence_host::plugins::Councils;
 use permanence_service::config::{Config, ConfigError};
+
+use self::rulebooks::Rulebooks;
 
 /// Permanence panels of English councils, under each council's own policy.
 #[derive(Debug, Parser)]
@@ -61,7 +62,7 @@ enum Command {
     /// Put a backup of an SQLite database in its place
     Restore(backup::RestoreOptions),
     /// Start the server
-    Serve,
+    Serve(Rulebooks),
     /// Perform scheduled tasks
     Jobs(jobs::Options),
     /// Update the database schema to this version
@@ -74,18 +75,6 @@ enum Command {
     Token(token::Options),
     /// Verify the audit trail of every council in the database
     Verify,
-}
-
-/// The councils for commands that only evaluate policies: those in the configuration or, if it lists none, those next to this
-/// program.
-pub(crate) fn councils(config: &Config) -> Result<Councils, Failure> {
-    let folder = config.is_development() || config.plugins.libraries.is_empty();
-    let loaded = plugins::load(&config.plugins.settings(folder)?)?;
-    if loaded.refused.is_empty() {
-        return Ok(loaded.councils);
-    }
-    let refused: Vec<String> = loaded.refused.iter().map(ToString::to_string).collect();
-    Err(refused.join("\n").into())
 }
 
 /// Loads the configuration and applies the settings of the whole process, such as bank holidays.
@@ -129,7 +118,7 @@ fn run(cli: &Cli) -> Result<(), Failure> {
         Command::Import(options) => import::run(options, &mut stdout()),
         Command::Report(options) => report::run(options, config()?, &mut stdout()),
         Command::Restore(options) => backup::restore(options, &config()?, &mut stdout()),
-        Command::Serve => serve::run(config()?),
+        Command::Serve(rulebooks) => serve::run(rulebooks.apply(config()?)),
         Command::Jobs(options) => jobs::run(options, config()?, &mut stdout()),
         Command::Migrate => {
             Ok(migrate::run(config()?.database.url_for_migrations(), &mut stdout())?)

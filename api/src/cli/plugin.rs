@@ -8,10 +8,11 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand};
 use permanence_core::CouncilCode;
 use permanence_host::plugins::check::Check;
-use permanence_host::plugins::{examine, export, probe, template};
+use permanence_host::plugins::{FileKind, examine_with, export, probe, template};
 use permanence_panel::letters::sample::rulebook_errors;
 
 use super::Failure;
+use super::rulebooks::compile;
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -22,9 +23,9 @@ pub struct Options {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Check a library and describe its problems
+    /// Check a library or a rulebook file as the server does, and print its SHA-256
     Check {
-        /// Path of the library
+        /// Path of the library or the rulebook
         file: PathBuf,
         /// Write JSON
         #[arg(long)]
@@ -61,14 +62,17 @@ enum Command {
 pub fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure> {
     match &options.command {
         Command::Check { file, json } => {
-            let examination = examine(file, &std::env::current_exe()?);
+            let examination = examine_with(file, &std::env::current_exe()?, Some(compile));
             match json {
                 true => writeln!(out, "{}", serde_json::to_string_pretty(&examination)?)?,
                 false => writeln!(out, "{examination}")?,
             }
             match examination.passed {
                 true => Ok(()),
-                false => Err("the library failed its checks".into()),
+                false if FileKind::of(file) == FileKind::Library => {
+                    Err("the library failed its checks".into())
+                }
+                false => Err("the rulebook failed its checks".into()),
             }
         }
         Command::Export { folder } => {

@@ -20,6 +20,7 @@ use permanence_service::config::Config;
 use tempfile::NamedTempFile;
 
 use super::Failure;
+use super::rulebooks::Rulebooks;
 
 /// Maximum number of problems printed; the workbook has all.
 const MAX_SHOWN: usize = 5;
@@ -35,9 +36,11 @@ pub struct Options {
     /// Files or folders with returns, Annex A lists or anything else that `permanence import` reads
     #[arg(required = true)]
     paths: Vec<PathBuf>,
-    /// Code of the council whose policy applies
+    /// Code of the council whose policy applies beside the law [default: the law of England alone]
     #[arg(long, value_name = "CODE")]
-    council: String,
+    council: Option<String>,
+    #[command(flatten)]
+    rulebooks: Rulebooks,
     /// File to write: .xlsx for all lists, .html for a page with charts, .csv for the children who need action
     #[arg(long, value_name = "FILE", value_parser = output)]
     out: Output,

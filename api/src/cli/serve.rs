@@ -8,6 +8,7 @@ use permanence_service::config::{Config, LogFormat};
 use tracing_subscriber::EnvFilter;
 
 use super::Failure;
+use super::rulebooks::compile;
 use crate::server::build_server;
 
 /// Serves requests until SIGTERM or SIGINT, then lets open requests finish and moves their reads to the audit trail.
@@ -18,7 +19,7 @@ pub fn run(config: Config) -> Result<(), Failure> {
         let listener = TcpListener::bind((config.server.host.as_str(), config.server.port))
             .map_err(StartError::Io)?;
         let address = listener.local_addr()?;
-        let state = AppState::open(config).await?;
+        let state = AppState::open_with(config, Some(compile)).await?;
         if state.config.is_development() {
             tracing::warn!(
                 "development mode: tokens signed with the development key are accepted; do not use it for real cases"

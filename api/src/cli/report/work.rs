@@ -10,6 +10,7 @@ use std::time::Duration;
 use indicatif::ProgressBar;
 use permanence_core::care::CollectionYear;
 use permanence_drift::weekly::service::{WeeklyQuestion, weekly};
+use permanence_host::plugins::{Council, Councils, from_document};
 use permanence_http::app::AppState;
 use permanence_http::auth::Authenticator;
 use permanence_imports::record::{Import, ImportStatus, IssueFilter};
@@ -26,11 +27,17 @@ use permanence_store::{CaseScope, Store, migrations};
 use tokio::signal::unix::{SignalKind, signal};
 
 use super::{Options, Problem, Report, first_problems};
+use crate::cli::Failure;
 use crate::cli::remote::{Content, FileToSend};
-use crate::cli::{Failure, councils};
 
 /// Number of problems read at a time.
 const PAGE: u16 = 2_000;
+
+/// A council without rules of its own. The law applies to every council.
+const LAW_ALONE: &str = r#"{
+    "council": {"code": "england", "name": "Law of England", "gss": "E92000001"},
+    "editions": [{"edition": {"id": "law", "title": "No local policy"}}]
+}"#;
 
 /// Computes the report. The folder with the database is removed afterwards, also after an error or a signal.
 pub(super) fn compute(options: &Options, config: Config) -> Result<Report, Failure> {
@@ -64,11 +71,11 @@ async fn open(
     mut config: Config,
     folder: &Path,
 ) -> Result<CouncilContext, Failure> {
-    let councils = councils(&config)?;
-    let council = councils.get(&options.council).map(Arc::clone).ok_or_else(|| {
-        let codes: Vec<&str> = councils.iter().map(|council| council.code().as_str()).collect();
-        format!("--council: there is no such council; choose one of: {}", codes.join(", "))
-    })?;
+    let (councils, council) = council(options, &config)?;
+    if options.council.is_none() || !options.rulebooks.files.is_empty() {
+        // The configured councils are not loaded.
+        config.councils.retain(|key, _| key.replace('_', "-") == council.code().as_str());
+    }
     if let Some(day) = options.steps_tracked_from {
         council.track_steps_from(day);
     }
@@ -88,6 +95,30 @@ async fn open(
         operation: "createImport",
     };
     Ok(CouncilContext { services, caller, council })
+}
+
+/// The loaded councils, and the one whose policy applies.
+fn council(options: &Options, config: &Config) -> Result<(Councils, Arc<Council>), Failure> {
+    let councils = match options.council.is_none() && options.rulebooks.files.is_empty() {
+        true => {
+            let law = from_document(LAW_ALONE).map_err(|_| "the law cannot be applied alone")?;
+            std::iter::once(Arc::new(law)).collect()
+        }
+        false => options.rulebooks.councils(config)?,
+    };
+    let chosen = match &options.council {
+        Some(code) => councils.get(code).ok_or("there is no such council"),
+        None => councils
+            .iter()
+            .next()
+            .filter(|_| councils.iter().len() == 1)
+            .ok_or("there are several rulebooks"),
+    };
+    let council = chosen.map(Arc::clone).map_err(|why| {
+        let codes: Vec<&str> = councils.iter().map(|council| council.code().as_str()).collect();
+        format!("--council: {why}; choose one of: {}", codes.join(", "))
+    })?;
+    Ok((councils, council))
 }
 
 async fn report(options: &Options, context: &CouncilContext) -> Result<Report, Failure> {

@@ -1,0 +1,74 @@
+//! The councils of a command: those of the configuration, or the files of `--rulebook`.
+
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+use permanence_host::plugins::{
+    self, Councils, Digest, FileKind, LibraryConfig, LoadSettings, PluginsConfig,
+    PluginsConfigError,
+};
+use permanence_service::config::Config;
+
+use super::Failure;
+
+#[derive(Debug, Clone, Default, Args)]
+pub(crate) struct Rulebooks {
+    /// Use this rulebook in place of the configured councils: a YAML file, a folder or a built file; repeat for several
+    #[arg(id = "rulebook", long, value_name = "FILE", value_parser = rulebook)]
+    pub files: Vec<PathBuf>,
+}
+
+impl Rulebooks {
+    /// The configuration with these files, if there are any, as its only councils.
+    pub fn apply(&self, mut config: Config) -> Config {
+        if !self.files.is_empty() {
+            let unpinned =
+                |file: &PathBuf| LibraryConfig { file: file.clone(), sha256: Digest::NONE };
+            config.plugins = PluginsConfig {
+                libraries: self.files.iter().map(unpinned).collect(),
+                call_budget_ms: config.plugins.call_budget_ms,
+                probe_program: config.plugins.probe_program,
+                ..PluginsConfig::default()
+            };
+        }
+        config
+    }
+
+    /// The councils for commands that only evaluate policies: these files, those in the configuration or, if it lists none,
+    /// those next to this program.
+    pub fn councils(&self, config: &Config) -> Result<Councils, Failure> {
+        let is_pinned = self.files.is_empty() && !config.plugins.libraries.is_empty();
+        let development = config.is_development() || !is_pinned;
+        let loaded = plugins::load(&settings(&self.apply(config.clone()), development)?)?;
+        if loaded.refused.is_empty() {
+            return Ok(loaded.councils);
+        }
+        let refused: Vec<String> = loaded.refused.iter().map(ToString::to_string).collect();
+        Err(refused.join("\n").into())
+    }
+}
+
+/// The settings for loading the councils of a configuration.
+pub(crate) fn settings(
+    config: &Config,
+    development: bool,
+) -> Result<LoadSettings, PluginsConfigError> {
+    Ok(LoadSettings { compile: Some(compile), ..config.plugins.settings(development)? })
+}
+
+/// Builds the document of a YAML file or folder.
+pub(crate) fn compile(path: &Path) -> Result<String, Vec<String>> {
+    let built = permanence_plugin::build::compile(path);
+    built.map_err(|problems| problems.iter().map(ToString::to_string).collect())
+}
+
+fn rulebook(text: &str) -> Result<PathBuf, String> {
+    let path = Path::new(text);
+    let real = path.canonicalize().map_err(|cause| format!("it cannot be read: {cause}"))?;
+    match FileKind::of(path) {
+        FileKind::Yaml => Ok(path.to_owned()),
+        // The loader follows no symbolic links.
+        FileKind::Built => Ok(real),
+        FileKind::Library => Err("expected a file that ends in .yaml or .json, or a folder".into()),
+    }
+}
