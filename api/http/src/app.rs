@@ -1,21 +1,23 @@
 //! The application: everything that it opens at the start.
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 
 use actix_web::web;
 use actix_web::web::Data;
 use permanence_host::plugins;
 use permanence_host::plugins::{Compile, Councils, LoadError, LoadSettings, PluginsConfigError};
-use permanence_service::Services;
 use permanence_service::config::{Config, ConfigError};
+use permanence_service::{ServiceError, Services, rules};
 use permanence_store::audit::read_journal::ReadJournal;
+use permanence_store::causes::with_causes;
 use permanence_store::clock::Clock;
 use permanence_store::{Store, StoreError};
 
 use crate::auth::{Authenticator, DevelopmentKey};
 use crate::openapi::LiveExamples;
 
-/// State available to every handler.
+/// State available to every handler. A request keeps the same one from its beginning to its end.
+#[derive(Clone)]
 pub struct AppState {
     pub config: Config,
     pub clock: Clock,
@@ -29,6 +31,25 @@ pub struct AppState {
 }
 
 pub type State = Data<AppState>;
+
+/// The state for requests that begin now.
+pub(crate) struct LatestState(Mutex<State>);
+
+impl LatestState {
+    pub(crate) fn new(state: State) -> Self {
+        Self(Mutex::new(state))
+    }
+
+    pub(crate) fn get(&self) -> State {
+        let mut state = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if !state.services.is_latest() {
+            let services = state.services.latest();
+            let councils = services.councils.clone();
+            *state = Data::new(AppState { councils, services, ..AppState::clone(&state) });
+        }
+        state.clone()
+    }
+}
 
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
@@ -45,6 +66,8 @@ pub enum StartError {
     Refused(#[from] LoadError),
     #[error("cannot listen: {0}")]
     Io(#[from] std::io::Error),
+    #[error("the councils' rulebooks cannot be stored: {}", with_causes(.0))]
+    Rules(#[from] ServiceError),
 }
 
 impl AppState {
@@ -68,7 +91,9 @@ impl AppState {
         let loaded = loaded.map_err(std::io::Error::other)??;
         let store = Store::connect(&config.database.url).await?;
         let clock = config.clock()?;
-        Self::new(config, clock, auth, store, loaded.councils)
+        let state = Self::new(config, clock, auth, store, loaded.councils)?;
+        rules::record_start(&state.services).await?;
+        Ok(state)
     }
 
     /// Builds the state from its parts.
@@ -86,6 +111,7 @@ impl AppState {
             reads,
             clock,
             councils: councils.clone(),
+            reloads: Arc::default(),
             last_success: Arc::default(),
             cursor_keys: Arc::default(),
             drift: Arc::default(),

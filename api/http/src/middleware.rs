@@ -1,10 +1,11 @@
 //! Middleware around every request and response.
 
 use std::panic::AssertUnwindSafe;
+use std::rc::Rc;
 use std::time::Instant;
 
 use actix_web::body::{BoxBody, MessageBody};
-use actix_web::dev::{ServiceRequest, ServiceResponse};
+use actix_web::dev::{Extensions, ServiceRequest, ServiceResponse};
 use actix_web::error::InternalError;
 use actix_web::http::Method;
 use actix_web::http::header::{
@@ -16,7 +17,7 @@ use actix_web::{Error, HttpMessage, HttpRequest, web};
 use futures_util::FutureExt;
 use tracing::Instrument;
 
-use crate::app::State;
+use crate::app::LatestState;
 use crate::auth::Allowance;
 use crate::metrics::Metrics;
 use crate::problem::{FieldError, PROBLEM_JSON, Place, Problem, ProblemCode};
@@ -24,7 +25,7 @@ use crate::{Matched, RequestId, published};
 
 const LOG_TARGET: &str = "permanence_api::http::edge";
 
-/// Assigns the request id, catches panics, converts errors to problems, sets common headers, and records metrics and logs.
+/// Gives the request its id and the latest rules, catches panics, converts errors to problems, sets common headers, and records metrics and logs.
 ///
 /// The log contains the path pattern and never the path itself, because a path identifies a case.
 pub async fn edge(
@@ -40,7 +41,12 @@ pub async fn edge(
         request.head_mut().method = Method::GET;
     }
     let metrics = request.app_data::<web::Data<Metrics>>().cloned();
-    let state = request.app_data::<State>().cloned();
+    let state = request.app_data::<web::Data<LatestState>>().map(|latest| latest.get());
+    if let Some(state) = &state {
+        let mut data = Extensions::new();
+        data.insert(state.clone());
+        request.add_data_container(Rc::new(data));
+    }
     let path = state.as_ref().map_or("", |state| state.config.server.published_path());
     let span = tracing::info_span!(target: LOG_TARGET, "request", request_id = id.as_str());
     async {

@@ -11,7 +11,7 @@ use actix_web::web::Data;
 use actix_web::{App, HttpResponse, HttpServer, web};
 use permanence_service::Services;
 
-use crate::app::{AppState, State};
+use crate::app::{AppState, LatestState, State};
 use crate::description::Description;
 use crate::metrics::Metrics;
 use crate::router::{Router, dispatch};
@@ -23,6 +23,7 @@ use crate::{
 #[derive(Clone)]
 struct Shared {
     state: State,
+    latest: Data<LatestState>,
     metrics: Data<Metrics>,
     router: Data<Router>,
     description: Data<Description>,
@@ -56,9 +57,12 @@ impl Shared {
         let router = Router::new(Routes::of(routes)).map_err(std::io::Error::other)?;
         let server = &state.config.server;
         let description = Description::new(routes, server.published_path(), state.examples.clone());
+        let uploads = UploadRoom::of(UploadLimit(server.upload_limit));
+        let state = Data::new(state);
         Ok(Self {
-            uploads: UploadRoom::of(UploadLimit(server.upload_limit)),
-            state: Data::new(state),
+            uploads,
+            latest: Data::new(LatestState::new(state.clone())),
+            state,
             metrics: Data::new(Metrics::default()),
             router: Data::new(router),
             description: Data::new(description),
@@ -78,7 +82,7 @@ impl Shared {
     > {
         let config = &self.state.config;
         let app = App::new()
-            .app_data(self.state.clone())
+            .app_data(self.latest.clone())
             .app_data(self.metrics.clone())
             .app_data(self.router.clone())
             .app_data(self.description.clone())
@@ -140,7 +144,8 @@ fn serve_metrics(
 }
 
 async fn render_metrics(metrics: Data<Metrics>, services: Data<Services>) -> HttpResponse {
-    HttpResponse::Ok().content_type("text/plain; version=0.0.4").body(
-        metrics.render() + &services.councils.render_health() + &services.last_success.render(),
-    )
+    let Services { councils, last_success, reloads, .. } = services.latest();
+    let text =
+        metrics.render() + &councils.render_health() + &last_success.render() + &reloads.render();
+    HttpResponse::Ok().content_type("text/plain; version=0.0.4").body(text)
 }

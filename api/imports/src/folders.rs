@@ -61,7 +61,7 @@ impl Watcher {
                 let mut folders: Vec<Folder> = folders.into_iter().map(Folder::new).collect();
                 loop {
                     for folder in &mut folders {
-                        folder.look(&services).await;
+                        folder.look(&services.latest()).await;
                     }
                     if tokio::time::timeout(every, &mut ended).await.is_ok() {
                         return;

@@ -88,7 +88,7 @@ async fn begin_all(services: &Services) {
     while !queue.is_stopping() && queue.held().len() < AT_ONCE {
         match claim(services).await {
             Ok(Some((council, task))) => {
-                let services = services.clone();
+                let services = services.latest();
                 let held = (council.clone(), task.import_id());
                 services.imports.hold(held.clone());
                 spawn_local(async move {

@@ -25,6 +25,7 @@ pub mod pages;
 pub mod records;
 pub mod replay;
 pub mod rights;
+pub mod rules;
 pub mod schema_check;
 pub mod small_numbers;
 pub mod store;
@@ -68,8 +69,9 @@ pub struct Services {
     pub store: Store,
     pub reads: Arc<ReadJournal>,
     pub clock: Clock,
-    /// The councils on this server, with their policies.
+    /// The councils on this server, with their policies. A reload does not change them: see [`Services::latest`].
     pub councils: Councils,
+    pub reloads: Arc<rules::Reloads>,
     pub last_success: Arc<LastSuccess>,
     pub cursor_keys: Arc<CursorKeys>,
     /// Findings on overdue children, kept until the records change.

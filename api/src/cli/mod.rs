@@ -11,6 +11,7 @@ pub mod jobs;
 pub mod migrate;
 pub mod openapi;
 pub mod plugin;
+mod reload;
 mod remote;
 pub mod report;
 pub(crate) mod rulebooks;
@@ -61,7 +62,7 @@ enum Command {
     Report(report::Options),
     /// Put a backup of an SQLite database in its place
     Restore(backup::RestoreOptions),
-    /// Start the server
+    /// Start the server; SIGHUP reloads the councils' rules
     Serve(Rulebooks),
     /// Perform scheduled tasks
     Jobs(jobs::Options),
@@ -118,7 +119,11 @@ fn run(cli: &Cli) -> Result<(), Failure> {
         Command::Import(options) => import::run(options, &mut stdout()),
         Command::Report(options) => report::run(options, config()?, &mut stdout()),
         Command::Restore(options) => backup::restore(options, &config()?, &mut stdout()),
-        Command::Serve(rulebooks) => serve::run(rulebooks.apply(config()?)),
+        Command::Serve(rulebooks) => {
+            let (file, again) = (cli.config.clone(), rulebooks.clone());
+            let read = move || Ok(again.apply(Config::load(file.as_deref(), std::env::vars())?));
+            serve::run_with(rulebooks.apply(config()?), read)
+        }
         Command::Jobs(options) => jobs::run(options, config()?, &mut stdout()),
         Command::Migrate => {
             Ok(migrate::run(config()?.database.url_for_migrations(), &mut stdout())?)

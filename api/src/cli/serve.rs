@@ -4,18 +4,30 @@ use std::net::TcpListener;
 
 use permanence_http::app::{AppState, StartError};
 use permanence_imports::service::release_all;
-use permanence_service::config::{Config, LogFormat};
+use permanence_service::config::{Config, ConfigError, LogFormat};
+use tokio::signal::unix::{SignalKind, signal};
 use tracing_subscriber::EnvFilter;
 
-use super::Failure;
 use super::rulebooks::compile;
+use super::{Failure, reload};
 use crate::server::build_server;
 
 /// Serves requests until SIGTERM or SIGINT, then lets open requests finish and moves their reads to the audit trail.
 pub fn run(config: Config) -> Result<(), Failure> {
+    let same = config.clone();
+    run_with(config, move || Ok(same.clone()))
+}
+
+/// The same; at SIGHUP it loads the councils of the configuration that `read` returns.
+pub(super) fn run_with(
+    config: Config,
+    read: impl Fn() -> Result<Config, ConfigError> + 'static,
+) -> Result<(), Failure> {
     log(&config)?;
     config.check_serving()?;
     actix_web::rt::System::new().block_on(async {
+        // First, because the signal would end the process while it starts.
+        let hangup = signal(SignalKind::hangup())?;
         let listener = TcpListener::bind((config.server.host.as_str(), config.server.port))
             .map_err(StartError::Io)?;
         let address = listener.local_addr()?;
@@ -26,6 +38,7 @@ pub fn run(config: Config) -> Result<(), Failure> {
             );
         }
         let services = state.services.clone();
+        actix_web::rt::spawn(reload::on_signal(hangup, services.clone(), state.config.clone(), read));
         let server = build_server(state, listener)?;
         permanence_service::return_free_memory();
         tracing::info!(%address, docs = format!("http://{address}/docs/"), "serving");

@@ -59,11 +59,14 @@ async fn run_jobs(services: Services, every: Duration) {
     tokio::time::sleep(FIRST_JOBS_AFTER.min(every)).await;
     loop {
         let mut all = true;
-        for council in services.councils.not_loaded() {
+        let latest = services.latest().councils;
+        for council in latest.not_loaded() {
             all = false;
             tracing::warn!(%council, "due work skipped: the council's plugin could not be loaded");
         }
-        for council in services.councils.iter() {
+        for council in latest.iter() {
+            let services = services.latest();
+            let council = services.councils.get(council.code().as_str()).unwrap_or(council);
             match super::run(&services, services.today(), Some(council.code())).await {
                 Ok(reports) => {
                     for report in reports {

@@ -85,7 +85,7 @@ impl Worker {
     /// Starts a task for each webhook that has something to do.
     async fn look(self: &Rc<Self>) -> Result<(), ServiceError> {
         let councils: Vec<CouncilCode> =
-            self.services.councils.iter().map(|council| council.code().clone()).collect();
+            self.services.latest().councils.iter().map(|council| council.code().clone()).collect();
         for council in councils {
             let now = Clock::System.now();
             let read = async |conn: &mut Conn| webhook_list_active(conn, &council).await;

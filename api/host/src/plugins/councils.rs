@@ -53,7 +53,7 @@ impl Councils {
         Self { missing: refused.into(), not_loaded: Arc::new(not_loaded), ..self }
     }
 
-    /// The health of every council's plugin in the Prometheus text format.
+    /// The health and the digest of every council's plugin in the Prometheus text format.
     pub fn render_health(&self) -> String {
         let mut serving = String::from(
             "# HELP permanence_plugin_serving Whether a council's plugin is in service; 0 after repeated failures.\n\
@@ -62,6 +62,10 @@ impl Councils {
         let mut lost = String::from(
             "# HELP permanence_plugin_lost_threads Threads stuck in plugin calls that never returned.\n\
              # TYPE permanence_plugin_lost_threads gauge\n",
+        );
+        let mut rules = String::from(
+            "# HELP permanence_rulebook_info The SHA-256 of the library or rulebook file that is in service.\n\
+             # TYPE permanence_rulebook_info gauge\n",
         );
         for council in self.iter() {
             let (code, health) = (council.code(), council.health());
@@ -76,8 +80,13 @@ impl Councils {
                 "permanence_plugin_lost_threads{{council=\"{code}\"}} {}",
                 health.lost_threads
             );
+            let digest = council.plugin().digest;
+            let _ = writeln!(
+                rules,
+                "permanence_rulebook_info{{council=\"{code}\",sha256=\"{digest}\"}} 1"
+            );
         }
-        serving + &lost
+        serving + &lost + &rules
     }
 
     pub fn is_empty(&self) -> bool {

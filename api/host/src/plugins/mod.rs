@@ -46,7 +46,8 @@ pub use platform::Platform;
 pub use pool::PoolLimits;
 pub use problem::{LoadError, RefusedLibrary};
 pub use rulebook::{
-    Compile, FileKind, MAX_RULEBOOK_BYTES, MAX_RULEBOOK_DEPTH, RULEBOOK_SUFFIX, from_document,
+    Compile, FileKind, MAX_RULEBOOK_BYTES, MAX_RULEBOOK_DEPTH, RULEBOOK_SUFFIX, from_archive,
+    from_document,
 };
 pub use schemas::{Schemas, What};
 pub use source::{PinnedLibrary, Source, name_of};

@@ -66,6 +66,15 @@ pub fn from_document(json: &str) -> Result<Council, Vec<LoadProblem>> {
     Ok(Council::new(policy, json, identity, None))
 }
 
+/// Builds a council from a document that was in service earlier, to read its rules. Its coded rules cannot be evaluated.
+///
+/// # Errors
+///
+/// If this version does not accept the document.
+pub fn from_archive(json: &str, identity: PluginIdentity) -> Result<Council, Vec<LoadProblem>> {
+    Ok(Council::new(policy_of(json)?, json, identity, None))
+}
+
 /// Reads and checks a document, whether it comes from a file or a library.
 pub(super) fn policy_of(json: &str) -> Result<CouncilPolicy, Vec<LoadProblem>> {
     let document = PolicyDocument::from_json(json)

@@ -28,10 +28,12 @@ pub fn install_crypto() {
     let _ = jsonwebtoken::crypto::aws_lc::DEFAULT_PROVIDER.install_default();
 }
 
+/// Clones share their keys and rate limits.
+#[derive(Clone)]
 pub struct Authenticator {
-    issuers: HashMap<String, Issuer>,
+    issuers: Arc<HashMap<String, Issuer>>,
     checked: Arc<TokenCache>,
-    limiter: Limiter,
+    limiter: Arc<Limiter>,
 }
 
 impl Authenticator {
@@ -43,9 +45,11 @@ impl Authenticator {
         let others =
             settings.issuers.iter().map(|issuer| Issuer::configured(settings, issuer, &checked));
         Self {
-            issuers: others.chain(own).map(|issuer| (issuer.name.clone(), issuer)).collect(),
+            issuers: Arc::new(
+                others.chain(own).map(|issuer| (issuer.name.clone(), issuer)).collect(),
+            ),
             checked,
-            limiter: Limiter::new(limits),
+            limiter: Arc::new(Limiter::new(limits)),
         }
     }
 

@@ -1,4 +1,4 @@
-//! The configuration: typed, with a commented default file, read once at startup.
+//! The configuration: typed, with a commented default file, read at startup.
 
 mod calendar;
 mod check;

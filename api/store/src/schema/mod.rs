@@ -16,7 +16,7 @@ pub use panels::{
 };
 pub use service::{
     audit_events, audit_heads, calendar_feeds, cursor_keys, external_refs, idempotency_keys,
-    import_chunks, import_issues, import_undos, imports, job_runs, read_journals,
+    import_chunks, import_issues, import_undos, imports, job_runs, read_journals, rulebooks,
     webhook_deliveries, webhook_states, webhooks,
 };
 

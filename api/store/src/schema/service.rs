@@ -257,3 +257,19 @@ diesel::table! {
         record_id -> Uid,
     }
 }
+
+diesel::table! {
+    use diesel::sql_types::*;
+    use crate::types::Uid;
+
+    rulebooks (council, digest) {
+        council -> Text,
+        digest -> Text,
+        id -> Uid,
+        plugin_id -> Text,
+        plugin_version -> Text,
+        version -> BigInt,
+        position -> BigInt,
+        document -> Text,
+    }
+}
