@@ -6,12 +6,12 @@ use permanence_core::coverage::{By, Link};
 use permanence_core::rulebook::{Clause, Policy};
 use permanence_core::{Capability, ClauseId, Request, coverage, rulebook};
 use permanence_http::auth::{Authz, scope};
-use permanence_http::filters::InEdition;
 use permanence_http::filters::edition;
 use permanence_http::problem::Problem;
 use permanence_http::{ETag, Listing, Page, Path, Query, Reply, Routes, Tagged};
 use serde_json::{Map, Value};
 
+use crate::councils::routes::council_at;
 use crate::evaluations::service as evaluations;
 
 pub fn configure(routes: &mut Routes) {
@@ -25,6 +25,19 @@ pub struct ClausePath {
     #[rule(len(1, 80))]
     #[schema(example = "ANY-EXCEPTION-01")]
     pub clause_id: String,
+}
+
+/// Selects the version and the edition of a clause.
+#[dto(query)]
+pub struct GetClause {
+    /// Edition id; defaults to the edition in force today.
+    #[rule(len(1, 80))]
+    #[schema(example = "1")]
+    pub edition: Option<String>,
+    /// SHA-256 of the rules, such as the `pluginDigest` of a decision; defaults to the rules in service.
+    #[rule(len(64, 64))]
+    #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
+    pub sha256: Option<String>,
 }
 
 /// Filters for clauses.
@@ -167,10 +180,10 @@ async fn list_clauses(
 async fn get_clause(
     who: Authz<scope::PolicyRead>,
     path: Path<ClausePath>,
-    query: Query<InEdition>,
+    query: Query<GetClause>,
 ) -> Reply<Tagged<ClauseDetail>> {
-    let council = evaluations::council(&who.services().councils, who.council())?;
-    let policy = edition(council, query.edition.as_deref(), who.services().today())?;
+    let council = council_at(&who, query.sha256.as_deref()).await?;
+    let policy = edition(&council, query.edition.as_deref(), who.services().today())?;
     let id = ClauseId::new(path.0.clause_id).map_err(|_| Problem::not_found())?;
     let clause = policy.clause(&id).ok_or_else(Problem::not_found)?;
     let etag = ETag::named(&format!("{}-{}", council.plugin().digest, policy.rulebook.edition.id));

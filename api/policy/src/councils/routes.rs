@@ -1,5 +1,7 @@
 //! The councils on this server, with their panels. Permission: `policy.read`.
 
+use std::sync::Arc;
+
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_core::rulebook::Policy;
@@ -7,8 +9,11 @@ use permanence_core::{Code, rulebook};
 use permanence_host::plugins::Council;
 use permanence_http::app::State;
 use permanence_http::auth::{Authz, Permitted, scope};
+use permanence_http::problem::Problem;
 use permanence_http::values::texts;
 use permanence_http::{ETag, Listing, Query, Reply, Routes, Tagged};
+use permanence_service::rules;
+use serde_json::Value;
 
 use super::views_page::CouncilPage;
 use crate::evaluations::service as evaluations;
@@ -20,6 +25,16 @@ pub fn configure(routes: &mut Routes) {
 /// Paging of the list of councils.
 #[dto(query, paged)]
 pub struct ListCouncils {}
+
+/// Selects a version of the council's rules.
+#[dto(query)]
+pub struct GetCouncil {
+    /// SHA-256 of the rules, such as the `pluginDigest` of a decision; defaults to the rules in service. With it, the response
+    /// also has `rulebook`.
+    #[rule(len(64, 64))]
+    #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
+    pub sha256: Option<String>,
+}
 
 /// Summary of a council.
 #[dto]
@@ -73,6 +88,10 @@ pub struct CouncilView {
     pub silent: Vec<String>,
     /// The plugin that provides the policy.
     pub plugin: PluginView,
+    /// Only with the parameter `sha256`: every clause and rule of every edition, as in a built rulebook file.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Object>)]
+    pub rulebook: Option<Value>,
 }
 
 /// An edition of a policy.
@@ -150,15 +169,15 @@ pub struct PanelSessionView {
 /// The plugin that provides a policy. It is stored with every decision that the policy assesses.
 #[dto]
 pub struct PluginView {
-    /// Name of the plugin.
+    /// Name of the plugin; for a rulebook file, the code of the council and `.rulebook`.
     #[rule(len(1, 200))]
     #[schema(example = "permanence-council-anytown")]
     pub name: String,
-    /// Version of the plugin.
+    /// Version of the plugin; for a rulebook file, the id of its last edition.
     #[rule(len(1, 80))]
     #[schema(example = "0.1.0")]
     pub version: String,
-    /// SHA-256 of the plugin file.
+    /// SHA-256 of the library or the rulebook file.
     #[rule(len(64, 64))]
     #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
     pub sha256: String,
@@ -189,12 +208,34 @@ async fn list_councils(
 /// Get a council
 ///
 /// Returns the council, the editions of its policy, its panels and the plugin that provides the policy.
+/// To read the rules that judged a decision, pass its digest as `sha256`.
 #[op(get "/v1/councils/{council}", tag = "Councils")]
-async fn get_council(who: Authz<scope::PolicyRead>) -> Reply<Tagged<CouncilView>> {
-    let council = evaluations::council(&who.services().councils, who.council())?;
-    let policy = evaluations::edition(council, None, who.services().today())?;
+async fn get_council(
+    who: Authz<scope::PolicyRead>,
+    query: Query<GetCouncil>,
+) -> Reply<Tagged<CouncilView>> {
+    let council = council_at(&who, query.sha256.as_deref()).await?;
+    let policy = evaluations::edition(&council, None, who.services().today())?;
     let etag = ETag::named(&format!("{}-{}", council.plugin().digest, policy.rulebook.edition.id));
-    Ok(Tagged::with_tag(CouncilView::of(council, policy), etag))
+    let rulebook = query.sha256.as_ref().map(|_| serde_json::from_str(council.document()));
+    let rulebook = rulebook.transpose().map_err(Problem::internal)?;
+    Ok(Tagged::with_tag(CouncilView { rulebook, ..CouncilView::of(&council, policy) }, etag))
+}
+
+/// The caller's council with the rules of this digest, by default those in service.
+pub(crate) async fn council_at(
+    who: &Authz<scope::PolicyRead>,
+    sha256: Option<&str>,
+) -> Reply<Arc<Council>> {
+    let Some(sha256) = sha256 else {
+        return Ok(Arc::clone(evaluations::council(&who.services().councils, who.council())?));
+    };
+    let found = match sha256.parse() {
+        Ok(digest) => rules::council_at(who.services(), who.council(), digest).await?,
+        Err(_) => None,
+    };
+    let message = "No rules of this council are kept under this SHA-256.";
+    found.ok_or_else(|| Problem::bad_query("/sha256", "unknown_digest", message))
 }
 
 impl CouncilSummary {
@@ -231,6 +272,7 @@ impl CouncilView {
                 version: plugin.version.clone(),
                 sha256: plugin.digest.to_string(),
             },
+            rulebook: None,
         }
     }
 }
