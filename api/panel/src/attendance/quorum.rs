@@ -57,7 +57,7 @@ pub(super) async fn quorum(
                 })
         };
         let there: Vec<&Attendance> = in_office.attendance.iter().filter(of_session).collect();
-        let facts = quorum_facts(sitting, session.as_ref(), &there);
+        let facts = in_office.facts(context.policy(as_of)?, sitting, session.as_ref(), &there);
         let mut answer = context.ask(Capability::Quorum, as_of, facts.into_facts()).await?;
         in_office.explain(&mut answer);
         answers.push((session, answer));
@@ -75,17 +75,17 @@ pub(super) async fn quorum_of_items(
     sessions: &[(Option<Code>, Answer)],
 ) -> Result<Vec<ItemQuorum>, ServiceError> {
     let as_of = sitting.held_on.min(context.services.today());
-    let attendance = InOffice::of(context, sitting, attendance).await?.attendance;
+    let (policy, in_office) =
+        (context.policy(as_of)?, InOffice::of(context, sitting, attendance).await?);
     let mut items = Vec::new();
     for booking in bookings.iter().filter(|booking| booking.holds_place()) {
         let whole = sessions.iter().find(|(session, _)| *session == booking.session);
         let Some((session, whole)) = whole else { continue };
-        let there: Vec<&Attendance> =
-            attendance.iter().filter(|entry| entry.is_for(booking.id)).collect();
-        let answer = if there.len() == attendance.len() {
+        let there = in_office.hearing(booking.id);
+        let answer = if there.len() == in_office.attendance.len() {
             whole.clone()
         } else {
-            let mut facts = quorum_facts(sitting, session.as_ref(), &there);
+            let mut facts = in_office.facts(policy, sitting, session.as_ref(), &there);
             facts.code(fact::REQUEST_TYPE, Some(&booking.request_type));
             context.ask(Capability::Quorum, as_of, facts.into_facts()).await?
         };

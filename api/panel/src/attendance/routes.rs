@@ -89,7 +89,8 @@ pub struct PresentInput {
     #[rule(len(1, 200))]
     #[schema(example = "p-311")]
     pub person_ref: Option<String>,
-    /// Id of the panel member, as returned by `listMembers`.
+    /// Id of the panel member, as returned by `listMembers`. This or `personRef` leads to the member's independence and
+    /// experience, if the quorum asks for them.
     #[schema(example = json!(null))]
     pub member_id: Option<Uuid>,
     /// Role that the person substitutes for.

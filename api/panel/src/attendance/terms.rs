@@ -1,15 +1,24 @@
-//! Members who attend outside their term of office do not make the quorum.
+//! What the appointments of those who attend mean for the quorum: their terms of office, and their qualities.
 
-use permanence_core::{Answer, Code, Effect, Finding};
+use permanence_core::code::camel;
+use permanence_core::contract::fact;
+use permanence_core::facts::FactValue;
+use permanence_core::rulebook::Policy;
+use permanence_core::{Answer, Code, Effect, FactName, Facts, Finding};
+use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::Conn;
+use permanence_store::ids::BookingId;
+use serde_json::{Map, json};
 
+use super::quorum::quorum_facts;
 use super::record::{Attendance, Capacity};
+use crate::bookings::item::present;
 use crate::members::record::{MemberFilter, PanelMember};
 use crate::members::store::panel_member_list;
 use crate::sittings::record::Sitting;
 
-/// Number of a panel's appointments that are read, past ones included.
+/// Number of the council's appointments that are read, past ones included.
 const MAX_TERMS: i64 = 10_000;
 
 /// Code of the finding on such a member.
@@ -20,6 +29,8 @@ pub(crate) struct InOffice {
     pub(crate) attendance: Vec<Attendance>,
     /// The posts of those who were left out.
     lapsed: Vec<Code>,
+    /// The appointments to all panels, oldest first.
+    terms: Vec<PanelMember>,
 }
 
 impl InOffice {
@@ -32,16 +43,13 @@ impl InOffice {
         let mut terms: Vec<PanelMember> = Vec::new();
         if attendance.iter().any(|entry| entry.person_ref.is_some() || entry.member_id().is_some())
         {
-            let council = &context.caller.council;
-            let filter =
-                MemberFilter { panel: Some(sitting.panel.clone()), ..MemberFilter::default() };
-            let read = async |conn: &mut Conn| {
-                panel_member_list(conn, council, &filter, None, MAX_TERMS).await
-            };
-            terms = context.services.store.read(read).await?;
+            terms = all_terms(context).await?;
         }
         let has_lapsed = |entry: &&Attendance| {
-            let own: Vec<&PanelMember> = terms.iter().filter(|term| is_of(entry, term)).collect();
+            let own: Vec<&PanelMember> = terms
+                .iter()
+                .filter(|term| term.panel == sitting.panel && is_of(entry, term))
+                .collect();
             !own.is_empty() && !own.iter().any(|term| term.includes(sitting.held_on))
         };
         let (lapsed, others): (Vec<&Attendance>, Vec<&Attendance>) =
@@ -49,7 +57,53 @@ impl InOffice {
         Ok(Self {
             attendance: others.into_iter().cloned().collect(),
             lapsed: lapsed.into_iter().map(|entry| entry.role.clone()).collect(),
+            terms,
         })
+    }
+
+    /// Those who take part in an item. A person who stands down does so in all their roles.
+    pub(crate) fn hearing(&self, booking: BookingId) -> Vec<&Attendance> {
+        let stands_down = |entry: &&Attendance| {
+            entry.interests().iter().any(|one| one.booking_id == booking && one.stands_down)
+        };
+        let away: Vec<String> =
+            self.attendance.iter().filter(stands_down).filter_map(Attendance::person).collect();
+        let is_away = |entry: &Attendance| entry.person().is_some_and(|it| away.contains(&it));
+        self.attendance.iter().filter(|entry| entry.is_for(booking) && !is_away(entry)).collect()
+    }
+
+    /// The facts for a question about the quorum, with the qualities of each person if the policy knows them.
+    pub(crate) fn facts(
+        &self,
+        policy: &Policy,
+        sitting: &Sitting,
+        session: Option<&Code>,
+        there: &[&Attendance],
+    ) -> FactSheet {
+        let mut sheet = quorum_facts(sitting, session, there);
+        for list in [fact::PRESENT, fact::ATTENDED] {
+            let names = [fact::INDEPENDENT, fact::QUALIFIED_ON].map(|it| member(policy, list, it));
+            let with_qualities = |entry: &&Attendance| {
+                let mut value = present(entry);
+                if let FactValue::Record(members) = &mut value {
+                    let own = names.iter().zip(self.qualities(sitting, entry));
+                    members.extend(own.filter_map(|(name, value)| name.clone().zip(value)));
+                }
+                value
+            };
+            sheet.set(list, Some(FactValue::List(there.iter().map(with_qualities).collect())));
+        }
+        sheet
+    }
+
+    /// Whether a person is independent on this panel, and when they qualified. That day can be on any of their appointments.
+    fn qualities(&self, sitting: &Sitting, entry: &Attendance) -> [Option<FactValue>; 2] {
+        let own = || self.terms.iter().rev().filter(|term| is_person(entry, term));
+        let current =
+            || own().filter(|term| term.panel == sitting.panel && term.includes(sitting.held_on));
+        let independent = current().filter_map(|term| term.independent).min();
+        let qualified_on = current().chain(own()).find_map(|term| term.qualified_on);
+        [independent.map(FactValue::Boolean), qualified_on.map(FactValue::Date)]
     }
 
     /// Adds a finding for each member who was left out.
@@ -64,9 +118,28 @@ impl InOffice {
     }
 }
 
+/// The appointments to all panels, oldest first.
+pub(crate) async fn all_terms(context: &CouncilContext) -> Result<Vec<PanelMember>, ServiceError> {
+    let (council, filter) = (&context.caller.council, MemberFilter::default());
+    let read =
+        async |conn: &mut Conn| panel_member_list(conn, council, &filter, None, MAX_TERMS).await;
+    Ok(context.services.store.read(read).await?)
+}
+
+/// The name of a member of a list's entries, if the policy's dictionary has it. Any other would make the list unreadable.
+fn member(policy: &Policy, list: &str, name: &str) -> Option<FactName> {
+    let entries = json!([{ fact::ROLE: fact::CHAIR, camel(name): null }]);
+    Facts::read(&Map::from_iter([(list.to_owned(), entries)]), policy.dictionary()).ok()?;
+    FactName::new(name).ok()
+}
+
+fn is_person(entry: &Attendance, term: &PanelMember) -> bool {
+    entry.member_id() == Some(term.id)
+        || (entry.person_ref.is_some() && entry.person_ref == term.person_ref)
+}
+
 /// Whether an appointment is to the post in which a person attends. A former member may still attend as a substitute.
 fn is_of(entry: &Attendance, term: &PanelMember) -> bool {
-    let is_named = entry.person_ref.is_some() && entry.person_ref == term.person_ref;
     entry.member_id() == Some(term.id)
-        || (is_named && entry.capacity == Capacity::Member && entry.role == term.role)
+        || (is_person(entry, term) && entry.capacity == Capacity::Member && entry.role == term.role)
 }

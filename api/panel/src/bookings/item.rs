@@ -238,8 +238,7 @@ pub fn present(entry: &Attendance) -> FactValue {
     let grades = entry.read_details().map(|details| (details.grade, details.member_grade));
     let (grade, member_grade) = grades.unwrap_or_default();
     // The policy counts each person once, even if they hold several roles, so the fact identifies the person.
-    let member = entry.member_id().map(|id| id.to_string());
-    let person = member.or_else(|| entry.person_ref.clone());
+    let person = entry.person_ref.clone().or_else(|| entry.member_id().map(|id| id.to_string()));
     record([
         (fact::ROLE, Some(FactValue::Code(entry.role.clone()))),
         (fact::NAME, person.map(FactValue::Text)),

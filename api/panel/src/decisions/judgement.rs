@@ -18,8 +18,6 @@ use sha2::{Digest as _, Sha256};
 use super::preparation::prepare;
 use super::record::Decision;
 use super::service::NewDecision;
-use crate::attendance::quorum::quorum_facts;
-use crate::attendance::record::Attendance;
 use crate::attendance::terms::InOffice;
 use crate::bookings::item::Item;
 use crate::follow_ups::service::Draft;
@@ -164,9 +162,13 @@ pub(super) async fn quorum(
     as_of: NaiveDate,
 ) -> Result<Judged, ServiceError> {
     let in_office = InOffice::of(context, &item.sitting, &item.attendance).await?;
-    let there: Vec<&Attendance> =
-        in_office.attendance.iter().filter(|entry| entry.is_for(item.booking.id)).collect();
-    let mut facts = quorum_facts(&item.sitting, item.booking.session.as_ref(), &there);
+    let there = in_office.hearing(item.booking.id);
+    let mut facts = in_office.facts(
+        context.policy(as_of)?,
+        &item.sitting,
+        item.booking.session.as_ref(),
+        &there,
+    );
     facts.code(fact::REQUEST_TYPE, Some(&item.booking.request_type));
     let mut judged = ask(context, Capability::Quorum, as_of, facts.into_facts()).await?;
     in_office.explain(&mut judged.answer);

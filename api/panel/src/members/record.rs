@@ -26,6 +26,12 @@ pub struct PanelMember {
     pub version: i64,
     pub created_at: DateTime<Utc>,
     pub updated_at: DateTime<Utc>,
+    /// Whether the person is independent of the council's service; `None` if it is not recorded.
+    #[serde(default)]
+    pub independent: Option<bool>,
+    /// The day from which their experience since qualifying counts.
+    #[serde(default)]
+    pub qualified_on: Option<NaiveDate>,
 }
 
 impl PanelMember {

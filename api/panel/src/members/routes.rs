@@ -77,6 +77,12 @@ pub struct MemberAppoint {
     #[rule(len(1, 2000))]
     #[schema(example = "Until the post is filled.")]
     pub note: Option<String>,
+    /// Whether the person is independent of the council's service, for a quorum that asks for this.
+    #[schema(example = true)]
+    pub independent: Option<bool>,
+    /// Day on which the person qualified, for a quorum that asks for years of experience. Give a later day to leave out a career break.
+    #[schema(example = "2015-07-01")]
+    pub qualified_on: Option<NaiveDate>,
 }
 
 /// Changes to a term of office.
@@ -100,6 +106,12 @@ pub struct MemberUpdate {
     #[rule(len(1, 2000))]
     #[schema(example = "Left the council.")]
     pub note: Patch<String>,
+    /// Whether the person is independent of the council's service, for a quorum that asks for this.
+    #[schema(example = true)]
+    pub independent: Patch<bool>,
+    /// Day on which the person qualified, for a quorum that asks for years of experience. Give a later day to leave out a career break.
+    #[schema(example = "2015-07-01")]
+    pub qualified_on: Patch<NaiveDate>,
 }
 
 /// A member of a panel.
@@ -135,6 +147,10 @@ pub struct MemberView {
     #[rule(len(1, 2000))]
     #[schema(example = "Until the post is filled.")]
     pub note: Option<String>,
+    /// Whether the person is independent of the council's service; null if it is not recorded.
+    pub independent: Option<bool>,
+    /// Day from which the person's years of experience count; null if it is not recorded.
+    pub qualified_on: Option<NaiveDate>,
     /// Findings of the policy on this appointment and on who else is in office, as the records are today; none after the term.
     #[rule(items(0, 200))]
     pub findings: Vec<Finding>,
@@ -160,6 +176,8 @@ impl MemberView {
             from_on: member.from_on,
             to_on: member.to_on,
             note: member.note.clone(),
+            independent: member.independent,
+            qualified_on: member.qualified_on,
             findings,
             operations: Operations::of([("updateMember", Right::PanelManage, true)]),
             created_at: member.created_at,
@@ -213,6 +231,8 @@ async fn appoint_member(
         from_on: body.from_on,
         to_on: body.to_on,
         note: body.note,
+        independent: body.independent,
+        qualified_on: body.qualified_on,
     };
     // The response is stored with the appointment, so its findings are needed first. `appoint` reports what is invalid.
     let planned: Vec<PanelMember> =
@@ -259,6 +279,8 @@ async fn update_member(
         from_on: kept("/fromOn", body.from_on)?,
         to_on: body.to_on.into_change(),
         note: body.note.into_change(),
+        independent: body.independent.into_change(),
+        qualified_on: body.qualified_on.into_change(),
     };
     let (context, id) = (who.context()?, path.member_id.into());
     let member = service::update(&context, id, admits(version), change).await?;

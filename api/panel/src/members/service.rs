@@ -29,6 +29,8 @@ pub struct Appointment {
     /// Last day of the term.
     pub to_on: Option<NaiveDate>,
     pub note: Option<String>,
+    pub independent: Option<bool>,
+    pub qualified_on: Option<NaiveDate>,
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -41,6 +43,8 @@ pub struct MemberChange {
     /// Last day of the term.
     pub to_on: Option<Option<NaiveDate>>,
     pub note: Option<Option<String>>,
+    pub independent: Option<Option<bool>>,
+    pub qualified_on: Option<Option<NaiveDate>>,
 }
 
 /// Appoints a person to a post on a panel.
@@ -77,6 +81,7 @@ pub(super) fn plan(
         faults.extend(no_post(panel, "/substituteFor", role));
     }
     faults.extend(ends_early(from_on, new.to_on));
+    faults.extend(not_yet_qualified(context, new.qualified_on));
     if !faults.is_empty() {
         return Err(ServiceError::Invalid(faults));
     }
@@ -90,6 +95,8 @@ pub(super) fn plan(
         from_on,
         to_on: new.to_on,
         note: new.note,
+        independent: new.independent,
+        qualified_on: new.qualified_on,
         version: 1,
         created_at: now,
         updated_at: now,
@@ -106,6 +113,12 @@ fn ends_early(from_on: NaiveDate, to_on: Option<NaiveDate>) -> Option<Fault> {
     early.then(|| {
         Fault::new("/toOn", "before_its_start", "The last day of the term is before its first day.")
     })
+}
+
+fn not_yet_qualified(context: &CouncilContext, on: Option<NaiveDate>) -> Option<Fault> {
+    let message = "The day of qualifying must not be in the future.";
+    let is_ahead = on.is_some_and(|on| on > context.services.today());
+    is_ahead.then(|| Fault::new("/qualifiedOn", "in_the_future", message))
 }
 
 pub async fn get(context: &CouncilContext, id: PanelMemberId) -> Result<PanelMember, ServiceError> {
@@ -140,6 +153,9 @@ pub async fn update(
     admits: Admits,
     change: MemberChange,
 ) -> Result<PanelMember, ServiceError> {
+    if let Some(fault) = not_yet_qualified(context, change.qualified_on.flatten()) {
+        return Err(ServiceError::Invalid(vec![fault]));
+    }
     let work = context.work();
     work.write(async move |unit| {
         let before = current(panel_member_get(unit.tx, unit.council, id).await?, &admits)?;
@@ -162,6 +178,8 @@ fn changed(member: PanelMember, change: MemberChange) -> PanelMember {
         from_on: change.from_on.unwrap_or(member.from_on),
         to_on: change.to_on.unwrap_or(member.to_on),
         note: change.note.unwrap_or(member.note),
+        independent: change.independent.unwrap_or(member.independent),
+        qualified_on: change.qualified_on.unwrap_or(member.qualified_on),
         ..member
     }
 }

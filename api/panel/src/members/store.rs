@@ -15,7 +15,7 @@ row! {
         key { id }
         fields {
             panel, role, name, person_ref, substitute_for, from_on, to_on, note, version,
-            created_at, updated_at,
+            created_at, updated_at, independent, qualified_on,
         }
     }
     create panel_member_create_in_txn;

@@ -218,6 +218,8 @@ diesel::table! {
         version -> BigInt,
         created_at -> Stamp,
         updated_at -> Stamp,
+        independent -> Nullable<Bool>,
+        qualified_on -> Nullable<Date>,
     }
 }
 

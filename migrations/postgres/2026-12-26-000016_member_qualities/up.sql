@@ -1,0 +1,3 @@
+-- The qualities of a member that a quorum can ask for; null if they are not recorded.
+ALTER TABLE panel_members ADD COLUMN independent boolean;
+ALTER TABLE panel_members ADD COLUMN qualified_on date;
