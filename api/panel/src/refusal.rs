@@ -19,11 +19,12 @@ pub(crate) type Member = (&'static str, &'static str);
 pub(crate) const AFTER_DISSENT: &str = "after_dissent";
 
 /// Errors of the shared vocabulary that are always about the same fact.
-const ALWAYS_ABOUT: [(&str, &str); 4] = [
+const ALWAYS_ABOUT: [(&str, &str); 5] = [
     ("chair_decision_required", AFTER_DISSENT),
     (RECOMMENDATION_MISSING, fact::OUTCOME),
     ("role_not_authorised", fact::REQUESTED_BY),
     ("decision_maker_not_authorised", fact::DECIDED_BY),
+    ("decided_by_panel_member", fact::DECIDED_BY),
 ];
 
 /// Returns an error if an answer forbids the request. There is one entry for each member or member of `/facts` that is

@@ -1,11 +1,11 @@
 //! Reads the forms, bookings and decisions from which facts about children follow, and joins the other records to them.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use chrono::NaiveDate;
 use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _};
 use permanence_core::CouncilCode;
-use permanence_core::contract::record::{Record, RecordKind};
+use permanence_core::contract::record::{DECISION_ON, MINUTES_RECEIVED_ON, Record, RecordKind};
 use permanence_core::panel::{BookingStatus, DecisionDetails, DecisionKind};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::records::RecordIds;
@@ -74,6 +74,8 @@ pub async fn tracker_record_list(
 pub(super) struct Found {
     all: Vec<(CaseId, Stated)>,
     bookings: HashMap<BookingId, Heard>,
+    /// The bookings that are listed or decided.
+    placed: HashSet<BookingId>,
     /// The earliest due date among the open actions that the panel set on a booking.
     actions_due: HashMap<BookingId, NaiveDate>,
 }
@@ -197,6 +199,7 @@ async fn hearings(
         if matches!(status, BookingStatus::Listed | BookingStatus::Decided) {
             let record = Record::new(RecordKind::Booking, booked_on).with("status", status);
             found.record(case_id, Some(id), at, record.with_content(object(facts)));
+            found.placed.insert(id);
             found.all.push((case_id, Stated::Booking(heard)));
         }
     }
@@ -247,7 +250,12 @@ async fn outcomes(
     let older: Vec<DecisionId> =
         rows.iter().filter(|(.., details, _)| details.facts.is_none()).map(|row| row.0).collect();
     let mut judged = judged_facts(conn, council, &older).await?;
+    let decisions = rows.iter().filter(|(_, _, _, (_, recommends, ..), ..)| !recommends);
+    let decided: HashMap<BookingId, NaiveDate> =
+        decisions.filter_map(|(_, _, id, (.., on, _), ..)| Some(((*id)?, *on))).collect();
     for (id, case_id, booking_id, made, details, at) in rows {
+        // Nothing is awaited on a booking that has left the list.
+        let recommended = booking_id.filter(|id| made.1 && found.placed.contains(id));
         let (kind, recommends, outcome, decided_by, decided_on, timescale) = made;
         let outside_panel = kind == DecisionKind::Urgent.as_str();
         let kind = if recommends { RecordKind::Recommendation } else { RecordKind::Decision };
@@ -258,6 +266,8 @@ async fn outcomes(
             .with("decided_by", decided_by)
             .with("review_on", details.review_on)
             .with("timescale", timescale)
+            .with(MINUTES_RECEIVED_ON, recommended.and(details.minutes_received_on))
+            .with(DECISION_ON, recommended.and_then(|id| decided.get(&id)))
             .with("request_type", &details.request_type)
             .with_content(facts.unwrap_or_default());
         found.record(case_id, booking_id, at, record);

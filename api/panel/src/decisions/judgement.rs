@@ -15,6 +15,7 @@ use permanence_service::{CouncilContext, Fault, ServiceError};
 use serde_json::json;
 use sha2::{Digest as _, Sha256};
 
+use super::decision_maker::is_member;
 use super::preparation::prepare;
 use super::record::Decision;
 use super::service::NewDecision;
@@ -241,6 +242,7 @@ async fn judge(
         item.with_recorded_papers(context, decided_on).await?.facts(policy, decided_on)?;
     sheet.code(fact::FORUM, Some(&item.sitting.panel));
     add_decision(&mut sheet, new, decided_on, policy);
+    sheet.answer(fact::DECIDED_BY_MEMBER, is_member(context, item, new, decided_on).await?);
     // A fact that was sent cannot choose the rules of another panel.
     sheet.code(fact::PANEL, Some(&item.sitting.panel));
     ask(context, Capability::Decision, decided_on, sheet.into_facts()).await

@@ -1,6 +1,7 @@
 //! Decisions of panels, and urgent decisions outside panel.
 
 mod awaited;
+pub(crate) mod decision_maker;
 pub mod judgement;
 pub(crate) mod outcomes;
 mod preparation;

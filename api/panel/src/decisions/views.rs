@@ -209,6 +209,9 @@ pub struct DecisionView {
     pub previous_decision_id: Option<Uuid>,
     /// Id of the panel's recommendation on which it was decided, if there was one.
     pub recommendation_id: Option<Uuid>,
+    /// For a recommendation, the day on which the approved minutes were sent to the panel's decision maker.
+    #[schema(example = json!(null))]
+    pub minutes_received_on: Option<NaiveDate>,
     /// Date on which the decision is reviewed.
     #[schema(example = "2026-08-26")]
     pub review_on: Option<NaiveDate>,
@@ -321,6 +324,7 @@ impl DecisionView {
             corrects: details.corrects.map(Uuid::from),
             previous_decision_id: details.previous_decision_id.flatten().map(Uuid::from),
             recommendation_id: details.recommendation_id.flatten().map(Uuid::from),
+            minutes_received_on: details.minutes_received_on,
             review_on: details.review_on.flatten(),
             recorded_by: details.recorded_by.map(RecorderView::from),
             on_behalf_of: details.on_behalf_of.flatten(),

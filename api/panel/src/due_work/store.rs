@@ -6,15 +6,23 @@ use chrono::NaiveDate;
 use diesel::prelude::*;
 use permanence_cases::record::CaseStatus;
 use permanence_core::CouncilCode;
+use permanence_core::panel::DecisionDetails;
+use permanence_service::records::RecordIds;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId};
 use permanence_store::schema::{bookings, cases, decisions, sittings};
-use permanence_store::{Conn, StoreError, on};
+use permanence_store::{Conn, Document, StoreError, on};
 
 use crate::bookings::record::{BookingFilter, BookingStatus};
 use crate::sittings::record::SittingStatus;
 
 /// The day and the status of a sitting.
 pub(super) type SittingDay = (NaiveDate, SittingStatus);
+
+/// The panel that made a recommendation, and the day on which its decision maker received it.
+pub(super) struct Recommended {
+    pub(super) panel: String,
+    pub(super) received_on: Option<NaiveDate>,
+}
 
 /// The ids of all cases of the council.
 pub(super) async fn case_ids(
@@ -62,6 +70,34 @@ pub(super) async fn decision_days(
         )
     )?;
     Ok(rows.into_iter().collect())
+}
+
+/// The recommendations on these cases.
+pub(super) async fn recommendations(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[CaseId],
+) -> Result<HashMap<DecisionId, Recommended>, StoreError> {
+    let rows: Vec<(DecisionId, String, Document)> = on!(
+        conn,
+        load(
+            decisions::table
+                .inner_join(
+                    sittings::table.on(sittings::council
+                        .eq(decisions::council)
+                        .and(sittings::id.nullable().eq(decisions::sitting_id)))
+                )
+                .filter(decisions::council.eq(council.as_str()))
+                .filter(decisions::case_id.eq_any(cases))
+                .filter(decisions::recommends.eq(true))
+                .select((decisions::id, sittings::panel, decisions::details))
+        )
+    )?;
+    let read = |(id, panel, details): (DecisionId, String, Document)| {
+        let details: DecisionDetails<RecordIds> = details.read().unwrap_or_default();
+        (id, Recommended { panel, received_on: details.minutes_received_on })
+    };
+    Ok(rows.into_iter().map(read).collect())
 }
 
 /// The active bookings of closed cases on sittings that have not taken place, for the case and the sitting of a filter.

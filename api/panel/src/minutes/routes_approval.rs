@@ -69,6 +69,8 @@ async fn approve_sitting_minutes(
 /// the decisions of the sitting require. If the policy does not allow it yet, the response is 422 with the clause.
 /// The same applies to a recipient who may not have them. While a required recipient is missing, the distributions stay open
 /// and `missingRecipients` names the role and the clause. A later request can add recipients.
+///
+/// If the panel only recommends, sending the minutes to its decision maker starts the time for their decisions.
 #[op(post "/v1/councils/{council}/minutes/{minutesId}/distribution", tag = "Panel", also(409, 503))]
 async fn distribute_minutes(
     who: Authz<scope::PanelRecord>,

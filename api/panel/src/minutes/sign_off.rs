@@ -14,6 +14,7 @@ use super::record::{Minutes, MinutesStatus};
 use super::service::{Shown, load, shown, update_in_txn};
 use super::store::minutes_list_of_sitting;
 use crate::attendance::store::attendance_list_of_sitting;
+use crate::decisions::decision_maker::{received_in_txn, sent_with};
 use crate::follow_ups::approval::Approval;
 use crate::follow_ups::completion::Completion;
 use crate::follow_ups::corrections::corrected_in_txn;
@@ -132,6 +133,7 @@ pub(super) async fn disclose(
         refuse_forbidden(context, &one, on).await?;
         sendings.push(Sending::of(context, one, done.clone(), &sent_to).await?);
     }
+    let recommended = sent_with(context, &minutes, &sent_to).await?;
     minutes.note_sending(on, &sent_to, disclosure);
     let today = context.services.today();
     let work = context.work();
@@ -140,6 +142,7 @@ pub(super) async fn disclose(
         for sending in sendings {
             sending.store_in_txn(unit, today).await?;
         }
+        received_in_txn(unit, recommended, on).await?;
         Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?)
     })
     .await

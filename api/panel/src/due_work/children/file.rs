@@ -14,7 +14,9 @@ use permanence_store::ids::{BookingId, CaseId, DecisionId, PersonId, SittingId};
 use super::occasions::rules_with_occasion;
 use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_cases;
-use crate::due_work::store::{SittingDay, decision_days, sitting_days};
+use crate::due_work::store::{
+    Recommended, SittingDay, decision_days, recommendations, sitting_days,
+};
 use crate::follow_ups::record::{FollowUp, FollowUpState};
 use crate::follow_ups::store::follow_up_list_of_cases;
 use crate::people::record::Person;
@@ -37,6 +39,8 @@ pub(super) struct Shared {
     pub(super) sittings: HashMap<SittingId, SittingDay>,
     /// Without withdrawn decisions.
     pub(super) decided_on: HashMap<DecisionId, NaiveDate>,
+    /// Loaded only if a panel of the rulebook has a decision maker.
+    pub(super) recommendations: HashMap<DecisionId, Recommended>,
     /// The assignees and the children's social workers.
     pub(super) people: Vec<Person>,
 }
@@ -71,6 +75,7 @@ pub(super) async fn load(
     let today = context.services.today();
     let policy = context.policy(today)?;
     let has_occasions = rules_with_occasion(policy).next().is_some();
+    let recommends = policy.rulebook.panels.iter().any(|panel| panel.recommends.is_some());
     let completed: Vec<Code> =
         policy.rulebook.recorded.iter().flat_map(|entry| entry.completes.clone()).collect();
     let work = context.work();
@@ -90,6 +95,10 @@ pub(super) async fn load(
             today,
             sittings: sitting_days(conn, council, &sittings).await?,
             decided_on: decision_days(conn, council, &ids).await?,
+            recommendations: match recommends {
+                true => recommendations(conn, council, &ids).await?,
+                false => HashMap::new(),
+            },
             people: person_list_known(conn, council, &assignees, &workers).await?,
         };
         let follows_records = |one: &FollowUp| {

@@ -75,6 +75,9 @@ fn next_step(
     let is_postponed = || Code::new(reason).is_ok_and(|outcome| postpones(policy, &outcome));
     let (code, operation, since) = match booking.status {
         BookingStatus::Listed if recommendation_of(booking).is_some() => {
+            if let Some(step) = for_decision_maker(booking, held_on, shared, policy) {
+                return Some(step);
+            }
             (task::OBTAIN_DECISION, "recordDecision", listed_since(booking, held_on))
         }
         BookingStatus::Listed if is_over => {
@@ -106,6 +109,28 @@ fn next_step(
     let can_end = booking.is_active() || code == task::OBTAIN_DECISION;
     let returns = if can_end { Returns::AfterAWeek } else { Returns::UntilCancelledTwice };
     Some(Wanted { draft, origin: Origin::from(booking), on: held_on, returns })
+}
+
+/// If the panel has a decision maker: the task to send them the recommendation, and from then on theirs to decide.
+fn for_decision_maker(
+    booking: &Booking,
+    held_on: NaiveDate,
+    shared: &Shared,
+    policy: &Policy,
+) -> Option<Wanted> {
+    let made = shared.recommendations.get(&recommendation_of(booking)?)?;
+    let recommends = policy.panel(Some(&made.panel))?.recommends.as_ref()?;
+    let draft = match made.received_on {
+        Some(on) => {
+            let role = recommends.to.first()?.as_str();
+            let mut draft = own(task::OBTAIN_DECISION, role, "recordDecision", on)?;
+            draft.due_on = recommends.within.and_then(|within| within.from(on)).or(draft.due_on);
+            draft.clauses.clone_from(&recommends.clauses);
+            draft
+        }
+        None => own(task::SEND_RECOMMENDATION, PANEL_ADMINISTRATOR, "distributeMinutes", held_on)?,
+    };
+    Some(Wanted { draft, origin: Origin::from(booking), on: held_on, returns: Returns::AfterAWeek })
 }
 
 /// The later bookings for the same request.

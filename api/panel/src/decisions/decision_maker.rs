@@ -1,0 +1,93 @@
+//! The decision maker of a panel that only recommends: when they receive a recommendation, and whether they are a member.
+
+use chrono::NaiveDate;
+use permanence_core::Code;
+use permanence_core::rulebook::{Panel, Part};
+use permanence_service::{CouncilContext, ServiceError, Unit};
+use permanence_store::ids::DecisionId;
+
+use super::record::DecisionKind;
+use super::service::NewDecision;
+use super::store::decision_get;
+use crate::attendance::quorum::names;
+use crate::attendance::record::{Attendance, Capacity};
+use crate::attendance::terms::all_terms;
+use crate::bookings::item::Item;
+use crate::minutes::record::Minutes;
+use crate::people::names::{Names, is_same_name};
+use crate::sittings::service::get as sitting;
+
+/// The decisions and recommendations in minutes, if these are sent to the panel's decision maker.
+pub(crate) async fn sent_with(
+    context: &CouncilContext,
+    minutes: &Minutes,
+    sent_to: &[Code],
+) -> Result<Vec<DecisionId>, ServiceError> {
+    let sitting = sitting(context, minutes.sitting_id).await?;
+    let panel = context.policy(sitting.held_on)?.panel(Some(sitting.panel.as_str()));
+    let recommends = panel.and_then(|panel| panel.recommends.as_ref());
+    if !recommends.is_some_and(|it| it.to.iter().any(|role| sent_to.contains(role))) {
+        return Ok(Vec::new());
+    }
+    let items = minutes.content.items.iter();
+    let minuted = items.flat_map(|item| item.recommendation.iter().chain(&item.decision));
+    Ok(minuted.filter_map(|one| one.decision_id).collect())
+}
+
+/// Notes the day of receipt on the recommendations among these. Corrected minutes do not start the time again.
+pub(crate) async fn received_in_txn(
+    unit: &mut Unit<'_>,
+    ids: Vec<DecisionId>,
+    on: NaiveDate,
+) -> Result<(), ServiceError> {
+    for id in ids {
+        let Some(mut made) = decision_get(unit.tx, unit.council, id).await? else { continue };
+        if made.kind == DecisionKind::Recommendation
+            && made.withdrawn_on.is_none()
+            && made.details().minutes_received_on.is_none_or(|first| on < first)
+        {
+            made.note(|details| details.minutes_received_on = Some(on));
+            unit.update(made, None).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Whether the person who decides is appointed to the panel, or sat on it; `None` unless the panel only recommends. That
+/// person is the one whom the request names, otherwise the caller.
+pub(super) async fn is_member(
+    context: &CouncilContext,
+    item: &Item,
+    new: &NewDecision,
+    decided_on: NaiveDate,
+) -> Result<Option<bool>, ServiceError> {
+    let panel = context.policy(decided_on)?.panel(Some(item.sitting.panel.as_str()));
+    let Some(panel) = panel.filter(|panel| panel.recommends.is_some()) else { return Ok(None) };
+    let mut sat: Vec<Attendance> = item.attendance.clone();
+    sat.retain(|entry| {
+        matches!(entry.capacity, Capacity::Member | Capacity::Substitute)
+            && !only_attends(panel, &entry.role)
+    });
+    let mut terms = all_terms(context).await?;
+    terms.retain(|term| {
+        term.panel == panel.code
+            && !only_attends(panel, &term.role)
+            && (term.includes(item.sitting.held_on) || term.includes(decided_on))
+    });
+    let appointed = terms.iter().filter_map(|term| term.person_ref.clone());
+    let members: Vec<String> = sat.iter().filter_map(Attendance::person).chain(appointed).collect();
+    let Some(name) = new.on_behalf_of.as_deref().filter(|name| !name.trim().is_empty()) else {
+        return Ok(Some(members.contains(&context.caller.actor.id)));
+    };
+    let known = Names::load(context, [], [], members.clone()).await?;
+    let listed = names(context, &sat).await?;
+    let mut written = listed.values().chain(terms.iter().map(|term| &term.name));
+    let is_named = written.any(|own| is_same_name(own, name));
+    Ok(Some(is_named || members.iter().any(|member| known.is_called(member, name))))
+}
+
+/// Whether a post supports the panel or is invited to it.
+fn only_attends(panel: &Panel, role: &Code) -> bool {
+    let mut posts = panel.members.iter();
+    posts.any(|post| post.role == *role && matches!(post.part, Part::Invited | Part::Support))
+}
