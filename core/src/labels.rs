@@ -89,7 +89,7 @@ fn add_names(lists: &mut BTreeMap<String, Labels>, policy: &Policy) {
     let mut results: BTreeSet<FactName> = FactName::all(ADDED_RESULTS).collect();
     for rule in &policy.rulebook.rules {
         rule.facts(&mut read);
-        results.extend(rule.rule.returns());
+        results.extend(rule.returns());
         results.extend(rule.states.keys().chain(rule.otherwise.keys()).cloned());
     }
     let facts = dictionary.iter().map(|(name, _)| (FACTS, name, read.contains(name)));

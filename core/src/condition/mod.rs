@@ -52,7 +52,7 @@ pub struct Spec {
     not: Option<Box<Condition>>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     fact: Option<FactName>,
-    /// In place of `fact`, under `where`: a member of the entry, such as `outcome`. An entry that is a plain value has the
+    /// In place of `fact`, under `where` or with `for_each`: a member of the entry, such as `outcome`. An entry that is a plain value has the
     /// member `entry`. A later day is neither `known` nor a `yes`, but comparisons of dates see it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     member: Option<FactName>,

@@ -32,8 +32,11 @@ pub(super) fn keys(derived: &Derived) -> Vec<String> {
             "nth and position belong together, such as nth: review_on with position: 2",
         ),
         (
-            !selects && (!derived.only.is_empty() || derived.dated_by.is_some()),
-            "where and dated_by belong to count, entries, first, last, nth and all",
+            !selects
+                && (!derived.only.is_empty()
+                    || derived.dated_by.is_some()
+                    || derived.one_per.is_some()),
+            "where, dated_by and one_per belong to count, entries, first, last, nth and all",
         ),
         (derived.distinct && !matches!(way, Way::All), "distinct belongs to all"),
         (derived.planned && matches!(way, Way::Holds(_)), "planned does not apply to holds"),
@@ -63,6 +66,7 @@ pub(super) fn names(derived: &Derived, dictionary: &Dictionary) -> Vec<String> {
         return problems;
     }
     let own = derived.taken().iter().chain(Names::of(&derived.dated_by)).chain(members(derived));
+    let own = own.chain(Names::of(&derived.one_per));
     problems.extend(unknown_members(derived.lists(), own, dictionary));
     let of_lists = dictionary.members(derived.lists());
     let is_no_date = |kind: &FactType| !kind.may_be_date();

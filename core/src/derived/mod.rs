@@ -1,8 +1,9 @@
 //! Facts that a rulebook works out from other facts: a count, the first entry of a list, the earliest of some dates.
 //!
-//! The evaluator works one out when a rule that runs reads it. Nobody enters it, and it is never stored.
+//! The evaluator works one out when a rule that runs reads it. It is never entered or stored.
 
 mod check;
+mod for_each;
 mod kind;
 mod plan;
 mod selection;
@@ -13,6 +14,7 @@ use std::num::NonZeroU16;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+pub use for_each::ForEach;
 pub use plan::Plan;
 pub(crate) use plan::{Deriving, define, resolve};
 pub(crate) use selection::known_from;
@@ -63,7 +65,8 @@ pub struct Derived {
     /// that is not a list counts as one entry.
     ///
     /// These four keys also accept several members, such as `[name, role]`: the first one with a value is used. An entry
-    /// that is a plain code, day or text has the one member `entry`.
+    /// that is a plain value has the member `entry`, and the same under the name of its type: `boolean`, `code`, `date`,
+    /// `integer` or `text`. So `{ first: date, of: visited }` is the day of a fact that can also be a plain yes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub of: Option<Names>,
     /// Conditions that an entry must pass, such as `[{ member: outcome, is: agreed }]`.
@@ -73,6 +76,10 @@ pub struct Derived {
     /// that day. Default: the member that is taken if it is a date. Otherwise an entry exists once all its days have come.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub dated_by: Option<Names>,
+    /// Keeps one entry for each value of this member, such as `document`: the last one of the list that passes `where`.
+    /// Entries without such a value are all kept.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub one_per: Option<Names>,
     /// For `all`: whether a value that occurs again is left out.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub distinct: bool,

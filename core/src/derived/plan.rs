@@ -25,6 +25,8 @@ pub struct Plan {
     pub(crate) all: Vec<FactName>,
     /// The facts that it reads without naming them.
     underlying: BTreeSet<FactName>,
+    /// The names that are only members of the entries under `for_each`.
+    members: BTreeSet<FactName>,
 }
 
 /// Adds the derived facts to the dictionary, and returns the problems with their places.
@@ -150,6 +152,12 @@ pub(crate) fn resolve(rulebook: &mut Rulebook, dictionary: &Dictionary) {
         if let (Mechanism::DueDate(due), IfUnknown::Report) = (&rule.rule, rule.if_unknown) {
             plan.underlying.extend(first_days(due.met_facts(), dictionary));
         }
+        if let Some(each) = &rule.for_each {
+            plan.members = each.members(dictionary);
+            plan.members.retain(|name| dictionary.get(name.as_str()).is_none());
+            let lists = each.of.as_slice().iter().filter(|_| rule.if_unknown == IfUnknown::Report);
+            plan.underlying.extend(first_days(lists, dictionary));
+        }
         if rulebook.derived.is_empty() {
             return plan;
         }
@@ -173,7 +181,7 @@ pub(crate) fn resolve(rulebook: &mut Rulebook, dictionary: &Dictionary) {
 impl Plan {
     /// Replaces the derived facts among those that the rule names by the facts that they come from.
     pub(crate) fn replace(&self, facts: &mut BTreeSet<FactName>) {
-        facts.retain(|name| !self.named.contains(name));
+        facts.retain(|name| !self.named.contains(name) && !self.members.contains(name));
         facts.extend(self.underlying.iter().cloned());
     }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use chrono::{NaiveDate, NaiveDateTime, NaiveTime};
+use serde_json::Value;
 
 use crate::code::FactName;
 use crate::condition::{Condition, Test};
@@ -15,11 +16,14 @@ pub(crate) fn known_from(list: &FactName) -> String {
 }
 
 /// Which entries are wanted.
+#[derive(Default)]
 pub(super) struct Wanted<'d> {
     pub(super) lists: &'d [FactName],
     pub(super) only: &'d [Condition],
     /// Members that date an entry, as the rulebook states them.
     pub(super) dated_by: &'d [FactName],
+    /// Members whose value only one entry may have.
+    pub(super) one_per: &'d [FactName],
     /// Members of which an entry must have one.
     pub(super) taken: &'d [FactName],
     /// Whether these are dates.
@@ -30,6 +34,9 @@ pub(super) struct Wanted<'d> {
 
 /// An entry that passes, or may pass.
 pub(super) struct Row<'a> {
+    pub(super) list: &'a FactName,
+    /// Its value under `one_per`.
+    key: Option<Value>,
     /// The member that is taken, otherwise the entry; `None` if it is unknown.
     pub(super) value: Option<&'a FactValue>,
     pub(super) at: Option<NaiveDateTime>,
@@ -47,8 +54,8 @@ pub(super) struct Selection<'a> {
     pub(super) missing: BTreeSet<FactName>,
 }
 
-impl Wanted<'_> {
-    pub(super) fn select<'a>(&self, context: &Context<'a>) -> Selection<'a> {
+impl<'a> Wanted<'a> {
+    pub(super) fn select(&self, context: &Context<'a>) -> Selection<'a> {
         let mut selection = Selection {
             rows: Vec::new(),
             more: 0,
@@ -61,34 +68,37 @@ impl Wanted<'_> {
                 [] if self.takes_dates => self.taken,
                 stated => stated,
             };
-            let dating: Vec<&str> = match stated {
-                [] => fact.and_then(|fact| fact.kind.dating_member()).into_iter().collect(),
-                names => names.iter().map(FactName::as_str).collect(),
-            };
+            let usual = fact.and_then(|fact| fact.kind.dating_member());
             let planned =
                 self.planned || (self.dated_by.is_empty() && fact.is_some_and(|it| it.planned));
             let entries = context.facts().get(list.as_str()).map_or(&[][..], FactValue::as_entries);
             for entry in entries.iter().filter(|entry| !Context::is_absentee(entry)) {
-                let at = dating.iter().find_map(|name| moment(entry.entry_member(name)?));
-                let exists = match stated {
-                    [] => context.exists(entry),
-                    _ => at.is_none_or(|at| at.date() <= context.as_of()),
+                let day_of = |name: &str| moment(entry.entry_member(name)?);
+                let (at, exists) = match stated.iter().find_map(|name| day_of(name.as_str())) {
+                    Some(at) => (Some(at), at.date() <= context.as_of()),
+                    None if !self.dated_by.is_empty() => (None, true),
+                    None => (usual.and_then(day_of), context.exists(entry)),
                 };
                 if exists || planned {
                     self.add(context, (list, entry), at, &mut selection);
                 }
             }
             if self.reports_unknown {
-                self.add_unlisted(context, list, &dating, &mut selection);
+                let dating = match stated {
+                    [] => usual,
+                    [one] => Some(one.as_str()),
+                    _ => None,
+                };
+                self.add_unlisted(context, list, dating, &mut selection);
             }
         }
         selection
     }
 
-    fn add<'a>(
+    fn add(
         &self,
         context: &Context<'a>,
-        (list, entry): (&FactName, &'a FactValue),
+        (list, entry): (&'a FactName, &'a FactValue),
         at: Option<NaiveDateTime>,
         selection: &mut Selection<'a>,
     ) {
@@ -115,7 +125,15 @@ impl Wanted<'_> {
         if !is_certain {
             selection.missing.extend(self.only.iter().flat_map(|it| it.missing(&of_entry)));
         }
-        selection.rows.push(Row { value, at, is_certain: is_certain && value.is_some() });
+        let is_certain = is_certain && value.is_some();
+        let key = name_of(entry, self.one_per).filter(|_| is_certain);
+        let earlier =
+            key.as_ref().and_then(|_| selection.rows.iter().position(|row| row.key == key));
+        let row = Row { list, key, value, at, is_certain };
+        match earlier.and_then(|at| selection.rows.get_mut(at)) {
+            Some(earlier) => *earlier = row,
+            None => selection.rows.push(row),
+        }
     }
 
     /// Notes the entries that a list may lack.
@@ -123,7 +141,7 @@ impl Wanted<'_> {
         &self,
         context: &Context<'_>,
         list: &FactName,
-        dating: &[&str],
+        dating: Option<&str>,
         selection: &mut Selection<'_>,
     ) {
         let facts = context.facts();
@@ -155,10 +173,10 @@ impl Selection<'_> {
 }
 
 /// The earliest day that an entry can have if it passes all these conditions.
-fn first_day(all: &[Condition], dating: &[&str], context: &Context<'_>) -> Option<NaiveDate> {
+fn first_day(all: &[Condition], dating: Option<&str>, context: &Context<'_>) -> Option<NaiveDate> {
     let of = |condition: &Condition| match condition {
         Condition::All(all) => first_day(all, dating, context),
-        Condition::Member(name, test) if dating == [name.as_str()] => match test {
+        Condition::Member(name, test) if dating == Some(name.as_str()) => match test {
             Test::WithinLast(period) => period.back_from(context.as_of())?.succ_opt(),
             Test::OnOrAfter(when) if when.member().is_none() => when.day(context),
             Test::After(when) if when.member().is_none() => when.day(context)?.succ_opt(),
@@ -174,4 +192,17 @@ fn moment(value: &FactValue) -> Option<NaiveDateTime> {
         FactValue::DateTime(moment) => Some(*moment),
         other => other.as_date().map(|day| day.and_time(NaiveTime::MIN)),
     }
+}
+
+/// What identifies an entry: the first of these members that has a value other than yes or no. A list of texts is one text.
+pub(super) fn name_of(entry: &FactValue, members: &[FactName]) -> Option<Value> {
+    let values = members.iter().filter_map(|name| entry.entry_member(name.as_str()));
+    values.filter(|value| value.is_answered()).find_map(|value| match value.to_json() {
+        Value::Bool(_) | Value::Object(_) => None,
+        Value::Array(all) => {
+            let texts: Option<Vec<&str>> = all.iter().map(Value::as_str).collect();
+            texts.map(|texts| texts.join(", ").into())
+        }
+        name => Some(name),
+    })
 }

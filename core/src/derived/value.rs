@@ -50,13 +50,14 @@ impl Derived {
         if self.offset.is_some() { moved((value, doubt), self.offset) } else { (value, doubt) }
     }
 
-    fn select<'a>(&self, name: &FactName, context: &Context<'a>) -> Selection<'a> {
+    fn select<'a>(&'a self, name: &FactName, context: &Context<'a>) -> Selection<'a> {
         let own = context.policy().dictionary().get(name.as_str()).map(|fact| &fact.kind);
         let is_plain_date = |member: &str| member == "entry";
         let wanted = Wanted {
             lists: self.lists(),
             only: &self.only,
             dated_by: Names::of(&self.dated_by),
+            one_per: Names::of(&self.one_per),
             taken: self.taken(),
             takes_dates: !self.taken().is_empty()
                 && own.and_then(|kind| kind.dating_member()).is_some_and(is_plain_date),

@@ -6,7 +6,7 @@
 use chrono::NaiveDate;
 use serde_json::Value;
 
-use super::{last_day, unknown};
+use super::{last_day, one_rule, unknown};
 use crate::evaluation::{Certainty, ClauseAnswer, Effect, Finding, Question};
 use crate::mechanism::{Context, Mechanism};
 use crate::rulebook::{Limit, Policy, Rule, Step};
@@ -66,7 +66,7 @@ fn was_raised(then: &Context<'_>, rule: &Rule, limit: &Limit, flag: &Finding) ->
     let then =
         &question.as_ref().map_or(*then, |it| Context::new(then.policy(), it.as_of, &it.facts));
     let mut earlier = ClauseAnswer::default();
-    rule.rule.works().answer(then, rule, &mut earlier);
+    one_rule::work(then, rule, &mut earlier);
     rule.unmet.iter().for_each(|unmet| unmet.raise(then, rule, &mut earlier));
     rule.applies(then) != Some(false)
         && (rule.rule.coded().is_some() || earlier.findings.iter().any(|it| it.code == flag.code))

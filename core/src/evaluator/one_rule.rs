@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use super::EvaluationError;
 use crate::evaluation::ClauseAnswer;
+use crate::facts::FactValue;
 use crate::mechanism::Context;
 use crate::rulebook::Rule;
 
@@ -20,6 +21,21 @@ pub(super) fn not_applicable(context: &Context<'_>, rule: &Rule) -> ClauseAnswer
         answer.set(name, value.clone());
     }
     answer
+}
+
+/// Runs the mechanism of a rule: once, or for each entry.
+pub(super) fn work(context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
+    match &rule.for_each {
+        Some(each) => each.answer(context, rule, answer),
+        None => rule.rule.works().answer(context, rule, answer),
+    }
+    repeat(context, rule, answer);
+}
+
+fn repeat(context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
+    for (name, fact) in &rule.repeats {
+        answer.set(name, context.value(fact).map_or(Value::Null, FactValue::to_json));
+    }
 }
 
 pub(super) fn answer(
@@ -42,8 +58,9 @@ pub(super) fn answer(
             }
             answer.results = given.results;
             answer.findings = given.findings;
+            repeat(context, rule, &mut answer);
         }
-        None => rule.rule.works().answer(context, rule, &mut answer),
+        None => work(context, rule, &mut answer),
     }
     for (name, value) in &rule.states {
         answer.set(name, value.clone());

@@ -8,9 +8,18 @@ use crate::code::FactName;
 /// The member under which an entry that is not a record gives itself.
 const ENTRY: &str = "entry";
 
+/// The members under which such an entry gives itself only if it has this type.
+const FORMS: [(&str, FactType); 5] = [
+    ("boolean", FactType::Boolean),
+    ("code", FactType::Code(None)),
+    ("date", FactType::Date),
+    ("integer", FactType::Integer),
+    ("text", FactType::Text),
+];
+
 impl FactType {
     /// The members of its entries; a fact that is not a list counts as one entry. An entry that is a plain value has the
-    /// member `entry`.
+    /// member `entry`, and the same under the name of its type.
     pub fn members(&self) -> BTreeMap<FactName, FactType> {
         members_of(self.of_entries())
     }
@@ -60,6 +69,15 @@ impl FactType {
         }
     }
 
+    /// Whether a plain value of this type can have one of the [`FORMS`].
+    fn has_form(&self, form: &Self) -> bool {
+        match (self, form) {
+            (Self::Answer, _) | (Self::Code(_), Self::Code(_)) => true,
+            (_, Self::Date) => self.may_be_date(),
+            _ => self == form,
+        }
+    }
+
     /// The member with the day of an entry: the key of dated entries, otherwise the only member that is a date.
     pub(crate) fn dating_member(&self) -> Option<&str> {
         match self {
@@ -80,7 +98,11 @@ fn members_of(entries: Vec<FactType>) -> BTreeMap<FactName, FactType> {
     for entry in entries {
         let members = match entry {
             FactType::Record(members) => members,
-            plain => FactName::all([ENTRY]).map(|name| (name, plain.clone())).collect(),
+            plain => {
+                let forms = FORMS.iter().filter(|(_, form)| plain.has_form(form));
+                let named = forms.cloned().chain([(ENTRY, plain.clone())]);
+                named.filter_map(|(name, kind)| Some((FactName::new(name).ok()?, kind))).collect()
+            }
         };
         for (name, kind) in members {
             all.entry(name).or_default().push(kind);
@@ -98,12 +120,18 @@ impl Dictionary {
 }
 
 impl FactValue {
-    /// A member of an entry of a list, where `entry` is the entry itself if it is not a record.
+    /// A member of an entry of a list, where a plain entry gives itself under `entry` and under the name of its type.
     pub(crate) fn entry_member(&self, name: &str) -> Option<&Self> {
-        match self {
-            Self::Record(members) => members.get(name),
-            plain => (name == ENTRY).then_some(plain),
-        }
+        let form = match self {
+            Self::Record(members) => return members.get(name),
+            Self::Boolean(_) => "boolean",
+            Self::Code(_) => "code",
+            Self::Date(_) | Self::DateTime(_) => "date",
+            Self::Integer(_) => "integer",
+            Self::Text(_) => "text",
+            Self::None | Self::Time(_) | Self::List(_) => ENTRY,
+        };
+        (name == ENTRY || name == form).then_some(self)
     }
 
     /// The entries of a list, or the value itself if it is not a list.

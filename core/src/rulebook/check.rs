@@ -155,6 +155,10 @@ pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Prob
         }
         let mut facts: BTreeSet<FactName> = BTreeSet::new();
         rule.named_facts(&mut facts);
+        if let Some(each) = &rule.for_each {
+            facts = &facts - &each.members(dictionary);
+            each.problems(rule, dictionary).into_iter().for_each(&mut add);
+        }
         for fact in facts {
             if fact != "as_of" && dictionary.get(fact.as_str()).is_none() {
                 add(format!("it reads the fact {fact}, which no dictionary defines"));

@@ -82,7 +82,7 @@ impl Creates {
 impl Rule {
     /// Whether it returns a result with this name when it applies.
     fn gives(&self, name: &FactName) -> bool {
-        self.states.contains_key(name) || self.rule.returns().contains(name)
+        self.states.contains_key(name) || self.returns().contains(name)
     }
 
     /// The error in the occasion of its follow-up.

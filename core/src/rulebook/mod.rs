@@ -24,7 +24,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-pub use crate::derived::Derived;
+pub use crate::derived::{Derived, ForEach};
 pub use applies::IfUnknown;
 pub use check::Problem;
 pub use creates::Creates;
@@ -336,6 +336,9 @@ pub struct Rule {
     /// missing fact under `ends_when` or `concerns`, raises no doubt: most children have no order. Default: `ignore`.
     #[serde(default, skip_serializing_if = "IfUnknown::is_default")]
     pub if_unknown: IfUnknown,
+    /// Runs it once for each entry of a list, such as `{ of: agenda, named_by: child }`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub for_each: Option<ForEach>,
     /// How it works.
     pub rule: Mechanism,
     /// The role that must act on its findings.
@@ -372,6 +375,10 @@ pub struct Rule {
     /// Fixed results, returned whenever the rule applies.
     #[serde(default)]
     pub states: BTreeMap<FactName, Value>,
+    /// Results that repeat a fact, usually a derived one, whenever the rule applies, such as
+    /// `{ missing_recipients: people_not_informed }`. The result is null if the fact is unknown.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub repeats: BTreeMap<FactName, FactName>,
     /// Results returned when the rule does not apply.
     #[serde(default)]
     pub otherwise: BTreeMap<FactName, Value>,

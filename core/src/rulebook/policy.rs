@@ -289,7 +289,7 @@ impl Policy {
     pub fn returns_of(&self, clause: &ClauseId) -> Vec<FactName> {
         let mut names = Vec::new();
         for rule in self.rules_of(clause) {
-            for name in rule.rule.returns().into_iter().chain(rule.states.keys().cloned()) {
+            for name in rule.returns().into_iter().chain(rule.states.keys().cloned()) {
                 if !names.contains(&name) {
                     names.push(name);
                 }
@@ -325,6 +325,13 @@ impl Rule {
         }
         into.extend(self.settled_by.iter().cloned());
         into.extend(self.step.and_then(|_| FactName::new(Step::TRACKED_FROM).ok()));
+        into.extend(self.repeats.values().cloned());
+        self.for_each.iter().for_each(|each| each.facts(into));
         self.rule.works().facts(into);
+    }
+
+    /// The results that it computes: those of its mechanism, and those that repeat a fact.
+    pub fn returns(&self) -> Vec<FactName> {
+        self.rule.returns().into_iter().chain(self.repeats.keys().cloned()).collect()
     }
 }

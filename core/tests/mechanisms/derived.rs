@@ -15,6 +15,7 @@ pub fn own_facts() -> Value {
         "moves_known_from": { "type": "date" },
         "visits": { "type": { "list": "date" } },
         "visitors": { "type": { "list": "text" } },
+        "visited": { "type": "answer" },
         "heard_on": { "type": "date" }
     })
 }
@@ -181,6 +182,25 @@ fn derived_facts_read_each_other_and_find_entries_missing_from_another_list() {
     ];
     let facts = json!({ "moves": moves, "visitors": ["carer a"] });
     assert_eq!(value(&derived, facts), json!(["Carer B"]));
+}
+
+#[test]
+fn one_entry_is_kept_for_each_value_of_a_member() {
+    let stay = |on, carer| json!({ "movedOn": on, "carer": carer });
+    let moves = json!({ "moves": [
+        stay("2025-01-06", "Carer A"), stay("2025-02-03", "Carer B"), stay("2025-03-03", "Carer A"), "2025-04-07", "2025-05-05"] });
+    let days = json!({ "it": { "all": "moved_on", "of": "moves", "one_per": "carer" } });
+    assert_eq!(
+        value(&days, moves),
+        json!(["2025-03-03", "2025-02-03", "2025-04-07", "2025-05-05"])
+    );
+}
+
+#[test]
+fn one_form_of_a_fact_is_taken_by_its_type() {
+    let derived = json!({ "it": { "first": "date", "of": "visited", "if_unknown": "ignore" } });
+    assert_eq!(value(&derived, json!({ "visited": "2025-01-06" })), "2025-01-06");
+    assert_eq!(value(&derived, json!({ "visited": true })), Value::Null);
 }
 
 #[test]

@@ -15,6 +15,7 @@ mod editions;
 mod evaluation;
 mod extents;
 mod follow_ups;
+mod for_each;
 mod if_unknown;
 mod last_day;
 mod lists;
