@@ -4,9 +4,13 @@
 //! An invalid name is treated as an unknown fact.
 
 use chrono::NaiveDate;
+use permanence_core::calendar::Offset;
 use permanence_core::facts::FactValue;
 use permanence_core::mechanism::Context;
+use permanence_core::rulebook::Rule;
 use serde_json::Value;
+
+use crate::CodedError;
 
 /// A fact as it was on the `as_of` date.
 #[must_use]
@@ -85,4 +89,43 @@ pub fn named(entry: &FactValue, names: &[&str]) -> Option<Value> {
         FactValue::Record(_) => member(entry, names).map(FactValue::to_json),
         other => Some(other.to_json()),
     }
+}
+
+/// A period under `values` of the rule's clauses, so that an officer can change it without changing code.
+///
+/// It is written as `4 calendar_months` or as `{ offset: 4, unit: calendar_months }`. A dot in the name leads into a record.
+///
+/// # Errors
+/// [`CodedError::Failed`] if no clause of the rule has such a period.
+pub fn period(context: &Context<'_>, rule: &Rule, name: &str) -> Result<Offset, CodedError> {
+    stated(context, rule, name, "a period", |value| match value.as_str() {
+        Some(text) => text.parse().ok(),
+        None => format!("{} {}", value.get("offset")?, value.get("unit")?.as_str()?).parse().ok(),
+    })
+}
+
+/// A whole number under `values` of the rule's clauses, such as `slot_minutes.staying_put`.
+///
+/// # Errors
+/// [`CodedError::Failed`] if no clause of the rule has such a number.
+pub fn number(context: &Context<'_>, rule: &Rule, name: &str) -> Result<i64, CodedError> {
+    stated(context, rule, name, "a whole number", Value::as_i64)
+}
+
+fn stated<T>(
+    context: &Context<'_>,
+    rule: &Rule,
+    name: &str,
+    what: &str,
+    read: impl Fn(&Value) -> Option<T>,
+) -> Result<T, CodedError> {
+    let mut clauses = rule.clauses.iter().filter_map(|id| context.policy().clause(id));
+    let found = clauses.find_map(|clause| {
+        let mut path = name.split('.');
+        let value = clause.values.get(path.next()?)?;
+        read(path.try_fold(value, |value, member| value.get(member))?)
+    });
+    found.ok_or_else(|| {
+        CodedError::Failed(format!("no clause of the rule has {what} under values.{name}"))
+    })
 }

@@ -13,7 +13,8 @@ use permanence_core::rulebook::CouncilPolicy;
 use permanence_core::{Code, Facts};
 use permanence_plugin::answering::{finding, flag, give, json_day, overdue, raise};
 use permanence_plugin::reading::{
-    contains, day, entries, integer, member, member_day, named, papers_due_on, text, to_come, value,
+    contains, day, entries, integer, member, member_day, named, number, papers_due_on, period,
+    text, to_come, value,
 };
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 use serde_json::{Value, json};
@@ -23,7 +24,8 @@ fn policy() -> CouncilPolicy {
         "council": { "code": "anytown", "name": "Anytown Council", "gss": "E06000099" },
         "editions": [{
             "edition": { "id": "1.0", "title": "Anytown permanence policy" },
-            "clauses": [{ "id": "ANY-PAPERWORK-01", "at": "1", "topic": "paperwork", "kind": "rule", "says": "A week before." }],
+            "clauses": [{ "id": "ANY-PAPERWORK-01", "at": "1", "topic": "paperwork", "kind": "rule", "says": "A week before.",
+                "values": { "notice": "2 weeks", "deadline": { "offset": -7, "unit": "calendar_days" }, "slots": { "match": 30 } } }],
             "panels": [{
                 "code": "permanence_panel", "clauses": ["ANY-PAPERWORK-01"],
                 "sits": { "every_days": { "days": 7, "weekday": "wednesday" } }, "on_bank_holiday": "keep", "request_types": [], "papers": { "on": "-7 calendar_days" }
@@ -147,4 +149,15 @@ fn a_finding_has_its_due_date_and_an_invalid_code_raises_none() {
     assert_eq!(late.ran_out_on, "2025-09-18".parse().ok());
     assert_eq!(blocked.message, "Too late.");
     assert_eq!(blocked.effect, Effect::Block);
+}
+
+#[test]
+fn periods_and_numbers_come_from_the_clause() {
+    asked(json!({}), |context, rule| {
+        assert_eq!(period(context, rule, "notice").unwrap().to_string(), "2 weeks");
+        assert_eq!(period(context, rule, "deadline").unwrap().to_string(), "-7 calendar_days");
+        assert_eq!(number(context, rule, "slots.match"), Ok(30));
+        let error = period(context, rule, "slots").unwrap_err();
+        assert_eq!(error.to_string(), "no clause of the rule has a period under values.slots");
+    });
 }
