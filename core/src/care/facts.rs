@@ -9,7 +9,7 @@
 //! So is "none": `records_known_to` tells the evaluator which findings this leaves unknown.
 
 mod break_limits;
-mod last_seen;
+pub(super) mod last_seen;
 mod leaving;
 mod reviews;
 mod short_breaks;

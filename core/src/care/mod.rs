@@ -12,6 +12,7 @@ mod codes;
 mod coverage;
 mod facts;
 mod homes;
+mod placements;
 mod spells;
 
 use chrono::NaiveDate;
@@ -24,6 +25,7 @@ pub use codes::{
 };
 pub use coverage::{Coverage, Delivery, Run};
 pub use facts::{CareFact, CareFacts, CareValue, ReviewOn, facts, provider_type};
+pub use placements::{Placements, Stay};
 
 /// The age at which a child stops being looked after.
 pub const ADULT_AGE: u32 = 18;

@@ -68,9 +68,16 @@ impl<'a> Standing<'a> {
 
     /// The episodes of the period of care that the current episode belongs to, latest first.
     pub(super) fn period(&self) -> Vec<&'a Episode> {
-        let Some(current) = self.current() else {
-            return Vec::new();
-        };
+        self.current().map_or_else(Vec::new, |current| self.period_to(current))
+    }
+
+    /// The episodes that began on or before the day, the latest last.
+    pub(super) fn episodes(&self) -> &[&'a Episode] {
+        &self.known
+    }
+
+    /// An episode and those before it in its period of care, latest first.
+    pub(super) fn period_to(&self, current: &Episode) -> Vec<&'a Episode> {
         let mut period: Vec<&Episode> = Vec::new();
         for episode in self
             .known

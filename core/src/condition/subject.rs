@@ -48,7 +48,7 @@ impl<'c, 'a> Subject<'c, 'a> {
     pub(super) fn is_absent(self) -> bool {
         match self.entry {
             Some(_) => self.compared().is_none(),
-            None => self.context.facts().is_absent(self.name.as_str()),
+            None => self.context.is_absent(self.name),
         }
     }
 

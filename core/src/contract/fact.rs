@@ -21,7 +21,10 @@ names! {
         LOOKED_AFTER = "looked_after",
         BECAME_LOOKED_AFTER_ON = "became_looked_after_on",
         SHORT_BREAKS_STARTED_ON = "short_breaks_started_on",
+        PLACEMENT_STARTED_ON = "placement_started_on",
+        MATCHED = "matched",
         REVIEWS = "reviews",
+        REVIEWS_KNOWN_FROM = "reviews_known_from",
         FIRST_STATUTORY_REVIEW_ON = "first_statutory_review_on",
         SECOND_STATUTORY_REVIEW_ON = "second_statutory_review_on",
         RECORDS_KNOWN_TO = "records_known_to",
@@ -47,6 +50,16 @@ names! {
         PRESENTED_AT_PANEL_ON = "presented_at_panel_on",
         PANEL_HEARINGS = "panel_hearings",
         PANEL_DECISIONS = "panel_decisions",
+    ;
+    /// Further facts about a child, which the server works out only if a rule reads them.
+    ON_DEMAND:
+        AGE = "age",
+        PLACEMENT_MOVES = "placement_moves",
+        PLACEMENT_MOVES_KNOWN_FROM = "placement_moves_known_from",
+        PLACEMENTS_KNOWN_FROM = "placements_known_from",
+        PLANNING_MEETINGS = "planning_meetings",
+        PERMANENCE_ACHIEVED = "permanence_achieved",
+        RECOMMENDED_ON = "recommended_on",
     ;
     /// Facts of the case itself, for a council that declares them.
     OF_CASE:
@@ -172,13 +185,19 @@ names! {
         CHILD = "child",
         IN_LONG_TERM_CARE = "in_long_term_care",
         PERMANENCE_DECISION = "permanence_decision",
+        PLACEMENT_TYPE = "placement_type",
+        MOVED_ON = "moved_on",
         STARTED_ON = "started_on",
         ENDED_ON = "ended_on",
         REVIEW_ON = "review_on",
+        REVIEW_NUMBER = "review_number",
         KNOWN_TO = "known_to",
         FACTS = "facts",
     ;
 }
+
+/// Facts of other groups that the server also works out for a child if a rule reads them.
+pub const ALSO_ON_DEMAND: [&str; 3] = [FIRST_STATUTORY_REVIEW_ON, PANEL_DECISIONS, PLACEMENTS];
 
 /// Facts of a form that describe the occasion on which it was completed, not the child.
 pub const OF_THE_OCCASION: &[&str] = &[

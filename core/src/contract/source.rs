@@ -6,7 +6,7 @@ use crate::code::FactName;
 use crate::rulebook::{About, Policy};
 
 /// Facts that care events give, beside those of [`fact::OF_CHILD`].
-const OF_CARE_EVENTS: [&str; 18] = [
+const OF_CARE_EVENTS: [&str; 15] = [
     "eligible_child_on",
     "interim_care_order_on",
     "last_care_started_on",
@@ -14,21 +14,20 @@ const OF_CARE_EVENTS: [&str; 18] = [
     "left_care_on",
     "legal_status",
     "looked_after_before_remand",
-    "matched",
     "placement_order_revoked_on",
-    "placement_started_on",
     "placement_type",
     "provider_type",
     "returned_from_adopters_on",
-    "reviews_known_from",
     "shobpa_decision",
     "short_break_over_17_days_on",
     "short_breaks_over_75_days_on",
     "short_breaks_reviewed_on",
 ];
 
-/// Facts of [`fact::OF_CHILD`] that no care event gives.
-const NOT_OF_CARE_EVENTS: [&str; 5] = [
+/// Facts of [`fact::OF_CHILD`] and [`fact::ON_DEMAND`] that no care event gives.
+const NOT_OF_CARE_EVENTS: [&str; 7] = [
+    fact::AGE,
+    fact::RECOMMENDED_ON,
     fact::DATE_OF_BIRTH,
     fact::SERVICE,
     fact::PRESENTED_AT_PANEL_ON,
@@ -64,9 +63,11 @@ pub fn places(policy: &Policy, name: &FactName) -> Vec<String> {
 pub fn records_giving(policy: &Policy, name: &FactName) -> Vec<RecordKind> {
     let (text, wire) = (name.as_str(), name.camel());
     let rulebook = &policy.rulebook;
+    let is_wanted = policy.dictionary().wants(text);
     let of_events = OF_CARE_EVENTS.contains(&text)
         || (fact::OF_CHILD.contains(&text) && !NOT_OF_CARE_EVENTS.contains(&text))
-        || text.ends_with("_assessment_completed_on");
+        || text.ends_with("_assessment_completed_on")
+        || (is_wanted && !NOT_OF_CARE_EVENTS.contains(&text));
     let mut forms = rulebook.forms.iter().filter(|form| form.about == About::Case);
     let of_forms = !fact::OF_THE_OCCASION.contains(&text)
         && forms.any(|form| form.fields().any(|(field, _)| field == wire));
@@ -77,6 +78,7 @@ pub fn records_giving(policy: &Policy, name: &FactName) -> Vec<RecordKind> {
         (of_events, RecordKind::CareEvent),
         (of_forms, RecordKind::Form),
         (text == fact::PANEL_DATE, RecordKind::Booking),
+        (is_wanted && text == fact::RECOMMENDED_ON, RecordKind::Recommendation),
         (of_decisions, RecordKind::Decision),
     ];
     let stated = rulebook.recorded.iter().filter(|entry| entry.fact.as_ref() == Some(name));

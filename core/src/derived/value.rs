@@ -147,7 +147,8 @@ impl Derived {
             return known(FactValue::Date(context.as_of()));
         }
         let doubt = context.facts().doubt(fact.as_str()).cloned();
-        let value = match context.facts().get(fact.as_str()) {
+        let value = match context.age(fact.as_str()).or_else(|| context.facts().get(fact.as_str()))
+        {
             None if doubt.is_some() => return (None, doubt),
             None => return unknown(context.would_settle(fact)),
             Some(value) if self.planned => value.clone(),

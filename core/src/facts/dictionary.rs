@@ -1,6 +1,6 @@
 //! The names and types of facts: the shared vocabulary, and the facts of a council's own clauses.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -131,6 +131,7 @@ pub struct Dictionary {
     vocabulary: Vocabulary,
     recorded: Vec<Recorded>,
     derived: BTreeMap<FactName, Vec<FactName>>,
+    wanted: BTreeSet<FactName>,
 }
 
 /// A fact with the older forms in which it is also accepted.
@@ -153,6 +154,7 @@ impl Dictionary {
             vocabulary,
             recorded: Vec::new(),
             derived: BTreeMap::new(),
+            wanted: BTreeSet::new(),
         };
         let shared = dictionary.vocabulary.clone();
         dictionary = dictionary.with_older_forms(shared.older_forms());
@@ -182,6 +184,22 @@ impl Dictionary {
     /// Which record gives which fact, and completes which follow-up.
     pub fn recorded(&self) -> &[Recorded] {
         &self.recorded
+    }
+
+    /// Names the facts that are [worked out on demand](crate::contract::fact::ON_DEMAND) for this council.
+    pub(crate) fn want(&mut self, names: BTreeSet<FactName>) {
+        self.wanted = names;
+    }
+
+    /// Whether a fact is [worked out on demand](crate::contract::fact::ON_DEMAND): a rule reads it, and the rulebook gives it
+    /// no meaning of its own.
+    pub fn wants(&self, name: &str) -> bool {
+        self.wanted.contains(name)
+    }
+
+    /// Whether such a fact needs the records of a child. The age needs only the question.
+    pub fn wants_records(&self) -> bool {
+        self.wanted.iter().any(|name| name != crate::contract::fact::AGE)
     }
 
     /// The older forms in which a fact is also accepted.

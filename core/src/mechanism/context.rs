@@ -1,9 +1,11 @@
 //! The input of a rule: the policy, the day in question and the facts as of that day.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
 
 use chrono::{Datelike, Months, NaiveDate};
 
+use super::age_on;
 use crate::calendar::{Period, pattern::Dates};
 use crate::code::{Code, FactName};
 use crate::condition::{has_code, says_yes};
@@ -55,11 +57,27 @@ impl<'a> Context<'a> {
     /// A fact as of `as_of`: an event dated later is left out, a planned day is not.
     pub fn value(&self, name: &(impl AsRef<str> + ?Sized)) -> Option<&'a FactValue> {
         let name = name.as_ref();
-        let value = self.facts.get(name)?;
+        let value = self.age(name).or_else(|| self.facts.get(name))?;
         match value.as_date() {
             Some(day) if day > self.as_of && !self.is_planned(name) => None,
             _ => Some(value),
         }
+    }
+
+    /// Whether nothing is known about a fact, not even that it is none.
+    pub fn is_absent(&self, name: &(impl AsRef<str> + ?Sized)) -> bool {
+        self.facts.is_absent(name.as_ref()) && self.age(name.as_ref()).is_none()
+    }
+
+    /// The value of `age`, if that is the name. It is not kept among the facts, because they are also asked about for other days.
+    pub(crate) fn age(&self, name: &str) -> Option<&'static FactValue> {
+        static AGES: LazyLock<Vec<FactValue>> =
+            LazyLock::new(|| (0..=150).map(FactValue::Integer).collect());
+        if name != fact::AGE || !self.policy.dictionary().wants(name) {
+            return None;
+        }
+        let years = age_on(self.facts.date(fact::DATE_OF_BIRTH)?, self.as_of)?;
+        AGES.get(usize::try_from(years).ok()?)
     }
 
     /// The day of a fact as of `as_of`.
@@ -114,6 +132,9 @@ impl<'a> Context<'a> {
     pub fn would_settle(&self, name: &FactName) -> BTreeSet<FactName> {
         if let Some(doubt) = self.facts.doubt(name.as_str()) {
             return doubt.missing.clone();
+        }
+        if *name == fact::AGE && self.policy.dictionary().wants(fact::AGE) {
+            return FactName::new(fact::DATE_OF_BIRTH).into_iter().collect();
         }
         let from = self.policy.dictionary().derived_from(name.as_str());
         from.unwrap_or(std::slice::from_ref(name)).iter().cloned().collect()
@@ -272,10 +293,7 @@ impl<'a> Context<'a> {
 
     /// Lists the unknown ones of these facts in a finding, which then cannot be certain.
     pub fn unsettled(&self, finding: &mut Finding, settled_by: &[FactName]) {
-        let unknown = settled_by
-            .iter()
-            .filter(|name| self.facts.is_absent(name.as_str()))
-            .map(FactName::camel);
+        let unknown = settled_by.iter().filter(|name| self.is_absent(name)).map(FactName::camel);
         finding.missing.extend(unknown);
         if !finding.missing.is_empty() {
             finding.certainty = Certainty::CannotBeKnown;

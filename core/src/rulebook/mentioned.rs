@@ -1,13 +1,28 @@
 //! The codes that a policy mentions, so that a code list can mark them.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 use serde_json::Value;
 
 use super::Rulebook;
+use crate::code::Code;
+use crate::vocabulary::{CodeList, Vocabulary};
 
 impl Rulebook {
+    /// The council's own code lists, with its panels among the panels and meetings. A decision of a panel that is not in this
+    /// list would be lost to the rules.
+    pub(super) fn codes_with_panels(&self) -> BTreeMap<Code, CodeList> {
+        let (mut lists, shared) = (self.codes.clone(), Vocabulary::shared());
+        let Some((name, known)) = shared.lists().get_key_value("panels_and_meetings") else {
+            return lists;
+        };
+        for panel in self.panels.iter().filter(|panel| !known.codes.contains_key(&panel.code)) {
+            lists.entry(name.clone()).or_default().codes.entry(panel.code.clone()).or_default();
+        }
+        lists
+    }
+
     /// Every code in the clauses, panels, rules, forms, trackers and reports, and in the council's own code lists.
     #[must_use]
     pub fn mentioned_codes(&self) -> BTreeSet<String> {

@@ -92,7 +92,7 @@ pub(crate) const SURROUNDINGS: [&str; 4] = ["anchor_date", "lower_bounds", "pane
 impl Policy {
     /// Checks one edition; every problem is reported.
     pub fn new(council: &Council, mut rulebook: Rulebook) -> Result<Self, Vec<Problem>> {
-        let vocabulary = Vocabulary::shared().with_lists(&rulebook.codes);
+        let vocabulary = Vocabulary::shared().with_lists(&rulebook.codes_with_panels());
         let mut dictionary = Dictionary::new(vocabulary, &rulebook.facts)
             .with_older_forms(&rulebook.older_forms)
             .with_recorded(&rulebook.recorded);
@@ -113,6 +113,7 @@ impl Policy {
             return Err(problems);
         }
         derived::resolve(&mut rulebook, &dictionary);
+        dictionary.want(reads::on_demand(&rulebook));
         let clauses: HashMap<ClauseId, usize> = rulebook
             .clauses
             .iter()
@@ -312,6 +313,9 @@ impl Rule {
         let mut own = BTreeSet::new();
         self.named_facts(&mut own);
         self.plan.replace(&mut own);
+        if own.contains(fact::AGE) {
+            own.extend(FactName::new(fact::DATE_OF_BIRTH).ok());
+        }
         into.extend(own);
     }
 

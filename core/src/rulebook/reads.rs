@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Rule, Rulebook};
 use crate::code::FactName;
+use crate::contract::fact;
 use crate::evaluation::Capability;
 use crate::mechanism::{CutOffRule, Mechanism};
 
@@ -21,6 +22,37 @@ pub(super) fn by_capability(
         facts
     };
     rules.iter().map(|(capability, places)| (*capability, read(places))).collect()
+}
+
+/// The facts that are worked out on demand for a rulebook: those that it reads, unless it declares them or names their records.
+pub(super) fn on_demand(rulebook: &Rulebook) -> BTreeSet<FactName> {
+    let mut read = BTreeSet::new();
+    for rule in &rulebook.rules {
+        rule.facts(&mut read);
+        read.extend(rule.creates.as_ref().and_then(|creates| creates.occasion.clone()));
+    }
+    read.extend(rulebook.derived.values().flat_map(|it| it.named_facts()).cloned());
+    read.extend(rulebook.recorded.iter().filter_map(|entry| entry.since.clone()));
+    let lists = [
+        (fact::PLACEMENT_MOVES, fact::PLACEMENT_MOVES_KNOWN_FROM),
+        (fact::PLACEMENTS, fact::PLACEMENTS_KNOWN_FROM),
+    ];
+    let is_own = |name: &str| {
+        rulebook.facts.contains_key(name)
+            || rulebook.recorded.iter().any(|it| it.fact.as_ref().is_some_and(|it| it == name))
+    };
+    for (list, known_from) in lists {
+        if is_own(list) {
+            read.remove(known_from);
+        } else if read.contains(list) {
+            read.extend(FactName::new(known_from).ok());
+        }
+    }
+    read.retain(|name| {
+        let name = name.as_str();
+        (fact::ON_DEMAND.contains(&name) || fact::ALSO_ON_DEMAND.contains(&name)) && !is_own(name)
+    });
+    read
 }
 
 /// For a rule about the papers of a list, the facts that show whether all of them are present: those of the checklist

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::FactName;
 use permanence_core::care::{
-    Account, CareFacts, Coverage, Teller, Told, facts as care_facts, members, settle,
+    Account, CareFacts, CareHistory, Coverage, Teller, Told, facts as care_facts, members, settle,
 };
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
@@ -35,7 +35,9 @@ impl Child {
             Teller::of(&event.source) != by || stated_events::states_facts(event)
         };
         // Many children have one source only.
-        if self.listed.is_empty() && self.stated.is_empty() && !self.events.iter().any(is_beside) {
+        let is_alone =
+            self.listed.is_empty() && self.stated.is_empty() && !self.events.iter().any(is_beside);
+        if is_alone && !dictionary.wants_records() {
             let facts = self.returned(as_of)?;
             let names: Vec<&str> = facts.iter().map(|(name, _)| name).collect();
             let last =
@@ -54,13 +56,38 @@ impl Child {
 
     /// The facts from the records of the statutory return and the API.
     fn returned(&self, as_of: NaiveDate) -> Result<CareFacts, ServiceError> {
+        Ok(care_facts(&self.returned_history()?, as_of))
+    }
+
+    fn returned_history(&self) -> Result<CareHistory, ServiceError> {
         let events = self.events.iter().filter(|event| !is_apart(event));
         // Returns say nothing about a child whom they do not contain.
         let coverage = match self.kept_by() {
             Teller::Ssda903 => Coverage::clone(&self.coverage),
             _ => Coverage::default(),
         };
-        self.history(events, coverage, as_of)
+        self.history(events, coverage)
+    }
+
+    /// The history of the source whose episodes reach furthest, and the last day of its data if it is an import.
+    ///
+    /// # Errors
+    /// [`ServiceError::Internal`] if a record does not match the format of its kind.
+    pub fn care_history(&self) -> Result<(CareHistory, Option<NaiveDate>), ServiceError> {
+        let returned = self.returned_history()?;
+        let coverage = &returned.coverage;
+        let known_to = coverage.last_run(&coverage.episodes, NaiveDate::MAX).map(|run| run.to);
+        let apart = self.events.iter().filter(|event| event.kind == EPISODE && is_apart(event));
+        let latest = apart.filter_map(|it| Some((it.known_on()?, Teller::of(&it.source)))).max();
+        match latest {
+            Some((on, by))
+                if returned.episodes.is_empty() || known_to.is_some_and(|to| to < on) =>
+            {
+                let events = self.events.iter().filter(|event| Teller::of(&event.source) == by);
+                Ok((self.history(events, Coverage::default())?, Some(on)))
+            }
+            _ => Ok((returned, known_to)),
+        }
     }
 
     /// The statutory return if it has the child, otherwise the API.
@@ -75,15 +102,14 @@ impl Child {
         &self,
         events: impl Iterator<Item = &'a CareEvent>,
         coverage: Coverage,
-        as_of: NaiveDate,
-    ) -> Result<CareFacts, ServiceError> {
+    ) -> Result<CareHistory, ServiceError> {
         let (history, unreadable) = history(self.case.date_of_birth, events, coverage);
         if unreadable > 0 {
             return Err(
                 StoreError::Corrupt("a care event does not have the shape of its kind").into()
             );
         }
-        Ok(care_facts(&history, as_of))
+        Ok(history)
     }
 
     /// The facts that each source reports as of a day.
@@ -117,6 +143,9 @@ impl Child {
             stated::accept(&mut account, dictionary);
             accounts.push(account);
         }
+        if dictionary.wants_records() {
+            accounts.extend(self.on_demand(dictionary, as_of, &settle(&accounts))?);
+        }
         if !dictionary.recorded().is_empty() {
             let others = settle(&accounts);
             let known = |name: &FactName| Some(others.get(name.as_str())?.told.value.clone());
@@ -143,7 +172,7 @@ impl Child {
                 episodes.max().or_else(|| of_source().filter_map(CareEvent::known_on).max())
             {
                 // Records missing from such a source prove nothing, so its coverage is empty.
-                let facts = self.history(of_source(), Coverage::default(), as_of)?;
+                let facts = care_facts(&self.history(of_source(), Coverage::default())?, as_of);
                 let mut told =
                     Account::of_history(by, &facts, known_to(&facts).unwrap_or(known_on));
                 let reviews = of_source().filter(|event| event.kind == REVIEW);

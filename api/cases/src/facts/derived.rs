@@ -28,10 +28,11 @@ impl Child {
     pub fn focus_on(&mut self, booking: BookingId) {
         self.stated.retain(|record| !record.is_of(booking));
         for stated in &mut self.stated {
-            if let Stated::Record(named) = stated
-                && named.booking_id == Some(booking)
-            {
-                named.record.members.insert(camel(THIS_BOOKING), Value::Bool(true));
+            let Stated::Record(named) = stated else { continue };
+            let is_own = named.booking_id == Some(booking);
+            // The recommendation on another booking is not the `recommended_on` of this one.
+            if is_own || named.record.kind == RecordKind::Recommendation {
+                named.record.members.insert(camel(THIS_BOOKING), Value::Bool(is_own));
             }
         }
     }
@@ -56,7 +57,9 @@ impl Child {
         (!account.facts.is_empty()).then_some(account)
     }
 
-    fn stored_records(&self) -> impl Iterator<Item = (Option<BookingId>, &Record)> + Clone {
+    pub(super) fn stored_records(
+        &self,
+    ) -> impl Iterator<Item = (Option<BookingId>, &Record)> + Clone {
         self.stated.iter().filter_map(|stated| match stated {
             Stated::Record(named) => Some((named.booking_id, &named.record)),
             _ => None,

@@ -158,7 +158,10 @@ fn of_panel(records: &[Stated], dictionary: &Dictionary, as_of: NaiveDate) -> Op
         entry.insert(camel(fact::OUTCOME), json!(decision.outcome));
         entry.insert(camel(fact::DECIDED_ON), json!(decision.decided_on));
         entry.extend(asked.map(|asked| (camel(fact::REQUEST_TYPE), json!(asked))));
-        entry.extend(forum.map(|panel| (camel(fact::FORUM), json!(panel))));
+        // Without the null, a rule could not know that no panel made the decision.
+        if forum.is_some() || dictionary.wants(fact::PANEL_DECISIONS) {
+            entry.insert(camel(fact::FORUM), json!(forum));
+        }
         decided.push((decision.decided_on, Value::Object(entry)));
         let Some(booking) = booking.filter(|_| !decision.outside_panel) else { continue };
         heard.push((

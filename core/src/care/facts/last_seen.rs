@@ -10,7 +10,7 @@ use crate::care::{CareHistory, Episode, LegalStatus};
 
 /// The history as far as the data has the child, and the last day of that data. There is no such day for a history that
 /// is kept by hand.
-pub(super) fn known(
+pub(in crate::care) fn known(
     history: &CareHistory,
     as_of: NaiveDate,
 ) -> (Cow<'_, CareHistory>, Option<NaiveDate>) {

@@ -49,6 +49,7 @@ fn the_manual_lists_every_fact_and_result_of_the_contract() {
     let page = std::fs::read_to_string(root().join("docs/contract.md")).expect("the page");
     let facts = [
         fact::OF_CHILD,
+        fact::ON_DEMAND,
         fact::OF_CASE,
         fact::OF_SITTING,
         fact::OF_BOOKING,
