@@ -3,17 +3,23 @@
 
 pub mod code;
 mod days;
+mod effects;
 pub mod fact;
+mod origin;
 mod output;
 mod papers;
 mod quorum;
 mod reading;
 pub mod record;
 pub mod source;
+mod supplied;
 
 pub use days::{NamedDay, named_days};
+pub use effects::{Acts, effects};
+pub use origin::{Origin, origin};
 pub use output::Output;
 pub(crate) use output::{Names, name_papers};
 pub use papers::Papers;
 pub use quorum::Quorum;
 pub use reading::Reading;
+pub use supplied::never_supplied;

@@ -27,6 +27,7 @@ mod recorded;
 mod repeating;
 mod sessions;
 mod steps_and_shares;
+mod supplied;
 mod trial;
 mod unknown;
 mod unused;

@@ -1,0 +1,247 @@
+//! What the server does with a clause, in an officer's words.
+
+use std::collections::BTreeSet;
+use std::fmt;
+
+use super::supplied::{capabilities, is_supplied};
+use super::{Output, code};
+use crate::code::{ClauseId, Code};
+use crate::evaluation::{Capability, Effect, FollowUpKind};
+use crate::mechanism::Mechanism;
+use crate::rulebook::{ClauseKind, Policy, Rule};
+
+macro_rules! acts {
+    ($($variant:ident = $words:literal,)*) => {
+        /// A place where a clause acts.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+        #[non_exhaustive]
+        pub enum Acts {
+            $(#[doc = concat!("\"", $words, "\"")] $variant,)*
+        }
+
+        impl fmt::Display for Acts {
+            fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+                f.pad(match self {
+                    $(Self::$variant => $words,)*
+                })
+            }
+        }
+    };
+}
+
+acts! {
+    WeeklyList = "weekly list",
+    DatesOfChild = "dates of a child",
+    TaskOfChild = "task for a child",
+    SignOff = "sign-off of an exception report",
+    Calendar = "calendar",
+    RefusesBooking = "refuses a booking",
+    Checklist = "checklist of a booking",
+    RemovesFromList = "removes a booking from the list",
+    RefusesKeeping = "refuses to keep a booking on the list",
+    TaskOfBooking = "task for a booking",
+    ShownOnBooking = "shown on a booking",
+    RefusesAttendance = "refuses an attendance list",
+    ShownOnAttendance = "shown with the attendance",
+    RefusesDecision = "refuses a decision",
+    RefusesUrgentDecision = "refuses a decision outside panel",
+    ShownOnDecision = "shown on a decision",
+    TaskAfterDecision = "task after a decision",
+    TaskAfterRecommendation = "task after a recommendation",
+    RefusesCompletion = "refuses to complete a task",
+    Access = "who may read minutes or advice",
+    Route = "route of a child",
+    PlanCheck = "check of a plan or form",
+    Tracker = "tracker",
+    Form = "form",
+    Letter = "letter",
+    Report = "report",
+    Duty = "repeating duty",
+    Record = "kept in a record",
+    Code = "as its code decides",
+    Guidance = "guidance",
+    QuestionsOnly = "questions only",
+}
+
+/// Where a clause acts on stored records. The list is empty only if the policy has no such clause.
+pub fn effects(policy: &Policy, clause: &ClauseId) -> Vec<Acts> {
+    let Some(entry) = policy.clause(clause) else { return Vec::new() };
+    if entry.only_answers.is_some() {
+        return vec![Acts::QuestionsOnly];
+    }
+    let rulebook = &policy.rulebook;
+    let cites = |clauses: &[ClauseId]| clauses.contains(clause);
+    let is_calendar = entry.capability() == Some(Capability::Sittings)
+        && rulebook.panels.iter().any(|panel| {
+            cites(&panel.clauses) || panel.sessions.iter().any(|it| cites(&it.clauses))
+        });
+    let mut recommending = rulebook.panels.iter().filter_map(|panel| panel.recommends.as_ref());
+    let cited = [
+        (recommending.any(|it| cites(&it.clauses)), Acts::TaskAfterRecommendation),
+        (is_calendar, Acts::Calendar),
+        (rulebook.forms.iter().any(|it| cites(&it.clauses)), Acts::Form),
+        (rulebook.letters.iter().any(|it| cites(&it.clauses)), Acts::Letter),
+        (rulebook.trackers.iter().any(|it| cites(&it.clauses)), Acts::Tracker),
+        (rulebook.reports.iter().any(|it| cites(&it.clauses)), Acts::Report),
+        (rulebook.duties.iter().any(|it| cites(&it.clauses)), Acts::Duty),
+    ];
+    let mut acts: BTreeSet<Acts> = holding(&cited).into_iter().collect();
+    acts.extend(policy.rules_of(clause).flat_map(|rule| of_rule(policy, rule)));
+    if acts.is_empty() {
+        acts.insert(match entry.kind {
+            ClauseKind::Rule => Acts::QuestionsOnly,
+            ClauseKind::Data => Acts::Record,
+            ClauseKind::Text => Acts::Guidance,
+        });
+    }
+    acts.into_iter().collect()
+}
+
+fn holding(all: &[(bool, Acts)]) -> Vec<Acts> {
+    all.iter().filter(|(holds, _)| *holds).map(|(_, acts)| *acts).collect()
+}
+
+fn of_rule(policy: &Policy, rule: &Rule) -> Vec<Acts> {
+    let asked = capabilities(policy, rule).into_iter().filter(|it| can_answer(policy, rule, *it));
+    let mut acts: Vec<Acts> = asked.flat_map(|it| in_capability(policy, rule, it)).collect();
+    if rule.creates.as_ref().is_some_and(|creates| creates.occasion.is_some()) {
+        acts.push(Acts::TaskOfChild);
+    }
+    if rule.rule.coded().is_some() && !acts.is_empty() {
+        acts.push(Acts::Code);
+    }
+    acts
+}
+
+/// Whether the questions of a capability have what a rule needs. A rule that refuses also does so for a missing fact.
+fn can_answer(policy: &Policy, rule: &Rule, capability: Capability) -> bool {
+    let mut needed = BTreeSet::new();
+    match &rule.rule {
+        Mechanism::Threshold(clock) => needed.extend([clock.anchor.clone()]),
+        Mechanism::DueDate(due) => needed.extend(due.from.iter().map(|it| it.fact.clone())),
+        _ if can_refuse(rule) || Output::Quorate.is_returned_by(policy, rule) => {}
+        _ => rule.facts(&mut needed),
+    }
+    needed.is_empty() || needed.iter().any(|name| is_supplied(policy, capability, name))
+}
+
+fn in_capability(policy: &Policy, rule: &Rule, capability: Capability) -> Vec<Acts> {
+    let returns = |output: Output| output.is_returned_by(policy, rule);
+    let refuses = can_refuse(rule);
+    let creates = rule.creates.as_ref().filter(|creates| creates.occasion.is_none());
+    let removes = creates.is_some_and(|it| it.removes_from_list);
+    let is_notice = creates.is_some_and(|it| it.kind == FollowUpKind::Notice) && !removes;
+    let has_actions = rule.creates.is_none() && matches!(rule.rule, Mechanism::CreateActions(_));
+    let is_task = (creates.is_some() || has_actions) && !removes;
+    let ratifies = Code::new(code::RATIFY).is_ok_and(|action| rule.can_create(&action));
+    let is_private = returns(Output::DisclosureAllowed) || returns(Output::PrivilegedVisible);
+    let (acts, otherwise): (&[(bool, Acts)], _) = match capability {
+        Capability::Exceptions => (
+            &[
+                (can_flag(rule) && !returns(Output::MissingSignatures), Acts::WeeklyList),
+                (returns(Output::MissingSignatures), Acts::SignOff),
+            ],
+            None,
+        ),
+        Capability::Checkpoints => (&[], Some(Acts::DatesOfChild)),
+        Capability::Sittings => (&[], Some(Acts::Calendar)),
+        Capability::Quorum => (
+            &[
+                (refuses || returns(Output::Quorate), Acts::RefusesDecision),
+                (refuses && !policy.has_topic(&rule.clauses, "quorum"), Acts::RefusesAttendance),
+            ],
+            Some(Acts::ShownOnAttendance),
+        ),
+        Capability::Booking => (
+            &[
+                (refuses, Acts::RefusesBooking),
+                (removes, Acts::RemovesFromList),
+                (is_task && !ratifies, Acts::TaskOfBooking),
+            ],
+            Some(Acts::ShownOnBooking),
+        ),
+        Capability::Routing => {
+            (&[(refuses || returns(Output::InRemit), Acts::RefusesBooking)], Some(Acts::Route))
+        }
+        Capability::Paperwork => (
+            &[
+                (returns(Output::MissingPapers), Acts::Checklist),
+                (removes, Acts::RemovesFromList),
+                (is_notice, Acts::TaskOfBooking),
+                (refuses && !returns(Output::MissingPapers), Acts::RefusesKeeping),
+            ],
+            Some(Acts::ShownOnBooking),
+        ),
+        Capability::Decision => (
+            &[
+                (refuses && !is_private, Acts::RefusesDecision),
+                (ratifies, Acts::TaskAfterDecision),
+                (is_private, Acts::Access),
+            ],
+            Some(Acts::ShownOnDecision),
+        ),
+        Capability::UrgentDecision => (
+            &[(refuses, Acts::RefusesUrgentDecision), (ratifies, Acts::TaskAfterDecision)],
+            Some(Acts::ShownOnDecision),
+        ),
+        Capability::FollowUp => (
+            &[
+                (removes, Acts::RemovesFromList),
+                (is_notice && !needs_decision(policy, rule), Acts::TaskOfBooking),
+                (is_task && (!is_notice || needs_decision(policy, rule)), Acts::TaskAfterDecision),
+                (returns(Output::Responsible), Acts::TaskAfterDecision),
+                (refuses || returns(Output::MissingRecipients), Acts::RefusesCompletion),
+                (returns(Output::MissingContent) || returns(Output::Addressees), Acts::Letter),
+                (is_private, Acts::Access),
+            ],
+            matches!(rule.rule, Mechanism::DueDate(_) | Mechanism::CutOff(_))
+                .then_some(Acts::ShownOnBooking),
+        ),
+        Capability::PlanCheck => (&[], Some(Acts::PlanCheck)),
+        Capability::Tracking => (&[], Some(Acts::Tracker)),
+        Capability::Reports => (&[], Some(Acts::Report)),
+    };
+    let acts = holding(acts);
+    if acts.is_empty() { otherwise.into_iter().collect() } else { acts }
+}
+
+/// Whether a rule reads a fact that only a decision has.
+fn needs_decision(policy: &Policy, rule: &Rule) -> bool {
+    let mut read = BTreeSet::new();
+    rule.facts(&mut read);
+    read.iter().any(|name| !is_supplied(policy, Capability::Booking, name))
+}
+
+/// Whether a rule that is written as data can give a blocking finding.
+fn can_refuse(rule: &Rule) -> bool {
+    match &rule.rule {
+        Mechanism::Checklist(it) => it.flag.is_some() && it.effect == Effect::Block,
+        Mechanism::MustBeRecorded(it) => it.flag.is_some() && it.effect == Effect::Block,
+        Mechanism::ClosedList(it) => it.effect == Effect::Block,
+        Mechanism::Requirements(it) => it.effect == Effect::Block,
+        Mechanism::Lookup(it) => {
+            it.rows.iter().any(|row| row.flag.is_some() && row.effect == Effect::Block)
+        }
+        Mechanism::Seats(it) => it.blocks.is_some(),
+        Mechanism::SameGrade(_) => true,
+        Mechanism::Recipients(it) => it.error.is_some(),
+        Mechanism::Steps(it) => it.steps.iter().any(|step| step.needs.is_some()),
+        _ => false,
+    }
+}
+
+/// Whether a rule can give a finding.
+fn can_flag(rule: &Rule) -> bool {
+    !rule.unmet.is_empty()
+        || match &rule.rule {
+            Mechanism::DueDate(it) => it.flag.is_some(),
+            Mechanism::Threshold(it) => it.flag.is_some(),
+            Mechanism::Checklist(it) => it.flag.is_some(),
+            Mechanism::MustBeRecorded(it) => it.flag.is_some(),
+            Mechanism::Lookup(it) => {
+                it.compare.is_some() || it.rows.iter().any(|row| row.flag.is_some())
+            }
+            Mechanism::AgeBand(_) | Mechanism::Candidates(_) | Mechanism::Count(_) => false,
+            _ => true,
+        }
+}
