@@ -12,6 +12,7 @@ mod codes;
 mod coverage;
 mod facts;
 mod homes;
+mod measures;
 mod placements;
 mod spells;
 
@@ -25,6 +26,7 @@ pub use codes::{
 };
 pub use coverage::{Coverage, Delivery, Run};
 pub use facts::{CareFact, CareFacts, CareValue, ReviewOn, facts, provider_type};
+pub use measures::{Gap, Stability, Timeliness};
 pub use placements::{Placements, Stay};
 
 /// The age at which a child stops being looked after.

@@ -13,6 +13,7 @@ use permanence_store::ids::CaseId;
 
 use super::activity::{ACTIVITY, TITLE, groups as activity};
 use super::figures::Calculated;
+use super::measures::{self, MEASURES};
 use super::records::{Records, load, placements};
 use super::service::{Defined, definitions};
 use super::{by_policy, written};
@@ -32,6 +33,7 @@ pub async fn calculate(
             (report.title.clone(), report.clauses.clone(), Some(report))
         }
         Some(Defined::Clause(clause)) => (clause.says.clone(), vec![clause.id.clone()], None),
+        None if code == MEASURES => (measures::TITLE.to_owned(), Vec::new(), None),
         None => return Err(ServiceError::NotFound),
     };
     if code == ACTIVITY {
@@ -42,6 +44,8 @@ pub async fn calculate(
     let forms = written::forms(context, policy, (code, clauses.as_slice()), period).await?;
     let (mut groups, findings) = if code == ACTIVITY {
         (activity(policy, &records, period), Vec::new())
+    } else if code == MEASURES && defined.is_none() {
+        (measures::groups(policy, &records.children, period)?, Vec::new())
     } else {
         let days: Vec<NaiveDate> = forms.iter().map(|(on, _)| *on).collect();
         by_policy::groups(context, policy, report, &clauses, &records, &days, period).await?

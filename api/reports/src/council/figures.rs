@@ -8,6 +8,10 @@ use permanence_core::{ClauseId, Finding};
 use permanence_service::small_numbers::SMALLEST;
 use permanence_store::ids::CaseId;
 
+/// The ends of the codes of means and percentages. The codes of a policy's figures are in camel case.
+pub(super) const MEAN: &str = "_mean_days";
+pub(super) const PERCENT: &str = "_percent";
+
 /// A report with its figures.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Calculated {
@@ -77,6 +81,11 @@ impl Figure {
         children.dedup();
         let (code, label) = (code.into(), label.into());
         Self { code, label, count, entries: Vec::new(), is_list: false, children: Some(children) }
+    }
+
+    /// Whether it is a mean or a percentage of the children in its group.
+    pub(super) fn is_ratio(&self) -> bool {
+        self.children.is_none() && [MEAN, PERCENT].iter().any(|end| self.code.ends_with(end))
     }
 
     /// A figure that is not about children.

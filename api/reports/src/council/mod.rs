@@ -5,6 +5,7 @@ mod arrangements;
 pub mod by_policy;
 pub mod calculation;
 pub mod figures;
+mod measures;
 pub(crate) mod page;
 pub mod records;
 pub mod routes;

@@ -16,7 +16,7 @@ const HIDDEN: &str = "fewer than 5, or hidden to protect such a number";
 /// Number of days or months that a sentence lists; of more it gives the latest.
 const MAX_LISTED: usize = 12;
 
-fn day_text(day: NaiveDate) -> String {
+pub(super) fn day_text(day: NaiveDate) -> String {
     day.format("%-d %B %Y").to_string()
 }
 
@@ -67,11 +67,11 @@ pub(crate) fn page(context: &CouncilContext, report: &Calculated, reader: &Reade
     document
 }
 
-/// Figures that can be compared are a chart; a single one, and those beside a median or a list, are sentences.
+/// Figures that can be compared are a chart; a single one, and those beside a median, a ratio or a list, are sentences.
 fn figures(document: &mut Document, report: &Calculated, group: &Group, counts: Vec<Option<u64>>) {
     let all = group.figures.iter().zip(counts);
-    let (mut bars, mut others): (Vec<_>, Vec<_>) =
-        all.partition(|(figure, _)| !figure.is_list && !is_median(&figure.code));
+    let (mut bars, mut others): (Vec<_>, Vec<_>) = all
+        .partition(|(figure, _)| !figure.is_list && !is_median(&figure.code) && !figure.is_ratio());
     let has_title = group.title != report.title;
     if others.is_empty() && bars.len() > 1 && bars.iter().any(|(_, count)| *count != Some(0)) {
         let title = if has_title { group.title.clone() } else { "Figures".to_owned() };

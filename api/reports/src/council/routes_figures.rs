@@ -149,8 +149,8 @@ async fn calculated(
 
 /// Calculate a report
 ///
-/// Calculates a periodic report from the records, for any past period: one of the council's policy, or `panel_activity`,
-/// which every council has. The children behind the figures are listed for callers who may see them. For others, numbers
+/// Calculates a periodic report from the records, for any past period: one of the council's policy, or `panel_activity`
+/// and `national_measures`, which every council has. The children behind the figures are listed for callers who may see them. For others, numbers
 /// from 1 to 4 are null. If the server has strict access, callers who read only some cases or none get whole quarters and
 /// rounded numbers.
 #[op(get "/v1/councils/{council}/reports/{report}", tag = "Panel", also(503))]

@@ -164,14 +164,14 @@ impl Reader {
 
     /// The counts of a group that the caller may see.
     pub(crate) fn counts(&self, group: &Group) -> Vec<Option<u64>> {
-        let counts = shown(group, |figure| self.sees(figure)).into_iter().zip(&group.figures);
-        let rounded = |(count, figure): (Option<u64>, &Figure)| match self.rounded
-            && figure.children.is_some()
-        {
-            true => count.map(|count| coarse(count, true)),
-            false => count,
+        let counts = shown(group, |figure| self.sees(figure));
+        // A mean or a percentage would give away a number that is hidden or rounded.
+        let is_exact = !self.rounded && counts.iter().all(Option::is_some);
+        let seen = |(count, figure): (Option<u64>, &Figure)| match figure.children {
+            Some(_) if self.rounded => count.map(|count| coarse(count, true)),
+            _ => count.filter(|_| is_exact || !figure.is_ratio()),
         };
-        counts.map(rounded).collect()
+        counts.into_iter().zip(&group.figures).map(seen).collect()
     }
 }
 

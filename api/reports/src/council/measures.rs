@@ -1,0 +1,170 @@
+//! The national measures of adoption and stability. This report exists for every council.
+
+use std::collections::BTreeMap;
+
+use chrono::NaiveDate;
+use permanence_cases::child::Child;
+use permanence_core::calendar::Period;
+use permanence_core::care::{CareHistory, Gap, Stability, Timeliness};
+use permanence_core::contract::fact;
+use permanence_core::rulebook::Policy;
+use permanence_service::ServiceError;
+use permanence_store::ids::CaseId;
+
+use super::figures::{Figure, Group, MEAN, PERCENT};
+use super::page::day_text;
+
+pub const MEASURES: &str = "national_measures";
+
+pub const TITLE: &str = "National measures of adoption and stability";
+
+/// The value of one measure for each child whom it is about.
+type Values<T> = Vec<(CaseId, Result<T, Gap>)>;
+
+pub(super) fn groups(
+    policy: &Policy,
+    children: &[Child],
+    period: Period,
+) -> Result<Vec<Group>, ServiceError> {
+    let histories: Vec<_> = children.iter().map(Child::care_history).collect::<Result<_, _>>()?;
+    let newest = histories.iter().max_by_key(|(_, known_to)| *known_to);
+    // An open episode does not show where a child is after the last day of the data.
+    let last = newest.and_then(|(_, known_to)| *known_to);
+    let day = last.filter(|last| period.contains(*last)).unwrap_or(period.to);
+    let (mut a10, mut a2, mut s1, mut s2) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+    for (child, (history, known_to)) in children.iter().zip(&histories) {
+        let id = child.case.id;
+        if let Some(adopted) = Timeliness::of(history, period) {
+            a10.push((id, adopted.to_moving_in));
+            a2.push((id, adopted.to_match));
+        }
+        if let Some(in_care) = Stability::of(history, day, *known_to) {
+            s1.push((id, in_care.has_many_placements));
+            s2.extend(in_care.has_same_carer.map(|value| (id, value)));
+        }
+        if history.episodes.is_empty() {
+            let facts = child.facts(policy.dictionary(), day)?;
+            if facts.date(fact::ADOPTION_ORDER_ON).is_some_and(|on| period.contains(on)) {
+                a10.push((id, Err(Gap::NoEpisodes)));
+                a2.push((id, Err(Gap::NoEpisodes)));
+            } else if facts.boolean(fact::LOOKED_AFTER) == Some(true) {
+                s1.push((id, Err(Gap::NoEpisodes)));
+                s2.push((id, Err(Gap::NoEpisodes)));
+            }
+        }
+    }
+    let on = match day_text(day) {
+        text if day < period.to => format!("{text}, the last day of the imported data"),
+        text => text,
+    };
+    let s1_title = format!("S1: three or more placements in the twelve months to {on}");
+    let s2_title =
+        format!("S2: children under 16 who had been in care for two and a half years on {on}");
+    let mut groups = vec![
+        mean(
+            "a10",
+            "A10: from entering care to moving in, for children adopted in the period",
+            &a10,
+        ),
+        mean(
+            "a2",
+            "A2: from the placement order to the match, for children adopted in the period",
+            &a2,
+        ),
+        share("s1", s1_title, ["Three or more placements", "Fewer placements"], &s1),
+        share(
+            "s2",
+            s2_title,
+            ["With the same carer for two years", "Moved in the last two years"],
+            &s2,
+        ),
+    ];
+    groups.extend(newest.and_then(|(history, _)| not_covered(history, period)));
+    Ok(groups)
+}
+
+fn mean(code: &str, title: &str, values: &Values<u64>) -> Group {
+    let counted = || values.iter().filter_map(|(id, days)| Some((*id, days.ok()?)));
+    let children = counted().map(|(id, _)| id);
+    let children = Figure::of_children(format!("{code}_counted"), "Children counted", children);
+    let mean = nearest(counted().map(|(_, days)| days).sum(), children.count);
+    let mean =
+        mean.map(|it| number(format!("{code}{MEAN}"), "Mean days of the children counted", it));
+    let figures = mean.into_iter().chain([children]).chain(gaps(code, values)).collect();
+    Group { title: title.to_owned(), clauses: Vec::new(), figures }
+}
+
+/// If some children cannot be counted, the share is a range: those with complete records are not a fair sample.
+fn share(code: &str, title: String, [yes, no]: [&str; 2], values: &Values<bool>) -> Group {
+    let with = |answer: bool| values.iter().filter(move |it| it.1 == Ok(answer)).map(|it| it.0);
+    let yes = Figure::of_children(format!("{code}_yes"), yes, with(true));
+    let no = Figure::of_children(format!("{code}_no"), no, with(false));
+    let all = values.len() as u64;
+    let percent = |end: &str, words: &str, count: u64| {
+        let label = format!("{}, per cent{words}", yes.label);
+        Some(number(format!("{code}{end}{PERCENT}"), &label, nearest(100 * count, all)?))
+    };
+    let shares = if yes.count + no.count == all {
+        [percent("", "", yes.count), None]
+    } else {
+        [
+            percent("_lowest", " at least", yes.count),
+            percent("_highest", " at most", all - no.count),
+        ]
+    };
+    let figures = shares.into_iter().flatten().chain([yes, no]).chain(gaps(code, values));
+    Group { title, clauses: Vec::new(), figures: figures.collect() }
+}
+
+/// The children without a value, by the reason.
+fn gaps<T>(code: &str, values: &Values<T>) -> Vec<Figure> {
+    let mut by_reason: BTreeMap<Gap, Vec<CaseId>> = BTreeMap::new();
+    for (id, value) in values {
+        if let Err(gap) = value {
+            by_reason.entry(*gap).or_default().push(*id);
+        }
+    }
+    let figure = |(gap, children): (Gap, Vec<CaseId>)| {
+        let (reason, words) = match gap {
+            Gap::NoEpisodes => ("no_episodes", "no episodes of care are on record"),
+            Gap::NotCovered => ("not_covered", "the imported data does not cover the days"),
+            Gap::StartOfCare => ("start_unknown", "the records begin after the start of care"),
+            Gap::Moves => ("moves_unknown", "the records do not show every change of carer"),
+            Gap::DateOfBirth => ("age_unknown", "the date of birth is missing"),
+            Gap::NotPlaced => ("not_placed", "no adoptive placement precedes the order"),
+            Gap::FosterCarer => {
+                ("fostering_unknown", "the episodes do not show when the adopters began to foster")
+            }
+            Gap::NoOrder => {
+                ("no_order", "the measure leaves out adoptions without a placement order")
+            }
+            Gap::DayOfOrder => ("order_unknown", "the day of the placement order is missing"),
+            Gap::DayOfMatch => ("match_unknown", "the day of the match is missing"),
+        };
+        Figure::of_children(format!("{code}_{reason}"), format!("Not counted: {words}"), children)
+    };
+    by_reason.into_iter().map(figure).collect()
+}
+
+/// Adoptions on days that no return covers are missing altogether.
+fn not_covered(newest: &CareHistory, period: Period) -> Option<Group> {
+    let (coverage, years) = (&newest.coverage, &newest.coverage.episodes);
+    let is_missing = |day: &NaiveDate| coverage.run_with(years, *day).is_none();
+    let days =
+        period.from.iter_days().take_while(|day| *day <= period.to).filter(is_missing).count();
+    let label = "Days of the period that no imported return covers; their adoptions may be missing";
+    (days > 0 && !years.is_empty()).then(|| Group {
+        title: "Data".to_owned(),
+        clauses: Vec::new(),
+        figures: vec![Figure::of_others("days_not_covered", label, days)],
+    })
+}
+
+fn number(code: String, label: &str, count: u64) -> Figure {
+    Figure { count, ..Figure::of_others(code, label, 0) }
+}
+
+/// The quotient, rounded to the nearest whole number.
+fn nearest(sum: u64, count: u64) -> Option<u64> {
+    (sum + count / 2).checked_div(count)
+}
