@@ -9,6 +9,7 @@ mod follow_ups;
 mod inferred;
 mod last_day;
 mod one_rule;
+mod survey;
 mod unknown;
 
 use std::borrow::{Borrow, Cow};
@@ -16,6 +17,7 @@ use std::borrow::{Borrow, Cow};
 use compose::compose;
 pub(crate) use last_day::{REVIEWS_KNOWN_TO, inherit, is_read_for_limits};
 use one_rule::{answer, not_applicable};
+pub use survey::{Applying, Survey};
 
 use crate::code::ClauseId;
 use crate::derived::Deriving;
@@ -190,6 +192,8 @@ pub(crate) struct Part<'a> {
     rule: &'a Rule,
     /// Whether its condition holds, or may hold.
     applies: bool,
+    /// Whether its condition holds for certain.
+    is_sure: bool,
     /// The follow-up that it creates; none if it does not apply.
     creates: Option<&'a Creates>,
     /// Whether it has findings that `exceptions` leaves out.
@@ -296,10 +300,10 @@ fn run<'a>(
                     applies == Some(true)
                         && creates.when.as_ref().is_none_or(|when| when.holds(&context))
                 });
-                let applies = applies != Some(false);
+                let (applies, is_sure) = (applies != Some(false), applies == Some(true));
                 parts.push((
                     at,
-                    Some(Part { clauses, said, rule, applies, creates, drift_has_ended }),
+                    Some(Part { clauses, said, rule, applies, is_sure, creates, drift_has_ended }),
                 ));
             }
         }

@@ -1,5 +1,7 @@
 //! The weekly list: one row for each child who needs action, and the lists beside it.
 
+pub mod changes;
+pub mod draft;
 mod earlier;
 pub mod lists;
 mod outlook;

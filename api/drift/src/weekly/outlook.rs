@@ -5,7 +5,9 @@ use std::sync::Arc;
 use chrono::NaiveDate;
 use permanence_cases::child::Child;
 use permanence_core::Capability;
+use permanence_core::rulebook::Policy;
 use permanence_core::weekly::{Outlook, Situation, Window};
+use permanence_host::plugins::{Asked, Council};
 use permanence_service::{CouncilContext, ServiceError};
 
 /// The outlook of each child, in the same order.
@@ -14,23 +16,13 @@ pub(super) async fn outlooks(
     children: &[Child],
     window: Window,
 ) -> Result<Vec<Arc<Outlook>>, ServiceError> {
-    let (council, as_of) = (&context.council, window.as_of);
-    let dictionary = context.policy(as_of)?.dictionary();
+    let (council, policy) = (&context.council, context.policy(window.as_of)?);
     let (mut situations, mut now, mut ahead) = (Vec::new(), Vec::new(), Vec::new());
     for child in children {
-        let facts = child.facts(dictionary, as_of)?;
-        let mut situation = Situation::of(&facts);
-        if situation.is_involved.is_none() && begins_after(child, as_of) {
-            situation.is_involved = Some(false);
-        }
-        let asked = council.ask(as_of, facts);
-        if window.weeks > 0 {
-            let mut later = asked.clone();
-            later.question.as_of = window.day_ahead(&situation);
-            ahead.push(later);
-        }
-        now.push(asked);
-        situations.push(situation);
+        let asked = questions(council, policy, child, window)?;
+        ahead.extend((window.weeks > 0).then_some(asked.ahead));
+        now.push(asked.now);
+        situations.push(asked.situation);
     }
     let now = council.findings_of_batch(Capability::Exceptions, now).await?;
     let mut ahead = council.findings_of_batch(Capability::Exceptions, ahead).await?.into_iter();
@@ -39,6 +31,34 @@ pub(super) async fn outlooks(
         Arc::new(Outlook { situation, findings, ahead })
     });
     Ok(outlooks.collect())
+}
+
+/// What the list asks about a child.
+pub(super) struct ChildQuestions {
+    pub situation: Situation,
+    /// On the day of the list.
+    pub now: Asked,
+    /// At the end of its window.
+    pub ahead: Asked,
+}
+
+/// The questions to an edition, with the facts of its dictionary and the council's settings.
+pub(super) fn questions(
+    council: &Council,
+    policy: &Policy,
+    child: &Child,
+    window: Window,
+) -> Result<ChildQuestions, ServiceError> {
+    let facts = child.facts(policy.dictionary(), window.as_of)?;
+    let mut situation = Situation::of(&facts);
+    if situation.is_involved.is_none() && begins_after(child, window.as_of) {
+        situation.is_involved = Some(false);
+    }
+    let edition = policy.rulebook.edition.id.clone();
+    let now = Asked { edition, ..council.ask(window.as_of, facts) };
+    let mut ahead = now.clone();
+    ahead.question.as_of = window.day_ahead(&situation);
+    Ok(ChildQuestions { situation, now, ahead })
 }
 
 /// Whether all records of the child's care are later than a day.

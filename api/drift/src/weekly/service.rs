@@ -85,7 +85,7 @@ pub async fn weekly(
     Ok(Weekly::new(window, since, entries, policy.dictionary(), is_untracked_step))
 }
 
-fn assess(outlook: &Outlook, window: Window, reports: &[ReportOn]) -> Assessment {
+pub(super) fn assess(outlook: &Outlook, window: Window, reports: &[ReportOn]) -> Assessment {
     Assessment::of(outlook, window, |code: &Code| {
         let mut made = reports.iter().filter(|report| report.dates.on <= window.as_of);
         made.find(|report| report.code == *code).map(|report| report.dates)

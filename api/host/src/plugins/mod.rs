@@ -12,6 +12,7 @@ mod config;
 mod council;
 mod councils;
 pub mod digest;
+pub mod draft;
 mod embedded;
 mod examine;
 pub mod export;

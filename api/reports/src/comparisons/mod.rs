@@ -1,5 +1,6 @@
-//! Comparisons of two policies on the same facts or on all cases.
+//! Comparisons of two policies on the same facts or on all cases, and of a draft with the active rules.
 
 pub mod routes;
 pub mod service;
-pub(crate) mod views;
+pub mod views;
+mod views_draft;

@@ -10,7 +10,7 @@ use permanence_core::Capability;
 use permanence_http::app::State;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::{Problem, ProblemCode};
-use permanence_http::{Json, Listing, Query, Reply, Routes};
+use permanence_http::{About, Json, Listing, Query, Reply, Routes};
 use permanence_policy::evaluations::service as evaluations;
 use permanence_service::ServiceError;
 use permanence_store::ids::CaseId;
@@ -63,10 +63,15 @@ pub struct ComparisonAgainst {
     #[rule(len(1, 80))]
     #[schema(example = json!(null))]
     pub council: Option<String>,
-    /// Edition of that council's policy; defaults to the edition in force on `asOf`.
+    /// Edition of that council's policy, or of the draft; defaults to the edition in force on `asOf`.
     #[rule(len(1, 80))]
     #[schema(example = json!(null))]
     pub edition: Option<String>,
+    /// A draft of this council's rulebook, as `permanence rulebook build` writes it. It is not stored. Requires `caseload: true`.
+    /// At most 100,000 values, 64 levels and 100 editions, each with at most 2,000 clauses, 1,000 rules and periods of 20,000
+    /// working days in all.
+    #[schema(value_type = Option<Object>, example = json!(null))]
+    pub draft: Option<Map<String, Value>>,
 }
 
 /// Compare two policies
@@ -78,6 +83,11 @@ pub struct ComparisonAgainst {
 /// A fact that only one policy knows is ignored by the other and listed in the response; a fact that neither knows returns 422.
 /// A caseload is compared page by page (`cursor`, `limit`) and requires the permission `exceptions.read`; without it the response
 /// is 403.
+///
+/// With `against.draft`, the member `draft` of the response shows what a changed rulebook would do to the weekly list: the
+/// children who join or leave it, moved dates, missing facts, and clauses that apply to no child. It has no pages.
+/// A draft can read any record of a child, so it covers only the cases for which the caller also has `cases.read`, `panel.read`
+/// and `forms.read`, and a read of each is recorded. A draft that is faulty, too large or too slow returns 422.
 #[op(post "/v1/councils/{council}/comparisons", tag = "Policy")]
 async fn compare_councils(
     who: Authz<scope::PolicyRead>,
@@ -85,7 +95,26 @@ async fn compare_councils(
     listing: Listing,
     body: Json<ComparisonRequest>,
     state: State,
-) -> Reply<Json<PolicyComparison>> {
+) -> Reply<About<Json<PolicyComparison>>> {
+    if let Some(draft) = body.draft()? {
+        if query.cursor.is_some() {
+            return Err(Problem::new(ProblemCode::BadCursor, "A draft is compared without pages."));
+        }
+        let context = who.also::<scope::ExceptionsRead>(&state).await?.context()?;
+        let scopes = vec![
+            who.also::<scope::CasesRead>(&state).await?.caller().scope,
+            who.also::<scope::PanelRead>(&state).await?.caller().scope,
+            who.also::<scope::FormsRead>(&state).await?.caller().scope,
+        ];
+        let as_of = body.as_of.unwrap_or_else(|| state.clock.today());
+        let active = Side::new(&context.council, body.edition.as_deref(), as_of, "/edition")?;
+        let two = Two::of_draft(active, as_of);
+        let (draft, edition) = (Value::Object(draft.clone()), body.against.edition.as_deref());
+        let compared = service::draft(&context, scopes, &two, draft, edition).await?;
+        // The counts of a draft's conditions also say something about the children who are not named.
+        let cases = compared.changes.cases.clone();
+        return Ok(About::cases(cases, Json(PolicyComparison::of_draft(&two, compared))));
+    }
     let own = evaluations::council(&state.councils, who.council())?;
     let two = body.two(&state, own)?;
     let Some(facts) = body.facts()? else {
@@ -103,10 +132,12 @@ async fn compare_councils(
         let compared = service::cases(&state.services, &caller, &two, after, query.limit).await?;
         let next = compared.next.map(|next| (search, next));
         let next_cursor = listing.page(std::iter::empty::<()>(), next)?.next_cursor;
-        return Ok(Json(PolicyComparison::of_caseload(&two, compared, next_cursor)));
+        let cases: Vec<CaseId> = compared.differing.iter().map(|case| case.case_id).collect();
+        let comparison = PolicyComparison::of_caseload(&two, compared, next_cursor);
+        return Ok(About::cases(cases, Json(comparison)));
     };
     let compared = service::facts(&two, facts).await?;
-    Ok(Json(PolicyComparison::of_facts(&two, compared)))
+    Ok(About::no_case(Json(PolicyComparison::of_facts(&two, compared))))
 }
 
 impl ComparisonRequest {
@@ -137,6 +168,23 @@ impl ComparisonRequest {
             as_of,
             capabilities,
         })
+    }
+
+    /// The draft to compare, if the other members allow one.
+    fn draft(&self) -> Result<Option<&Map<String, Value>>, ServiceError> {
+        let Some(draft) = &self.against.draft else { return Ok(None) };
+        let others = [
+            ("/against/council", self.against.council.is_some()),
+            ("/capabilities", !self.capabilities.is_empty()),
+            ("/facts", self.facts.is_some()),
+            ("/caseload", self.caseload != Some(true)),
+        ];
+        let message =
+            "Send a draft with caseload: true, and without facts, capabilities or another council.";
+        match others.into_iter().find(|(_, is_wrong)| *is_wrong) {
+            Some((pointer, _)) => Err(ServiceError::invalid(pointer, "not_with_draft", message)),
+            None => Ok(Some(draft)),
+        }
     }
 
     /// The facts to compare; `None` for a caseload comparison.

@@ -1,4 +1,5 @@
-//! Compares two policies on the same facts or on a caseload: those of two councils, or two editions of one policy.
+//! Compares two policies on the same facts or on a caseload: those of two councils, two editions of one policy, or the
+//! active rules and a draft.
 //!
 //! Another council's rules are public; its cases are not, and this module never reads them.
 
@@ -12,9 +13,11 @@ use permanence_core::evaluation::Question;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Capability, Code, FactError, Facts, Finding, compare};
 use permanence_drift::exceptions::service::caseload;
-use permanence_host::plugins::{Asked, Council, EvaluateError};
+use permanence_drift::weekly::{self, changes::Changes, draft::POINTER};
+use permanence_host::plugins::{self, Asked, Council, EvaluateError};
 use permanence_policy::evaluations::service as evaluations;
-use permanence_service::{Caller, Fault, ServiceError, Services};
+use permanence_service::{Caller, CouncilContext, Fault, ServiceError, Services};
+use permanence_store::CaseScope;
 use permanence_store::ids::CaseId;
 use serde_json::{Map, Value};
 
@@ -74,6 +77,23 @@ pub struct CaseloadCompared {
     pub unread_by_other: Unread,
     /// The last case of this page; `None` if there are no more.
     pub next: Option<CaseId>,
+}
+
+/// Result of comparing the active rules with a draft on the caseload.
+#[derive(Debug)]
+pub struct DraftCompared {
+    /// The edition of the draft that was compared, and those after it.
+    pub edition: String,
+    pub later_editions: Vec<String>,
+    pub changes: Changes,
+}
+
+impl Two {
+    /// The active side of a comparison with a draft, which is evaluated like the weekly list and the due dates of a case.
+    pub fn of_draft(own: Side, as_of: NaiveDate) -> Self {
+        let capabilities = vec![Capability::Exceptions, Capability::Checkpoints];
+        Self { other: own.clone(), own, as_of, capabilities }
+    }
 }
 
 impl Side {
@@ -174,6 +194,34 @@ pub async fn cases(
         result.next = children.last().map(|child| child.case.id);
     }
     Ok(result)
+}
+
+/// Compares the caller's own side with a draft, on the open cases that are in the caller's scope and in each of `scopes`.
+///
+/// # Errors
+///
+/// [`ServiceError::Invalid`] for a faulty draft; database and plugin errors.
+pub async fn draft(
+    context: &CouncilContext,
+    scopes: Vec<CaseScope>,
+    two: &Two,
+    document: Value,
+    edition: Option<&str>,
+) -> Result<DraftCompared, ServiceError> {
+    let council = Arc::clone(&context.council);
+    let read = plugins::draft::in_turn(move || plugins::draft::read(document, &council, POINTER));
+    let editions = read.await?.map_err(ServiceError::Invalid)?;
+    let draft = edition.map_or(editions.on(two.as_of), |id| editions.edition(id));
+    let draft = draft.ok_or_else(|| {
+        let message = "The draft has no edition with this id.";
+        ServiceError::invalid("/against/edition", "unknown_edition", message)
+    })?;
+    let edition = draft.rulebook.edition.id.clone();
+    let ids = editions.editions().iter().map(|it| it.rulebook.edition.id.clone());
+    let later_editions = ids.skip_while(|id| *id != edition).skip(1).collect();
+    let active = two.own.policy()?.clone();
+    let changes = weekly::draft::compare(context, scopes, two.as_of, active, draft.clone()).await?;
+    Ok(DraftCompared { edition, later_editions, changes })
 }
 
 impl CaseloadCompared {

@@ -11,8 +11,9 @@ use permanence_http::values::{number, texts};
 use uuid::Uuid;
 
 use super::service::{
-    CaseCompared, CaseloadCompared, DayDiffers, FactsCompared, Side, Two, Unread,
+    CaseCompared, CaseloadCompared, DayDiffers, DraftCompared, FactsCompared, Side, Two, Unread,
 };
+use super::views_draft::DraftComparison;
 
 /// How a finding differs under the other policy.
 #[dto(code)]
@@ -181,8 +182,11 @@ pub struct PolicyComparison {
     /// Facts that the other policy could not read. Findings that depend on them cannot appear on its side.
     #[rule(items(0, 1000))]
     pub unread_by_other: Vec<UnreadFact>,
-    /// Comparison of the caseload; null if facts were compared.
+    /// Comparison of the caseload; null if facts or a draft were compared.
     pub caseload: Option<CaseloadComparison>,
+    /// What the draft would change; absent without `against.draft`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub draft: Option<DraftComparison>,
 }
 
 impl PolicyComparison {
@@ -198,6 +202,7 @@ impl PolicyComparison {
             unread_by_own: Vec::new(),
             unread_by_other: Vec::new(),
             caseload: None,
+            draft: None,
         }
     }
 
@@ -208,6 +213,14 @@ impl PolicyComparison {
             days: compared.days.into_iter().map(DayDifference::from).collect(),
             unread_by_own: unread(compared.unread_by_own),
             unread_by_other: unread(compared.unread_by_other),
+            ..Self::between(two)
+        }
+    }
+
+    pub fn of_draft(two: &Two, compared: DraftCompared) -> Self {
+        Self {
+            other: ComparedSide { edition: compared.edition, ..ComparedSide::from(&two.own) },
+            draft: Some(DraftComparison::new(compared.changes, compared.later_editions)),
             ..Self::between(two)
         }
     }

@@ -164,7 +164,8 @@ pub(crate) async fn cases_of_appointments(
 }
 
 /// Those of the ids that are cases within the scope.
-pub(crate) async fn case_ids_within(
+/// Those of the cases that are within a scope.
+pub async fn case_ids_within(
     conn: &mut Conn,
     council: &CouncilCode,
     scope: &CaseScope,

@@ -1,0 +1,255 @@
+//! What a draft changes on the weekly list: for the whole list, and by clause.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use chrono::NaiveDate;
+use permanence_api_macros::dto;
+use permanence_cases::record::Case;
+use permanence_core::evaluation::Severity;
+use permanence_core::evaluator::Applying;
+use permanence_core::mechanism::Context;
+use permanence_core::rulebook::{Policy, Rule, Step};
+use permanence_core::weekly::Assessment;
+use permanence_core::{Certainty, ClauseId, Effect, FactName, Finding, Question};
+use permanence_store::ids::CaseId;
+
+/// Maximum number of children that all clauses together name; the others are only counted.
+const MAX_NAMED: usize = 20_000;
+
+/// What changes for a child under one clause.
+#[dto(code)]
+pub enum ClauseChange {
+    /// The child is overdue under this clause only with the draft.
+    BecomesOverdue,
+    /// The child is overdue under this clause only with the active rules.
+    NoLongerOverdue,
+    /// A date that is still to be met is another one.
+    DateMoves,
+}
+
+/// Why the effect of a clause is not, or not fully, in the comparison.
+#[dto(code)]
+pub enum NotComparedReason {
+    /// One of its rules is code, and is the same in the draft. It gives its active answers on both sides.
+    Coded,
+    /// One of its rules is code, and is new or has changed. A new rule gives no answer, and a changed one its active answers.
+    ChangedCode,
+    /// The draft adds, changes or removes a rule or a panel that is not about a child's time limits, such as a quorum.
+    OtherSubject,
+}
+
+/// A number of children.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Counts {
+    pub active: usize,
+    pub draft: usize,
+}
+
+#[derive(Debug, Default)]
+pub struct Changes {
+    /// All cases that were compared.
+    pub cases: Vec<CaseId>,
+    pub overdue: Counts,
+    pub due_soon: Counts,
+    pub missing_data: Counts,
+    /// The children who are overdue only with the draft.
+    pub joining: Vec<Listed>,
+    /// The children who are overdue only with the active rules.
+    pub leaving: Vec<Listed>,
+    pub clauses: BTreeMap<ClauseId, OfClause>,
+    pub not_compared: BTreeSet<(ClauseId, NotComparedReason)>,
+    /// The clauses of the draft that should apply to some child, with the facts that they read.
+    expected: BTreeMap<ClauseId, BTreeSet<FactName>>,
+    /// Those of these facts that no child has had so far.
+    unseen: BTreeSet<FactName>,
+    named: usize,
+}
+
+/// A child on the list, with the clauses that put them there.
+#[derive(Debug)]
+pub struct Listed {
+    pub case_id: CaseId,
+    pub reference: String,
+    pub clauses: BTreeSet<ClauseId>,
+}
+
+#[derive(Debug, Default)]
+pub struct OfClause {
+    /// Number of children to whom it applies; `None` if it is not a clause of the draft about children.
+    pub applies_to: Option<usize>,
+    pub overdue: Counts,
+    pub unknown: Counts,
+    /// The children of `unknown`, by missing fact.
+    pub missing: BTreeMap<String, Counts>,
+    pub counts: BTreeMap<ClauseChange, usize>,
+    pub children: Vec<Changed>,
+}
+
+#[derive(Debug)]
+pub struct Changed {
+    pub case_id: CaseId,
+    pub reference: String,
+    pub change: ClauseChange,
+    pub active_due_on: Option<NaiveDate>,
+    pub draft_due_on: Option<NaiveDate>,
+}
+
+/// A child under one of the two rulebooks.
+pub(super) struct Judged {
+    pub lists: Assessment,
+    pub findings: Vec<Finding>,
+    pub applying: Applying,
+}
+
+impl Counts {
+    fn add(&mut self, active: bool, draft: bool) {
+        self.active += usize::from(active);
+        self.draft += usize::from(draft);
+    }
+}
+
+impl Changes {
+    pub(super) fn new(active: &Policy, draft: &Policy) -> Self {
+        let mut changes = Self { not_compared: not_compared(active, draft), ..Self::default() };
+        for rule in draft.rules_about_children() {
+            let mut facts = BTreeSet::new();
+            rule.facts(&mut facts);
+            facts.retain(|fact| fact != Step::TRACKED_FROM);
+            for id in &rule.clauses {
+                changes.clauses.entry(id.clone()).or_default().applies_to = Some(0);
+                if draft.clause(id).is_some_and(|clause| clause.only_answers.is_none()) {
+                    changes.expected.entry(id.clone()).or_default().extend(facts.iter().cloned());
+                }
+            }
+            changes.unseen.extend(facts);
+        }
+        changes
+    }
+
+    /// The clauses of the draft that apply to no child, each with those of its facts that no child has.
+    pub fn silent(&self) -> impl Iterator<Item = (&ClauseId, Vec<&FactName>)> {
+        let silent = self.expected.iter().filter(|(id, _)| {
+            !self.cases.is_empty()
+                && self.clauses.get(*id).is_some_and(|clause| clause.applies_to == Some(0))
+        });
+        silent.map(|(id, facts)| (id, facts.intersection(&self.unseen).collect()))
+    }
+
+    pub(super) fn note_facts(&mut self, draft: &Policy, question: &Question) {
+        let context = Context::new(draft, question.as_of, &question.facts);
+        self.unseen.retain(|fact| context.value(fact).is_none());
+    }
+
+    pub(super) fn add(&mut self, case: &Case, active: &Judged, draft: &Judged) {
+        self.cases.push(case.id);
+        let (before, after) = (&active.lists, &draft.lists);
+        self.overdue.add(!before.overdue.is_empty(), !after.overdue.is_empty());
+        self.due_soon.add(!before.due_soon.is_empty(), !after.due_soon.is_empty());
+        self.missing_data.add(!before.unknown.is_empty(), !after.unknown.is_empty());
+        let (was_late, is_late) = (active.overdue(), draft.overdue());
+        let listed = |clauses: &BTreeSet<&ClauseId>| Listed {
+            case_id: case.id,
+            reference: case.reference.clone(),
+            clauses: clauses.iter().copied().cloned().collect(),
+        };
+        match (before.overdue.is_empty(), after.overdue.is_empty()) {
+            (true, false) => self.joining.push(listed(&is_late)),
+            (false, true) => self.leaving.push(listed(&was_late)),
+            _ => {}
+        }
+        let (was_unknown, is_unknown) = (active.unknown(), draft.unknown());
+        let mut ids: BTreeSet<&ClauseId> = was_late.union(&is_late).copied().collect();
+        ids.extend(was_unknown.keys().chain(is_unknown.keys()).copied());
+        ids.extend(draft.applying.keys());
+        for id in ids {
+            let clause = self.clauses.entry(id.clone()).or_default();
+            if let Some(count) = &mut clause.applies_to {
+                *count += usize::from(draft.applying.contains_key(id));
+            }
+            clause.overdue.add(was_late.contains(id), is_late.contains(id));
+            clause.add_unknown(was_unknown.get(id), is_unknown.get(id));
+            let none = BTreeSet::new();
+            let [old, new] = [active, draft].map(|it| it.applying.get(id).unwrap_or(&none));
+            let (from, to) = (old.difference(new).next(), new.difference(old).next());
+            let change = match (was_late.contains(id), is_late.contains(id)) {
+                (false, true) => ClauseChange::BecomesOverdue,
+                (true, false) => ClauseChange::NoLongerOverdue,
+                _ if from.is_some() && to.is_some() => ClauseChange::DateMoves,
+                _ => continue,
+            };
+            *clause.counts.entry(change).or_default() += 1;
+            if self.named < MAX_NAMED {
+                self.named += 1;
+                clause.children.push(Changed {
+                    case_id: case.id,
+                    reference: case.reference.clone(),
+                    change,
+                    active_due_on: from.or(old.first()).copied(),
+                    draft_due_on: to.or(new.first()).copied(),
+                });
+            }
+        }
+    }
+}
+
+impl OfClause {
+    fn add_unknown(&mut self, active: Option<&BTreeSet<&str>>, draft: Option<&BTreeSet<&str>>) {
+        self.unknown.add(active.is_some(), draft.is_some());
+        let facts: BTreeSet<&str> = active.into_iter().chain(draft).flatten().copied().collect();
+        for fact in facts {
+            let [before, after] = [active, draft].map(|it| it.is_some_and(|it| it.contains(fact)));
+            self.missing.entry(fact.to_owned()).or_default().add(before, after);
+        }
+    }
+}
+
+impl Judged {
+    fn overdue(&self) -> BTreeSet<&ClauseId> {
+        self.lists.overdue.iter().flat_map(|reason| &reason.clauses).collect()
+    }
+
+    /// The clauses that the records cannot settle, with the missing facts.
+    fn unknown(&self) -> BTreeMap<&ClauseId, BTreeSet<&str>> {
+        let mut unknown: BTreeMap<&ClauseId, BTreeSet<&str>> = BTreeMap::new();
+        for finding in &self.findings {
+            if finding.certainty == Certainty::CannotBeKnown
+                && finding.severity != Severity::Information
+                && finding.effect != Effect::Reason
+            {
+                for id in &finding.clauses {
+                    let missing = finding.missing.iter().map(String::as_str);
+                    unknown.entry(id).or_default().extend(missing);
+                }
+            }
+        }
+        unknown
+    }
+}
+
+fn not_compared(active: &Policy, draft: &Policy) -> BTreeSet<(ClauseId, NotComparedReason)> {
+    let mut found = BTreeSet::new();
+    let mut mark = |clauses: &[ClauseId], reason: NotComparedReason| {
+        found.extend(clauses.iter().map(|id| (id.clone(), reason)));
+    };
+    let (old, new) = (active.rules_about_children(), draft.rules_about_children());
+    for rule in new.iter().filter(|rule| rule.rule.coded().is_some()) {
+        let has_same_values = |id: &ClauseId| {
+            active.clause(id).map(|it| &it.values) == draft.clause(id).map(|it| &it.values)
+        };
+        match old.contains(rule) && rule.clauses.iter().all(has_same_values) {
+            true => mark(&rule.clauses, NotComparedReason::Coded),
+            false => mark(&rule.clauses, NotComparedReason::ChangedCode),
+        }
+    }
+    for (one, compared, other) in [(active, &old, draft), (draft, &new, active)] {
+        let (one, other) = (&one.rulebook, &other.rulebook);
+        let differs = |rule: &&Rule| !compared.contains(rule) && !other.rules.contains(rule);
+        for rule in one.rules.iter().filter(differs) {
+            mark(&rule.clauses, NotComparedReason::OtherSubject);
+        }
+        for panel in one.panels.iter().filter(|panel| !other.panels.contains(panel)) {
+            mark(&panel.clauses, NotComparedReason::OtherSubject);
+        }
+    }
+    found
+}

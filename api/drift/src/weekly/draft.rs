@@ -1,0 +1,189 @@
+//! Computes the weekly list under the active rules and under a draft. Nothing is stored.
+
+use std::collections::HashMap;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use chrono::NaiveDate;
+use permanence_cases::child::Child;
+use permanence_core::evaluator::{Extent, Survey};
+use permanence_core::rulebook::Policy;
+use permanence_core::weekly::{Outlook, Window};
+use permanence_core::{Capability, Finding, Question};
+use permanence_host::plugins::draft::{self, Questions};
+use permanence_host::plugins::{Asked, Council, EvaluateError};
+use permanence_panel::due_work::{self, About, catch_up};
+use permanence_service::access::store::case_ids_within;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::CaseScope;
+use permanence_store::ids::CaseId;
+
+use super::changes::{Changes, Judged};
+use super::outlook::{ChildQuestions, questions};
+use super::service::assess;
+use crate::exceptions::service::{caseload, reports_of};
+use crate::exceptions::store::ReportOn;
+
+/// Location of the draft in a request.
+pub const POINTER: &str = "/against/draft";
+
+/// Number of cases read at a time.
+const BATCH_SIZE: i64 = 200;
+/// Number of children after which the time is checked.
+const STEP: usize = 25;
+/// Maximum time for the rules of a draft, and what each child adds to it.
+const TIME_LIMIT: Duration = Duration::from_secs(10);
+const TIME_FOR_CHILD: Duration = Duration::from_millis(5);
+
+/// One edition of the active rules and one of a draft.
+struct Editions {
+    council: Arc<Council>,
+    window: Window,
+    active: (Policy, Survey),
+    draft: (Policy, Survey),
+}
+
+/// Compares the open cases that are in the caller's scope and in each of `scopes`.
+///
+/// # Errors
+/// [`ServiceError::Invalid`] if the draft cannot read a stored fact or takes too long, and any error of the store or of
+/// the council's plugin.
+pub async fn compare(
+    context: &CouncilContext,
+    scopes: Vec<CaseScope>,
+    as_of: NaiveDate,
+    active: Policy,
+    draft: Policy,
+) -> Result<Changes, ServiceError> {
+    catch_up(context, About::Council, due_work::Extent::Status).await?;
+    let (council, window) = (Arc::clone(&context.council), Window { as_of, weeks: Window::WEEKS });
+    let prepare = draft::in_turn(move || {
+        let changes = Changes::new(&active, &draft);
+        let [active, draft] = [active, draft].map(|policy| {
+            let survey = Survey::new(&policy);
+            (policy, survey)
+        });
+        (Arc::new(Editions { council, window, active, draft }), changes)
+    });
+    let (editions, mut changes) = prepare.await?;
+    let (mut after, mut time_left) = (None, TIME_LIMIT);
+    loop {
+        let children = caseload(&context.services, &context.caller, after, BATCH_SIZE).await?;
+        let Some(last) = children.last() else { return Ok(changes) };
+        after = Some(last.case.id);
+        let children = within(context, scopes.clone(), children).await?;
+        let ids = children.iter().map(|child| child.case.id).collect();
+        let reports = reports_of(&context.services, &context.caller, ids).await?;
+        let editions = Arc::clone(&editions);
+        let work = draft::in_turn(move || {
+            for some in children.chunks(STEP) {
+                time_left = editions.compare(some, &reports, time_left, &mut changes)?;
+            }
+            Ok::<_, ServiceError>((changes, time_left))
+        });
+        (changes, time_left) = work.await??;
+    }
+}
+
+async fn within(
+    context: &CouncilContext,
+    scopes: Vec<CaseScope>,
+    mut children: Vec<Child>,
+) -> Result<Vec<Child>, ServiceError> {
+    let work = context.work();
+    work.list(async move |conn, caller| {
+        for scope in scopes.iter().filter(|scope| **scope != caller.scope) {
+            let ids: Vec<CaseId> = children.iter().map(|child| child.case.id).collect();
+            let visible = case_ids_within(conn, &caller.council, scope, &ids).await?;
+            children.retain(|child| visible.contains(&child.case.id));
+        }
+        Ok::<_, ServiceError>(children)
+    })
+    .await
+}
+
+impl Editions {
+    /// Adds some children to the changes, and returns the time that the draft has left.
+    fn compare(
+        &self,
+        children: &[Child],
+        reports: &HashMap<CaseId, Vec<ReportOn>>,
+        time_left: Duration,
+        changes: &mut Changes,
+    ) -> Result<Duration, ServiceError> {
+        let ask = |policy: &Policy| -> Result<Vec<ChildQuestions>, ServiceError> {
+            children.iter().map(|it| questions(&self.council, policy, it, self.window)).collect()
+        };
+        let judge = |survey: &Survey, asked: &[ChildQuestions], now: Found, ahead: Found| {
+            let applying = survey.of(&plain(asked, |it| &it.now));
+            let applying = applying.map_err(|_| EvaluateError::ServerFault)?;
+            let all = children.iter().zip(asked).zip(now.into_iter().zip(ahead)).zip(applying);
+            let judged = all.map(|(((child, asked), (findings, ahead)), applying)| {
+                let outlook = Outlook { situation: asked.situation.clone(), findings, ahead };
+                let reports = reports.get(&child.case.id).map(Vec::as_slice).unwrap_or_default();
+                let lists = assess(&outlook, self.window, reports);
+                Judged { lists, findings: outlook.findings, applying }
+            });
+            Ok::<Vec<Judged>, ServiceError>(judged.collect())
+        };
+        let active = ask(&self.active.0)?;
+        let [now, ahead] = DAYS.map(|day| self.active_findings(&active, day));
+        let before = judge(&self.active.1, &active, now?, ahead?)?;
+        let started = Instant::now();
+        let draft = ask(&self.draft.0).map_err(unreadable)?;
+        let [now, ahead] = DAYS.map(|day| {
+            draft::findings(
+                &self.council,
+                Questions { policy: &self.active.0, children: &plain(&active, day) },
+                Questions { policy: &self.draft.0, children: &plain(&draft, day) },
+            )
+        });
+        let after = judge(&self.draft.1, &draft, now?, ahead?)?;
+        for ((child, asked), (before, after)) in
+            children.iter().zip(&draft).zip(before.iter().zip(&after))
+        {
+            changes.add(&child.case, before, after);
+            changes.note_facts(&self.draft.0, &asked.now.question);
+        }
+        let allowed = children.iter().fold(time_left, |time, _| time + TIME_FOR_CHILD);
+        allowed.checked_sub(started.elapsed()).ok_or_else(|| {
+            let message = format!(
+                "The rules of the draft need more than {} seconds and {} milliseconds for each child.",
+                TIME_LIMIT.as_secs(),
+                TIME_FOR_CHILD.as_millis()
+            );
+            ServiceError::invalid(POINTER, "draft_too_slow", message)
+        })
+    }
+
+    fn active_findings(&self, asked: &[ChildQuestions], day: Day) -> Result<Found, EvaluateError> {
+        let asked: Vec<&Asked> = asked.iter().map(day).collect();
+        let wanted = [(Capability::Exceptions, Extent::Findings)];
+        let answers = self.council.evaluate_several_here(wanted, &asked)?;
+        Ok(answers.into_iter().map(|[answer]| answer.findings).collect())
+    }
+}
+
+/// The findings on each child.
+type Found = Vec<Vec<Finding>>;
+
+/// Selects the question about the day of the list, or that about the end of its window.
+type Day = fn(&ChildQuestions) -> &Asked;
+const DAYS: [Day; 2] = [|it| &it.now, |it| &it.ahead];
+
+fn plain(asked: &[ChildQuestions], day: Day) -> Vec<&Question> {
+    asked.iter().map(|it| &day(it).question).collect()
+}
+
+/// As active rules, such a draft would fail for the whole weekly list.
+fn unreadable(error: ServiceError) -> ServiceError {
+    let ServiceError::Invalid(mut faults) = error else { return error };
+    for fault in &mut faults {
+        let fact = fault.pointer.split('/').nth(1).unwrap_or_default();
+        fault.message = format!(
+            "A stored value of the fact {fact} does not fit its type or its codes in the draft."
+        );
+        (fault.pointer, fault.code) = (POINTER.to_owned(), "stored_fact_does_not_fit".to_owned());
+    }
+    ServiceError::Invalid(faults)
+}
