@@ -14,6 +14,7 @@ pub mod plugin;
 mod reload;
 mod remote;
 pub mod report;
+pub mod rulebook;
 pub(crate) mod rulebooks;
 pub mod serve;
 pub mod token;
@@ -62,6 +63,8 @@ enum Command {
     Report(report::Options),
     /// Put a backup of an SQLite database in its place
     Restore(backup::RestoreOptions),
+    /// Work on a council's rulebook
+    Rulebook(rulebook::Options),
     /// Start the server; SIGHUP reloads the councils' rules
     Serve(Rulebooks),
     /// Perform scheduled tasks
@@ -119,6 +122,7 @@ fn run(cli: &Cli) -> Result<(), Failure> {
         Command::Import(options) => import::run(options, &mut stdout()),
         Command::Report(options) => report::run(options, config()?, &mut stdout()),
         Command::Restore(options) => backup::restore(options, &config()?, &mut stdout()),
+        Command::Rulebook(options) => rulebook::run(options, config()?, &mut stdout()),
         Command::Serve(rulebooks) => {
             let (file, again) = (cli.config.clone(), rulebooks.clone());
             let read = move || Ok(again.apply(Config::load(file.as_deref(), std::env::vars())?));

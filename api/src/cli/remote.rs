@@ -56,6 +56,11 @@ impl Remote {
         answer(self.request(Method::GET, path).send().await?).await
     }
 
+    /// Sends a POST request and returns the JSON response.
+    pub async fn post(&self, path: &str, body: &Value) -> Result<Value, Failure> {
+        answer(self.request(Method::POST, path).json(body).send().await?).await
+    }
+
     /// Creates a resource with a PUT request, and returns whether it was created. Existing resources are kept, and names unknown
     /// to the service are skipped.
     pub async fn put_new(&self, path: &str, body: &Value) -> Result<bool, Failure> {
@@ -164,7 +169,7 @@ impl Remote {
     }
 }
 
-/// The body of a successful response; otherwise an error with the detail of the problem.
+/// The body of a successful response; otherwise an error with the detail of the problem and its errors.
 async fn answer(response: Response) -> Result<Value, Failure> {
     let status = response.status();
     let body: Value = response.json().await.unwrap_or_default();
@@ -172,5 +177,15 @@ async fn answer(response: Response) -> Result<Value, Failure> {
         return Ok(body);
     }
     let detail = body.get("detail").and_then(Value::as_str).unwrap_or("no reason given");
-    Err(format!("the service returned status {}: {detail}", status.as_u16()).into())
+    let mut text = format!("the service returned status {}: {detail}", status.as_u16());
+    for error in body.get("errors").and_then(Value::as_array).into_iter().flatten() {
+        let [pointer, message] = ["pointer", "message"]
+            .map(|name| error.get(name).and_then(Value::as_str).unwrap_or(""));
+        match message == detail {
+            true if pointer.is_empty() => {}
+            true => text.push_str(&format!(" (at {pointer})")),
+            false => text.push_str(&format!("\n  {pointer}: {message}")),
+        }
+    }
+    Err(text.into())
 }

@@ -2,7 +2,7 @@
 
 mod page;
 mod sheets;
-mod work;
+pub(super) mod work;
 
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -185,7 +185,7 @@ fn output(text: &str) -> Result<Output, &'static str> {
     Ok(Output { path, format })
 }
 
-fn date(text: &str) -> Result<NaiveDate, &'static str> {
+pub(super) fn date(text: &str) -> Result<NaiveDate, &'static str> {
     // `31-03-26` would be a day of the year 31.
     let day = text.parse().ok().filter(|_| text.find('-') == Some(4));
     day.ok_or("expected a date with the year first, such as 2026-03-31")

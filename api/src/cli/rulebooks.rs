@@ -62,7 +62,7 @@ pub(crate) fn compile(path: &Path) -> Result<String, Vec<String>> {
     built.map_err(|problems| problems.iter().map(ToString::to_string).collect())
 }
 
-fn rulebook(text: &str) -> Result<PathBuf, String> {
+pub(super) fn rulebook(text: &str) -> Result<PathBuf, String> {
     let path = Path::new(text);
     let real = path.canonicalize().map_err(|cause| format!("it cannot be read: {cause}"))?;
     match FileKind::of(path) {

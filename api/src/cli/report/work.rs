@@ -3,7 +3,7 @@
 use std::fs::{File, Permissions};
 use std::io::{Read as _, Write as _, stderr};
 use std::os::unix::fs::PermissionsExt as _;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -39,8 +39,25 @@ const LAW_ALONE: &str = r#"{
     "editions": [{"edition": {"id": "law", "title": "No local policy"}}]
 }"#;
 
-/// Computes the report. The folder with the database is removed afterwards, also after an error or a signal.
-pub(super) fn compute(options: &Options, config: Config) -> Result<Report, Failure> {
+pub(super) fn compute(options: &Options, mut config: Config) -> Result<Report, Failure> {
+    let (councils, council) = council(options, &config)?;
+    if options.council.is_none() || !options.rulebooks.files.is_empty() {
+        // The configured councils are not loaded.
+        config.councils.retain(|key, _| key.replace('_', "-") == council.code().as_str());
+    }
+    if let Some(day) = options.steps_tracked_from {
+        council.track_steps_from(day);
+    }
+    with_temporary_database(config, councils, council, async |it| report(options, it).await)
+}
+
+/// Works on an empty database. Its folder is removed afterwards, also after an error or a signal.
+pub(in crate::cli) fn with_temporary_database<T>(
+    config: Config,
+    councils: Councils,
+    council: Arc<Council>,
+    work: impl AsyncFnOnce(&CouncilContext) -> Result<T, Failure>,
+) -> Result<T, Failure> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let listen = |kind: SignalKind| runtime.block_on(async { signal(kind) });
     let mut interrupt = listen(SignalKind::interrupt())?;
@@ -52,7 +69,7 @@ pub(super) fn compute(options: &Options, config: Config) -> Result<Report, Failu
         .tempdir()
         .map_err(|cause| format!("no temporary folder can be created ({cause}); set TMPDIR"))?;
     let report = runtime.block_on(async {
-        let work = async { report(options, &open(options, config, folder.path()).await?).await };
+        let work = async { work(&open(config, councils, council, folder.path()).await?).await };
         tokio::select! {
             report = work => Some(report),
             _ = interrupt.recv() => None,
@@ -67,18 +84,11 @@ pub(super) fn compute(options: &Options, config: Config) -> Result<Report, Failu
 }
 
 async fn open(
-    options: &Options,
     mut config: Config,
+    councils: Councils,
+    council: Arc<Council>,
     folder: &Path,
 ) -> Result<CouncilContext, Failure> {
-    let (councils, council) = council(options, &config)?;
-    if options.council.is_none() || !options.rulebooks.files.is_empty() {
-        // The configured councils are not loaded.
-        config.councils.retain(|key, _| key.replace('_', "-") == council.code().as_str());
-    }
-    if let Some(day) = options.steps_tracked_from {
-        council.track_steps_from(day);
-    }
     let url = folder.join("report.db").display().to_string();
     migrations::run(&url)?;
     let store = Store::connect(&url).await?;
@@ -121,15 +131,46 @@ fn council(options: &Options, config: &Config) -> Result<(Councils, Arc<Council>
     Ok((councils, council))
 }
 
-async fn report(options: &Options, context: &CouncilContext) -> Result<Report, Failure> {
-    let files = crate::cli::import::files(&options.paths)?;
+/// Imports files, and prints their first problems.
+pub(in crate::cli) async fn import_and_warn(
+    context: &CouncilContext,
+    paths: &[PathBuf],
+    year: Option<CollectionYear>,
+) -> Result<(), Failure> {
+    let (_, result, problems) = read(context, paths, year).await?;
+    require_children(&result, &problems)?;
+    if !problems.is_empty() {
+        let lines = first_problems(&problems).join("\n");
+        writeln!(stderr(), "The files have problems:\n{lines}")?;
+    }
+    Ok(())
+}
+
+async fn read(
+    context: &CouncilContext,
+    paths: &[PathBuf],
+    year: Option<CollectionYear>,
+) -> Result<(Vec<FileToSend>, ImportResult, Vec<Problem>), Failure> {
+    let files = crate::cli::import::files(paths)?;
     if files.is_empty() {
         return Err("no CSV, XML, workbook or ZIP files found".into());
     }
     writeln!(stderr(), "Reading {} ...", counted(files.len(), "file", "files"))?;
-    let import = import(context, upload(context, &files, options.year).await?).await?;
-    let mut problems = problems(context, &import).await?;
-    let mut result: ImportResult = serde_json::from_value(import.result)?;
+    let import = import(context, upload(context, &files, year).await?).await?;
+    let problems = problems(context, &import).await?;
+    Ok((files, serde_json::from_value(import.result)?, problems))
+}
+
+fn require_children(result: &ImportResult, problems: &[Problem]) -> Result<(), Failure> {
+    if result.cases_created == 0 {
+        let lines = first_problems(problems).join("\n");
+        return Err(format!("the files contain no child in care\n{lines}").trim_end().into());
+    }
+    Ok(())
+}
+
+async fn report(options: &Options, context: &CouncilContext) -> Result<Report, Failure> {
+    let (files, mut result, mut problems) = read(context, &options.paths, options.year).await?;
     // Last week's report may be among the files. A file with data is never replaced.
     if let Some(own) = files.iter().find(|file| is_at(file, &options.out.path)) {
         let is_own = |name: &str| name.starts_with(&own.name);
@@ -139,10 +180,7 @@ async fn report(options: &Options, context: &CouncilContext) -> Result<Report, F
         result.sections.retain(|it| !is_own(&it.file));
         problems.retain(|it| !it.issue.file.as_deref().is_some_and(is_own));
     }
-    if result.cases_created == 0 {
-        let lines = first_problems(&problems).join("\n");
-        return Err(format!("the files contain no child in care\n{lines}").trim_end().into());
-    }
+    require_children(&result, &problems)?;
     writeln!(stderr(), "Checking the time limits of each child ...")?;
     let mut question =
         WeeklyQuestion::on(options.as_of.unwrap_or_else(|| context.services.today()));

@@ -1,0 +1,214 @@
+//! The comparison with a draft as a short report for an officer.
+
+use std::fmt;
+use std::io::{Result, Write};
+
+use chrono::NaiveDate;
+use permanence_core::Finding;
+use permanence_core::code::snake;
+use permanence_core::weekly::long_date;
+use permanence_imports::summary::counted;
+use serde::Deserialize;
+
+/// Maximum number of children printed for the whole list, and for one change under a clause.
+const MAX_OF_LIST: usize = 50;
+const MAX_OF_CLAUSE: usize = 5;
+
+const NOT_COMPARED: [(&str, &str); 3] = [
+    ("changed_code", "new or changed rules in code, whose effect is not known"),
+    ("coded", "rules in code, which give their active answers on both sides"),
+    ("other_subject", "changes that are not about a child's time limits"),
+];
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Comparison {
+    as_of: NaiveDate,
+    own: Side,
+    other: Side,
+    draft: Draft,
+}
+
+#[derive(Deserialize)]
+struct Side {
+    edition: String,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct Draft {
+    cases: usize,
+    overdue: Count,
+    due_soon: Count,
+    missing_data: Count,
+    joining: Vec<Listed>,
+    leaving: Vec<Listed>,
+    clauses: Vec<Clause>,
+    silent: Vec<Silent>,
+    not_compared: Vec<NotCompared>,
+    later_editions: Vec<String>,
+}
+
+#[derive(Deserialize)]
+struct Count {
+    active: usize,
+    draft: usize,
+}
+
+#[derive(Deserialize)]
+struct Listed {
+    reference: String,
+    clauses: Vec<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct Clause {
+    clause: String,
+    missing_facts: Vec<Missing>,
+    becomes_overdue: usize,
+    no_longer_overdue: usize,
+    date_moves: usize,
+    children: Vec<Changed>,
+}
+
+#[derive(Deserialize)]
+struct Missing {
+    fact: String,
+    children: Count,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct Changed {
+    reference: String,
+    change: String,
+    active_due_on: Option<NaiveDate>,
+    draft_due_on: Option<NaiveDate>,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct Silent {
+    clause: String,
+    facts_of_no_child: Vec<String>,
+}
+
+#[derive(Deserialize)]
+struct NotCompared {
+    clause: String,
+    reason: String,
+}
+
+impl fmt::Display for Count {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.active == self.draft {
+            true => write!(f, "{}, as now", self.active),
+            false => write!(f, "{}, now {}", self.draft, self.active),
+        }
+    }
+}
+
+pub(super) fn write(comparison: &Comparison, out: &mut impl Write) -> Result<()> {
+    let Comparison { as_of, own, other, draft } = comparison;
+    writeln!(
+        out,
+        "Draft edition {} against active edition {}, as of {}, for {}.",
+        other.edition,
+        own.edition,
+        long_date(*as_of),
+        counted(draft.cases, "open case", "open cases")
+    )?;
+    for id in &draft.later_editions {
+        writeln!(out, "The draft has a later edition; compare it with --edition {id}.")?;
+    }
+    writeln!(out, "\nWith the draft")?;
+    writeln!(out, "  overdue: {}", draft.overdue)?;
+    writeln!(out, "  due soon: {}", draft.due_soon)?;
+    writeln!(out, "  with missing data: {}", draft.missing_data)?;
+    for (title, children) in [("Join", &draft.joining), ("Leave", &draft.leaving)] {
+        let lines =
+            children.iter().map(|it| format!("{}: {}", it.reference, it.clauses.join(", ")));
+        let lines = first(lines, children.len(), MAX_OF_LIST);
+        section(out, &format!("{title} the list of overdue children"), &lines)?;
+    }
+    let changes: Vec<_> = draft.clauses.iter().map(|it| (&it.clause, it.lines())).collect();
+    if changes.iter().all(|(_, lines)| lines.is_empty()) {
+        writeln!(out, "\nNo compared clause changes anything for these children.")?;
+    }
+    for (clause, lines) in changes {
+        section(out, clause, &lines)?;
+    }
+    let silent = draft.silent.iter().map(|it| {
+        let facts: Vec<String> = it.facts_of_no_child.iter().map(|fact| snake(fact)).collect();
+        match facts.is_empty() {
+            true => it.clause.clone(),
+            false => format!("{}: no child has {}", it.clause, facts.join(", ")),
+        }
+    });
+    section(out, "Clauses that apply to no child", &silent.collect::<Vec<_>>())?;
+    let not_compared = NOT_COMPARED.iter().filter_map(|(reason, words)| {
+        let clauses = draft.not_compared.iter().filter(|it| it.reason == *reason);
+        let clauses: Vec<&str> = clauses.map(|it| it.clause.as_str()).collect();
+        (!clauses.is_empty()).then(|| format!("{words}: {}", clauses.join(", ")))
+    });
+    section(out, "Not compared", &not_compared.collect::<Vec<_>>())
+}
+
+impl Clause {
+    /// What changes; nothing if it is the same for all children.
+    fn lines(&self) -> Vec<String> {
+        let mut lines = Vec::new();
+        for (change, words, count) in [
+            ("becomes_overdue", "newly overdue", self.becomes_overdue),
+            ("no_longer_overdue", "no longer overdue", self.no_longer_overdue),
+            ("date_moves", "with another date", self.date_moves),
+        ] {
+            if count > 0 {
+                lines.push(format!("{} {words}", counted(count, "child", "children")));
+                let children = self.children.iter().filter(|it| it.change == change);
+                let shown = first(children.map(Changed::line), count, MAX_OF_CLAUSE);
+                lines.extend(shown.iter().map(|line| format!("  {line}")));
+            }
+        }
+        let differs = |it: &Missing| it.children.active != it.children.draft;
+        if !lines.is_empty() || self.missing_facts.iter().any(differs) {
+            lines.extend(self.missing_facts.iter().map(|it| {
+                let is_old = it.fact == Finding::NEWER_DATA;
+                let fact = if is_old { "newer data".to_owned() } else { snake(&it.fact) };
+                format!("cannot be known without {fact}: {}", it.children)
+            }));
+        }
+        lines
+    }
+}
+
+impl Changed {
+    fn line(&self) -> String {
+        let reference = &self.reference;
+        match (self.draft_due_on.map(long_date), self.active_due_on.map(long_date)) {
+            (Some(draft), Some(now)) if draft != now => {
+                format!("{reference}: due {draft}, now {now}")
+            }
+            (Some(draft), _) => format!("{reference}: due {draft}"),
+            (None, Some(now)) => format!("{reference}: no date, now due {now}"),
+            (None, None) => reference.clone(),
+        }
+    }
+}
+
+/// The first lines of `count`, and the number of the others.
+fn first(lines: impl Iterator<Item = String>, count: usize, most: usize) -> Vec<String> {
+    let mut lines: Vec<String> = lines.take(most).collect();
+    if count > lines.len() {
+        lines.push(format!("and {} more; see --json", count - lines.len()));
+    }
+    lines
+}
+
+fn section(out: &mut impl Write, title: &str, lines: &[String]) -> Result<()> {
+    if !lines.is_empty() {
+        writeln!(out, "\n{title}")?;
+    }
+    lines.iter().try_for_each(|line| writeln!(out, "  {line}"))
+}
