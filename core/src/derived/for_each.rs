@@ -74,6 +74,13 @@ impl ForEach {
         problems
     }
 
+    /// Whether it has an entry for certain.
+    pub(crate) fn has_entry(&self, context: &Context<'_>) -> bool {
+        let wanted = Wanted { lists: self.of.as_slice(), only: &self.only, ..Wanted::default() };
+        let rows = wanted.select(context).rows;
+        rows.iter().any(|row| row.is_certain && row.value != Some(&FactValue::Integer(0)))
+    }
+
     pub(crate) fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let wanted = Wanted {
             lists: self.of.as_slice(),

@@ -6,10 +6,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use chrono::NaiveDate;
 use serde_json::Value;
 
-use super::{Asked, CodedRules, EvaluationError, Part, run};
+use super::{Asked, CodedRules, EvaluationError, Part, Parts, run};
 use crate::code::{ClauseId, FactName};
 use crate::evaluation::{Capability, Certainty, ClauseAnswer, Question};
-use crate::mechanism::{Coded, Mechanism};
+use crate::mechanism::{Coded, Context, Mechanism};
 use crate::rulebook::{Policy, Rule};
 
 /// An edition whose time limits all return their date and status.
@@ -56,27 +56,36 @@ impl Survey {
         Self(policy)
     }
 
-    /// The clauses that apply to each child. A time limit applies once its clock has started. A coded rule applies if
-    /// its conditions hold; its code is not called.
+    /// The clauses that apply to each child. A time limit applies once its clock has started, and a rule with
+    /// `for_each` if there is an entry. A coded rule applies if its conditions hold; its code is not called.
     pub fn of(&self, questions: &[&Question]) -> Result<Vec<Applying>, EvaluationError> {
         let rules = self.0.rules_about_children();
         let children = run(&self.0, &rules, questions, &WithoutCode, Asked::Capability)?;
-        let of_child = |parts: Vec<(usize, Option<Part<'_>>)>| {
+        let of_child = |(parts, question): (Parts<'_>, &&Question)| {
             let mut applying = Applying::new();
             for part in parts.into_iter().filter_map(|(_, part)| part) {
-                let Some(days) = days_to_meet(&part) else { continue };
+                let Some(days) = days_to_meet(&part, self.has_entry(part.rule, question)) else {
+                    continue;
+                };
                 for clause in part.clauses.iter() {
                     applying.entry(clause.clone()).or_default().extend(&days);
                 }
             }
             applying
         };
-        Ok(children.into_iter().map(of_child).collect())
+        Ok(children.into_iter().zip(questions).map(of_child).collect())
+    }
+
+    /// `None` unless the rule runs for each entry of a list.
+    fn has_entry(&self, rule: &Rule, question: &Question) -> Option<bool> {
+        let each = rule.for_each.as_ref()?;
+        let question = self.0.with_derived([rule], question);
+        Some(each.has_entry(&Context::new(&self.0, question.as_of, &question.facts)))
     }
 }
 
 /// `None` if the rule does not apply, or a missing fact leaves that open.
-fn days_to_meet(part: &Part<'_>) -> Option<Vec<NaiveDate>> {
+fn days_to_meet(part: &Part<'_>, has_entry: Option<bool>) -> Option<Vec<NaiveDate>> {
     let result = |name: &Option<FactName>| part.said.results.get(&name.as_ref()?.camel());
     let day = |name: &Option<FactName>| result(name)?.as_str()?.parse::<NaiveDate>().ok();
     let (has_started, open) = match &part.rule.rule {
@@ -95,7 +104,7 @@ fn days_to_meet(part: &Part<'_>) -> Option<Vec<NaiveDate>> {
     let is_raised = findings.iter().any(|it| it.certainty != Certainty::CannotBeKnown);
     let raised = findings.iter().filter_map(|it| it.due_on.or_else(|| it.ran_out_on?.pred_opt()));
     let days = raised.chain(open).filter(|_| !part.drift_has_ended);
-    (part.is_sure && (has_started || is_raised)).then(|| days.collect())
+    (part.is_sure && (has_entry.unwrap_or(has_started) || is_raised)).then(|| days.collect())
 }
 
 struct WithoutCode;
