@@ -111,23 +111,30 @@ impl Capability {
 
     /// The capability that a clause of this topic belongs to, unless its entry says otherwise.
     pub fn of_topic(topic: &str) -> Option<Self> {
-        Some(match topic {
-            "frequency" | "slot" => Self::Sittings,
-            "quorum" | "chair" | "membership" | "substitution" => Self::Quorum,
-            "booking" | "attendance" | "legal_advice" => Self::Booking,
-            "paperwork" | "removal" => Self::Paperwork,
-            "decision" | "confidentiality" | "retrospective" => Self::Decision,
-            "urgent_decision" => Self::UrgentDecision,
-            "action" | "letter" | "minutes" | "distribution" | "record" => Self::FollowUp,
-            "deadline" | "checkpoint" | "assessment" | "meeting" => Self::Checkpoints,
-            "exception" => Self::Exceptions,
-            "route" | "role" => Self::Routing,
-            "option" | "order" | "principle" | "guidance" | "form" => Self::PlanCheck,
-            "tracker" => Self::Tracking,
-            "report" | "kpi" => Self::Reports,
-            _ => return None,
-        })
+        let has = |(_, topics): &&(Self, &[&str])| topics.contains(&topic);
+        Self::TOPICS.iter().find(has).map(|(capability, _)| *capability)
     }
+
+    /// The topics that belong to a capability.
+    pub fn topics() -> impl Iterator<Item = &'static str> + Clone {
+        Self::TOPICS.iter().flat_map(|(_, topics)| topics.iter().copied())
+    }
+
+    const TOPICS: &'static [(Self, &'static [&'static str])] = &[
+        (Self::Sittings, &["frequency", "slot"]),
+        (Self::Quorum, &["quorum", "chair", "membership", "substitution"]),
+        (Self::Booking, &["booking", "attendance", "legal_advice"]),
+        (Self::Paperwork, &["paperwork", "removal"]),
+        (Self::Decision, &["decision", "confidentiality", "retrospective"]),
+        (Self::UrgentDecision, &["urgent_decision"]),
+        (Self::FollowUp, &["action", "letter", "minutes", "distribution", "record"]),
+        (Self::Checkpoints, &["deadline", "checkpoint", "assessment", "meeting"]),
+        (Self::Exceptions, &["exception"]),
+        (Self::Routing, &["route", "role"]),
+        (Self::PlanCheck, &["option", "order", "principle", "guidance", "form"]),
+        (Self::Tracking, &["tracker"]),
+        (Self::Reports, &["report", "kpi"]),
+    ];
 }
 
 impl fmt::Display for Capability {

@@ -8,6 +8,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::working_days;
+use crate::facts::closest_word;
 
 /// The unit of an offset.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -27,7 +28,7 @@ pub enum Unit {
 
 /// A number of units after a day, or before it when negative. Written as text, such as `14 calendar_days`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(try_from = "String", into = "String")]
+#[serde(try_from = "Written", into = "String")]
 #[schemars(with = "String")]
 pub struct Offset {
     /// The number of units; negative means before.
@@ -43,7 +44,49 @@ pub struct Offset {
 )]
 pub struct OffsetError;
 
+/// An offset as a rulebook has it, so that the error can say what was meant.
+#[derive(Deserialize)]
+#[serde(transparent)]
+struct Written(String);
+
+impl TryFrom<Written> for Offset {
+    type Error = String;
+    fn try_from(text: Written) -> Result<Self, String> {
+        Self::read(&text.0)
+    }
+}
+
 impl Offset {
+    /// Reads the text of a rulebook. The error is for its author, and ends with the closest right words.
+    pub fn read(text: &str) -> Result<Self, String> {
+        const UNITS: [&str; 5] =
+            ["calendar_days", "working_days", "weeks", "calendar_months", "years"];
+        text.parse().map_err(|OffsetError| {
+            let choices = UNITS.join(", ");
+            let parts = text.trim().split_once(' ');
+            let Some((amount, unit)) = parts.filter(|(amount, _)| amount.parse::<i64>().is_ok())
+            else {
+                return format!(
+                    "a period is a whole number in digits and a unit, such as 10 working_days. The units are {choices}."
+                );
+            };
+            let unit = unit.trim();
+            if UNITS.contains(&unit) {
+                return format!("{amount} is too large for a period. The limit is 10000.");
+            }
+            let plural = format!("{}s", unit.to_lowercase().trim_end_matches('s'));
+            let meant = match plural.as_str() {
+                "days" => Some("calendar_days or working_days"),
+                "months" => Some("calendar_months"),
+                other => closest_word(other, &UNITS),
+            };
+            match meant {
+                Some(meant) => format!("{unit} is not a unit. Did you mean {meant}?"),
+                None => format!("{unit} is not a unit. Choose from {choices}."),
+            }
+        })
+    }
+
     /// The day at this offset from `day`; `None` if it is outside the supported calendar.
     pub fn from(self, day: NaiveDate) -> Option<NaiveDate> {
         let count = self.amount.unsigned_abs();
@@ -137,6 +180,23 @@ mod tests {
         }
         assert!("six weeks".parse::<Offset>().is_err());
         assert!("6 fortnights".parse::<Offset>().is_err());
+    }
+
+    #[test]
+    fn a_wrong_unit_is_answered_with_the_right_one() {
+        for (text, end) in [
+            ("6 months", "months is not a unit. Did you mean calendar_months?"),
+            ("1 month", "Did you mean calendar_months?"),
+            ("10 days", "Did you mean calendar_days or working_days?"),
+            ("10 working days", "Did you mean working_days?"),
+            ("1 week", "Did you mean weeks?"),
+            ("6 fortnights", "weeks, calendar_months, years."),
+            ("six weeks", "weeks, calendar_months, years."),
+            ("20000 weeks", "The limit is 10000."),
+        ] {
+            let error = serde_json::from_value::<Offset>(text.into()).unwrap_err().to_string();
+            assert!(error.ends_with(end), "{text}: {error}");
+        }
     }
 
     proptest! {

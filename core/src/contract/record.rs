@@ -18,6 +18,24 @@ pub const MINUTES_RECEIVED_ON: &str = "minutes_received_on";
 /// The member of a recommendation with the day of the decision on it.
 pub const DECISION_ON: &str = "decision_on";
 
+/// The values of the member `kind` of a care event.
+pub const CARE_EVENT_KINDS: [&str; 14] = [
+    "episode",
+    "review",
+    "placed_for_adoption",
+    "adoption",
+    "previous_permanence",
+    "missing",
+    "social_worker",
+    "liberty_order",
+    "asylum_status",
+    "permanence_plan",
+    "planning_meeting",
+    "assessment",
+    "connected_person",
+    "sibling",
+];
+
 /// Members with the date of a later step. They are absent on earlier days.
 const LATER: [&str; 6] =
     ["confirmed_on", "ended_on", "left_on", "signed_off_on", MINUTES_RECEIVED_ON, DECISION_ON];

@@ -9,6 +9,9 @@ use crate::facts::{Dictionary, FactType, closest_word};
 
 const WAYS: &str = "count, entries, first, last, nth, all, earliest, latest, date, holds, first_of";
 
+/// The wrong word, if the mistake is in one, and what is wrong.
+pub(crate) type Fault = (Option<FactName>, String);
+
 /// Keys that are missing, or that do not fit together.
 pub(super) fn keys(derived: &Derived) -> Vec<String> {
     let mut ways = derived.ways();
@@ -53,13 +56,14 @@ pub(super) fn keys(derived: &Derived) -> Vec<String> {
 }
 
 /// Names that are unknown or of the wrong type. The dictionary has the derived facts that this one reads.
-pub(super) fn names(derived: &Derived, dictionary: &Dictionary) -> Vec<String> {
+pub(super) fn names(derived: &Derived, dictionary: &Dictionary) -> Vec<Fault> {
     let named: BTreeSet<&FactName> = derived.named_facts().collect();
     let unknown = named.into_iter().filter(|name| dictionary.get(name.as_str()).is_none());
-    let mut problems: Vec<String> = unknown
+    let mut problems: Vec<Fault> = unknown
         .map(|name| {
             let closest = closest(name, dictionary.iter().map(|(name, _)| name));
-            format!("it reads the fact {name}, which no dictionary defines{closest}")
+            let advice = closest.unwrap_or_else(|| "Define it under facts.".to_owned());
+            (Some(name.clone()), format!("{name} is not a fact. {advice}"))
         })
         .collect();
     if !problems.is_empty() {
@@ -72,17 +76,20 @@ pub(super) fn names(derived: &Derived, dictionary: &Dictionary) -> Vec<String> {
     let is_no_date = |kind: &FactType| !kind.may_be_date();
     for name in Names::of(&derived.dated_by) {
         if of_lists.get(name).is_some_and(is_no_date) {
-            problems.push(format!("the member {name} under dated_by is not a date"));
+            problems.push((
+                Some(name.clone()),
+                format!("the member {name} under dated_by is not a date"),
+            ));
         }
     }
     for name in derived.dates().filter_map(When::fact).chain(&derived.date) {
         if dictionary.get(name.as_str()).is_some_and(|fact| is_no_date(&fact.kind)) {
-            problems.push(format!("the fact {name} is not a date"));
+            problems.push((Some(name.clone()), format!("the fact {name} is not a date")));
         }
     }
     if problems.is_empty() && derived.offset.is_some() && is_no_date(&kind::of(derived, dictionary))
     {
-        problems.push("offset moves a date, but the result is not a date".to_owned());
+        problems.push((None, "offset moves a date, but the result is not a date".to_owned()));
     }
     problems
 }
@@ -92,12 +99,13 @@ pub(super) fn unknown_members<'a>(
     lists: &[FactName],
     names: impl Iterator<Item = &'a FactName>,
     dictionary: &Dictionary,
-) -> Vec<String> {
+) -> Vec<Fault> {
     let members = dictionary.members(lists);
     let unknown: BTreeSet<&FactName> = names.filter(|name| !members.contains_key(*name)).collect();
     let text = |name: &FactName| {
         let (lists, closest) = (joined(lists), closest(name, members.keys()));
-        format!("the entries of {lists} have no member {name}{closest}")
+        let advice = closest.unwrap_or_else(|| format!("Choose from {}.", joined(members.keys())));
+        (Some(name.clone()), format!("the entries of {lists} have no member {name}. {advice}"))
     };
     unknown.into_iter().map(text).collect()
 }
@@ -106,9 +114,9 @@ pub(super) fn joined<'a>(names: impl IntoIterator<Item = &'a FactName>) -> Strin
     names.into_iter().map(FactName::as_str).collect::<Vec<_>>().join(", ")
 }
 
-fn closest<'a>(name: &FactName, known: impl Iterator<Item = &'a FactName>) -> String {
+fn closest<'a>(name: &FactName, known: impl Iterator<Item = &'a FactName>) -> Option<String> {
     let closest = closest_word(name.as_str(), &known.map(FactName::as_str).collect::<Vec<_>>());
-    closest.map(|word| format!("; the closest one is {word}")).unwrap_or_default()
+    closest.map(|word| format!("Did you mean {word}?"))
 }
 
 /// The members that its conditions and dates name.

@@ -56,11 +56,11 @@ impl ForEach {
         dictionary.members(self.of.as_slice()).into_keys().collect()
     }
 
-    pub(crate) fn problems(&self, rule: &Rule, dictionary: &Dictionary) -> Vec<String> {
+    pub(crate) fn problems(&self, rule: &Rule, dictionary: &Dictionary) -> Vec<check::Fault> {
         let lists = self.of.as_slice();
         let mut problems = Vec::new();
         if lists.is_empty() {
-            problems.push("for_each needs a list under of".to_owned());
+            problems.push((None, "for_each needs a list under of".to_owned()));
         } else if lists.iter().all(|list| dictionary.get(list.as_str()).is_some()) {
             let tested = self.names().filter(|(_, is_member)| *is_member).map(|(name, _)| name);
             let named = tested.chain(Names::of(&self.named_by));
@@ -69,7 +69,8 @@ impl ForEach {
         if of_every_entry(&rule.rule).is_none() {
             let all =
                 "checklist, create_actions, due_date, must_be_recorded, requirements and threshold";
-            problems.push(format!("for_each works with {all}, not with {}", rule.rule.name()));
+            problems
+                .push((None, format!("for_each works with {all}, not with {}", rule.rule.name())));
         }
         problems
     }

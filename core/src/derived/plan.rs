@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
+use super::check::Fault;
 use super::{Derived, check, kind, known_from};
 use crate::code::FactName;
 use crate::evaluation::{ClauseAnswer, Effect, Question};
@@ -30,17 +31,17 @@ pub struct Plan {
 }
 
 /// Adds the derived facts to the dictionary, and returns the problems with their places.
-pub(crate) fn define(all: &Definitions, dictionary: &mut Dictionary) -> Vec<(String, String)> {
+pub(crate) fn define(all: &Definitions, dictionary: &mut Dictionary) -> Vec<(String, Fault)> {
     if all.len() > Derived::MAX_FACTS {
         let text = format!("an edition can have at most {} derived facts", Derived::MAX_FACTS);
-        return vec![("derived".to_owned(), text)];
+        return vec![("derived".to_owned(), (None, text))];
     }
     let mut problems = Vec::new();
-    let mut add = |name: &FactName, text: String| problems.push((format!("derived {name}"), text));
+    let mut add = |name: &FactName, fault: Fault| problems.push((format!("derived {name}"), fault));
     let mut waiting: BTreeMap<&FactName, BTreeSet<&FactName>> = BTreeMap::new();
     for (name, derived) in all {
         if *name == "as_of" || dictionary.by_wire_name(&name.camel()).is_some() {
-            add(name, "there is already a fact of this name: choose another".to_owned());
+            add(name, (None, "there is already a fact of this name: choose another".to_owned()));
         } else {
             waiting.insert(name, derived.named_facts().collect());
         }
@@ -54,7 +55,7 @@ pub(crate) fn define(all: &Definitions, dictionary: &mut Dictionary) -> Vec<(Str
         let depth = reads.iter().map(|name| size(name).0).max().unwrap_or(0) + 1;
         let chosen = derived.chosen().map(|name| size(name).1).max().unwrap_or(1);
         let lists = derived.lists().iter().map(|name| size(name).1).sum::<usize>().max(chosen);
-        let mut own = check::keys(derived);
+        let (mut own, mut named) = (check::keys(derived), Vec::new());
         // A fact that reads a faulty one has nothing more to report.
         let follows = reads.iter().any(|name| faulty.contains(name));
         if !circle.is_empty() {
@@ -64,7 +65,7 @@ pub(crate) fn define(all: &Definitions, dictionary: &mut Dictionary) -> Vec<(Str
                 path.join(" reads ")
             ));
         } else if own.is_empty() && !follows {
-            own = check::names(derived, dictionary);
+            named = check::names(derived, dictionary);
             if depth > Derived::MAX_DEPTH {
                 own.push(format!("derived facts can be at most {} deep", Derived::MAX_DEPTH));
             }
@@ -72,12 +73,12 @@ pub(crate) fn define(all: &Definitions, dictionary: &mut Dictionary) -> Vec<(Str
                 own.push(format!("it joins more than {} lists", Derived::MAX_LISTS));
             }
         }
-        if follows || !own.is_empty() {
+        if follows || !own.is_empty() || !named.is_empty() {
             faulty.insert(name);
         } else {
             sizes.insert(name, (depth, lists));
         }
-        own.into_iter().for_each(|text| add(name, text));
+        own.into_iter().map(|text| (None, text)).chain(named).for_each(|fault| add(name, fault));
         let of_lists = derived.lists().iter().filter(|_| derived.reports_unknown());
         let from: BTreeSet<FactName> =
             underlying(reads, dictionary).chain(first_days(of_lists, dictionary)).collect();

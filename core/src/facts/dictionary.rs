@@ -97,7 +97,7 @@ impl FactType {
         }
     }
 
-    pub(super) fn is_list(&self) -> bool {
+    pub(crate) fn is_list(&self) -> bool {
         matches!(
             self,
             Self::List(_) | Self::Entries { .. } | Self::Dated { .. } | Self::Keyed { .. }

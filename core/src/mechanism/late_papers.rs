@@ -10,12 +10,12 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::cut_off::ASKED_AT;
-use super::{Context, Mechanism, Works, give, names};
+use super::{Context, Works, give, names};
 use crate::calendar::CutOff;
 use crate::code::{ClauseId, Code, FactName};
 use crate::evaluation::{ClauseAnswer, Effect};
 use crate::facts::FactValue;
-use crate::rulebook::{PapersDue, Rule, Rulebook};
+use crate::rulebook::{PapersDue, Rule};
 
 /// Parameters.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -193,13 +193,5 @@ impl Works for LatePapers {
 
     fn returns(&self) -> Vec<FactName> {
         names([&self.returns])
-    }
-
-    fn problems(&self, rulebook: &Rulebook) -> Vec<String> {
-        let without = self.required_by.iter().filter(|clause| {
-            let mut rules = rulebook.rules.iter().filter(|rule| rule.clauses.contains(clause));
-            !rules.any(|rule| matches!(rule.rule, Mechanism::Checklist(_)))
-        });
-        without.map(|clause| format!("{clause} has no checklist of required papers")).collect()
     }
 }

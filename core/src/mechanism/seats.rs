@@ -252,14 +252,7 @@ impl Works for Seats {
     }
 
     fn problems(&self, _: &crate::Rulebook) -> Vec<String> {
-        let seats: Vec<&Code> = self.seats.iter().map(|seat| &seat.seat).collect();
-        let named = self.chair.iter().chain(&self.second_grade.seats);
-        let mut problems: Vec<String> = named
-            .filter(|seat| !seats.contains(seat))
-            .map(|seat| {
-                format!("{seat} is named for the chair or as a second grade, but is not a seat")
-            })
-            .collect();
+        let mut problems = Vec::new();
         if u32::try_from(self.seats.len()).is_ok_and(|count| count < self.minimum) {
             problems.push("the quorum is larger than the number of seats".into());
         }

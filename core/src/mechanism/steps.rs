@@ -182,12 +182,4 @@ impl Works for Steps {
     fn combined(&self) -> Vec<(&FactName, Combined)> {
         self.complete.iter().map(|name| (name, Combined::All)).collect()
     }
-
-    fn problems(&self, _: &crate::Rulebook) -> Vec<String> {
-        let needed = self.steps.iter().filter_map(|step| step.needs.as_ref());
-        needed
-            .filter(|needs| !self.steps.iter().any(|step| step.step == needs.step))
-            .map(|needs| format!("{} is needed by a step, but is not a step itself", needs.step))
-            .collect()
-    }
 }

@@ -2,9 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::{ClauseKind, PolicyDocument, Rulebook, held, recorded};
-use crate::code::{Code, FactName};
+use super::mistakes::Checker;
+use super::{ClauseKind, PolicyDocument, Rule, Rulebook, held, recorded};
+use crate::code::{ClauseId, FactName};
+use crate::evaluation::Capability;
 use crate::facts::Dictionary;
+use crate::mechanism::Mechanism;
 
 /// An error in a rulebook.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -57,123 +60,153 @@ pub(super) fn editions(document: &PolicyDocument) -> Vec<Problem> {
     problems
 }
 
-/// Adds the derived facts to the dictionary. The server reads the facts of records and letters without them.
-pub(super) fn derived(rulebook: &Rulebook, dictionary: &mut Dictionary) -> Vec<Problem> {
-    let mut found = crate::derived::define(&rulebook.derived, dictionary);
+pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &mut Dictionary) -> Vec<Problem> {
+    fatal(rulebook, dictionary).problems()
+}
+
+/// Adds the derived facts to the dictionary, and finds the mistakes with which a rulebook cannot be used.
+pub(super) fn fatal<'a>(rulebook: &'a Rulebook, dictionary: &'a mut Dictionary) -> Checker<'a> {
+    let of_derived = crate::derived::define(&rulebook.derived, dictionary);
+    let mut found = Checker::new(rulebook, dictionary);
+    for (place, (word, text)) in of_derived {
+        found.at(place);
+        found.add(word.as_ref().map(FactName::as_str), text, None);
+    }
+    // The server reads the facts of records and letters without the derived ones.
     let recorded = rulebook.recorded.iter().flat_map(|it| it.fact.iter().chain(&it.since));
     let named = recorded.chain(rulebook.letters.iter().flat_map(|it| it.names.values()));
     for name in named.filter(|name| rulebook.derived.contains_key(*name)) {
-        let text = "only rules can read it, but recorded or a letter names it";
-        found.push((format!("derived {name}"), text.to_owned()));
+        found.at(format!("derived {name}"));
+        found.say("only rules can read it, but recorded or a letter names it");
     }
-    let edition = &rulebook.edition.id;
-    let problem = |(place, text)| Problem { place: format!("edition {edition}, {place}"), text };
-    found.into_iter().map(problem).collect()
+    others(&mut found);
+    found
 }
 
-pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<Problem> {
-    let mut problems = Vec::new();
-    let edition = &rulebook.edition.id;
-    let mut add = |place: String, text: String| {
-        problems.push(Problem { place: format!("edition {edition}, {place}"), text });
-    };
-    let mut seen = BTreeSet::new();
-    let mut named = held::Named::new();
-    for clause in &rulebook.clauses {
-        let mut add = |text: String| add(format!("clause {}", clause.id), text);
-        if !seen.insert(&clause.id) {
-            add("duplicate id".into());
-        }
-        if clause.capability().is_none() && clause.kind == ClauseKind::Rule {
-            add(format!("the topic {} belongs to no capability: name one", clause.topic));
-        }
-        if !clause.held_in.is_empty() && clause.kind != ClauseKind::Data {
-            add("only a clause of kind data can have held_in".into());
-        }
-        for held in &clause.held_in {
-            for text in held::problems(held, clause, rulebook, dictionary, &mut named) {
-                add(text);
-            }
-        }
-    }
-    let cited = |id: &crate::ClauseId| rulebook.clauses.iter().find(|clause| clause.id == *id);
+fn others(found: &mut Checker<'_>) {
+    let (rulebook, dictionary) = (found.rulebook, found.dictionary);
+    clauses(found);
     for (place, clauses) in entries(rulebook) {
-        for id in clauses {
-            if cited(id).is_none() {
-                add(place.clone(), format!("it cites {id}, which is not a clause of this edition"));
-            }
-        }
+        found.at(place);
+        clauses.iter().for_each(|id| found.clause(id));
     }
     for (place, text) in schemas(rulebook) {
-        add(place, text);
+        found.at(place);
+        found.say(text);
     }
     for panel in &rulebook.panels {
-        for text in panel.calendar_problems() {
-            add(format!("panel {}", panel.code), text);
-        }
-        if let Some(text) = panel.recommends.as_ref().and_then(|it| it.problem()) {
-            add(format!("panel {}", panel.code), text.to_owned());
-        }
+        found.at(format!("panel {}", panel.code));
+        panel.calendar_problems().into_iter().for_each(|text| found.say(text));
+        panel.recommends.iter().filter_map(|it| it.problem()).for_each(|text| found.say(text));
     }
     for letter in &rulebook.letters {
-        for text in letter.problems(rulebook, dictionary) {
-            add(format!("letter {}", letter.code), text);
-        }
+        found.at(format!("letter {}", letter.code));
+        letter.check(found);
     }
-    for role in unknown_holders(rulebook, dictionary) {
-        add("holders".to_owned(), format!("{role} is not in the code list roles"));
-    }
+    holders(found);
     for duty in &rulebook.duties {
-        for text in duty.problems(rulebook, dictionary) {
-            add(format!("duty {}", duty.code), text);
-        }
+        found.at(format!("duty {}", duty.code));
+        duty.check(found);
     }
     for (index, entry) in rulebook.recorded.iter().enumerate() {
-        for text in recorded::problems(entry, rulebook, dictionary) {
-            add(format!("recorded {}", index + 1), text);
-        }
+        found.at(format!("recorded {}", index + 1));
+        recorded::check(entry, found);
     }
     for (index, rule) in rulebook.rules.iter().enumerate() {
         let number = index + 1;
         let Some(first) = rule.clauses.first() else {
-            let text = "a rule must name the clauses that it implements";
-            add(format!("rule {number}"), text.into());
+            found.at(format!("rule {number}"));
+            found.say("a rule must name the clauses that it implements");
             continue;
         };
-        let mut add = |text: String| add(format!("rule {number} ({first})"), text);
-        for id in &rule.clauses {
-            match cited(id).map(|clause| clause.kind) {
-                None => add(format!("it cites {id}, which is not a clause of this edition")),
-                Some(ClauseKind::Rule) => {}
-                Some(_) => add(format!("it cites {id}, which is not of kind rule")),
-            }
-        }
-        for code in &rule.book_as {
-            if !rulebook.panels.iter().any(|panel| panel.request_types.contains(code)) {
-                add(format!("book_as names {code}, which no panel hears"));
-            }
-        }
+        found.at(format!("rule {number} ({first})"));
+        references(rule, found);
         let mut facts: BTreeSet<FactName> = BTreeSet::new();
         rule.named_facts(&mut facts);
-        if let Some(each) = &rule.for_each {
-            facts = &facts - &each.members(dictionary);
-            each.problems(rule, dictionary).into_iter().for_each(&mut add);
+        let members = rule.for_each.as_ref().map(|it| it.members(dictionary)).unwrap_or_default();
+        let members: Vec<&str> = members.iter().map(FactName::as_str).collect();
+        for (word, text) in rule.for_each.iter().flat_map(|it| it.problems(rule, dictionary)) {
+            found.add(word.as_ref().map(FactName::as_str), text, None);
         }
-        for fact in facts {
-            if fact != "as_of" && dictionary.get(fact.as_str()).is_none() {
-                add(format!("it reads the fact {fact}, which no dictionary defines"));
+        // Without its list, the members of an entry would look like unknown facts.
+        let lists = rule.for_each.iter().flat_map(|it| it.of.as_slice());
+        let unknown: Vec<_> = lists.filter(|it| dictionary.get(it.as_str()).is_none()).collect();
+        for fact in facts.iter().filter(|it| unknown.is_empty() || unknown.contains(it)) {
+            if *fact != "as_of" {
+                found.fact_or(fact, &members);
             }
         }
-        rule.occasion_problem(dictionary).into_iter().for_each(&mut add);
+        rule.check_results(found);
         let of_mechanism = rule.rule.works().problems(rulebook).into_iter();
-        of_mechanism.chain(rule.result_problems()).chain(rule.step_problem()).for_each(add);
+        of_mechanism.chain(rule.step_problem()).for_each(|text| found.say(text));
     }
-    problems
+}
+
+fn clauses(found: &mut Checker<'_>) {
+    let mut seen = BTreeSet::new();
+    let mut named = held::Named::new();
+    for clause in &found.rulebook.clauses {
+        found.at(format!("clause {}", clause.id));
+        if !seen.insert(&clause.id) {
+            found.about(&clause.id, "duplicate id");
+        }
+        if clause.capability().is_none() && clause.kind == ClauseKind::Rule {
+            let hint = "Name its capability, or choose a topic such as deadline or quorum";
+            found.among(&clause.topic, "a topic", Capability::topics(), hint);
+        }
+        if !clause.held_in.is_empty() && clause.kind != ClauseKind::Data {
+            found.say("only a clause of kind data can have held_in");
+        }
+        for held in &clause.held_in {
+            held::check(held, clause, &mut named, found);
+        }
+    }
+}
+
+/// The clauses, types of request and own steps that a rule refers to.
+fn references(rule: &Rule, found: &mut Checker<'_>) {
+    let rulebook = found.rulebook;
+    let cited = |id: &ClauseId| rulebook.clauses.iter().find(|clause| clause.id == *id);
+    for id in &rule.clauses {
+        match cited(id).map(|clause| clause.kind) {
+            None => found.clause(id),
+            Some(ClauseKind::Rule) => {}
+            Some(_) => found.about(id, format!("it cites {id}, which is not of kind rule")),
+        }
+    }
+    for code in &rule.book_as {
+        let heard = rulebook.panels.iter().flat_map(|panel| &panel.request_types);
+        let hint = "Add it to the types of request of a panel";
+        found.among(code, "a type of request that a panel hears", heard, hint);
+    }
+    match &rule.rule {
+        Mechanism::Steps(it) => {
+            for needs in it.steps.iter().filter_map(|step| step.needs.as_ref()) {
+                let steps = it.steps.iter().map(|step| &step.step);
+                found.among(&needs.step, "a step of this rule", steps, "");
+            }
+        }
+        Mechanism::Seats(it) => {
+            for named in it.chair.iter().chain(&it.second_grade.seats) {
+                let seats = it.seats.iter().map(|seat| &seat.seat);
+                found.among(named, "a seat of this rule", seats, "");
+            }
+        }
+        Mechanism::LatePapers(it) => {
+            let rules = rulebook.rules.iter();
+            let lists = rules.filter(|rule| matches!(rule.rule, Mechanism::Checklist(_)));
+            for clause in &it.required_by {
+                let clauses = lists.clone().flat_map(|rule| &rule.clauses);
+                found.among(clause, "a clause with a checklist of required papers", clauses, "");
+            }
+        }
+        _ => {}
+    }
 }
 
 /// The panels, forms, letters, trackers, reports and posts with the clauses that they cite.
-fn entries(rulebook: &Rulebook) -> Vec<(String, &[crate::ClauseId])> {
-    let mut all: Vec<(String, &[crate::ClauseId])> = Vec::new();
+fn entries(rulebook: &Rulebook) -> Vec<(String, &[ClauseId])> {
+    let mut all: Vec<(String, &[ClauseId])> = Vec::new();
     for panel in &rulebook.panels {
         let place = format!("panel {}", panel.code);
         all.push((place.clone(), &panel.clauses));
@@ -210,14 +243,14 @@ fn entries(rulebook: &Rulebook) -> Vec<(String, &[crate::ClauseId])> {
     all
 }
 
-/// The codes under `holders` that are neither a post nor a role of the API.
-fn unknown_holders<'a>(rulebook: &'a Rulebook, dictionary: &Dictionary) -> Vec<&'a Code> {
+/// The codes under `holders` must be posts or roles of the API.
+fn holders(found: &mut Checker<'_>) {
     const ONLY_OF_THE_API: [&str; 2] = ["legal_adviser", "panel_member"];
-    let posts = Code::new("roles").ok().and_then(|list| dictionary.vocabulary().list(&list));
-    let is_post = |role: &Code| posts.is_some_and(|list| list.codes.contains_key(role));
-    let roles = rulebook.holders.values().flatten();
+    let holders = &found.rulebook.holders;
+    let roles = holders.values().flatten();
     let roles = roles.filter(|role| !ONLY_OF_THE_API.contains(&role.as_str()));
-    rulebook.holders.keys().chain(roles).filter(|role| !is_post(role)).collect()
+    found.at("holders".to_owned());
+    found.listed("roles", holders.keys().chain(roles));
 }
 
 /// Errors in the schemas of forms and trackers, and duplicate codes.

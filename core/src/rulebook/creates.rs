@@ -3,11 +3,12 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::mistakes::Checker;
 use super::{Rule, Rulebook};
 use crate::code::{Code, FactName};
 use crate::condition::Condition;
 use crate::evaluation::FollowUpKind;
-use crate::facts::{Dictionary, FactType};
+use crate::facts::FactType;
 use crate::mechanism::Mechanism;
 
 /// The follow-up that a rule creates when it applies.
@@ -47,49 +48,45 @@ pub struct Creates {
 }
 
 impl Creates {
-    fn problems(&self, rule: &Rule) -> Vec<String> {
-        let results = [("due", &self.due), ("if_given", &self.if_given), ("to", &self.to)];
-        let mut problems: Vec<String> = results
-            .iter()
-            .filter_map(|(key, name)| Some((key, name.as_ref()?)))
-            .filter(|(_, name)| !rule.gives(name))
-            .map(|(key, name)| {
-                format!("creates: {key} names the result {name}, which the rule does not give")
-            })
-            .collect();
-        let has_more = results.iter().any(|(_, name)| name.is_some())
+    fn check(&self, rule: &Rule, found: &mut Checker<'_>) {
+        let results = [&self.due, &self.if_given, &self.to];
+        results.into_iter().flatten().for_each(|name| rule.check_result(name, found));
+        let has_more = results.iter().any(|name| name.is_some())
             || self.responsible.is_some()
             || self.when.is_some()
             || self.removes_from_list;
         if self.code.is_none() && has_more {
-            problems.push("creates: without a code only the kind can be stated".into());
+            found.about("creates", "creates: without a code only the kind can be stated");
         }
         if self.kind == FollowUpKind::Notice
             && self.code.is_some()
             && self.due.is_none()
             && !self.removes_from_list
         {
-            problems.push("creates: a notice needs a due date".into());
+            found.about("creates", "creates: a notice needs a due date");
         }
         if self.occasion.is_some() && (self.kind == FollowUpKind::Notice || self.removes_from_list)
         {
-            problems.push("creates: a notice belongs to a booking, so it has no occasion".into());
+            found.about("creates", "creates: a notice belongs to a booking, so it has no occasion");
         }
-        problems
+        if let Some(name) = &self.occasion {
+            match found.dictionary.get(name.as_str()) {
+                None => found.fact(name),
+                Some(fact) if fact.kind == FactType::Date => {}
+                Some(_) => {
+                    found.about(name, format!("the occasion {name} is not a fact of the type date"))
+                }
+            }
+        }
     }
 }
 
 impl Rule {
-    /// Whether it returns a result with this name when it applies.
-    fn gives(&self, name: &FactName) -> bool {
-        self.states.contains_key(name) || self.returns().contains(name)
-    }
-
-    /// The error in the occasion of its follow-up.
-    pub(super) fn occasion_problem(&self, dictionary: &Dictionary) -> Option<String> {
-        let name = self.creates.as_ref()?.occasion.as_ref()?;
-        let is_date = dictionary.get(name.as_str()).is_some_and(|fact| fact.kind == FactType::Date);
-        (!is_date).then(|| format!("creates: the occasion {name} is not a fact of the type date"))
+    /// It must return a result with this name when it applies.
+    pub(super) fn check_result(&self, name: &FactName, found: &mut Checker<'_>) {
+        let returns = self.returns();
+        let results = self.states.keys().chain(&returns);
+        found.among(name, "a result of this rule", results, "Name it under returns");
     }
 
     /// Whether it states a follow-up or an action with this code.
@@ -99,18 +96,11 @@ impl Rule {
         is_action || self.creates.as_ref().is_some_and(|it| it.code.as_ref() == Some(code))
     }
 
-    /// Errors in what it states about its own results.
-    pub(super) fn result_problems(&self) -> Vec<String> {
-        let complete = self.complete.iter().map(|name| ("complete", name));
-        let unmet = self.unmet.iter().map(|unmet| ("unmet", &unmet.result));
-        complete
-            .chain(unmet)
-            .filter(|(_, name)| !self.gives(name))
-            .map(|(key, name)| {
-                format!("{key} names the result {name}, which the rule does not give")
-            })
-            .chain(self.creates.iter().flat_map(|creates| creates.problems(self)))
-            .collect()
+    /// Finds the mistakes in what it states about its own results.
+    pub(super) fn check_results(&self, found: &mut Checker<'_>) {
+        let unmet = self.unmet.iter().map(|unmet| &unmet.result);
+        self.complete.iter().chain(unmet).for_each(|name| self.check_result(name, found));
+        self.creates.iter().for_each(|creates| creates.check(self, found));
     }
 }
 

@@ -4,10 +4,9 @@ use chrono::{Datelike, Days, NaiveDate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::Rulebook;
+use super::mistakes::Checker;
 use crate::calendar::{Offset, Period, Unit};
 use crate::code::{ClauseId, Code, FactName};
-use crate::facts::Dictionary;
 
 /// A repeating duty. The server keeps an action for each period on the to-do list of its role.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -62,30 +61,23 @@ impl Duty {
         day.with_day(1)?.checked_sub_months(chrono::Months::new(passed))
     }
 
-    pub(super) fn problems(&self, rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<String> {
-        let mut problems = Vec::new();
+    pub(super) fn check(&self, found: &mut Checker<'_>) {
+        let rulebook = found.rulebook;
         if rulebook.duties.iter().filter(|other| other.code == self.code).count() > 1 {
-            problems.push("duplicate code".to_owned());
+            found.about(&self.code, "duplicate code");
         }
         if self.every.amount < 1 {
-            problems.push("every must be at least 1".to_owned());
+            found.about("every", "every must be at least 1");
         } else if !self.from_last && self.period_of(NaiveDate::default()).is_none() {
             let text = "without from_last, every must be 1 week or divide a year, and first_month be 1 to 12";
-            problems.push(text.to_owned());
+            found.about("every", text);
         }
-        let is_panel = |code: &Code| rulebook.panels.iter().any(|panel| panel.code == *code);
-        if let Some(panel) = self.panel.as_ref().filter(|code| !is_panel(code)) {
-            problems.push(format!("{panel} is not a panel of this edition"));
+        self.panel.iter().for_each(|panel| found.panel(panel));
+        if let Some(section) = &self.section {
+            let sections = rulebook.trackers.iter().flat_map(|tracker| &tracker.sections);
+            found.among(section, "a section of a tracker", sections.map(|it| &it.code), "");
         }
-        let is_section =
-            |code: &Code| rulebook.trackers.iter().any(|it| it.section(code).is_some());
-        if let Some(section) = self.section.as_ref().filter(|code| !is_section(code)) {
-            problems.push(format!("{section} is not a section of this edition"));
-        }
-        if let Some(fact) = self.fact.as_ref().filter(|it| dictionary.get(it.as_str()).is_none()) {
-            problems.push(format!("it names the fact {fact}, which no dictionary defines"));
-        }
-        problems
+        self.fact.iter().for_each(|fact| found.fact(fact));
     }
 }
 

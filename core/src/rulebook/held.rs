@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
+use super::mistakes::Checker;
 use super::{Clause, ClauseKind, Held, Rulebook};
 use crate::code::{ClauseId, Code};
 use crate::facts::{Dictionary, FactType};
@@ -12,126 +13,76 @@ use crate::mechanism::Mechanism;
 /// The names in the rules of each clause that was looked at so far. Many clauses refer to the same one.
 pub(super) type Named = BTreeMap<ClauseId, BTreeSet<String>>;
 
-/// Errors in a reference from a clause to the place that holds its content; empty if all of it exists.
-pub(super) fn problems(
-    held: &Held,
-    clause: &Clause,
-    rulebook: &Rulebook,
-    dictionary: &Dictionary,
-    named: &mut Named,
-) -> Vec<String> {
+/// Finds the mistakes in a reference from a clause to the place that holds its content.
+pub(super) fn check(held: &Held, clause: &Clause, named: &mut Named, found: &mut Checker<'_>) {
+    let (rulebook, dictionary) = (found.rulebook, found.dictionary);
+    let panel_of = |code: &Code, found: &mut Checker<'_>| {
+        found.entry(code, "a panel", &rulebook.panels, |it| &it.code)
+    };
     match held {
         Held::Form { form, fields } => {
-            match rulebook.forms.iter().find(|entry| entry.code == *form) {
-                None => vec![format!("there is no form {form}")],
-                Some(entry) => missing(
-                    fields,
-                    |field| entry.fields().any(|(name, _)| name == *field),
-                    &format!("the form {form} has no field"),
-                ),
-            }
+            let Some(entry) = found.entry(form, "a form", &rulebook.forms, |it| &it.code) else {
+                return;
+            };
+            let known = entry.fields().map(|(name, _)| name);
+            found.all_among(fields, &format!("a field of the form {form}"), known);
         }
         Held::Tracker { tracker, sections, fields } => {
-            match rulebook.trackers.iter().find(|entry| entry.code == *tracker) {
-                None => vec![format!("there is no tracker {tracker}")],
-                Some(_) if sections.is_empty() && fields.is_empty() => {
-                    vec![format!("it names no section and no field of the tracker {tracker}")]
-                }
-                Some(entry) => {
-                    let mut problems = missing(
-                        sections,
-                        |section| entry.section(section).is_some(),
-                        &format!("the tracker {tracker} has no section"),
-                    );
-                    problems.extend(missing(
-                        fields,
-                        |field| entry.fields().any(|(name, _)| name == *field),
-                        &format!("an entry of the tracker {tracker} has no field"),
-                    ));
-                    problems
-                }
+            let entry = found.entry(tracker, "a tracker", &rulebook.trackers, |it| &it.code);
+            let Some(entry) = entry else { return };
+            if sections.is_empty() && fields.is_empty() {
+                found.say(format!("it names no section and no field of the tracker {tracker}"));
+            }
+            let known = entry.sections.iter().map(|section| &section.code);
+            found.all_among(sections, &format!("a section of the tracker {tracker}"), known);
+            let known = entry.fields().map(|(name, _)| name);
+            found.all_among(fields, &format!("a field of the tracker {tracker}"), known);
+        }
+        Held::Fact { fact, codes } => {
+            let Some(entry) = dictionary.get(fact.as_str()) else { return found.fact(fact) };
+            for code in codes.iter().filter(|code| !takes(&entry.kind, code, dictionary)) {
+                found.not_of_fact(fact, code);
             }
         }
-        Held::Fact { fact, codes } => match dictionary.get(fact.as_str()) {
-            None => vec![format!("there is no fact {fact}")],
-            Some(entry) => missing(
-                codes,
-                |code| takes(&entry.kind, code, dictionary),
-                &format!("the fact {fact} cannot be"),
-            ),
-        },
-        Held::Codes { list, codes } => match dictionary.vocabulary().list(list) {
-            None => vec![format!("there is no code list {list}")],
-            Some(entry) => missing(
-                codes,
-                |code| entry.codes.contains_key(*code),
-                &format!("the code list {list} has no"),
-            ),
-        },
-        Held::Posts { panel, roles } => on_panel(rulebook, panel, |entry| {
-            missing(
-                roles,
-                |role| entry.members.iter().any(|post| post.role == **role),
-                &format!("the panel {panel} has no member"),
-            )
-        }),
-        Held::Requests { panel, types } => on_panel(rulebook, panel, |entry| {
-            missing(
-                types,
-                |kind| entry.request_types.contains(kind),
-                &format!("the panel {panel} does not accept"),
-            )
-        }),
+        Held::Codes { list, codes } => {
+            if found.list(list) {
+                found.listed(list.as_str(), codes);
+            }
+        }
+        Held::Posts { panel, roles } => {
+            let Some(entry) = panel_of(panel, found) else { return };
+            let known = entry.members.iter().map(|post| &post.role);
+            found.all_among(roles, &format!("a member of {panel}"), known);
+        }
+        Held::Requests { panel, types } => {
+            let Some(entry) = panel_of(panel, found) else { return };
+            let what = format!("a type of request that {panel} hears");
+            found.all_among(types, &what, &entry.request_types);
+        }
         Held::Entries { clause: other, entries } => {
             let named = named.entry(other.clone()).or_insert_with(|| named_by(rulebook, other));
-            missing(
-                entries,
-                |entry| named.contains(entry.as_str()),
-                &format!("no rule of {other} names"),
-            )
+            if named.is_empty() && rulebook.clauses.iter().all(|it| it.id != *other) {
+                found.clause(other);
+            } else {
+                found.all_among(entries, &format!("named by a rule of {other}"), named.iter());
+            }
         }
         Held::Report { report, indicators } => {
-            match rulebook.reports.iter().find(|entry| entry.code == *report) {
-                None => vec![format!("there is no report {report}")],
-                Some(entry) => missing(
-                    indicators,
-                    |indicator| entry.indicators.contains_key(*indicator),
-                    &format!("the report {report} has no indicator"),
-                ),
-            }
+            let entry = found.entry(report, "a report", &rulebook.reports, |it| &it.code);
+            let Some(entry) = entry else { return };
+            let what = format!("an indicator of the report {report}");
+            found.all_among(indicators, &what, entry.indicators.keys());
         }
         Held::Operation { operation, member } => {
             if operation.is_empty() || !member.starts_with('/') {
-                vec!["it must name an operation and a JSON pointer into its request".into()]
-            } else {
-                Vec::new()
+                found.say("it must name an operation and a JSON pointer into its request");
             }
         }
-        Held::Edition => Vec::new(),
-        Held::Values { names } if names.is_empty() => vec!["it names no value".into()],
+        Held::Edition => {}
+        Held::Values { names } if names.is_empty() => found.say("it names no value"),
         Held::Values { names } => {
-            missing(names, |name| clause.values.contains_key(*name), "the clause has no value")
+            found.all_among(names, "a value of the clause", clause.values.keys());
         }
-    }
-}
-
-/// A sentence for each wanted entry that does not exist.
-fn missing<T: std::fmt::Display>(
-    wanted: &[T],
-    there: impl Fn(&&T) -> bool,
-    sentence: &str,
-) -> Vec<String> {
-    wanted.iter().filter(|entry| !there(entry)).map(|entry| format!("{sentence} {entry}")).collect()
-}
-
-fn on_panel(
-    rulebook: &Rulebook,
-    panel: &Code,
-    look: impl FnOnce(&super::Panel) -> Vec<String>,
-) -> Vec<String> {
-    match rulebook.panels.iter().find(|entry| entry.code == *panel) {
-        None => vec![format!("there is no panel {panel}")],
-        Some(entry) => look(entry),
     }
 }
 

@@ -6,9 +6,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Rulebook;
+use super::mistakes::Checker;
 use crate::code::{ClauseId, Code, FactName};
 use crate::evaluation::FollowUpKind;
-use crate::facts::Dictionary;
 
 /// The wording of a letter. A template that the council stores through the API takes precedence.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -33,20 +33,16 @@ impl Rulebook {
 }
 
 impl Letter {
-    pub(super) fn problems(&self, rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<String> {
-        let mut problems = Vec::new();
+    pub(super) fn check(&self, found: &mut Checker<'_>) {
+        let rulebook = found.rulebook;
         if rulebook.letters.iter().filter(|other| other.code == self.code).count() > 1 {
-            problems.push("duplicate code".to_owned());
+            found.about(&self.code, "duplicate code");
         }
-        let mut created = rulebook.rules.iter().filter_map(|rule| rule.creates.as_ref());
-        if !created
-            .any(|it| it.kind == FollowUpKind::Letter && it.code.as_ref() == Some(&self.code))
-        {
-            problems.push("no rule creates a letter with this code".to_owned());
-        }
-        for fact in self.names.values().filter(|fact| dictionary.get(fact.as_str()).is_none()) {
-            problems.push(format!("it reads the fact {fact}, which no dictionary defines"));
-        }
-        problems
+        let created = rulebook.rules.iter().filter_map(|rule| rule.creates.as_ref());
+        let letters = created.filter(|it| it.kind == FollowUpKind::Letter);
+        let codes = letters.filter_map(|it| it.code.as_ref());
+        let hint = "Name it under creates in a rule";
+        found.among(&self.code, "a letter that a rule creates", codes, hint);
+        self.names.values().for_each(|fact| found.fact(fact));
     }
 }

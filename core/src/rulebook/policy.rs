@@ -89,16 +89,16 @@ pub struct Policy {
 /// Facts about the calendar and the reliability of a question; every rule may read them.
 pub(crate) const SURROUNDINGS: [&str; 4] = ["anchor_date", "lower_bounds", "panel", "panel_dates"];
 
-impl Policy {
-    /// Checks one edition; every problem is reported.
-    pub fn new(council: &Council, mut rulebook: Rulebook) -> Result<Self, Vec<Problem>> {
-        let vocabulary = Vocabulary::shared().with_lists(&rulebook.codes_with_panels());
-        let mut dictionary = Dictionary::new(vocabulary, &rulebook.facts)
-            .with_older_forms(&rulebook.older_forms)
-            .with_recorded(&rulebook.recorded);
-        for rule in &rulebook.rules {
+impl Rulebook {
+    /// The shared facts and codes with its own, without the derived facts.
+    pub(super) fn dictionary(&self) -> Dictionary {
+        let vocabulary = Vocabulary::shared().with_lists(&self.codes_with_panels());
+        let mut dictionary = Dictionary::new(vocabulary, &self.facts)
+            .with_older_forms(&self.older_forms)
+            .with_recorded(&self.recorded);
+        for rule in &self.rules {
             for name in rule.rule.works().answers() {
-                if !rulebook.derived.contains_key(&name) {
+                if !self.derived.contains_key(&name) {
                     dictionary.add_answer(name);
                 }
             }
@@ -107,8 +107,15 @@ impl Policy {
                 dictionary.add_member(fact::ATTENDED, name, &kind);
             }
         }
-        let problems = check::derived(&rulebook, &mut dictionary);
-        let problems = [problems, check::rulebook(&rulebook, &dictionary)].concat();
+        dictionary
+    }
+}
+
+impl Policy {
+    /// Checks one edition; every problem is reported.
+    pub fn new(council: &Council, mut rulebook: Rulebook) -> Result<Self, Vec<Problem>> {
+        let mut dictionary = rulebook.dictionary();
+        let problems = check::rulebook(&rulebook, &mut dictionary);
         if !problems.is_empty() {
             return Err(problems);
         }

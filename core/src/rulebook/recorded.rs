@@ -9,7 +9,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
-pub(super) use check::problems;
+pub(super) use check::check;
 
 use super::Policy;
 use crate::care::Told;

@@ -20,10 +20,10 @@ fn a_wrong_definition_is_refused() {
         (json!({ "count": "moves", "date": "heard_on" }), "exactly one of"),
         (json!({ "first": "moved_on" }), "under of"),
         (json!({ "nth": "moved_on", "of": "moves" }), "position"),
-        (json!({ "count": "movse" }), "the closest one is moves"),
+        (json!({ "count": "movse" }), "Did you mean moves?"),
         (
             json!({ "first": "move_on", "of": "moves" }),
-            "no member move_on; the closest one is moved_on",
+            "no member move_on. Did you mean moved_on?",
         ),
         (
             json!({ "count": "moves", "where": [{ "member": "outcome", "is": "agreed" }] }),

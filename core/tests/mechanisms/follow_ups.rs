@@ -164,11 +164,11 @@ fn a_follow_up_that_depends_on_a_result_of_another_rule_is_refused() {
     for (creates, problem) in [
         (
             json!({ "kind": "letter", "code": "decision_letter", "due": "letter_due_on" }),
-            "creates: due names the result letter_due_on, which the rule does not give",
+            "letter_due_on is not a result of this rule. Name it under returns, or did you mean minutes_due_on?",
         ),
         (
             json!({ "kind": "letter", "code": "decision_letter", "if_given": "accepted" }),
-            "creates: if_given names the result accepted, which the rule does not give",
+            "accepted is not a result of this rule. Name it under returns, or choose from minutes_due_on.",
         ),
         (json!({ "kind": "notice", "code": "reminder" }), "creates: a notice needs a due date"),
         (

@@ -107,7 +107,7 @@ fn a_clause_without_a_checklist_cannot_say_what_is_required() {
     };
     let problems = CouncilPolicy::new(document).unwrap_err();
     let texts: Vec<&str> = problems.iter().map(|problem| problem.text.as_str()).collect();
-    assert_eq!(texts, ["ANY-RULE-01 has no checklist of required papers"]);
+    assert_eq!(texts, ["ANY-RULE-01 is not a clause with a checklist of required papers."]);
 }
 
 #[test]

@@ -111,10 +111,10 @@ fn having_no_record_gives_way_to_any_other_source() {
 #[test]
 fn an_entry_that_could_never_work_is_rejected() {
     let table = [
-        (json!({ "member": "dated" }), "the record has no member dated"),
+        (json!({ "member": "dated" }), "dated is not a member of the record. Did you mean date?"),
         (json!({ "where": { "outcome": "endorsed_twice" } }), "endorsed_twice is not a"),
-        (json!({ "fact": "herd_on" }), "the fact herd_on, which no dictionary defines"),
-        (json!({ "since": "move_on" }), "the fact move_on, which no dictionary defines"),
+        (json!({ "fact": "herd_on" }), "herd_on is not a fact. Did you mean heard_on?"),
+        (json!({ "since": "move_on" }), "move_on is not a fact. Did you mean moved_on?"),
         (json!({ "take": "count" }), "which heard_on cannot have"),
         (json!({ "value": "2026-01-01" }), "only one of"),
     ];

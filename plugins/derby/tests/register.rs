@@ -56,10 +56,10 @@ fn a_link_to_a_missing_form_field_is_reported() {
         form: "agency_ssw_report".parse().unwrap(),
         fields: vec!["contact".to_owned()],
     }];
-    assert_eq!(
-        problems_of(document),
-        ["edition 6.0, clause DER-FORM-21: the form agency_ssw_report has no field contact"]
-    );
+    let [problem] = &problems_of(document)[..] else { panic!("one problem is expected") };
+    let start =
+        "edition 6.0, clause DER-FORM-21: contact is not a field of the form agency_ssw_report.";
+    assert!(problem.starts_with(start), "{problem}");
 }
 
 #[test]

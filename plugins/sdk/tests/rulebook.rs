@@ -95,7 +95,7 @@ fn a_rule_that_cites_a_missing_clause_is_reported_with_its_line() {
     assert_eq!(
         problems[0],
         "rules.yaml, line 2: edition 1.0, rule 1 (ANY-CHECKPOINT-09): \
-         it cites ANY-CHECKPOINT-09, which is not a clause of this edition"
+         ANY-CHECKPOINT-09 is not a clause of this edition. Did you mean ANY-CHECKPOINT-01?"
     );
 }
 
@@ -111,7 +111,7 @@ fn a_follow_up_due_on_a_result_that_the_rule_does_not_return_stops_the_build() {
     assert_eq!(
         build(&rules).unwrap_err(),
         ["rules.yaml, line 2: edition 1.0, rule 1 (ANY-CHECKPOINT-01): \
-          creates: due names the result answer_due_on, which the rule does not give"]
+          answer_due_on is not a result of this rule. Name it under returns, or did you mean letter_due_on?"]
     );
     assert!(build(&rules.replace("answer_due_on", "letter_due_on")).is_ok());
 }

@@ -2,19 +2,17 @@
 
 use serde_json::{Map, Value, json};
 
-use super::{Recorded, Take, each, is_paper};
-use crate::code::{Code, FactName};
+use super::{Recorded, Take, each};
+use crate::code::{FactName, snake};
 use crate::contract::record::{DATE, RecordKind};
 use crate::facts::{Dictionary, Facts};
 use crate::rulebook::Rulebook;
+use crate::rulebook::mistakes::Checker;
 
-/// The mistakes in one entry.
-pub(in crate::rulebook) fn problems(
-    entry: &Recorded,
-    rulebook: &Rulebook,
-    dictionary: &Dictionary,
-) -> Vec<String> {
-    let mut problems = Vec::new();
+/// Finds the mistakes in one entry.
+pub(in crate::rulebook) fn check(entry: &Recorded, found: &mut Checker<'_>) {
+    let (rulebook, dictionary) = (found.rulebook, found.dictionary);
+    entry.fact.iter().chain(&entry.since).for_each(|name| found.fact(name));
     let own_name = entry
         .fact
         .as_ref()
@@ -22,47 +20,51 @@ pub(in crate::rulebook) fn problems(
     let filters = entry.only.keys().chain(entry.unless.keys()).chain(&entry.dated_by);
     for name in filters.chain(&entry.member).chain(entry.members.values()).chain(own_name) {
         if !has_member(entry.from, name, rulebook, dictionary) {
-            let members = entry.from.members().join(", ");
-            problems.push(format!("the record has no member {name}; it has {DATE}, {members}"));
+            let hint = format!("Choose from {DATE}, {}", entry.from.members().join(", "));
+            let members = members(entry.from, rulebook, dictionary);
+            found.unknown(name, "a member of the record", &members, &hint);
         }
     }
     for (name, values) in entry.only.iter().chain(&entry.unless) {
-        let Some(codes) = codes_of(name, entry.from, rulebook, dictionary) else { continue };
         let texts = each(values).iter().filter_map(Value::as_str);
-        for text in texts.filter(|text| !codes.iter().any(|code| code.as_str() == *text)) {
-            problems.push(format!("{text} is not a {name} of this edition"));
+        let own =
+            entry.from != RecordKind::CareEvent && entry.from.members().contains(&name.as_str());
+        let sections = rulebook.trackers.iter().flat_map(|tracker| &tracker.sections);
+        match name.as_str() {
+            _ if !own => {}
+            "form" => found.all_among(texts, "a form", rulebook.forms.iter().map(|it| &it.code)),
+            "panel" => texts.for_each(|panel| found.panel(panel)),
+            "tracker" => {
+                found.all_among(texts, "a tracker", rulebook.trackers.iter().map(|it| &it.code));
+            }
+            "section" | "from_section" | "to_section" => {
+                found.all_among(texts, "a section of a tracker", sections.map(|it| &it.code));
+            }
+            "request_type" => found.listed("request_types", texts),
+            "outcome" => found.listed("outcomes", texts),
+            _ => {}
         }
     }
-    for name in entry.fact.iter().chain(&entry.since) {
-        if dictionary.get(name.as_str()).is_none() {
-            problems.push(format!("it names the fact {name}, which no dictionary defines"));
-        }
-    }
-    if let Some(paper) = entry.paper.as_ref().filter(|paper| !is_paper(paper, dictionary)) {
-        problems.push(format!("{paper} is not in the code list documents"));
-    }
-    // A panel can set any listed action, and coded rules do not declare theirs.
-    let actions = dictionary.vocabulary().lists().get("actions");
-    for code in &entry.completes {
-        let is_listed = actions.is_some_and(|list| list.codes.contains_key(code));
-        let is_duty = rulebook.duties.iter().any(|duty| duty.code == *code);
-        if !is_listed && !is_duty && !rulebook.rules.iter().any(|rule| rule.can_create(code)) {
-            problems.push(format!("it completes {code}, which no rule creates and which is not in the code list actions"));
-        }
-    }
+    found.listed("documents", &entry.paper);
+    entry.completes.iter().for_each(|code| found.follow_up(code));
     if ways(entry) > 1 {
-        problems.push("only one of member, members and value can be stated".to_owned());
+        found.say("only one of member, members and value can be stated");
     }
     match &entry.fact {
         None if entry.completes.is_empty() && entry.paper.is_none() => {
-            problems.push("it needs fact or completes, or paper".into())
+            found.say("it needs fact or completes, or paper")
         }
-        None if entry.since.is_some() => problems.push("since applies only to a fact".into()),
-        None if entry.dated_by.is_some() => problems.push("dated_by applies only to a fact".into()),
+        None if entry.since.is_some() => found.about("since", "since applies only to a fact"),
+        None if entry.dated_by.is_some() => {
+            found.about("dated_by", "dated_by applies only to a fact")
+        }
         None => {}
-        Some(name) => problems.extend(of_fact(entry, name, rulebook, dictionary)),
+        Some(name) => {
+            if let Some(text) = of_fact(entry, name, rulebook, dictionary) {
+                found.say(text);
+            }
+        }
     }
-    problems
 }
 
 /// The number of ways in which it states the value of a record.
@@ -109,25 +111,16 @@ fn has_member(
     *name == DATE || of_content || kind.members().contains(&name.as_str())
 }
 
-/// The codes that a member can have, if the edition lists them all.
-fn codes_of<'a>(
-    member: &FactName,
-    kind: RecordKind,
-    rulebook: &'a Rulebook,
-    dictionary: &'a Dictionary,
-) -> Option<Vec<&'a Code>> {
-    let listed = |list: &str| {
-        Some(dictionary.vocabulary().list(&Code::new(list).ok()?)?.codes.keys().collect())
+/// All names for which [`has_member`] holds.
+fn members(kind: RecordKind, rulebook: &Rulebook, dictionary: &Dictionary) -> Vec<String> {
+    let field = |(name, _): (&str, &Value)| snake(name);
+    let of_content: Vec<String> = match kind {
+        RecordKind::Form => rulebook.forms.iter().flat_map(|it| it.fields()).map(field).collect(),
+        RecordKind::TrackerEntry => {
+            rulebook.trackers.iter().flat_map(|it| it.fields()).map(field).collect()
+        }
+        _ if kind.has_facts() => dictionary.iter().map(|(name, _)| name.to_string()).collect(),
+        _ => Vec::new(),
     };
-    let sections = rulebook.trackers.iter().flat_map(|tracker| &tracker.sections);
-    match member.as_str() {
-        name if !kind.members().contains(&name) || kind == RecordKind::CareEvent => None,
-        "form" => Some(rulebook.forms.iter().map(|form| &form.code).collect()),
-        "panel" => Some(rulebook.panels.iter().map(|panel| &panel.code).collect()),
-        "tracker" => Some(rulebook.trackers.iter().map(|tracker| &tracker.code).collect()),
-        "section" | "from_section" | "to_section" => Some(sections.map(|it| &it.code).collect()),
-        "request_type" => listed("request_types"),
-        "outcome" => listed("outcomes"),
-        _ => None,
-    }
+    kind.members().into_iter().chain([DATE]).map(str::to_owned).chain(of_content).collect()
 }

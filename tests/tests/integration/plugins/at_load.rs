@@ -159,13 +159,14 @@ fn a_rulebook_must_exist_and_be_consistent() {
         1,
     );
     let problems = refusal(&c_plugin_with(&[], &contradictory));
-    let messages: Vec<&str> = problems.iter().map(|problem| problem.message.as_str()).collect();
+    let messages: Vec<&str> =
+        problems.iter().filter_map(|problem| problem.message.split(". ").next()).collect();
     assert_eq!(
         messages,
         [
             "its rulebook: edition 1, clause ANY-GOOD-01: duplicate id",
-            "its rulebook: edition 1, rule 2 (ANY-GARBAGE-01): it cites ANY-GARBAGE-01, which is not a clause of this edition",
-            "its rulebook: edition 1, rule 5 (ANY-HUGE-01): it cites ANY-HUGE-01, which is not a clause of this edition",
+            "its rulebook: edition 1, rule 2 (ANY-GARBAGE-01): ANY-GARBAGE-01 is not a clause of this edition",
+            "its rulebook: edition 1, rule 5 (ANY-HUGE-01): ANY-HUGE-01 is not a clause of this edition",
         ]
     );
     assert!(problems.iter().all(|problem| problem.code == LoadCode::RulebookContradiction));

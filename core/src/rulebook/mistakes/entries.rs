@@ -1,0 +1,93 @@
+//! Mistakes in the definitions of codes and facts, and in letters, trackers, reports and duties.
+
+use std::collections::BTreeSet;
+
+use super::Checker;
+use super::types::parts;
+use super::words::is_slip;
+use crate::code::Code;
+use crate::facts::FactType;
+use crate::vocabulary::Vocabulary;
+
+pub(super) fn check(found: &mut Checker<'_>) {
+    let rulebook = found.rulebook;
+    code_lists(found);
+    for (name, fact) in &rulebook.facts {
+        found.at(format!("fact {name}"));
+        kind(&fact.kind, found);
+    }
+    for (name, derived) in &rulebook.derived {
+        found.at(format!("derived {name}"));
+        if !found.has_mistake(&found.place) {
+            found.conditions_on(derived.lists(), derived.conditions());
+        }
+    }
+    for letter in &rulebook.letters {
+        found.at(format!("letter {}", letter.code));
+        found.listed("roles", letter.names.keys());
+    }
+    for tracker in &rulebook.trackers {
+        found.at(format!("tracker {}", tracker.code));
+        let mut seen = BTreeSet::new();
+        for section in &tracker.sections {
+            once(&section.code, "sections", &mut seen, found);
+            found.listed("roles", &section.lead);
+        }
+    }
+    let mut seen = BTreeSet::new();
+    for report in &rulebook.reports {
+        found.at(format!("report {}", report.code));
+        once(&report.code, "reports", &mut seen, found);
+        found.parties(report.written_by.iter().chain(&report.recipients));
+    }
+    for duty in &rulebook.duties {
+        found.at(format!("duty {}", duty.code));
+        found.parties([&duty.responsible]);
+    }
+}
+
+/// No two entries may have the same code.
+pub(super) fn once<'a>(
+    code: &'a Code,
+    entries: &str,
+    seen: &mut BTreeSet<&'a Code>,
+    found: &mut Checker<'_>,
+) {
+    if !seen.insert(code) {
+        found.about(code, format!("{code} is the code of two {entries}. Give each its own."));
+    }
+}
+
+fn code_lists(found: &mut Checker<'_>) {
+    let shared = Vocabulary::shared();
+    for (name, list) in &found.rulebook.codes {
+        found.at(format!("codes {name}"));
+        let Some(known) = shared.list(name) else {
+            let names = shared.lists().keys();
+            if let Some(meant) = names.clone().find(|it| is_slip(name.as_str(), it.as_str())) {
+                found.unknown(name, "a shared code list", &[meant], "");
+            }
+            continue;
+        };
+        let groups = known.codes.values().flat_map(|entry| &entry.group);
+        for group in list.codes.values().flat_map(|entry| &entry.group) {
+            if groups.clone().all(|it| it != group)
+                && let Some(meant) = groups.clone().find(|it| is_slip(group.as_str(), it.as_str()))
+            {
+                found.unknown(group, &format!("a group of {name}"), &[meant], "");
+            }
+        }
+    }
+}
+
+/// The code lists and facts that a type names must exist.
+fn kind(of: &FactType, found: &mut Checker<'_>) {
+    match of {
+        FactType::Code(Some(list)) | FactType::Entries { list: Some(list), .. } => {
+            found.list(list);
+        }
+        FactType::Tells(members) => members.values().for_each(|fact| found.fact(fact)),
+        _ => {}
+    }
+    parts(of).into_iter().for_each(|(_, part)| kind(part, found));
+}
