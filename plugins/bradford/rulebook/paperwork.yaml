@@ -133,7 +133,7 @@ rules:
       any:
         - {fact: elements, absent: false}
         - {fact: contents, absent: false}
-        - {fact: documents, has_member: [elements, contents, signs_of_safety]}
+        - {fact: documents, has_member: [contents]}
         - {fact: child_involvement, absent: false}
         - {fact: danger_statements, absent: false}
         - {fact: safety_statements, absent: false}

@@ -1,6 +1,10 @@
 # How actions and flags read in minutes and on to-do lists.
 
 codes:
+  panels_and_meetings:
+    title: Panels and meetings
+    codes:
+      permanency_panel: {}
   actions:
     title: Actions
     codes:

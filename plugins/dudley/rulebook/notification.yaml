@@ -87,7 +87,6 @@ rules:
           any:
             - {fact: route, contains: weekly_admissions_report}
             - {fact: admissions_report_on, yes: true}
-            - {fact: admissions_reports, is: weekly_admissions_report}
             - {fact: legal_gateway_panel_on, is: false}
             - {all: [{fact: legal_gateway_panel_on, absent: false}, {fact: legal_gateway_panel_on, known: false}]}
             # Every admission is on the list.

@@ -63,8 +63,8 @@ facts:
     means: Whether, or since when, the child is on the panel's tracker.
   tracking_answers:
     type: { one_of: [{ keyed: { key: question, type: { code: null }, members: { answer: answer, comment: text } } },
-      { record: { permanence_planning_meeting_held: &tracking_answers { one_of: [boolean, { code: tracking_answers },
-      { record: { answer: { one_of: [boolean, { code: tracking_answers }] }, comment: text } }] },
+      { record: { permanence_planning_meeting_held: &tracking_answers { one_of: [boolean, { code: null },
+      { record: { answer: { one_of: [boolean, { code: null }] }, comment: text } }] },
       relevant_people_aware_and_acting: *tracking_answers, return_home_assessments_under_way: *tracking_answers,
       family_and_friends_viability_started: *tracking_answers, order_options_assessed: *tracking_answers,
       sibling_assessment_needed: *tracking_answers, outside_carers_identified: *tracking_answers,
