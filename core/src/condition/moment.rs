@@ -12,7 +12,10 @@ use crate::mechanism::Context;
 
 /// A point in time to compare with: a fact, `as_of`, or one of them moved by an offset.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
-#[serde(untagged)]
+#[serde(
+    untagged,
+    expecting = "expected a day of the calendar such as 2026-02-28, a fact, or a fact with an offset such as { fact: matched_on, offset: 6 calendar_months }"
+)]
 pub enum When {
     /// A fixed day.
     Day(NaiveDate),

@@ -87,7 +87,7 @@ pub struct Returns {
 }
 
 impl Earliest {
-    fn fact(&self) -> &FactName {
+    pub(crate) fn fact(&self) -> &FactName {
         match self {
             Self::After(fact)
             | Self::AfterOffset { fact, .. }

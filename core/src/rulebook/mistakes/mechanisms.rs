@@ -8,7 +8,7 @@ use super::Checker;
 use super::types::{Codes, Need};
 use super::words::PARTIES;
 use crate::code::{Code, FactName};
-use crate::mechanism::{Checklist, Due, Earliest, Item, Mechanism, Recipients};
+use crate::mechanism::{Checklist, Due, Item, Mechanism, Recipients};
 use crate::rulebook::Rule;
 
 pub(super) fn check<'a>(rule: &'a Rule, found: &mut Checker<'a>) {
@@ -105,11 +105,7 @@ fn mechanism<'a>(rule: &'a Rule, found: &mut Checker<'a>) {
             found.needs("events", Need::Days, [&it.events]);
         }
         Mechanism::TargetSitting(it) => {
-            let (Earliest::After(fact)
-            | Earliest::AfterOffset { fact, .. }
-            | Earliest::PapersDueFrom(fact)
-            | Earliest::LastBefore(fact)) = &it.earliest;
-            found.needs("earliest", Need::Day, [fact]);
+            found.needs("earliest", Need::Day, [it.earliest.fact()]);
             found.needs("full", Need::Days, &it.full);
             found.needs("booked", Need::Day, &it.booked);
             found.needs("met_by", Need::Day, &it.met_by);
