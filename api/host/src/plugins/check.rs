@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 
 use chrono::{Days, NaiveDate};
 use permanence_core::coded::{CodedBatch, CodedQuestion, CodedReplies, CodedReply};
-use permanence_core::rulebook::{CouncilPolicy, Policy, Rule};
+use permanence_core::rulebook::{CouncilPolicy, Mistake, Policy, Rule, mistakes};
 use permanence_core::{Capability, ClauseId, Code};
 use permanence_plugin_abi::{BATCH_LIMIT, operation, status};
 use serde_json::{Map, Value};
@@ -21,6 +21,8 @@ use super::problem::{LoadCode, LoadProblem};
 use super::rulebook;
 
 const MAX_BATCH_DURATION: Duration = Duration::from_secs(2);
+
+const MAX_WARNINGS: usize = 200;
 
 /// A requirement of the plugin interface that a child process can verify.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
@@ -50,6 +52,8 @@ pub enum Check {
     Elsewhere,
     /// It is a consistent rulebook without coded rules. This is the only check of a rulebook file, and none of a library.
     Rulebook,
+    /// Lists the mistakes in its rulebook that do not prevent its use. It is not a requirement.
+    Warnings,
 }
 
 struct Coded<'a> {
@@ -92,6 +96,7 @@ impl Check {
             Self::FullBatch => "full_batch",
             Self::Elsewhere => "elsewhere",
             Self::Rulebook => "rulebook",
+            Self::Warnings => "warnings",
         }
     }
 
@@ -114,11 +119,12 @@ impl Check {
                 "its answers do not depend on the time zone, the language or the folder"
             }
             Self::Rulebook => "it is a consistent rulebook without coded rules",
+            Self::Warnings => "its rulebook has no mistakes",
         }
     }
 
     /// Runs the check in this process. Returns a fingerprint of the answers if they are compared later, and for
-    /// [`Check::Loads`] the code of the council.
+    /// [`Check::Loads`] the code of the council, and for [`Check::Warnings`] one line for each.
     pub(super) fn perform(
         self,
         file: OwnedFd,
@@ -135,6 +141,7 @@ impl Check {
         let by_code = manifest.answers_by_code();
         match self {
             Self::Loads | Self::Rulebook => Ok(Some(policy.council.code.to_string())),
+            Self::Warnings => Ok(Some(warnings(&policy))),
             Self::SameRulebook => same_rulebook(library, &instance),
             Self::UnknownOperation => {
                 expect_status(&instance, u32::MAX, b"{}", &[status::UNSUPPORTED])
@@ -148,6 +155,27 @@ impl Check {
             Self::FullBatch => full_batch(&instance, &policy),
         }
     }
+}
+
+/// One line for each mistake in a policy that can be used.
+pub(super) fn warnings(policy: &CouncilPolicy) -> String {
+    let mut lines = Vec::new();
+    for Policy { rulebook, .. } in policy.editions() {
+        let rules = (1..).zip(&rulebook.rules);
+        let clauses: Vec<_> =
+            rules.map(|(at, it)| (format!("rule {at}"), it.clauses.first())).collect();
+        for Mistake { place, text, .. } in mistakes(rulebook) {
+            let clause = clauses.iter().find(|(rule, _)| *rule == place).and_then(|(_, id)| *id);
+            let clause = clause.map(|id| format!(" ({id})")).unwrap_or_default();
+            let line = format!("edition {}, {place}{clause}: {text}", rulebook.edition.id);
+            lines.push(line.replace(char::is_control, " "));
+        }
+    }
+    if let Some(more) = lines.len().checked_sub(MAX_WARNINGS).filter(|more| *more > 0) {
+        lines.truncate(MAX_WARNINGS);
+        lines.push(format!("and {more} more"));
+    }
+    lines.join("\n")
 }
 
 fn same_rulebook(library: &'static Library, first: &Instance) -> Outcome {

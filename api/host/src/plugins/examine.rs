@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use serde::Serialize;
 
-use super::check::Check;
+use super::check::{Check, warnings};
 use super::digest::Digest;
 use super::file;
 use super::file::Trust;
@@ -33,6 +33,8 @@ pub struct Examination {
     pub checks: Vec<CheckResult>,
     /// Problems with the location of the file and not with the library itself.
     pub notes: Vec<LoadProblem>,
+    /// Mistakes in the rulebook that do not prevent its use, such as a misspelt role.
+    pub warnings: Vec<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -83,6 +85,7 @@ pub fn examine_with(path: &Path, program: &Path, compile: Option<Compile>) -> Ex
                 passed: false,
                 checks: vec![check],
                 notes: Vec::new(),
+                warnings: Vec::new(),
             };
         }
     };
@@ -102,7 +105,33 @@ pub fn examine_with(path: &Path, program: &Path, compile: Option<Compile>) -> Ex
         }
     }
     let passed = checks.iter().all(|check| check.passed);
-    Examination { file, sha256: Some(opened.digest), passed, checks, notes: opened.warnings }
+    let loads = checks.first().is_some_and(|check| check.passed);
+    let lines = loads.then(|| warnings_of(kind, program, opened.descriptor, &name));
+    let warnings = lines.unwrap_or_default().lines().map(str::to_owned).collect();
+    Examination {
+        file,
+        sha256: Some(opened.digest),
+        passed,
+        checks,
+        notes: opened.warnings,
+        warnings,
+    }
+}
+
+/// One line for each mistake in the rulebook of a file that loads.
+fn warnings_of(kind: FileKind, program: &Path, file: OwnedFd, name: &str) -> String {
+    let lines = match kind {
+        FileKind::Library => {
+            let probe = Probe::first_steps(program, CHECK_TIMEOUT, MAX_PROCESSOR_SECONDS);
+            Probe { check: Check::Warnings, ..probe }.run(&file, name).ok().flatten()
+        }
+        _ => {
+            let text = rulebook::text_of(file).ok();
+            let policy = text.and_then(|text| rulebook::policy_without_code(&text).ok());
+            policy.as_ref().map(warnings)
+        }
+    };
+    lines.unwrap_or_else(|| "its rulebook could not be searched for mistakes".to_owned())
 }
 
 fn problems_of(check: Check, program: &Path, library: &OwnedFd, name: &str) -> Vec<LoadProblem> {
@@ -147,6 +176,9 @@ impl fmt::Display for Examination {
             for problem in &check.problems {
                 writeln!(f, "         - {problem}")?;
             }
+        }
+        for warning in &self.warnings {
+            writeln!(f, "  warning {warning}")?;
         }
         for note in &self.notes {
             writeln!(f, "  note   production mode would reject this location: {note}")?;
