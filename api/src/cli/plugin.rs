@@ -14,6 +14,9 @@ use permanence_panel::letters::sample::rulebook_errors;
 use super::Failure;
 use super::rulebooks::compile;
 
+/// The sources that a plugin builds on; `build.rs` packs them.
+const SDK: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/sdk.z"));
+
 /// Options of the command.
 #[derive(Debug, Args)]
 pub struct Options {
@@ -36,14 +39,14 @@ enum Command {
         /// Folder to write them to; files of the same names are replaced
         folder: PathBuf,
     },
-    /// Create a plugin for a council: a crate that builds
+    /// Create a plugin for a council: a crate that builds, with the SDK and the C header
     New {
         /// Code of the council, such as `anytown`
         council: CouncilCode,
         /// Folder to create [default: the code of the council]
         #[arg(long)]
         folder: Option<PathBuf>,
-        /// Path of the crate `permanence-plugin` [default: the one in this checkout]
+        /// Path of the crate `permanence-plugin` [default: a copy in the new folder, under `sdk`]
         #[arg(long)]
         sdk: Option<PathBuf>,
     },
@@ -89,7 +92,10 @@ pub fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure> {
         }
         Command::New { council, folder, sdk } => {
             let folder = folder.clone().unwrap_or_else(|| PathBuf::from(council.as_str()));
-            template::write(council, &folder, sdk.as_deref())?;
+            match sdk {
+                Some(sdk) => template::write(council, &folder, Some(sdk))?,
+                None => template::write_with_sdk(council, &folder, SDK)?,
+            }
             writeln!(
                 out,
                 "Created a plugin for {council} in {}; see its README for the next steps.",

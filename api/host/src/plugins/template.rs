@@ -1,9 +1,10 @@
 //! The template for a new plugin: a crate that builds and passes its tests, with a declarative rule and a coded rule.
 
 use std::fs;
-use std::io;
+use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
 
+use flate2::read::ZlibDecoder;
 use permanence_core::CouncilCode;
 
 /// The files of the template, by their path in the new crate. Words in double braces are replaced.
@@ -32,23 +33,49 @@ const FILES: [(&str, &str); 13] = [
     ("POLICY.md", include_str!("../../../../plugins/sdk/template/POLICY.md.txt")),
 ];
 
-/// Creates a plugin for a council in a new folder.
+/// The folder of a new plugin that has the SDK, and the crate in it that the plugin uses.
+const SDK_FOLDER: &str = "sdk";
+const SDK_CRATE: &str = "sdk/permanence-plugin";
+
+/// Creates a plugin for a council in a new folder. It uses the SDK at a path, by default that of this checkout.
 pub fn write(council: &CouncilCode, folder: &Path, sdk: Option<&Path>) -> io::Result<()> {
+    let sdk = match sdk {
+        Some(sdk) => sdk.canonicalize().map_err(|error| {
+            io::Error::new(error.kind(), format!("the SDK at {}: {error}", sdk.display()))
+        })?,
+        None => sdk_of_this_checkout()?,
+    };
+    write_crate(council, folder, &sdk)
+}
+
+/// Creates a plugin with its own copy of the SDK, from the archive that `api/build.rs` makes.
+pub fn write_with_sdk(council: &CouncilCode, folder: &Path, archive: &[u8]) -> io::Result<()> {
+    write_crate(council, folder, Path::new(SDK_CRATE))?;
+    let mut files = String::new();
+    ZlibDecoder::new(archive).read_to_string(&mut files)?;
+    let mut parts = files.split('\0');
+    while let Some((name, text)) = parts.next().zip(parts.next()) {
+        // The versions of other crates are those of the whole plugin.
+        let within = if name == "Cargo.lock" { "" } else { SDK_FOLDER };
+        write_file(&folder.join(within).join(name), text)?;
+    }
+    Ok(())
+}
+
+fn write_crate(council: &CouncilCode, folder: &Path, sdk: &Path) -> io::Result<()> {
     if folder.exists() {
         return Err(io::Error::other(format!("{} already exists", folder.display())));
     }
-    let sdk = match sdk {
-        Some(sdk) => sdk.canonicalize()?,
-        None => sdk_of_this_checkout()?,
-    };
     for (name, text) in FILES {
-        let path = folder.join(name);
-        if let Some(parent) = path.parent() {
-            fs::create_dir_all(parent)?;
-        }
-        fs::write(path, fill_in(text, council, &sdk))?;
+        write_file(&folder.join(name), &fill_in(text, council, sdk))?;
     }
     Ok(())
+}
+
+fn write_file(path: &Path, text: &str) -> io::Result<()> {
+    let written =
+        path.parent().map_or(Ok(()), fs::create_dir_all).and_then(|()| fs::write(path, text));
+    written.map_err(|error| io::Error::new(error.kind(), format!("{}: {error}", path.display())))
 }
 
 fn fill_in(text: &str, council: &CouncilCode, sdk: &Path) -> String {
