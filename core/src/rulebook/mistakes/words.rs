@@ -118,7 +118,12 @@ impl<'a> Checker<'a> {
         self.among(id, "a clause of this edition", ids, "Add it under clauses");
     }
 
+    /// Records outlast a panel, so one that the council lists among its own codes may be of another edition.
     pub fn panel(&mut self, code: impl AsRef<str>) {
+        let own = self.rulebook.codes.get("panels_and_meetings");
+        if own.is_some_and(|list| list.codes.contains_key(code.as_ref())) {
+            return;
+        }
         let codes = self.rulebook.panels.iter().map(|panel| &panel.code);
         self.among(code, "a panel of this edition", codes, "Add it under panels");
     }
