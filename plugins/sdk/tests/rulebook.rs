@@ -110,7 +110,7 @@ fn a_follow_up_due_on_a_result_that_the_rule_does_not_return_stops_the_build() {
     };
     assert_eq!(
         build(&rules).unwrap_err(),
-        ["rules.yaml, line 2: edition 1.0, rule 1 (ANY-CHECKPOINT-01): \
+        ["rules.yaml, line 8: edition 1.0, rule 1 (ANY-CHECKPOINT-01): \
           answer_due_on is not a result of this rule. Name it under returns, or did you mean letter_due_on?"]
     );
     assert!(build(&rules.replace("answer_due_on", "letter_due_on")).is_ok());
@@ -118,12 +118,13 @@ fn a_follow_up_due_on_a_result_that_the_rule_does_not_return_stops_the_build() {
 
 #[test]
 fn every_broken_file_is_reported() {
-    let problems =
-        compiled(&[("a.yaml", "clauses: 7"), ("b.yaml", "nonsense: true"), ("c.yaml", "a: ]")])
-            .unwrap_err();
-    let files: Vec<&str> =
-        problems.iter().map(|problem| problem.split(", ").next().unwrap()).collect();
-    assert_eq!(files, ["a.yaml", "b.yaml", "c.yaml"]);
+    let files = |texts: [&str; 2]| -> Vec<String> {
+        let all = [("a.yaml", texts[0]), ("b.yaml", texts[1]), ("council.yaml", COUNCIL)];
+        let problems = compiled(&all).unwrap_err();
+        problems.iter().map(|problem| problem.split(", ").next().unwrap().to_owned()).collect()
+    };
+    assert_eq!(files(["clauses: 7", "nonsense: true"]), ["a.yaml", "b.yaml"]);
+    assert_eq!(files(["a: ]", "b: ["]), ["a.yaml", "b.yaml"]);
 }
 
 #[test]
@@ -146,5 +147,5 @@ fn duplicate_entries_are_rejected() {
     assert!(again[0].contains("the entry council is here and in"), "{again:?}");
     let problems = compiled(&[("council.yaml", COUNCIL), ("a.yaml", CLAUSES), ("b.yaml", CLAUSES)])
         .unwrap_err();
-    assert_eq!(problems, ["b.yaml, line 2: edition 1.0, clause ANY-CHECKPOINT-01: duplicate id"]);
+    assert_eq!(problems, ["b.yaml, line 2: edition 1.0, clause ANY-CHECKPOINT-01: Duplicate id."]);
 }

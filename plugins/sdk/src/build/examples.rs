@@ -1,29 +1,143 @@
-//! Example requests for clauses, taken from their worked cases.
+//! The examples of clauses: running them, and turning them into example requests.
 
 use std::path::{Path, PathBuf};
 
-use permanence_core::rulebook::{CouncilPolicy, PolicyDocument};
-use permanence_core::unused;
-use permanence_core::{Facts, Request};
+use permanence_core::code::{camel, snake};
+use permanence_core::evaluation::Answer;
+use permanence_core::rulebook::{CouncilPolicy, Policy, PolicyDocument};
+use permanence_core::story::needs_clearing;
+use permanence_core::{FactName, Facts, NoCodedRules, Question, Request, unused};
 
+use super::problem::RulebookProblem;
+use super::report::Report;
+use super::yaml::At;
 use crate::cases::Case;
+
+/// A worked case, with what only the short format can expect.
+#[derive(Debug, Clone, PartialEq)]
+pub(super) struct Example {
+    pub case: Case,
+    /// Line 0 for a worked case in the folder `cases/`.
+    pub at: At,
+    pub flagged: Option<bool>,
+    pub missing: Option<Vec<FactName>>,
+}
+
+/// What running the examples has shown.
+#[derive(Debug, Default)]
+pub struct Outcome {
+    /// The number of examples that give the expected answer.
+    pub passed: usize,
+    /// The number of examples of coded rules, which only the plugin's own tests can run.
+    pub not_run: usize,
+    /// One entry for each example that gives another answer.
+    pub failures: Vec<RulebookProblem>,
+}
 
 /// The folder of the worked cases, next to the rulebook folder.
 pub(super) fn folder(rulebook: &Path) -> PathBuf {
     rulebook.with_file_name("cases")
 }
 
-/// Adds an example to every clause that has a worked case with an answer, in each edition.
-///
-/// Case files that cannot be read are skipped here; the council's tests report them.
-pub(super) fn add(document: &mut PolicyDocument, policy: &CouncilPolicy, cases: &Path) {
-    let cases = Case::read(cases).unwrap_or_default();
+/// The worked cases next to a rulebook folder.
+pub(super) fn beside(rulebook: &Path, report: &mut Report) -> Vec<Example> {
+    let at = At { file: folder(rulebook).into(), line: 0 };
+    let cases = match Case::read(&at.file) {
+        Err(cause) if at.file.is_dir() => {
+            report.warnings.push(RulebookProblem::of(&at.file, cause));
+            Vec::new()
+        }
+        cases => cases.unwrap_or_default(),
+    };
+    let example = |case| Example { case, at: at.clone(), flagged: None, missing: None };
+    cases.into_iter().map(example).collect()
+}
+
+pub(super) fn run(policy: &CouncilPolicy, examples: &[Example]) -> Outcome {
+    let mut outcome = Outcome::default();
+    for example in examples {
+        let Some(edition) = policy.on(example.case.as_of) else { continue };
+        if edition.rules_of(&example.case.clause).any(|rule| rule.rule.coded().is_some()) {
+            outcome.not_run += 1;
+            continue;
+        }
+        let differences = match answer(edition, &example.case) {
+            Ok(answer) => example.differences(&answer),
+            Err(cause) => vec![cause],
+        };
+        if differences.is_empty() {
+            outcome.passed += 1;
+        } else {
+            let (case, line) = (&example.case, Some(example.at.line).filter(|line| *line > 0));
+            let text = format!(
+                "the example of {} for {} fails: {}",
+                case.clause,
+                case.as_of,
+                differences.join("; ")
+            );
+            outcome.failures.push(RulebookProblem::new(&example.at.file, line, text));
+        }
+    }
+    outcome
+}
+
+/// The answer of the rules that are data.
+pub(super) fn answer(edition: &Policy, case: &Case) -> Result<Answer, String> {
+    let dictionary = edition.dictionary();
+    let facts = Facts::read(&case.request().facts, dictionary).map_err(|errors| {
+        let errors = errors.iter().map(|error| {
+            let name = snake(error.pointer.trim_start_matches('/'));
+            match dictionary.closest(&name).filter(|_| error.code == "unknown_fact") {
+                Some(closest) => format!("{name} is not a fact. Did you mean {closest}?"),
+                None => format!("{name}: {}", error.message),
+            }
+        });
+        errors.collect::<Vec<_>>().join("; ")
+    })?;
+    let question = Question { as_of: case.as_of, facts };
+    permanence_core::evaluate_clause(edition, &case.clause, &question, &NoCodedRules)
+        .map_err(|error| error.to_string())
+}
+
+impl Example {
+    /// Whether it is written under its clause.
+    pub fn is_of_clause(&self) -> bool {
+        self.at.line > 0
+    }
+
+    fn differences(&self, answer: &Answer) -> Vec<String> {
+        let in_snake_case = |difference: String| match difference.split_once(' ') {
+            Some((name, rest)) => format!("{} {}", snake(name), rest.replace('"', "")),
+            None => difference,
+        };
+        let mut differences: Vec<String> =
+            self.case.differences(answer).into_iter().map(in_snake_case).collect();
+        let flagged = answer.findings.iter().any(|finding| needs_clearing(finding.effect));
+        if self.flagged.is_some_and(|expected| expected != flagged) {
+            differences.push(format!("flagged is {flagged}, expected {}", !flagged));
+        }
+        let missing: Vec<&String> = answer.findings.iter().flat_map(|it| &it.missing).collect();
+        if let Some(expected) = &self.missing {
+            let is_missing = |name: &FactName| missing.contains(&&camel(name.as_str()));
+            if !expected.iter().all(is_missing) || (expected.is_empty() && !missing.is_empty()) {
+                let names: Vec<String> = missing.iter().map(|name| snake(name)).collect();
+                differences.push(format!("the missing facts are [{}]", names.join(", ")));
+            }
+        }
+        differences
+    }
+}
+
+/// Adds an example request to every clause that has a worked case with an answer, in each edition.
+pub(super) fn add(document: &mut PolicyDocument, policy: &CouncilPolicy, examples: &[Example]) {
     for rulebook in &mut document.editions {
         let edition = &rulebook.edition.id;
-        let of_edition = cases.iter().filter(|case| {
+        let answered =
+            examples.iter().filter(|it| it.case.has_answer() || it.flagged == Some(true));
+        let of_edition = answered.map(|example| &example.case).filter(|case| {
             policy.on(case.as_of).is_some_and(|policy| policy.rulebook.edition.id == *edition)
         });
-        for case in of_edition.filter(|case| case.has_answer()) {
+        for case in of_edition {
             let known = rulebook.clauses.iter().any(|clause| clause.id == case.clause);
             if known && !rulebook.examples.contains_key(&case.clause) {
                 let example = request(policy, case);

@@ -1,4 +1,4 @@
-//! Compiles the rulebook files that officers edit into the one document that a plugin contains.
+//! Compiles the rulebook files that officers edit into the one document that the server loads.
 //!
 //! A plugin's `build.rs` is one line:
 //!
@@ -6,19 +6,26 @@
 //! permanence_plugin::build::rulebook("rulebook");
 //! ```
 //!
-//! The folder contains one YAML file for each subject.
+//! A rulebook is one YAML file, or a folder with one file for each subject.
 //! One file has the entry `council` and one has the entry `edition`. The others contain clauses, panels, rules and so on;
 //! any file may contain any of them.
+//! With the entry `format: 2` the files may use the short format, which is expanded into the long form.
 //! A policy with several editions has one folder for each edition, next to the file with the entry `council`.
 //! If there is a folder `cases/` with worked cases next to the rulebook folder, the document gets an example request for
 //! each of their clauses. The files of a folder `stories/` go into the document as they are.
 //! Unknown words, wrong types, references to missing clauses and contradictory rules stop the build.
 //! All problems are reported together, each with its file, line and entry.
 
+mod draft;
 mod examples;
-mod part;
+mod files;
+mod long_form;
 mod problem;
+mod reference;
+mod report;
+mod short;
 mod stories;
+mod yaml;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -26,9 +33,42 @@ use std::{env, fs, process};
 
 use permanence_core::rulebook::{Council, CouncilPolicy, PolicyDocument, Rulebook};
 
+pub use examples::Outcome;
+pub use long_form::long_form;
 pub use problem::RulebookProblem;
+pub use reference::{reference, schema};
 
-use part::{Part, Places};
+use crate::cases::Case;
+use draft::Draft;
+use examples::Example;
+use report::Report;
+use yaml::Node;
+
+/// A rulebook without errors.
+#[derive(Debug)]
+pub struct Compiled {
+    /// The document that the server loads.
+    pub json: String,
+    /// Its editions, checked.
+    pub policy: CouncilPolicy,
+    /// What is probably not meant.
+    pub warnings: Vec<RulebookProblem>,
+    examples: Vec<Example>,
+}
+
+impl Compiled {
+    /// The examples of its clauses, and the worked cases next to its folder.
+    #[must_use]
+    pub fn cases(&self) -> Vec<Case> {
+        self.examples.iter().map(|example| example.case.clone()).collect()
+    }
+
+    /// Runs them, except those that need a library's code.
+    #[must_use]
+    pub fn run_examples(&self) -> Outcome {
+        examples::run(&self.policy, &self.examples)
+    }
+}
 
 /// Reads the rulebook folder, checks it and writes `rulebook.json` for [`crate::export_plugin!`].
 ///
@@ -43,209 +83,129 @@ pub fn rulebook(folder: impl AsRef<Path>) {
             println!("cargo::rerun-if-changed={}", beside.display());
         }
     }
-    let written = compile(folder).and_then(|json| {
+    // A message of cargo must fit on one line.
+    let print = |level: &str, problem: &RulebookProblem| {
+        println!("cargo::{level}={}", problem.to_string().replace('\n', " "));
+    };
+    let written = read(folder).and_then(|mut compiled| {
+        compiled.warnings.iter().for_each(|warning| print("warning", warning));
+        // The plugin's tests run the worked cases.
+        compiled.examples.retain(Example::is_of_clause);
+        let failures = compiled.run_examples().failures;
+        if !failures.is_empty() {
+            return Err(failures);
+        }
         let out =
             env::var_os("OUT_DIR").map(PathBuf::from).unwrap_or_default().join("rulebook.json");
-        fs::write(&out, json).map_err(|error| vec![RulebookProblem::of(&out, error.to_string())])
+        fs::write(&out, compiled.json)
+            .map_err(|error| vec![RulebookProblem::of(&out, error.to_string())])
     });
     if let Err(problems) = written {
-        for problem in &problems {
-            // A cargo error must fit on one line.
-            println!("cargo::error={}", problem.to_string().replace('\n', " "));
-        }
+        problems.iter().for_each(|problem| print("error", problem));
         println!("cargo::error=the rulebook has {} problems; nothing was built", problems.len());
         process::exit(1);
     }
 }
 
-/// Reads and validates a rulebook folder, and returns the document that a plugin contains.
+/// Reads and validates a rulebook file or folder, and returns the document that the server loads.
 ///
 /// # Errors
 /// All problems that were found.
 pub fn compile(folder: &Path) -> Result<String, Vec<RulebookProblem>> {
-    let mut places = Places::default();
-    let mut document = read(folder, &mut places)?;
-    let failed = |text: String| vec![RulebookProblem::of(folder, text)];
+    read(folder).map(|compiled| compiled.json)
+}
+
+/// Like [`compile`], with the warnings and the examples.
+///
+/// # Errors
+/// All problems that were found, in the order of their files and lines.
+pub fn read(path: &Path) -> Result<Compiled, Vec<RulebookProblem>> {
+    let files = files::read(path)?;
+    let (mut report, mut examples) = (Report::default(), Vec::new());
+    let council = only(&files, "council", &mut report).map(|entry| report.read::<Council>(entry));
+    if council.is_none() {
+        let text = "no file says which council this is: add the entry council to one file";
+        report.add(RulebookProblem::of(path, text));
+    }
+    let editions = editions(&files, &mut report, &mut examples);
+    let stories = stories::named(&files, path, &mut report);
+    report.errors.sort_by(|one, other| (&one.file, one.line).cmp(&(&other.file, other.line)));
+    let Some(council) = council.flatten().filter(|_| report.errors.is_empty()) else {
+        return Err(report.errors);
+    };
+    let mut document = PolicyDocument { council, editions, stories: Default::default() };
+    let failed = |text: String| vec![RulebookProblem::of(path, text)];
     let json = serde_json::to_string(&document).map_err(|error| failed(error.to_string()))?;
-    // The plugin will read this JSON and not the YAML files, so validate the JSON.
+    // The server will read this JSON and not the YAML files, so validate the JSON.
     let read_back = PolicyDocument::from_json(&json)
         .map_err(|error| failed(format!("the generated rulebook cannot be read again: {error}")))?;
-    let policy = CouncilPolicy::new(read_back).map_err(|found| {
-        found.iter().map(|problem| places.locate(folder, problem)).collect::<Vec<_>>()
-    })?;
-    examples::add(&mut document, &policy, &examples::folder(folder));
-    document.stories = stories::read(&policy, folder)?;
-    serde_json::to_string(&document).map_err(|error| failed(error.to_string()))
+    let mut policy = CouncilPolicy::new(read_back)
+        .map_err(|found| found.iter().flat_map(|it| failed(it.to_string())).collect::<Vec<_>>())?;
+    if path.is_dir() {
+        examples.extend(examples::beside(path, &mut report));
+    }
+    examples::add(&mut document, &policy, &examples);
+    if let Some(folder) = stories {
+        document.stories = stories::read(&policy, &folder, &examples).map_err(|it| vec![it])?;
+        policy.stories = document.stories.clone();
+    }
+    let json = serde_json::to_string(&document).map_err(|error| failed(error.to_string()))?;
+    Ok(Compiled { json, policy, warnings: report.warnings, examples })
 }
 
-fn read(folder: &Path, places: &mut Places) -> Result<PolicyDocument, Vec<RulebookProblem>> {
-    let mut problems = Vec::new();
-    let mut council: Option<(PathBuf, Council)> = None;
-    let mut editions: BTreeMap<PathBuf, Vec<(PathBuf, Part)>> = BTreeMap::new();
-    for path in files(folder)? {
-        let mut part = match Part::read(&path) {
-            Ok(part) => part,
-            Err(problem) => {
-                problems.push(problem);
-                continue;
-            }
-        };
-        if let Some(named) = part.council.take() {
-            match &council {
-                None => council = Some((path.clone(), named)),
-                Some((first, _)) => problems.push(twice(&path, "council", first)),
-            }
-        }
-        if !part.is_empty() {
-            let parent = path.parent().unwrap_or(folder).to_owned();
-            editions.entry(parent).or_default().push((path, part));
-        }
+/// The editions, oldest first. The files of one folder belong together.
+fn editions(files: &[Node], report: &mut Report, examples: &mut Vec<Example>) -> Vec<Rulebook> {
+    let format = only(files, "format", report);
+    let is_short = format.is_some_and(|format| format.word() != Some("1"));
+    if let Some(format) = format.filter(|format| !matches!(format.word(), Some("1" | "2"))) {
+        report.error(&format.at, "this program reads format 2, and rulebooks without a format.");
+        return Vec::new();
     }
-    if !problems.is_empty() {
-        return Err(problems);
+    let mut folders: BTreeMap<&Path, Vec<Node>> = BTreeMap::new();
+    let is_shared = |(key, content): &(Node, Node)| {
+        let is_empty = content.is_null() || (content.word().is_none() && content.all().len() == 1);
+        is_empty || matches!(key.word(), Some("format" | "council"))
+    };
+    let has_more = |file: &&Node| !file.entries().iter().all(is_shared);
+    let is_bare = !files.iter().any(|file| has_more(&file));
+    for file in files.iter().filter(|file| has_more(file) || (is_short && is_bare)) {
+        folders
+            .entry(file.at.file.parent().unwrap_or(&file.at.file))
+            .or_default()
+            .push(file.clone());
     }
-    let mut rulebooks = Vec::new();
-    for (edition_folder, parts) in editions {
-        match assemble(&edition_folder, parts, places) {
-            Ok(rulebook) => rulebooks.push(rulebook),
-            Err(found) => problems.extend(found),
-        }
-    }
-    rulebooks.sort_by_key(|rulebook: &Rulebook| rulebook.edition.effective_from);
-    match council {
-        Some((_, council)) if problems.is_empty() => {
-            Ok(PolicyDocument { council, editions: rulebooks, stories: Default::default() })
-        }
-        Some(_) => Err(problems),
-        None => {
-            let text = "no file says which council this is: add the entry council to one file";
-            problems.push(RulebookProblem::of(folder, text));
-            Err(problems)
-        }
-    }
-}
-
-/// Assembles one edition from the files of its folder, in the order of their names.
-fn assemble(
-    folder: &Path,
-    parts: Vec<(PathBuf, Part)>,
-    places: &mut Places,
-) -> Result<Rulebook, Vec<RulebookProblem>> {
-    let mut problems = Vec::new();
-    let mut named = None;
-    for (path, part) in &parts {
-        let Some(edition) = &part.edition else {
+    let mut editions = Vec::new();
+    for files in folders.values() {
+        let Some(first) = files.first() else { continue };
+        let entry = only(files, "edition", report);
+        let start = entry.map_or(&first.at, |entry| &entry.at);
+        let edition = entry.and_then(|entry| report.read(entry));
+        if is_short {
+            editions.extend(short::editions(files, edition, start, report, examples));
             continue;
-        };
-        match &named {
-            None => named = Some((path.clone(), edition.clone())),
-            Some((first, _)) => problems.push(twice(path, "edition", first)),
         }
+        if entry.is_none() {
+            let text = "no file here says which edition this is: add the entry edition to one file";
+            report.error(start, text);
+        }
+        let mut draft = Draft::new(edition.unwrap_or_else(short::first_edition), report);
+        for (key, content) in files.iter().flat_map(Node::entries) {
+            draft.add(key, content, &[]);
+        }
+        editions.push(draft.finish(start, false));
     }
-    let Some((_, edition)) = named else {
-        let text = "no file here says which edition this is: add the entry edition to one file";
-        problems.push(RulebookProblem::of(folder, text));
-        return Err(problems);
-    };
-    let mut rulebook = Rulebook {
-        edition,
-        silent: Vec::new(),
-        clauses: Vec::new(),
-        panels: Vec::new(),
-        rules: Vec::new(),
-        forms: Vec::new(),
-        letters: Vec::new(),
-        trackers: Vec::new(),
-        reports: Vec::new(),
-        duties: Vec::new(),
-        recorded: Vec::new(),
-        holders: BTreeMap::new(),
-        facts: BTreeMap::new(),
-        derived: BTreeMap::new(),
-        codes: BTreeMap::new(),
-        older_forms: BTreeMap::new(),
-        examples: BTreeMap::new(),
-    };
-    let mut older_names = Vec::new();
-    for (path, part) in parts {
-        places.note(&path, &part, &rulebook);
-        rulebook.silent.extend(part.silent);
-        rulebook.clauses.extend(part.clauses.into_iter().map(|clause| clause.value));
-        rulebook.panels.extend(part.panels.into_iter().map(|panel| panel.value));
-        rulebook.rules.extend(part.rules.into_iter().map(|rule| rule.value));
-        rulebook.forms.extend(part.forms);
-        rulebook.letters.extend(part.letters);
-        rulebook.trackers.extend(part.trackers);
-        rulebook.reports.extend(part.reports);
-        rulebook.duties.extend(part.duties);
-        rulebook.recorded.extend(part.recorded.into_iter().map(|entry| entry.value));
-        for (post, roles) in part.holders {
-            rulebook.holders.entry(post).or_default().extend(roles);
-        }
-        for (name, fact) in part.facts {
-            if rulebook.facts.insert(name.clone(), fact).is_some() {
-                let text = format!("the fact {name} is defined twice");
-                problems.push(RulebookProblem::of(&path, text));
-            }
-        }
-        for (name, derived) in part.derived {
-            if rulebook.derived.insert(name.clone(), derived.value).is_some() {
-                let text = format!("the derived fact {name} is defined twice");
-                problems.push(RulebookProblem::of(&path, text));
-            }
-        }
-        older_names.extend(part.older_names.into_iter().map(|older| (path.clone(), older)));
-        rulebook.older_forms.extend(part.older_forms);
-        for (name, list) in part.codes {
-            if rulebook.codes.insert(name.clone(), list).is_some() {
-                let text = format!("the code list {name} is defined twice");
-                problems.push(RulebookProblem::of(&path, text));
-            }
-        }
-    }
-    for name in rulebook.older_forms.keys().filter(|name| !rulebook.facts.contains_key(*name)) {
-        let text = format!("{name} has older forms, but no file here defines this fact");
-        problems.push(RulebookProblem::of(folder, text));
-    }
-    for (path, (name, older)) in older_names {
-        match rulebook.facts.get_mut(&name) {
-            Some(fact) => fact.aliases.extend(older),
-            None => {
-                let text = format!("{name} has older names, but no file here defines this fact");
-                problems.push(RulebookProblem::of(&path, text));
-            }
-        }
-    }
-    if problems.is_empty() { Ok(rulebook) } else { Err(problems) }
+    editions.sort_by_key(|rulebook: &Rulebook| rulebook.edition.effective_from);
+    editions
 }
 
-/// The YAML files of the folder and its subfolders, sorted by path.
-fn files(folder: &Path) -> Result<Vec<PathBuf>, Vec<RulebookProblem>> {
-    let mut files = Vec::new();
-    let mut folders = vec![folder.to_owned()];
-    while let Some(current) = folders.pop() {
-        let unreadable = |error: std::io::Error| {
-            vec![RulebookProblem::of(&current, format!("cannot be read: {error}"))]
-        };
-        for entry in fs::read_dir(&current).map_err(unreadable)? {
-            let path = entry.map_err(unreadable)?.path();
-            if path.is_dir() {
-                folders.push(path);
-            } else if path
-                .extension()
-                .is_some_and(|extension| extension == "yaml" || extension == "yml")
-            {
-                files.push(path);
-            }
-        }
+/// An entry that only one of the files may have.
+fn only<'a>(files: &'a [Node], key: &str, report: &mut Report) -> Option<&'a Node> {
+    let mut found = files.iter().filter_map(|file| file.get(key));
+    let first = found.next()?;
+    // Each file may state the format, so that it can be read alone.
+    for again in found.filter(|again| key != "format" || again.word() != first.word()) {
+        let text = format!("the entry {key} is here and in {}", first.at.file.display());
+        report.error(&again.at, text);
     }
-    files.sort();
-    if files.is_empty() {
-        return Err(vec![RulebookProblem::of(folder, "there is no YAML file in this folder")]);
-    }
-    Ok(files)
-}
-
-fn twice(path: &Path, entry: &str, first: &Path) -> RulebookProblem {
-    RulebookProblem::of(path, format!("the entry {entry} is here and in {}", first.display()))
+    Some(first)
 }

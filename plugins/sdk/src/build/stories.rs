@@ -1,14 +1,17 @@
-//! The stories next to the rulebook, which the plugin contains so that `permanence coverage` can run them anywhere.
+//! The stories of a rulebook, which its document contains so that `permanence coverage` can run them anywhere.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use std::{fs, io};
 
+use permanence_core::ClauseId;
 use permanence_core::rulebook::CouncilPolicy;
 use permanence_core::story::{Stories, needs_clearing};
-use permanence_core::{ClauseId, Facts, NoCodedRules, Question};
 
+use super::examples::{Example, answer};
+use super::files;
 use super::problem::RulebookProblem;
+use super::report::Report;
+use super::yaml::Node;
 use crate::cases::Case;
 
 /// The folder of the stories, next to the rulebook folder.
@@ -16,37 +19,35 @@ pub(super) fn folder(rulebook: &Path) -> PathBuf {
     rulebook.with_file_name("stories")
 }
 
+/// The folder that the entry `stories` names, or else the one next to a rulebook folder.
+pub(super) fn named(files: &[Node], rulebook: &Path, report: &mut Report) -> Option<PathBuf> {
+    let Some(entry) = super::only(files, "stories", report) else {
+        return Some(folder(rulebook)).filter(|folder| rulebook.is_dir() && folder.is_dir());
+    };
+    let folder = entry.at.file.with_file_name(report.read::<String>(entry)?);
+    if !folder.is_dir() {
+        report.error(&entry.at, format!("stories: {} is not a folder.", folder.display()));
+    }
+    Some(folder)
+}
+
 /// Reads the files as text. Their content is checked when they are run, because that needs the description of the API.
 pub(super) fn read(
     policy: &CouncilPolicy,
-    rulebook: &Path,
-) -> Result<Stories, Vec<RulebookProblem>> {
-    let folder = folder(rulebook);
-    if !folder.is_dir() {
-        return Ok(Stories::default());
-    }
-    let files = texts(&folder)
-        .map_err(|error| vec![RulebookProblem::of(&folder, format!("cannot be read: {error}"))])?;
-    let cases = Case::read(&super::examples::folder(rulebook)).unwrap_or_default();
+    folder: &Path,
+    examples: &[Example],
+) -> Result<Stories, RulebookProblem> {
+    let mut paths = files::yaml_files(folder).map_err(|error| files::unreadable(folder, &error))?;
+    paths.retain(|path| path.parent() == Some(folder));
+    let names = paths.iter().map(|path| path.file_stem().unwrap_or_default().to_string_lossy());
+    let files = names.map(String::from).zip(files::texts(&paths)?).collect();
     let mut findings: BTreeSet<ClauseId> = BTreeSet::new();
-    for case in cases {
-        if !findings.contains(&case.clause) && raises(policy, &case) {
-            findings.insert(case.clause);
+    for Example { case, .. } in examples {
+        if !findings.contains(&case.clause) && raises(policy, case) {
+            findings.insert(case.clause.clone());
         }
     }
     Ok(Stories { files, findings })
-}
-
-fn texts(folder: &Path) -> io::Result<BTreeMap<String, String>> {
-    let mut files = BTreeMap::new();
-    for entry in fs::read_dir(folder)? {
-        let path = entry?.path();
-        let is_yaml = path.extension().is_some_and(|it| it == "yaml" || it == "yml");
-        if let Some(name) = path.file_stem().filter(|_| is_yaml) {
-            files.insert(name.to_string_lossy().into_owned(), fs::read_to_string(&path)?);
-        }
-    }
-    Ok(files)
 }
 
 /// Whether a worked case has a flag or a block. A build cannot run coded rules, so each of their findings counts that
@@ -54,9 +55,7 @@ fn texts(folder: &Path) -> io::Result<BTreeMap<String, String>> {
 fn raises(policy: &CouncilPolicy, case: &Case) -> bool {
     let expects = case.findings.as_ref().is_some_and(|findings| !findings.is_empty());
     let Some(edition) = policy.on(case.as_of).filter(|_| expects) else { return false };
-    let Ok(facts) = Facts::read(&case.request().facts, edition.dictionary()) else { return false };
-    let question = Question { as_of: case.as_of, facts };
-    match permanence_core::evaluate_clause(edition, &case.clause, &question, &NoCodedRules) {
+    match answer(edition, case) {
         Ok(answer) => answer.findings.iter().any(|finding| needs_clearing(finding.effect)),
         Err(_) => {
             let actions = edition.dictionary().vocabulary().lists().get("actions");

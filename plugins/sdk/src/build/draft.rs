@@ -1,0 +1,234 @@
+//! One edition in the long form, while its entries are read.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+
+use permanence_core::rulebook::{
+    Clause, Duty, Edition, Form, Letter, Panel, Report as PolicyReport, Rule, Rulebook, Tracker,
+    mistakes,
+};
+use permanence_core::vocabulary::CodeList;
+use permanence_core::{Code, FactName};
+use serde::de::DeserializeOwned;
+
+use super::report::Report;
+use super::yaml::{At, Node, suggestion};
+
+/// The keys of a file in the long form.
+pub(super) const KEYS: [&str; 19] = [
+    "format",
+    "council",
+    "edition",
+    "silent",
+    "clauses",
+    "panels",
+    "rules",
+    "forms",
+    "letters",
+    "trackers",
+    "reports",
+    "duties",
+    "recorded",
+    "holders",
+    "facts",
+    "derived",
+    "older_names",
+    "older_forms",
+    "codes",
+];
+
+pub(super) struct Draft<'a> {
+    pub rulebook: Rulebook,
+    pub report: &'a mut Report,
+    /// Where each entry is written, by the name that the checks in `core` have for it.
+    places: HashMap<String, Node>,
+    older_names: Vec<(FactName, Vec<FactName>, At)>,
+}
+
+impl<'a> Draft<'a> {
+    pub fn new(edition: Edition, report: &'a mut Report) -> Self {
+        let rulebook = Rulebook {
+            edition,
+            silent: Vec::new(),
+            clauses: Vec::new(),
+            panels: Vec::new(),
+            rules: Vec::new(),
+            forms: Vec::new(),
+            letters: Vec::new(),
+            trackers: Vec::new(),
+            reports: Vec::new(),
+            duties: Vec::new(),
+            recorded: Vec::new(),
+            holders: BTreeMap::new(),
+            facts: BTreeMap::new(),
+            derived: BTreeMap::new(),
+            codes: BTreeMap::new(),
+            older_forms: BTreeMap::new(),
+            examples: BTreeMap::new(),
+        };
+        Self { rulebook, report, places: HashMap::new(), older_names: Vec::new() }
+    }
+
+    /// Adds what a file has under a key. `also` are further keys that its format knows.
+    pub fn add(&mut self, key: &Node, content: &Node, also: &[&str]) {
+        match key.word().unwrap_or_default() {
+            "format" | "council" | "edition" => {}
+            list @ ("silent" | "clauses" | "panels" | "rules" | "forms" | "letters"
+            | "trackers" | "reports" | "duties" | "recorded") => {
+                for entry in self.report.items(list, content) {
+                    if self.push(list, entry, entry).is_none() {
+                        self.report.excuse(entry.get("id").or(entry.get("code")));
+                    }
+                }
+            }
+            map @ ("holders" | "facts" | "derived" | "older_names" | "older_forms" | "codes") => {
+                for (name, entry) in self.report.entries(map, content) {
+                    self.define(map, name, entry);
+                }
+                self.places.insert(map.to_owned(), content.clone());
+            }
+            unknown if !also.contains(&unknown) => {
+                let hint = suggestion(unknown, &[&KEYS, also].concat());
+                self.report.error(&key.at, format!("{unknown} is not a key of a rulebook.{hint}"));
+            }
+            _ => {}
+        }
+    }
+
+    /// Adds an entry to a list. Its mistakes are searched for in `source`.
+    pub fn push(&mut self, list: &str, entry: &Node, source: &Node) -> Option<()> {
+        let (book, report) = (&mut self.rulebook, &mut *self.report);
+        let place = match list {
+            "clauses" => {
+                push(report, entry, &mut book.clauses, |it: &Clause, _| format!("clause {}", it.id))
+            }
+            "panels" => {
+                push(report, entry, &mut book.panels, |it: &Panel, _| format!("panel {}", it.code))
+            }
+            "rules" => {
+                push(report, entry, &mut book.rules, |_: &Rule, number| format!("rule {number}"))
+            }
+            "forms" => {
+                push(report, entry, &mut book.forms, |it: &Form, _| format!("form {}", it.code))
+            }
+            "letters" => push(report, entry, &mut book.letters, |it: &Letter, _| {
+                format!("letter {}", it.code)
+            }),
+            "trackers" => push(report, entry, &mut book.trackers, |it: &Tracker, _| {
+                format!("tracker {}", it.code)
+            }),
+            "reports" => push(report, entry, &mut book.reports, |it: &PolicyReport, _| {
+                format!("report {}", it.code)
+            }),
+            "duties" => {
+                push(report, entry, &mut book.duties, |it: &Duty, _| format!("duty {}", it.code))
+            }
+            "recorded" => {
+                push(report, entry, &mut book.recorded, |_, number| format!("recorded {number}"))
+            }
+            _ => push(report, entry, &mut book.silent, |_, number| format!("silent {number}")),
+        };
+        self.places.insert(place?, source.clone());
+        Some(())
+    }
+
+    /// Adds an entry that has a name.
+    pub fn define(&mut self, map: &str, name: &Node, entry: &Node) {
+        match self.try_define(map, name, entry) {
+            Some(true) => {}
+            Some(false) => {
+                let what = if map == "codes" { "code list" } else { "fact" };
+                let text = format!("the {what} {} is defined twice", name.word().unwrap_or(map));
+                self.report.error(&name.at, text);
+            }
+            None => self.report.excuse(Some(name)),
+        }
+    }
+
+    /// Returns whether the name is new.
+    fn try_define(&mut self, map: &str, name: &Node, entry: &Node) -> Option<bool> {
+        let (book, report) = (&mut self.rulebook, &mut *self.report);
+        if let "holders" | "codes" = map {
+            let code: Code = report.read(name)?;
+            if map == "codes" {
+                return Some(book.codes.insert(code, report.read::<CodeList>(entry)?).is_none());
+            }
+            book.holders.entry(code).or_default().extend(report.read::<Vec<Code>>(entry)?);
+            return Some(true);
+        }
+        let fact: FactName = report.read(name)?;
+        let (kind, is_new) = match map {
+            "facts" => ("fact", book.facts.insert(fact.clone(), report.read(entry)?).is_none()),
+            "derived" => {
+                ("derived", book.derived.insert(fact.clone(), report.read(entry)?).is_none())
+            }
+            "older_forms" => {
+                book.older_forms.insert(fact.clone(), report.read(entry)?);
+                self.older_names.push((fact, Vec::new(), name.at.clone()));
+                return Some(true);
+            }
+            _ => {
+                self.older_names.push((fact, report.read(entry)?, name.at.clone()));
+                return Some(true);
+            }
+        };
+        self.places.insert(format!("{kind} {fact}"), Node { at: name.at.clone(), ..entry.clone() });
+        Some(is_new)
+    }
+
+    /// Checks the edition as a whole. Unless `is_strict`, what the released versions accepted is only a warning.
+    pub fn finish(mut self, start: &At, is_strict: bool) -> Rulebook {
+        for (name, older, at) in self.older_names {
+            match self.rulebook.facts.get_mut(&name) {
+                Some(fact) => fact.aliases.extend(older),
+                None if self.report.excused.contains(name.as_str()) => {}
+                None => {
+                    let text = format!(
+                        "{name} has older names or forms, but no file here defines this fact"
+                    );
+                    self.report.error(&at, text);
+                }
+            }
+        }
+        let mut seen: BTreeSet<(String, u64, String)> = BTreeSet::new();
+        for mistake in mistakes(&self.rulebook) {
+            let word = mistake.word.as_deref();
+            let entry = mistake.place.split(", ").next().unwrap_or_default();
+            let at = self.places.get(entry).map_or(start, |node| node.line_of(word));
+            let same = word.unwrap_or(&mistake.text).to_owned();
+            if word.is_some_and(|word| self.report.excused.contains(word))
+                || !seen.insert((at.file.display().to_string(), at.line, same))
+            {
+                continue;
+            }
+            let rule = entry.strip_prefix("rule ").and_then(|number| number.parse::<usize>().ok());
+            let rule = rule.and_then(|number| self.rulebook.rules.get(number.checked_sub(1)?));
+            let (place, edition) = (&mistake.place, &self.rulebook.edition.id);
+            let place = match (rule.and_then(|rule| rule.clauses.first()), is_strict) {
+                (Some(clause), true) => format!("clause {clause}"),
+                (None, true) if entry.starts_with("recorded") => "recorded".to_owned(),
+                (None, true) => place.clone(),
+                (Some(clause), false) => format!("edition {edition}, {place} ({clause})"),
+                (None, false) => format!("edition {edition}, {place}"),
+            };
+            let text = format!("{place}: {}", mistake.text);
+            match mistake.is_fatal || is_strict {
+                true => self.report.error(at, text),
+                false => self.report.warn(at, text),
+            }
+        }
+        self.rulebook
+    }
+}
+
+/// Reads an entry into its list, and returns the name of its place.
+fn push<T: DeserializeOwned>(
+    report: &mut Report,
+    entry: &Node,
+    list: &mut Vec<T>,
+    place: impl Fn(&T, usize) -> String,
+) -> Option<String> {
+    let value = report.read(entry)?;
+    let place = place(&value, list.len() + 1);
+    list.push(value);
+    Some(place)
+}

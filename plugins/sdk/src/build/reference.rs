@@ -1,0 +1,285 @@
+//! The JSON Schema of a rulebook file, and the reference page. Both are generated from the types.
+
+use std::fmt::Write as _;
+
+use permanence_core::vocabulary::Vocabulary;
+use schemars::generate::SchemaSettings;
+use serde_json::{Map, Value, json};
+
+use super::short::File;
+
+/// The JSON Schema of a rulebook file, for completion in an editor.
+#[must_use]
+pub fn schema() -> Value {
+    let mut schema = typed();
+    allow_short_forms(&mut schema);
+    let shared = Vocabulary::shared();
+    let facts: Vec<&str> = shared.facts().keys().map(|name| name.as_str()).collect();
+    if let Some(Value::Object(name)) = schema.pointer_mut("/definitions/FactName") {
+        // Editors offer examples as completions, and accept other names too.
+        name.insert("examples".to_owned(), json!(facts));
+    }
+    schema
+}
+
+fn typed() -> Value {
+    let mut schema =
+        SchemaSettings::draft07().into_generator().into_root_schema_for::<File>().to_value();
+    // A rule under a clause implements that clause.
+    if let Some(Value::Array(required)) = schema.pointer_mut("/definitions/Rule/required") {
+        required.retain(|key| key != "clauses");
+    }
+    schema
+}
+
+/// The name of a value may stand for a number or a list, and a number for a text.
+fn allow_short_forms(schema: &mut Value) {
+    match schema {
+        Value::Array(items) => items.iter_mut().for_each(allow_short_forms),
+        Value::Object(members) => {
+            members.values_mut().for_each(allow_short_forms);
+            let is_text = !members.contains_key("pattern");
+            let Some(kind) = members.get_mut("type").filter(|kind| !kind.is_object()) else {
+                return;
+            };
+            let mut kinds = kind.as_array().cloned().unwrap_or_else(|| vec![kind.clone()]);
+            let has = |name: &str| kinds.iter().any(|kind| kind == name);
+            let more = match (has("integer") || has("array"), has("string")) {
+                (true, false) => "string",
+                (false, true) if is_text => "number",
+                _ => return,
+            };
+            kinds.push(more.into());
+            *kind = kinds.into();
+        }
+        _ => {}
+    }
+}
+
+/// The reference page as Markdown: every key of a rulebook, then the shared facts and codes.
+#[must_use]
+pub fn reference() -> String {
+    let schema = typed();
+    let mut page =
+        Page { text: HEAD.to_owned(), schema: &schema, titles: Vec::new(), place: String::new() };
+    page.section("Rulebook", &schema);
+    // A section adds the types that it links.
+    for next in 0.. {
+        let Some((name, title)) = page.titles.get(next).cloned() else { break };
+        page.section(&title, page.definition(&name));
+    }
+    let (mut text, shared) = (page.text, Vocabulary::shared());
+    text.push_str("## Shared facts\n\n| Fact | Type | Meaning |\n| --- | --- | --- |\n");
+    for (name, fact) in shared.facts() {
+        let _ = writeln!(
+            text,
+            "| `{name}` | {} | {} |",
+            type_of_fact(&json!(fact.kind)),
+            cell(&fact.means)
+        );
+    }
+    text.push_str("\n## Shared codes\n\n| List | Codes |\n| --- | --- |\n");
+    for (name, list) in shared.lists() {
+        let codes = list.codes.iter().map(|(code, entry)| match &entry.group {
+            Some(group) => format!("`{code}` ({group})"),
+            None => format!("`{code}`"),
+        });
+        let _ = writeln!(text, "| `{name}` | {} |", cell(&codes.collect::<Vec<_>>().join(", ")));
+    }
+    text
+}
+
+const HEAD: &str = "# Rulebook reference\n\n\
+    Every key of a rulebook file, then the [facts](#shared-facts) and [codes](#shared-codes) that all councils share.\n\
+    [The tutorial](rulebook.md) explains them. `permanence rulebook schema --reference` generates this page.\n\n\
+    A key in **bold** is required. A period is a whole number and one of `working_days`, `calendar_days`, `weeks`,\n\
+    `calendar_months` and `years`. A date is written as `2026-03-31`.\n\n";
+
+struct Page<'a> {
+    text: String,
+    schema: &'a Value,
+    /// The types that were linked, with the titles of their sections.
+    titles: Vec<(String, String)>,
+    /// The title of the section that is being written.
+    place: String,
+}
+
+impl<'a> Page<'a> {
+    fn definition(&self, name: &str) -> &'a Value {
+        self.schema.get("definitions").and_then(|all| all.get(name)).unwrap_or(&Value::Null)
+    }
+
+    fn section(&mut self, name: &str, schema: &Value) {
+        name.clone_into(&mut self.place);
+        let _ = write!(self.text, "## {name}\n\n");
+        if let Some(description) = schema.get("description").and_then(Value::as_str) {
+            let _ = write!(self.text, "{}\n\n", cell(description));
+        }
+        let rows: Vec<String> = match choices(schema) {
+            [] => self.keys(schema),
+            choices => choices.iter().flat_map(|choice| self.choice(choice)).collect(),
+        };
+        let head = if choices(schema).is_empty() { "Key" } else { "One of" };
+        let _ = write!(
+            self.text,
+            "| {head} | Takes | Meaning |\n| --- | --- | --- |\n{}\n",
+            rows.concat()
+        );
+    }
+
+    fn keys(&mut self, schema: &Value) -> Vec<String> {
+        let required = schema.get("required").and_then(Value::as_array);
+        let row = |(key, entry): (&String, &Value)| {
+            let bold =
+                if required.is_some_and(|all| all.contains(&json!(key))) { "**" } else { "" };
+            row(&format!("{bold}`{key}`{bold}"), &self.takes(entry), entry)
+        };
+        properties(schema).into_iter().flatten().map(row).collect()
+    }
+
+    fn choice(&mut self, choice: &Value) -> Vec<String> {
+        let words = choice.get("const").map_or_else(|| list(choice, "enum"), std::slice::from_ref);
+        match properties(choice).and_then(|keys| keys.iter().next().filter(|_| keys.len() == 1)) {
+            Some((key, entry)) => vec![row(&format!("`{key}`"), &self.takes(entry), choice)],
+            None if words.is_empty() => vec![row("", &self.takes(choice), choice)],
+            None => words
+                .iter()
+                .filter_map(Value::as_str)
+                .map(|word| row(&format!("`{word}`"), "", choice))
+                .collect(),
+        }
+    }
+
+    /// What a key takes, in words.
+    fn takes(&mut self, schema: &Value) -> String {
+        if let Some(name) =
+            schema.get("$ref").and_then(Value::as_str).and_then(|it| it.rsplit('/').next())
+        {
+            return self.link(name);
+        }
+        let forms = [choices(schema), list(schema, "allOf")].concat();
+        if !forms.is_empty() {
+            let forms = forms.iter().map(|form| self.takes(form)).filter(|form| !form.is_empty());
+            let mut forms: Vec<String> = forms.collect();
+            forms.dedup();
+            return match forms.as_slice() {
+                [one, many] if *many == format!("list of {one}") => format!("one or a {many}"),
+                _ => forms.join(", or "),
+            };
+        }
+        if let Some(keys) = properties(schema) {
+            return keys
+                .iter()
+                .map(|(key, entry)| format!("`{key}`: {}", self.takes(entry)))
+                .collect::<Vec<_>>()
+                .join("; ");
+        }
+        if let words @ [_, ..] = list(schema, "enum") {
+            return words
+                .iter()
+                .filter_map(Value::as_str)
+                .map(|word| format!("`{word}`"))
+                .collect::<Vec<_>>()
+                .join(", ");
+        }
+        let kind =
+            schema.get("type").and_then(|kind| kind.as_str().or_else(|| kind.get(0)?.as_str()));
+        let patterned = schema
+            .get("patternProperties")
+            .and_then(Value::as_object)
+            .and_then(|all| all.values().next());
+        match (kind, patterned.or(schema.get("additionalProperties"))) {
+            (Some("array"), _) => {
+                format!("list of {}", self.takes(schema.get("items").unwrap_or(&Value::Null)))
+            }
+            (Some("object"), Some(each)) => format!("names, each with {}", self.takes(each)),
+            (Some("string"), _) if schema.get("format").is_some_and(|it| it == "date") => {
+                "date".to_owned()
+            }
+            (Some("string"), _) => "text".to_owned(),
+            (Some("integer"), _) => "number".to_owned(),
+            (Some("boolean"), _) => "true or false".to_owned(),
+            (Some("null"), _) => String::new(),
+            _ => "any value".to_owned(),
+        }
+    }
+
+    fn link(&mut self, name: &str) -> String {
+        let definition = self.definition(name);
+        match name {
+            "Offset" => return "period".to_owned(),
+            "FactName" => return "name".to_owned(),
+            "ClauseId" => return "clause id".to_owned(),
+            "Code" | "CouncilCode" => return "code".to_owned(),
+            _ if properties(definition).is_none() && choices(definition).is_empty() => {
+                return self.takes(definition);
+            }
+            _ => {}
+        }
+        let known = self.titles.iter().find(|(known, _)| known == name);
+        let title = known.map(|(_, title)| title.clone()).unwrap_or_else(|| {
+            // Types of one name are numbered in the schema.
+            let title = match name.trim_end_matches(|it: char| it.is_ascii_digit()) {
+                "Spec" => "Condition".to_owned(),
+                "Panel" if name != "Panel" => "Long panel".to_owned(),
+                plain if plain != name || plain == "Returns" => {
+                    format!("{plain} of {}", self.place)
+                }
+                plain => plain.to_owned(),
+            };
+            self.titles.push((name.to_owned(), title.clone()));
+            title
+        });
+        format!("[{title}](#{})", title.to_lowercase().replace(' ', "-"))
+    }
+}
+
+fn row(key: &str, takes: &str, described: &Value) -> String {
+    let meaning = described.get("description").and_then(Value::as_str).unwrap_or_default();
+    format!("| {key} | {takes} | {} |\n", cell(meaning))
+}
+
+/// A doc comment on one line, without the brackets of links to Rust items.
+fn cell(text: &str) -> String {
+    text.replace('\n', " ").replace('|', "\\|").replace("[`", "`").replace("`]", "`")
+}
+
+fn properties(schema: &Value) -> Option<&Map<String, Value>> {
+    schema.get("properties")?.as_object()
+}
+
+fn list<'a>(schema: &'a Value, key: &str) -> &'a [Value] {
+    schema.get(key).and_then(Value::as_array).map_or(&[], Vec::as_slice)
+}
+
+fn choices(schema: &Value) -> &[Value] {
+    match list(schema, "oneOf") {
+        [] => list(schema, "anyOf"),
+        choices => choices,
+    }
+}
+
+fn type_of_fact(kind: &Value) -> String {
+    let members = |members: &Value| {
+        let names = members.as_object().into_iter().flatten().map(|(name, _)| format!("`{name}`"));
+        names.collect::<Vec<_>>().join(", ")
+    };
+    match kind.as_object().and_then(|it| it.iter().next()).map(|(key, inner)| (key.as_str(), inner))
+    {
+        None => kind.as_str().unwrap_or_default().replace('_', " "),
+        Some(("code", Value::String(list))) => format!("code of `{list}`"),
+        Some(("code", _)) => "code".to_owned(),
+        Some(("list", item)) => format!("list of {}", type_of_fact(item)),
+        Some(("one_of", Value::Array(kinds))) => {
+            kinds.iter().map(type_of_fact).collect::<Vec<_>>().join(" or ")
+        }
+        Some(("record" | "tells", inner)) => format!("entries with {}", members(inner)),
+        Some((_, inner)) => {
+            let key = inner.get("key").and_then(Value::as_str).unwrap_or_default();
+            format!(
+                "list of entries with `{key}`, {}",
+                members(inner.get("members").unwrap_or(&Value::Null))
+            )
+        }
+    }
+}

@@ -1,0 +1,396 @@
+//! A clause with its text, its rule and its examples.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use chrono::NaiveDate;
+use permanence_core::calendar::Offset;
+use permanence_core::condition::{Condition, Test};
+use permanence_core::evaluation::Severity;
+use permanence_core::rulebook::{ClauseKind, Held, Rule};
+use permanence_core::{Capability, ClauseId, Code, FactName};
+use schemars::JsonSchema;
+use serde::Deserialize;
+use serde::de::IgnoredAny;
+use serde_json::{Value, json};
+
+use super::due::{Due, backwards};
+use super::example::ShortExample;
+use super::forms::Many;
+use super::{Expansion, england};
+use crate::build::yaml::Node;
+
+/// A statement of the policy. With `due`, `requires` or `task` it is a rule; without, it is shown as guidance.
+#[derive(Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+#[schemars(rename = "Clause")]
+pub(super) struct ShortClause {
+    /// Its id, such as `ANY-PLAN-01`. Findings cite it, so it never changes.
+    id: ClauseId,
+    /// Its place in the policy document, such as `section 2.1`.
+    at: Option<String>,
+    /// What it says. `{within}` is replaced with that number of the rule, `{name}` with a value.
+    says: String,
+    /// How an unclear point is interpreted.
+    reading: Option<String>,
+    /// What the rule is asked about. Default: `child`.
+    #[serde(default)]
+    about: Subject,
+    /// For a booking or a decision: only at this panel.
+    panel: Option<Code>,
+    /// It applies only if this holds. If a fact that decides it is unknown, the finding is `cannot_be_known`.
+    when: Option<Condition>,
+    /// It no longer applies once this is known to hold.
+    until: Option<Condition>,
+    /// A deadline. A child who misses it is on the weekly list.
+    due: Option<Due>,
+    /// What must hold.
+    requires: Option<Condition>,
+    /// What happens if `requires` does not hold. Default: `flag`.
+    otherwise: Option<Otherwise>,
+    /// A task for the `responsible` role.
+    task: Option<Task>,
+    /// The role that must act.
+    responsible: Option<Code>,
+    /// What that role does about a finding, in one imperative sentence.
+    next_step: Option<String>,
+    /// The types of request as which the child is booked because of a finding.
+    #[serde(default)]
+    book_as: Many<Code>,
+    /// The code of its finding. Default: a code that is made from `met_by` or `requires`; `rulebook check` shows it.
+    flag: Option<Code>,
+    /// The message of its finding. Default: `says`.
+    message: Option<String>,
+    /// Findings with the same matter are one reason on the weekly list, such as `permanence_plan` with that of the law.
+    matter: Option<Code>,
+    /// The severity of its finding.
+    #[serde(default)]
+    severity: Severity,
+    /// Its first day, if that is later than the edition's.
+    effective_from: Option<NaiveDate>,
+    /// Its last day.
+    effective_to: Option<NaiveDate>,
+    /// Questions with their expected answers. Their dates are literal, so that a changed number is noticed.
+    #[serde(default)]
+    #[schemars(with = "Vec<ShortExample>")]
+    examples: Vec<IgnoredAny>,
+    /// Long form: rules for this clause. They need a `topic`, and have none of the defaults of the short keys.
+    #[serde(default)]
+    #[schemars(with = "Vec<Rule>")]
+    rules: Vec<IgnoredAny>,
+    /// Long form: its subject, which decides when its rules are asked.
+    topic: Option<Code>,
+    /// Long form: how it is met. Default: by its other keys.
+    kind: Option<ClauseKind>,
+    /// Long form: the capability, if it is not that of the topic.
+    capability: Option<Capability>,
+    /// Long form: where the content of a clause without a rule is recorded.
+    #[serde(default)]
+    held_in: Vec<Held>,
+    /// Long form: why no stored record can trigger its rule.
+    only_answers: Option<String>,
+    /// Long form: numbers, names and codes that the API shows with the clause.
+    #[serde(default)]
+    values: BTreeMap<FactName, Value>,
+}
+
+/// What a rule is asked about.
+#[derive(Clone, Copy, Default, PartialEq, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Subject {
+    /// Every child, every day.
+    #[default]
+    Child,
+    /// Each booking, with the facts of its child.
+    Booking,
+    /// Each decision, with the facts of its booking.
+    Decision,
+}
+
+/// What happens if a requirement does not hold.
+#[derive(Clone, Copy, PartialEq, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+enum Otherwise {
+    /// The child is on the weekly list, or the booking or decision has a finding.
+    Flag,
+    /// The booking or decision is refused.
+    Refuse,
+}
+
+/// A task on a person's to-do list. They complete it there.
+#[derive(Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+struct Task {
+    /// A code for what is to be done, such as `write_to_parents`. It may be new.
+    r#do: Code,
+    /// It is due this long after `of`.
+    within: Option<Offset>,
+    /// It is due this long before `of`.
+    before: Option<Offset>,
+    /// The date to count from. For a child it starts the task. Default: the day of the sitting or the decision.
+    of: Option<FactName>,
+}
+
+/// The keys that say something only about `due`, `requires` or `task`.
+const OF_A_RULE: [&str; 11] = [
+    "about",
+    "panel",
+    "when",
+    "until",
+    "otherwise",
+    "responsible",
+    "next_step",
+    "book_as",
+    "flag",
+    "message",
+    "matter",
+];
+
+impl Expansion<'_> {
+    pub(super) fn clause(&mut self, node: &Node) {
+        let errors = self.draft.report.count;
+        let Some(clause) = self.draft.report.read::<ShortClause>(node) else {
+            return self.draft.report.excuse(node.get("id"));
+        };
+        if errors == self.draft.report.count
+            && let Some((key, text)) = clause.contradiction(node)
+        {
+            self.draft.report.error(&node.get(key).unwrap_or(node).at, text);
+        }
+        if !self.is_in_force(clause.effective_from, clause.effective_to, &node.at) {
+            return;
+        }
+        let rules = [
+            clause.due.as_ref().and_then(|due| self.due_rule(&clause, due, node)),
+            clause.requires.as_ref().map(|requires| self.requirement(&clause, requires)),
+            clause.task.as_ref().and_then(|task| self.task(&clause, task, node)),
+        ];
+        // Also if its rule has a mistake, so that this is reported only once.
+        let is_rule =
+            ["due", "requires", "task", "rules"].iter().any(|key| node.get(key).is_some());
+        let (kind, topic) = match (is_rule, clause.about) {
+            (false, _) if clause.held_in.is_empty() => (ClauseKind::Text, "guidance"),
+            (false, _) => (ClauseKind::Data, "record"),
+            (true, Subject::Child) => (ClauseKind::Rule, "checkpoint"),
+            (true, Subject::Booking) => (ClauseKind::Rule, "booking"),
+            (true, Subject::Decision) if clause.requires.is_some() => {
+                (ClauseKind::Rule, "decision")
+            }
+            (true, Subject::Decision) => (ClauseKind::Rule, "action"),
+        };
+        let long = json!({
+            "id": clause.id,
+            "at": clause.at.as_ref().unwrap_or(&self.draft.rulebook.edition.title),
+            "topic": clause.topic.as_ref().map_or(topic, Code::as_str),
+            "kind": clause.kind.unwrap_or(kind),
+            "says": clause.says,
+            "reading": clause.reading,
+            "capability": clause.capability,
+            "held_in": clause.held_in,
+            "only_answers": clause.only_answers,
+            "values": clause.values,
+        });
+        self.push("clauses", long, node);
+        for rule in rules.into_iter().flatten() {
+            self.push("rules", rule, node);
+        }
+        for rule in node.get("rules").map(Node::items).unwrap_or_default() {
+            let mut rule = rule.clone();
+            rule.set_default("clauses", Node::from_json(json!([clause.id]), &rule.at));
+            self.draft.push("rules", &rule, &rule);
+        }
+        self.examples(node, &clause.id, clause.panel.as_ref());
+    }
+
+    fn due_rule(&mut self, clause: &ShortClause, due: &Due, node: &Node) -> Option<Value> {
+        let source = node.get("due").unwrap_or(node);
+        let mut deadline = self.deadline(due, source)?;
+        let flag = clause.flag.clone().unwrap_or(deadline.flag);
+        let ends: Vec<Value> = clause.ends().into_iter().map(|it| json!(it)).collect();
+        let more = json!({ "flag": flag, "ends_when": (!ends.is_empty()).then(|| json!({ "any": ends })) });
+        extend(&mut deadline.parameters, more);
+        let mut rule =
+            self.finding_rule(clause, flag, clause.when.iter().map(|it| json!(it)).collect());
+        let more = json!({
+            "step": deadline.step,
+            "next_step": clause.next_step.clone().or(deadline.next_step),
+            "book_as": if clause.book_as.is_empty() { &deadline.book_as[..] } else { &clause.book_as[..] },
+            "rule": { "due_date": deadline.parameters },
+        });
+        extend(&mut rule, more);
+        Some(rule)
+    }
+
+    fn requirement(&mut self, clause: &ShortClause, requires: &Condition) -> Value {
+        let first = read_by([requires]).into_iter().next();
+        let name = first.as_ref().map_or("condition", |fact| fact.as_str().trim_end_matches("_on"));
+        let flag = clause.flag.clone().or_else(|| Code::new(format!("{name}_required")).ok());
+        let effect = if clause.otherwise == Some(Otherwise::Refuse) { "block" } else { "flag" };
+        let mechanism =
+            json!({ "must_be_recorded": { "requires": requires, "flag": flag, "effect": effect } });
+        let mut rule = self.finding_rule(clause, flag, clause.conditions());
+        extend(&mut rule, json!({ "rule": mechanism }));
+        rule
+    }
+
+    /// What the rules with a finding have in common.
+    fn finding_rule(
+        &mut self,
+        clause: &ShortClause,
+        flag: impl Into<Option<Code>>,
+        when: Vec<Value>,
+    ) -> Value {
+        self.new_codes.extend(flag.into().map(|flag| ("flags", flag)));
+        let mut rule = clause.rule(when);
+        let more = json!({
+            "also": if clause.about == Subject::Child { &["exceptions"][..] } else { &[] },
+            "if_unknown": "report",
+            "severity": clause.severity,
+            "message": clause.message.as_ref().unwrap_or(&clause.says).trim(),
+            "matter": clause.matter,
+            "next_step": clause.next_step,
+            "book_as": *clause.book_as,
+        });
+        extend(&mut rule, more);
+        rule
+    }
+
+    fn task(&mut self, clause: &ShortClause, task: &Task, node: &Node) -> Option<Value> {
+        let source = node.get("task").unwrap_or(node);
+        let offset = self
+            .positive(task.within, source)
+            .or(self.positive(task.before, source).map(backwards));
+        let of = match (&task.of, clause.about) {
+            _ if task.within.is_some() && task.before.is_some() => {
+                Err("a task has within or before, not both.")
+            }
+            (Some(of), _) => Ok(of.as_str()),
+            (None, Subject::Booking) => Ok("panel_date"),
+            (None, Subject::Decision) => Ok("decided_on"),
+            (None, Subject::Child) => Err("a task for a child needs of: the date that starts it."),
+        };
+        let of = of.map_err(|text| self.draft.report.error(&source.at, text)).ok()?;
+        self.new_codes.push(("actions", task.r#do.clone()));
+        let mut when = clause.conditions();
+        let creates = match clause.about {
+            Subject::Child => json!({ "kind": "action", "occasion": of }),
+            _ => json!({ "kind": "action" }),
+        };
+        when.push(match clause.about {
+            Subject::Decision => json!({ "fact": "outcome", "known": true }),
+            _ => json!({ "fact": of, "known": true }),
+        });
+        let due = offset.map(|offset| json!({ "after": { "fact": of, "offset": offset } }));
+        let action = json!({ "action": task.r#do, "responsible": clause.responsible, "due": due });
+        let mut rule = clause.rule(when);
+        let more = json!({
+            "also": if clause.about == Subject::Decision { &["follow_up"][..] } else { &[] },
+            "creates": creates,
+            "rule": { "create_actions": { "actions": [action] } },
+        });
+        extend(&mut rule, more);
+        Some(rule)
+    }
+}
+
+impl ShortClause {
+    /// The first key that cannot have the effect that its author expects.
+    fn contradiction(&self, node: &Node) -> Option<(&'static str, String)> {
+        let has_rule = self.due.is_some() || self.requires.is_some() || self.task.is_some();
+        if !has_rule && let Some(key) = OF_A_RULE.into_iter().find(|key| node.get(key).is_some()) {
+            return Some((key, format!("{key} has no effect without due, requires or task.")));
+        }
+        let is_child = self.about == Subject::Child;
+        let all = [
+            (
+                !has_rule
+                    && self.rules.is_empty()
+                    && self.kind.is_none()
+                    && !self.examples.is_empty(),
+                "examples",
+                "a clause without a rule has no examples.",
+            ),
+            (
+                !self.rules.is_empty() && self.topic.is_none() && !has_rule,
+                "rules",
+                "rules in the long form need the clause's topic, such as checkpoint.",
+            ),
+            (
+                is_child && self.panel.is_some(),
+                "panel",
+                "panel needs about: booking or about: decision.",
+            ),
+            (
+                self.otherwise.is_some() && self.requires.is_none(),
+                "otherwise",
+                "otherwise needs requires.",
+            ),
+            (
+                is_child && self.otherwise == Some(Otherwise::Refuse),
+                "otherwise",
+                "only a booking or a decision can be refused: add about.",
+            ),
+            (
+                self.about == Subject::Decision && self.due.is_some(),
+                "due",
+                "what is due after a decision is a task.",
+            ),
+        ];
+        all.into_iter().find(|(is, ..)| *is).map(|(_, key, text)| (key, text.to_owned()))
+    }
+
+    /// A rule of this clause that applies if all of `when` hold.
+    fn rule(&self, mut when: Vec<Value>) -> Value {
+        let panel = self.panel.as_ref().map(|panel| json!({ "fact": "panel", "is": panel }));
+        when.extend(panel.clone());
+        json!({ "clauses": [self.id], "concerns": panel, "when": all_of(when), "responsible": self.responsible })
+    }
+
+    /// `when`, and that the clause has not ended.
+    fn conditions(&self) -> Vec<Value> {
+        let ends = self.ends().into_iter().map(|ended| json!({ "not": known_to_hold(&ended) }));
+        self.when.iter().map(|when| json!(when)).chain(ends).collect()
+    }
+
+    /// `until`, and for a child the end of care, unless the clause is about the time after it.
+    fn ends(&self) -> Vec<Condition> {
+        let mut reads = read_by(self.when.iter().chain(&self.until).chain(&self.requires));
+        reads.extend(self.due.as_ref().and_then(Due::anchor).cloned());
+        reads.extend(self.task.as_ref().and_then(|task| task.of.clone()));
+        let left_care = england::left_care(&reads).filter(|_| self.about == Subject::Child);
+        self.until.iter().cloned().chain(left_care).collect()
+    }
+}
+
+fn read_by<'a>(conditions: impl IntoIterator<Item = &'a Condition>) -> BTreeSet<FactName> {
+    let mut facts = BTreeSet::new();
+    conditions.into_iter().for_each(|condition| condition.facts(&mut facts));
+    facts
+}
+
+/// The same condition, but false where a missing fact would leave it open.
+fn known_to_hold(condition: &Condition) -> Condition {
+    match condition {
+        Condition::All(all) => Condition::All(all.iter().map(known_to_hold).collect()),
+        Condition::Any(any) => Condition::Any(any.iter().map(known_to_hold).collect()),
+        Condition::Not(not) => Condition::Not(Box::new(known_to_hold(not))),
+        Condition::Fact(_, Test::Absent(_) | Test::Known(false) | Test::Yes(false)) => {
+            condition.clone()
+        }
+        _ => {
+            let given =
+                read_by([condition]).into_iter().map(|it| Condition::Fact(it, Test::Absent(false)));
+            Condition::All(given.chain([condition.clone()]).collect())
+        }
+    }
+}
+
+pub(super) fn all_of(mut conditions: Vec<Value>) -> Option<Value> {
+    if conditions.len() > 1 { Some(json!({ "all": conditions })) } else { conditions.pop() }
+}
+
+/// Sets the members of `more` in an object.
+pub(super) fn extend(object: &mut Value, more: Value) {
+    if let (Value::Object(members), Value::Object(more)) = (object, more) {
+        members.extend(more);
+    }
+}

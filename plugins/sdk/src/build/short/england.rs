@@ -1,0 +1,83 @@
+//! The templates of statutory panels, and what a deadline may assume about a child in care.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::sync::LazyLock;
+
+use permanence_core::FactName;
+use permanence_core::condition::Condition;
+
+use crate::build::yaml::{At, Content, Node};
+
+fn entry(key: &str) -> Option<&'static Node> {
+    // A test of this crate reads every entry.
+    static FILE: LazyLock<Option<Node>> =
+        LazyLock::new(|| Node::parse(Path::new("england.yaml"), include_str!("england.yaml")).ok());
+    FILE.as_ref()?.get(key)
+}
+
+pub(super) fn template_names() -> Vec<&'static str> {
+    entry("panels")
+        .into_iter()
+        .flat_map(Node::entries)
+        .filter_map(|(name, _)| name.word())
+        .collect()
+}
+
+/// A panel's template, as if it were written on this line.
+pub(super) fn template(name: &str, at: &At) -> Option<Node> {
+    Some(Node::from_json(entry("panels")?.get(name)?.typed().ok()?, at))
+}
+
+/// Adds a template to a panel: lists are joined, and a value of the panel replaces the template's.
+pub(super) fn merge(own: &mut Node, template: &Node) {
+    for (key, base) in template.entries() {
+        let key = key.word().unwrap_or_default();
+        match own.get_mut(key) {
+            None => own.set_default(key, base.clone()),
+            Some(own) if own.is_null() => *own = base.clone(),
+            Some(own) if base.items().is_empty() => merge(own, base),
+            Some(own) => {
+                let added = match &own.content {
+                    Content::List(items) => items.clone(),
+                    _ => vec![own.clone()],
+                };
+                own.content = Content::List([base.items(), &added].concat());
+            }
+        }
+    }
+}
+
+/// The condition under which this date must exist.
+pub(super) fn started_when(date: &FactName) -> Option<Condition> {
+    entry("started_when")?.get(date.as_str())?.typed().ok()
+}
+
+/// The condition that ends a clause which reads these facts.
+pub(super) fn left_care(reads: &BTreeSet<FactName>) -> Option<Condition> {
+    let mut outside = entry("outside_care")?.items().iter().filter_map(Node::word);
+    entry("left_care").filter(|_| !outside.any(|fact| reads.contains(fact)))?.typed().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use permanence_core::vocabulary::Vocabulary;
+
+    use super::*;
+
+    #[test]
+    fn every_entry_can_be_read_and_names_shared_facts() {
+        assert_eq!(template_names(), ["england.fostering_panel", "england.adoption_panel"]);
+        let mut facts = BTreeSet::new();
+        left_care(&facts).unwrap().facts(&mut facts);
+        for (date, _) in entry("started_when").unwrap().entries() {
+            let date: FactName = date.typed().unwrap();
+            started_when(&date).unwrap().facts(&mut facts);
+            facts.insert(date);
+        }
+        facts.extend(entry("outside_care").unwrap().typed::<Vec<FactName>>().unwrap());
+        facts.retain(|fact| !Vocabulary::shared().facts().contains_key(fact));
+        assert_eq!(facts, BTreeSet::new());
+    }
+}

@@ -1,0 +1,64 @@
+# What the short format knows about England. docs/law.md lists the sources.
+
+# The templates that a panel can extend.
+panels:
+  england.fostering_panel:
+    chair: [chair, deputy_chair]
+    members: [social_worker, independent_member, member]
+    quorum:
+      - { at_least: 5, substitutes: none }
+      - { of: [chair, deputy_chair], in_the_chair: true, substitutes: none }
+      - { of: [social_worker], years_of_experience: 3, in_the_chair: false, substitutes: none }
+    papers: { to_members: 5 working_days }
+    recommends: { to: fostering_agency_decision_maker, within: 7 working_days, notice_orally: 2 working_days, notice_in_writing: 5 working_days }
+    clauses:
+      members: { at: "Fostering Services (England) Regulations 2011, reg. 23" }
+      quorum: { at: "Fostering Services (England) Regulations 2011, reg. 24(1)" }
+      distribution: { at: National minimum standard for fostering 14.3 }
+      recommendation:
+        at: Fostering Services (England) Regulations 2011, regs 25(1) and 27
+        reading: The regulations are about approving carers. They are applied to every item of this panel.
+      decision: { at: National minimum standard for fostering 14.9 }
+      notice: { at: National minimum standard for fostering 14.10 }
+
+  england.adoption_panel:
+    chair: [chair, deputy_chair]
+    members: [social_worker, medical_adviser, independent_member, member]
+    quorum:
+      - { at_least: 5, substitutes: none }
+      - { of: [chair, deputy_chair], in_the_chair: true, substitutes: none }
+      - { of: [social_worker], years_of_experience: 3, in_the_chair: false, substitutes: none }
+      - { independent: true, unless_present: [chair], substitutes: none }
+    recommends: { to: adoption_agency_decision_maker }
+    clauses:
+      members: { at: "Adoption Agencies Regulations 2005, regs 3 and 4" }
+      quorum: { at: "Adoption Agencies Regulations 2005, reg. 6(1)" }
+      recommendation: { at: "Adoption Agencies Regulations 2005, regs 18, 19, 32 and 33" }
+
+# When a date must exist although it is not recorded. A deadline that counts from it then cannot be known.
+started_when:
+  became_looked_after_on: { fact: looked_after, is: true }
+  placement_started_on: { fact: looked_after, is: true }
+  placement_order_on: { fact: legal_status, is: placement_order }
+  placed_for_adoption_on: { fact: placement_type, is: adoptive_placement }
+  first_statutory_review_on:
+    all:
+      - { fact: first_statutory_review_on, absent: true }
+      - { fact: as_of, after: { fact: became_looked_after_on, offset: 20 working_days } }
+  second_statutory_review_on:
+    all:
+      - { fact: second_statutory_review_on, absent: true }
+      - { fact: as_of, after: { fact: became_looked_after_on, offset: 4 calendar_months } }
+
+# A clause about a child ends with the child's time in care, unless it reads one of these facts.
+left_care: { fact: looked_after, is: false }
+outside_care:
+  - looked_after
+  - left_care_on
+  - adoption_order_on
+  - special_guardianship_order_on
+  - child_arrangements_order_on
+  - care_order_discharged_on
+  - in_pre_proceedings
+  - plo_letter_sent_on
+  - plo_threshold_decision_on

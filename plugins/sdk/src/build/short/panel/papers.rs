@@ -1,0 +1,217 @@
+//! What a panel hears, and the papers that it needs.
+
+use std::collections::BTreeMap;
+
+use chrono::NaiveTime;
+use permanence_core::Code;
+use permanence_core::calendar::{Offset, Weekday};
+use schemars::JsonSchema;
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::{Either, Many, Part, Writer, extend, listed, period};
+use crate::build::short::due::backwards;
+use crate::build::yaml::Node;
+
+/// A paper with further conditions.
+#[derive(Clone, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Paper {
+    /// Its code in the list `documents`.
+    document: Code,
+    /// It counts only if one of these roles has approved or signed it.
+    #[serde(default)]
+    approved_by: Many<Code>,
+    /// It is on the checklist, but the papers are complete without it.
+    #[serde(default)]
+    optional: bool,
+}
+
+/// When the papers of a booking are due: `before` or `by`.
+#[derive(Default, Deserialize, JsonSchema)]
+#[serde(default, deny_unknown_fields)]
+pub(super) struct Papers {
+    /// By the end of the day this long before the sitting, such as `5 working_days`.
+    before: Option<Offset>,
+    /// By the last such time before the sitting, such as `tuesday 12:00`.
+    by: Option<String>,
+    /// What happens if a required paper is late. Default: `flag`.
+    if_late: Option<IfLate>,
+    /// The administrator has the task to send them to the members this long before the sitting.
+    pub to_members: Option<Offset>,
+}
+
+/// What happens to a booking whose papers are late.
+#[derive(Clone, Copy, PartialEq, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+enum IfLate {
+    /// It has a finding, and stays on the list.
+    Flag,
+    /// It is removed from the list, with a notice to the social worker and the team manager.
+    RemoveFromList,
+}
+
+impl Writer<'_, '_> {
+    /// The types of request, each with its papers.
+    fn requests(&self) -> Vec<(Code, Vec<Paper>)> {
+        let paper = |paper: &Either<Code, Paper>| match paper {
+            Either::Word(code) => {
+                Paper { document: code.clone(), approved_by: Many::default(), optional: false }
+            }
+            Either::Map(paper) => paper.clone(),
+        };
+        let requests = self.panel.hears.iter().flat_map(|entry| match entry {
+            Either::Word(request) => vec![(request.clone(), Vec::new())],
+            Either::Map(requests) => requests
+                .iter()
+                .map(|(request, papers)| (request.clone(), papers.iter().map(paper).collect()))
+                .collect(),
+        });
+        requests.collect()
+    }
+
+    pub(super) fn hears(&mut self) {
+        let types: Vec<Code> = self.requests().into_iter().map(|(request, _)| request).collect();
+        extend(&mut self.long, json!({ "request_types": types }));
+        if !types.is_empty() {
+            let says =
+                format!("{} hears these requests: {}.", self.the_panel, self.words(&types, "and"));
+            let id = self.clause(Part::Hears, "route", says);
+            let list = json!({
+                "fact": "request_type", "allowed": types, "error": "request_type_not_panel_business", "returns": { "in_list": "in_remit" },
+            });
+            self.rule("hears", &id, json!({ "rule": { "closed_list": list } }));
+        }
+    }
+
+    pub(super) fn papers(&mut self) {
+        let checklist = self.checklist();
+        let (papers, source) = (&self.panel.papers, self.source("papers"));
+        let before = self.to.positive(papers.before, source);
+        let due = match (before, &papers.by) {
+            (Some(before), None) => Some((
+                json!({ "on": backwards(before) }),
+                format!("{} before the sitting", period(before)),
+            )),
+            (None, Some(by)) => self.cut_off(by, source),
+            (Some(_), Some(_)) => self.to.refuse(source, "papers are due before or by, not both."),
+            (None, None) if papers.if_late.is_some() => {
+                self.to.refuse(source, "if_late needs before or by.")
+            }
+            (None, None) => None,
+        };
+        extend(
+            &mut self.long,
+            json!({ "papers": due.as_ref().map_or(json!("not_said"), |(long, _)| long.clone()) }),
+        );
+        if let Some((_, when)) = due {
+            self.deadline(&when, checklist);
+        }
+        if let Some(before) = self.to.positive(papers.to_members, source) {
+            let says = format!(
+                "The administrator sends the papers to the members {} before the sitting.",
+                period(before)
+            );
+            let id = self.clause(Part::Distribution, "booking", says);
+            let from = json!([{ "fact": "panel_date", "offset": backwards(before) }]);
+            let rule = json!({
+                "responsible": "panel_administrator",
+                "creates": { "kind": "action", "code": "send_papers_to_members", "due": "send_papers_on" },
+                "rule": { "due_date": { "from": from, "not_before": "booked_on", "returns": { "due": "send_papers_on" } } },
+            });
+            self.rule("papers", &id, rule);
+        }
+    }
+
+    /// Returns the id of the clause, if a request needs a paper.
+    fn checklist(&mut self) -> Option<String> {
+        let mut requests = self.requests();
+        requests.retain(|(_, papers)| !papers.is_empty());
+        if requests.is_empty() {
+            return None;
+        }
+        let (mut required, mut optional, mut says) = (BTreeMap::new(), Vec::new(), Vec::new());
+        for (request, papers) in &requests {
+            let item = |paper: &Paper| {
+                let approval =
+                    (!paper.approved_by.is_empty()).then(|| json!({ "by": *paper.approved_by }));
+                let when = paper.optional.then(|| json!({ "fact": "request_type", "is": request }));
+                json!({ "item": paper.document, "approval": approval, "when": when })
+            };
+            required.insert(
+                request,
+                papers.iter().filter(|it| !it.optional).map(item).collect::<Vec<_>>(),
+            );
+            optional.extend(papers.iter().filter(|it| it.optional).map(item));
+            let words = papers.iter().map(|paper| {
+                let approved = match self.words(paper.approved_by.iter(), "or the") {
+                    roles if roles.is_empty() => roles,
+                    roles => format!(" (approved by the {roles})"),
+                };
+                let optional = if paper.optional { " (optional)" } else { "" };
+                format!("{}{approved}{optional}", self.words([&paper.document], "and"))
+            });
+            says.push(format!(
+                "Papers for {}: {}.",
+                self.words([request], "and"),
+                listed(words, "and")
+            ));
+        }
+        let id = self.clause(Part::Papers, "paperwork", says.join(" "));
+        let lists = json!({ "required_by": { "fact": "request_type", "lists": required }, "optional": optional });
+        self.rule("hears", &id, checklist(lists));
+        Some(id)
+    }
+
+    fn cut_off(&mut self, by: &str, source: &Node) -> Option<(Value, String)> {
+        let (day, time) = by.split_once(' ').unwrap_or((by, ""));
+        let at = source.line_of(Some(by));
+        let weekday: Weekday = self.to.draft.report.read(&Node::from_json(day.into(), at))?;
+        let Ok(time) = time.trim().parse::<NaiveTime>() else {
+            self.to.draft.report.error(at, "by is a weekday and a time, such as tuesday 12:00.");
+            return None;
+        };
+        let long = json!({ "at": { "weekday": weekday, "time": time, "same_week": true } });
+        Some((long, format!("by {} on the {weekday:?} before the sitting", time.format("%H:%M"))))
+    }
+
+    fn deadline(&mut self, when: &str, checklist_clause: Option<String>) {
+        let removes = self.panel.papers.if_late == Some(IfLate::RemoveFromList);
+        let then = if removes {
+            "A case whose papers are late is removed from the list"
+        } else {
+            "Late papers are flagged"
+        };
+        let id =
+            self.clause(Part::Deadline, "paperwork", format!("Papers are due {when}. {then}."));
+        if checklist_clause.is_none() {
+            // Without a checklist the papers would never be complete.
+            self.rule("papers", &id, checklist(json!({})));
+        }
+        let late = json!({
+            "sitting": "panel_date",
+            "papers": "documents",
+            "required_by": [checklist_clause.as_ref().unwrap_or(&id)],
+            "only_required": checklist_clause.is_some(),
+            "flag": "paperwork_late",
+            "returns": "papers_late",
+        });
+        let mut rule = json!({ "responsible": "social_worker", "rule": { "late_papers": late } });
+        if removes {
+            let notice = json!({
+                "kind": "notice", "code": "removed_from_list", "if_given": "papers_late", "to": "notify", "removes_from_list": true,
+            });
+            extend(
+                &mut rule,
+                json!({ "states": { "notify": ["social_worker", "team_manager"] }, "creates": notice }),
+            );
+        }
+        self.rule("papers", &id, rule);
+    }
+}
+
+fn checklist(mut lists: Value) -> Value {
+    let returns = json!({ "required": "required_documents", "missing": "missing_documents", "optional_missing": "optional_missing" });
+    extend(&mut lists, json!({ "given": ["documents"], "returns": returns }));
+    json!({ "rule": { "checklist": lists } })
+}

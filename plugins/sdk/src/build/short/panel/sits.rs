@@ -1,0 +1,131 @@
+//! When a panel sits.
+
+use chrono::{NaiveDate, NaiveTime};
+use permanence_core::calendar::{MonthDays, Offset, OnBankHoliday, Pattern, Unit, WeekDays};
+use schemars::JsonSchema;
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::{Many, Part, Writer, extend};
+use crate::build::yaml::Node;
+
+/// The calendar of a panel: one of `weekly`, `monthly` and `every`. With none of them each sitting is called by hand.
+#[derive(Default, Deserialize, JsonSchema)]
+#[serde(default, deny_unknown_fields)]
+#[schemars(rename = "Calendar")]
+pub(super) struct Sits {
+    /// Days of every week, such as `thursday` or `[tuesday, thursday]`.
+    weekly: Many<String>,
+    /// Days of every month, such as `[first tuesday, third tuesday]` or `last friday`.
+    monthly: Many<String>,
+    /// A number of weeks between sittings, such as `2 weeks`. It needs `counted_from`.
+    every: Option<Offset>,
+    /// The date of any one sitting.
+    counted_from: Option<NaiveDate>,
+    /// The time at which a sitting starts, such as `09:30`.
+    #[schemars(with = "Option<String>")]
+    from: Option<NaiveTime>,
+    /// The time at which it ends. A later slot is refused.
+    #[schemars(with = "Option<String>")]
+    to: Option<NaiveTime>,
+    /// Default: `skip`.
+    on_bank_holiday: Option<OnBankHoliday>,
+}
+
+impl Sits {
+    /// The pattern, or the key with the mistake and its cause.
+    fn pattern(&self) -> Result<Pattern, (&'static str, String)> {
+        let mistake = |key, text: &str| Err((key, text.to_owned()));
+        match (&*self.weekly, &*self.monthly, self.every, self.counted_from) {
+            ([], [], None, None) => Ok(Pattern::AsCalled),
+            (days, [], None, None) => WeekDays::try_from(days.to_vec())
+                .map(Pattern::Weekly)
+                .map_err(|it| ("weekly", it.to_string())),
+            ([], days, None, None) => MonthDays::try_from(days.to_vec())
+                .map(Pattern::Monthly)
+                .map_err(|it| ("monthly", it.to_string())),
+            ([], [], Some(Offset { amount: weeks @ 1..=52, unit: Unit::Weeks }), Some(first)) => {
+                let weekday = first.format("%A").to_string().to_lowercase();
+                let pattern = json!({ "every_days": { "days": weeks * 7, "weekday": weekday } });
+                serde_json::from_value(pattern).map_err(|it| ("every", it.to_string()))
+            }
+            ([], [], Some(_), Some(_)) => {
+                mistake("every", "every is a number of weeks, such as 2 weeks.")
+            }
+            ([], [], ..) => mistake("sits", "every and counted_from need each other."),
+            _ => {
+                mistake("sits", "a panel sits weekly, monthly or every so many weeks: choose one.")
+            }
+        }
+    }
+}
+
+impl Writer<'_, '_> {
+    pub(super) fn sits(&mut self) {
+        let none = Sits::default();
+        let sits = self.panel.sits.as_ref().unwrap_or(&none);
+        let pattern = sits.pattern().unwrap_or_else(|(key, text)| {
+            self.to.draft.report.error(self.source("sits").line_of(Some(key)), text);
+            Pattern::AsCalled
+        });
+        let holiday = sits.on_bank_holiday.unwrap_or(OnBankHoliday::Skip);
+        let time = |word: &str, time: Option<NaiveTime>| {
+            time.map(|time| format!(" {word} {}", time.format("%H:%M"))).unwrap_or_default()
+        };
+        let hours = time("from", sits.from)
+            + &time(if sits.from.is_some() { "to" } else { "until" }, sits.to);
+        let mut says = format!("{} sits {pattern}{hours}.", self.the_panel);
+        if pattern != Pattern::AsCalled && holiday == OnBankHoliday::Skip {
+            says.push_str(" It does not sit on a bank holiday.");
+        }
+        let id = match pattern {
+            Pattern::AsCalled => self.clause_with(Part::Sits, as_called(says)),
+            _ => self.clause(Part::Sits, "frequency", says),
+        };
+        let long = json!({
+            "clauses": [id],
+            "sits": pattern,
+            "anchor": sits.counted_from,
+            "on_bank_holiday": holiday,
+            "starts_from": sits.from,
+            "ends_by": sits.to,
+        });
+        extend(&mut self.long, long);
+        if pattern != Pattern::AsCalled {
+            self.calendar(&id);
+        }
+    }
+
+    fn calendar(&mut self, id: &str) {
+        let calendar = json!({
+            "flag_date": "off_pattern_panel_date",
+            "flag_time": "off_pattern_panel_time",
+            "flag_skipped": true,
+            "returns": { "dates": "panel_dates", "skipped": "skipped_dates" },
+        });
+        self.rule(
+            "sits",
+            id,
+            json!({ "severity": "information", "rule": { "sitting_calendar": calendar } }),
+        );
+        // A deferred item goes to the next sitting, even if that is not stored yet.
+        let fact = json!({ "type": "date", "planned": true, "means": "The day of the sitting from which the item is deferred." });
+        self.to.implied_fact("deferred_on", Node::from_json(fact, &self.node.at));
+        let target = json!({
+            "earliest": { "after": "deferred_on" },
+            "full": "full_sittings",
+            "returns": { "target": "target_panel_on" },
+        });
+        let when = json!([{ "fact": "deferred_on", "known": true }]);
+        self.rule(
+            "sits",
+            id,
+            json!({ "also": ["booking"], "when": when, "rule": { "target_sitting": target } }),
+        );
+    }
+}
+
+fn as_called(says: String) -> Value {
+    let held_in = json!([{ "operation": { "operation": "createSitting", "member": "/heldOn" } }]);
+    json!({ "topic": "frequency", "kind": "data", "says": says, "held_in": held_in })
+}
