@@ -1,13 +1,25 @@
-//! `permanence rulebook`: the commands for a council's rulebook.
+//! `permanence rulebook`: writes, checks, explains and builds a council's rulebook, without a compiler.
 
+mod check;
 pub mod compare;
 
+use std::fs::{File, Permissions};
 use std::io::Write;
+use std::os::unix::fs::PermissionsExt;
+use std::path::{Path, PathBuf};
 
+use chrono::NaiveDate;
 use clap::{Args, Subcommand};
+use permanence_core::{ClauseId, CouncilCode};
+use permanence_host::plugins::{Digest, FileKind, RULEBOOK_SUFFIX};
+use permanence_plugin::build::{self, Compiled, RulebookProblem};
+use permanence_plugin::{RulebookOnly, page};
 use permanence_service::config::Config;
+use tempfile::NamedTempFile;
 
 use super::Failure;
+
+const TEMPLATE: &str = include_str!("new.yaml");
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -18,6 +30,40 @@ pub struct Options {
 
 #[derive(Debug, Subcommand)]
 enum Command {
+    /// Write CODE.yaml: a small rulebook to start from
+    New {
+        /// Code of the council, such as `anytown`
+        code: CouncilCode,
+    },
+    /// Report mistakes, run the examples and stories, and show where each clause acts
+    Check(check::Options),
+    /// Show the rules that a rulebook is expanded into, or the page for officers
+    Explain {
+        /// The rulebook: a YAML file or a folder
+        file: PathBuf,
+        /// Only this clause
+        clause: Option<ClauseId>,
+        /// The edition in force on this day [default: the newest]
+        #[arg(long, value_name = "DATE")]
+        on: Option<NaiveDate>,
+        /// Write the page for officers, as Markdown
+        #[arg(long, conflicts_with_all = ["clause", "on"])]
+        page: bool,
+    },
+    /// Check a rulebook, and write the file that a server loads
+    Build {
+        /// The rulebook: a YAML file or a folder
+        file: PathBuf,
+        /// File to write [default: CODE.rulebook.json beside the rulebook]
+        #[arg(long, value_name = "FILE")]
+        out: Option<PathBuf>,
+    },
+    /// Write the JSON Schema of a rulebook, for completion in an editor
+    Schema {
+        /// Write the reference of all keys, facts and codes instead, as Markdown
+        #[arg(long)]
+        reference: bool,
+    },
     /// Show what a draft would change on the weekly list
     Compare(compare::Options),
 }
@@ -25,6 +71,117 @@ enum Command {
 /// Runs one of the commands.
 pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<(), Failure> {
     match &options.command {
+        Command::New { code } => new(code, out),
+        Command::Check(options) => check::run(options, out),
+        Command::Explain { file, page: true, .. } => officers_page(&read(file)?, out),
+        Command::Explain { file, clause, on, .. } => {
+            explain(&read(file)?, clause.as_ref(), *on, out)
+        }
+        Command::Build { file, out: target } => write_built(file, target.as_deref(), out),
+        Command::Schema { reference: true } => Ok(write!(out, "{}", build::reference())?),
+        Command::Schema { .. } => Ok(writeln!(out, "{:#}", build::schema())?),
         Command::Compare(options) => compare::run(options, config, out),
     }
+}
+
+fn read(file: &Path) -> Result<Compiled, Failure> {
+    if file.is_file() && FileKind::of(file) != FileKind::Yaml {
+        let advice = "expected a file that ends in .yaml, or a folder; `permanence plugin check` checks a built file";
+        return Err(format!("{}: {advice}", file.display()).into());
+    }
+    build::read(file).map_err(|mistakes| listed(&mistakes, "mistake"))
+}
+
+fn listed(problems: &[RulebookProblem], what: &str) -> Failure {
+    let lines: Vec<String> = problems.iter().map(ToString::to_string).collect();
+    format!("{}\n{}", counted(lines.len(), what), lines.join("\n")).into()
+}
+
+fn counted(count: usize, noun: &str) -> String {
+    match (count, noun.strip_suffix('y')) {
+        (1, _) => format!("1 {noun}"),
+        (_, Some(stem)) => format!("{count} {stem}ies"),
+        (_, None) => format!("{count} {noun}s"),
+    }
+}
+
+fn new(code: &CouncilCode, out: &mut impl Write) -> Result<(), Failure> {
+    let capitalised = |word: &str| {
+        let mut letters = word.chars();
+        letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
+    };
+    let name: Vec<String> = code.as_str().split('-').map(capitalised).collect();
+    let prefix: String = code.as_str().chars().filter(|it| *it != '-').take(3).collect();
+    let text = TEMPLATE
+        .replace("ANY-", &format!("{}-", prefix.to_uppercase()))
+        .replace("anytown", code.as_str())
+        .replace("Anytown", &name.join(" "));
+    let path = format!("{code}.yaml");
+    let mut file = File::create_new(&path).map_err(|cause| format!("{path}: {cause}"))?;
+    file.write_all(text.as_bytes())?;
+    Ok(writeln!(
+        out,
+        "Wrote {path}. Put your policy into it, then run: permanence rulebook check {path}"
+    )?)
+}
+
+fn explain(
+    compiled: &Compiled,
+    clause: Option<&ClauseId>,
+    on: Option<NaiveDate>,
+    out: &mut impl Write,
+) -> Result<(), Failure> {
+    let edition = compiled.policy.on(on.unwrap_or(NaiveDate::MAX)).ok_or("there is no edition")?;
+    if let Some(id) = clause.filter(|id| edition.clause(id).is_none()) {
+        let ids: Vec<&str> = edition.rulebook.clauses.iter().map(|it| it.id.as_str()).collect();
+        let closest = permanence_core::facts::closest_word(id.as_str(), &ids);
+        let hint = closest.map(|id| format!(" Did you mean {id}?")).unwrap_or_default();
+        return Err(
+            format!("edition {} has no clause {id}.{hint}", edition.rulebook.edition.id).into()
+        );
+    }
+    Ok(write!(out, "{}", build::long_form(edition, clause)?)?)
+}
+
+fn officers_page(compiled: &Compiled, out: &mut impl Write) -> Result<(), Failure> {
+    if check::needs_code(compiled) {
+        return Err("this rulebook has coded rules: the tests of its plugin write its page".into());
+    }
+    let policy = &compiled.policy;
+    let newest = policy.editions().last().and_then(|it| it.rulebook.edition.effective_from);
+    let mut cases = compiled.cases();
+    cases.retain(|case| policy.editions().len() == 1 || Some(case.as_of) >= newest);
+    Ok(write!(out, "{}", page::write::<RulebookOnly>(policy, &cases)?)?)
+}
+
+fn write_built(file: &Path, target: Option<&Path>, out: &mut impl Write) -> Result<(), Failure> {
+    let compiled = read(file)?;
+    if check::needs_code(&compiled) {
+        return Err(
+            "this rulebook has coded rules, so it needs a library: build its plugin with cargo"
+                .into(),
+        );
+    }
+    check::prove(&compiled, &check::Options::of(file), out)?;
+    let name = format!("{}{RULEBOOK_SUFFIX}", compiled.policy.council.code);
+    let target = target.map_or_else(|| file.with_file_name(name), Path::to_owned);
+    if FileKind::of(&target) != FileKind::Built {
+        return Err("--out: the name of a built rulebook ends in .json".into());
+    }
+    // A server that reloads must never see half a file.
+    let write = || -> std::io::Result<PathBuf> {
+        let target = std::path::absolute(&target)?;
+        let mut whole = NamedTempFile::new_in(target.parent().unwrap_or(&target))?;
+        whole.write_all(compiled.json.as_bytes())?;
+        whole.as_file().set_permissions(Permissions::from_mode(0o644))?;
+        whole.persist(&target)?;
+        target.canonicalize()
+    };
+    let path = write().map_err(|cause| format!("{}: {cause}", target.display()))?;
+    Ok(writeln!(
+        out,
+        "Wrote {}. To load it, add this to the configuration:\n\n[[plugins.libraries]]\nfile = {path:?}\nsha256 = \"{}\"",
+        target.display(),
+        Digest::of(compiled.json.as_bytes()),
+    )?)
 }
