@@ -18,6 +18,7 @@ mod panel_journey;
 mod plugins;
 mod policy;
 mod recorded;
+mod several_panels;
 mod store;
 mod stories;
 mod structure;
