@@ -280,22 +280,20 @@ rules:
           accepted: accepted
           error: error
 
-  # Who fills which seat is code (src/rules/core_seats.rs).
   - clauses: [SOM-QUORUM-01]
     concerns:
       any:
         - { fact: present, absent: false }
         - { fact: attended, absent: false }
-    settled_by: [present]
-    certain_when: { fact: attended, absent: false }
     states: { quorum_number: null, decision_recordable: true }
     rule:
-      coded:
-        name: core_seats
-        reads: [present, attended, substitutes, members, member, substitute, substitute_for, role, member_grade, substitute_grade]
-        returns: [missing_core_roles]
+      quorum:
+        needs: [{ each_of: *the_core, substitutes: same_grade }]
+        flag: core_member_missing
+        missing: missing_core_roles
+        given: &who_attends [attended, substitutes, members, member, substitute, substitute_for, role, member_grade,
+          substitute_grade]
 
-  # So is whether a substitute's grade is the member's (src/rules/substitute_grade.rs).
   - clauses: [SOM-SUBSTITUTION-01]
     concerns:
       any:
@@ -305,7 +303,4 @@ rules:
         - { fact: substitute, absent: false }
         - { fact: substitute_grade, absent: false }
     rule:
-      coded:
-        name: substitute_grade
-        reads: [present, attended, substitutes, members, member, substitute, substitute_for, role, member_grade, substitute_grade]
-        returns: [accepted, error]
+      same_grade: { of: *the_core, error: substitute_grade_differs, given: *who_attends }

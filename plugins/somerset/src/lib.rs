@@ -1,6 +1,5 @@
 #![doc = include_str!("../README.md")]
 
-mod attendance;
 mod rules;
 
 use permanence_plugin::{
@@ -28,8 +27,6 @@ impl CouncilPlugin for Somerset {
         Ok(match name.as_str() {
             "carer_files" => rules::filing::carer_files(context, rule),
             "child_files" => rules::filing::child_files(context, rule),
-            "core_seats" => rules::core_seats::answer(context, rule),
-            "substitute_grade" => rules::substitute_grade::answer(context, rule),
             _ => return Err(CodedError::NotAnswered),
         })
     }
