@@ -17,6 +17,7 @@ mod panel;
 mod panel_journey;
 mod plugins;
 mod policy;
+mod recommending;
 mod recorded;
 mod several_panels;
 mod store;
