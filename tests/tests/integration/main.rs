@@ -19,6 +19,7 @@ mod plugins;
 mod policy;
 mod recommending;
 mod recorded;
+mod rulebook_files;
 mod several_panels;
 mod store;
 mod stories;

@@ -13,12 +13,12 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
 use super::request::{Answered, Asked};
-use super::{library, pinned};
+use super::{library, pinned, wait_until};
 
 /// The maximum time for normal work to resume after the end of a fault.
 const RECOVERS_WITHIN: Duration = Duration::from_secs(5);
 
-/// A running `permanence serve` with one council, Derby.
+/// A running `permanence serve` with one council, Derby, unless it has a configuration file.
 pub struct Process {
     child: Child,
     address: String,
@@ -40,6 +40,9 @@ impl Process {
             .env("PERMANENCE__DATABASE__URL", home.join("data/permanence.db"))
             .env("PERMANENCE__PLUGINS__LIBRARIES", pinned("derby"))
             .envs(settings.iter().copied());
+        if settings.iter().any(|(name, _)| *name == "PERMANENCE_CONFIG") {
+            command.env_remove("PERMANENCE__PLUGINS__LIBRARIES");
+        }
         command
     }
 
@@ -112,13 +115,24 @@ impl Process {
         Asked::new(self.client.request(method, address)).token(token)
     }
 
+    /// A request to a path of another council.
+    pub fn ask_at(&self, council: &str, role: Role, method: Method, path: &str) -> Asked {
+        let address = format!("{}/v1/councils/{council}{path}", self.address);
+        Asked::new(self.client.request(method, address)).token(&self.token_for(council, role))
+    }
+
     /// A token for this role.
     pub fn token(&self, role: Role) -> String {
+        self.token_for("derby", role)
+    }
+
+    /// The same for another council.
+    pub fn token_for(&self, council: &str, role: Role) -> String {
         let now = SystemTime::now().duration_since(UNIX_EPOCH).expect("after 1970").as_secs();
         let now = i64::try_from(now).expect("a moment");
         let token = self.key.mint(&Minted {
             subject: "test",
-            councils: &["derby".to_owned()],
+            councils: &[council.to_owned()],
             roles: &[role],
             teams: &[],
             audience: "permanence",
@@ -179,6 +193,19 @@ impl Process {
             }
             assert!(since.elapsed() < RECOVERS_WITHIN, "{}\n{}", answer.text, self.log());
         }
+    }
+
+    /// Asks it to reload, as systemd does, and returns the line of its log with the result.
+    pub async fn reload(&self) -> String {
+        let before = self.log().len();
+        signal(self.id(), Signal::HUP);
+        let is_result =
+            |line: &&str| line.contains("rules reloaded") || line.contains("reload failed");
+        wait_until(60, async || {
+            let log = self.log();
+            log[before..].lines().find(is_result).map(str::to_owned).ok_or(log.clone())
+        })
+        .await
     }
 
     /// Asks it to stop, as systemd does, and waits for its end.
