@@ -61,6 +61,9 @@ impl CouncilContext {
             let has_it = |policy: &Policy| policy.panel(code).is_some();
             let message = match self.council.policy().editions().iter().any(has_it) {
                 true => format!("The council's policy has no such panel on {on}."),
+                false if self.policy(on).is_ok_and(|it| it.rulebook.panels.is_empty()) => {
+                    "The council's policy has no panel. Add one to its rulebook first.".to_owned()
+                }
                 false => "The council has no panel with this code.".to_owned(),
             };
             ServiceError::invalid("/panel", "unknown_code", message)

@@ -124,9 +124,13 @@ fn run(cli: &Cli) -> Result<(), Failure> {
         Command::Restore(options) => backup::restore(options, &config()?, &mut stdout()),
         Command::Rulebook(options) => rulebook::run(options, config()?, &mut stdout()),
         Command::Serve(rulebooks) => {
+            let config = config()?;
+            if !rulebooks.files.is_empty() && !config.is_development() {
+                return Err(rulebooks::ONLY_IN_DEVELOPMENT.into());
+            }
             let (file, again) = (cli.config.clone(), rulebooks.clone());
             let read = move || Ok(again.apply(Config::load(file.as_deref(), std::env::vars())?));
-            serve::run_with(rulebooks.apply(config()?), read)
+            serve::run_with(rulebooks.apply(config), read)
         }
         Command::Jobs(options) => jobs::run(options, config()?, &mut stdout()),
         Command::Migrate => {

@@ -11,6 +11,9 @@ use permanence_service::config::Config;
 
 use super::Failure;
 
+pub(super) const ONLY_IN_DEVELOPMENT: &str = "--rulebook: a server takes it only in development mode; set PERMANENCE__MODE=development to try it. \
+    For real cases run `permanence rulebook build FILE`, and list the built file in `plugins.libraries`";
+
 #[derive(Debug, Clone, Default, Args)]
 pub(crate) struct Rulebooks {
     /// Use this rulebook in place of the configured councils: a YAML file, a folder or a built file; repeat for several

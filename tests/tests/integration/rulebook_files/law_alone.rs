@@ -24,8 +24,8 @@ on_both_databases!(
     async fn it_imports_its_files_and_every_read_answers(database: &TestDatabase) {
         let home = Home::new();
         let overdue = returns(&home);
-        home.write("anytown/council.yaml", THREE_LINES);
-        home.list(&["{ file = 'anytown' }"]);
+        home.write("anytown.yaml", THREE_LINES);
+        home.list(&["{ file = 'anytown.yaml' }"]);
         let server = home.serve(database, &[]);
         let files = std::fs::read_dir(home.path("returns")).unwrap().map(|file| {
             let path = file.unwrap().path();
@@ -80,7 +80,9 @@ on_both_databases!(
                     }
                 }
                 count += 1;
-                if answer.status != 200 {
+                if read.id == "getNextFreeSitting" {
+                    assert!(answer.expect(400).text.contains("No panel hears"));
+                } else if answer.status != 200 {
                     faults.push(format!("{path}: {}", answer.text));
                 } else if answer.header("content-type") == "application/json" {
                     faults.extend(
@@ -118,7 +120,7 @@ fn example(parameter: &Value) -> String {
 fn a_report_needs_no_council() {
     let home = Home::new();
     let overdue = returns(&home);
-    home.write("anytown/council.yaml", THREE_LINES);
+    home.write("anytown.yaml", THREE_LINES);
     // The settings of a configured council do not stand in the way.
     let other = [("PERMANENCE__COUNCILS__OTHERTON__STEPS_TRACKED_FROM", "2026-01-01")];
     let report = |more: &str, title: &str| {
@@ -129,9 +131,9 @@ fn a_report_needs_no_council() {
     };
     let law = report("", "Law of England. ");
     assert!(overdue.iter().all(|child| law.contains(child)), "{law}");
-    assert_eq!(report(" --rulebook anytown", "Anytown Council. "), law);
+    assert_eq!(report(" --rulebook anytown.yaml", "Anytown Council. "), law);
     home.fails(
-        "report returns --out week.csv --rulebook anytown --council otherton",
+        "report returns --out week.csv --rulebook anytown.yaml --council otherton",
         &[],
         "choose one of: anytown",
     );

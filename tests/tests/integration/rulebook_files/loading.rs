@@ -76,7 +76,7 @@ fn each_fault_of_a_file_is_named() {
         document.to_string()
     };
     let coded = json!({ "coded": { "name": "moon_phase", "reads": [], "returns": [] } });
-    let form = json!([{ "code": "referral", "title": "Referral", "clauses": ["ANY-PANEL-01"], "schema": { "type": "object", "properties": { "x": { "pattern": "(" } } } }]);
+    let form = json!([{ "code": "referral", "title": "Referral", "clauses": ["ANY-PANEL-01"], "schema": { "type": "object", "additionalProperties": false, "properties": { "x": { "pattern": "(" } } } }]);
     let home = Home::new();
     for (document, cause) in [
         (with("/editions/0/rules/0/rule", coded), "it has coded rules (moon_phase)"),
@@ -123,6 +123,7 @@ fn the_commands_take_a_rulebook_without_a_configuration() {
     assert!(covered.contains("ANY-VISIT-01"), "{covered}");
     let demo = home.succeeds("demo --rulebook anytown.json --once --port 0 --children 24", &[]);
     assert!(demo.contains("of 1 council(s)") && demo.contains("Anytown Council: "), "{demo}");
+    home.fails("serve --rulebook anytown.json", &[], "set PERMANENCE__MODE=development");
     home.fails("evaluate --rulebook missing.yaml", &[], "it cannot be read");
     home.fails("evaluate --rulebook children", &[], "ends in .yaml or .json");
 }

@@ -13,7 +13,10 @@ use tokio::net::TcpStream;
 use super::{Anytown, Home, rulebook, text};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
-use crate::support::{library, pinned};
+use crate::support::{library, pinned, wait_until};
+
+const LIST_8: &str = "Child Unique ID,Date of Birth,Date Started to be Looked After,Child's Legal Status,Placement Type\n\
+    0071,01/02/2016,03/03/2025,C2,U4\n";
 
 impl Anytown {
     /// A child with one fact.
@@ -67,12 +70,12 @@ impl Anytown {
         assert_eq!(self.digest().await, before);
     }
 
-    /// The days by which the list of exceptions and the weekly list say that the visit is overdue.
-    async fn days_overdue(&self) -> [Option<u64>; 2] {
+    /// The day of February on which the visit was due, in the list of exceptions and in the weekly list.
+    async fn due_days(&self) -> [Option<u64>; 2] {
         let (exceptions, weekly) =
             (self.read("/exceptions").await, self.read("/overdue-children").await);
         [&exceptions["items"][0]["finding"], &weekly["items"][0]["reason"]]
-            .map(|it| it["daysOverdue"].as_u64())
+            .map(|it| it["dueOn"].as_str()?.strip_prefix("2026-02-")?.parse().ok())
     }
 }
 
@@ -81,17 +84,16 @@ on_both_databases!(
         let home = Home::new();
         home.deploy(&rulebook(10));
         let server = home.serve(database, &[]);
-        // Twenty-eight days ago.
         server.child("CH-1", "visitAgreedOn", json!("2026-02-02")).await;
-        assert_eq!(server.days_overdue().await, [Some(18); 2]);
+        assert_eq!(server.due_days().await, [Some(12); 2]);
 
         let (is_done, answered) = (Cell::new(false), Cell::new(0));
         let client = async || {
-            let mut last = 18;
+            let mut last = 12;
             for _ in 0..2_000 {
-                for days in server.days_overdue().await {
+                for days in server.due_days().await {
                     let days = days.expect("the child is on the list");
-                    assert!((13..=last).contains(&days), "{days} days after {last}");
+                    assert!((last..=17).contains(&days), "day {days} after day {last}");
                     last = days;
                 }
                 answered.set(answered.get() + 1);
@@ -105,7 +107,7 @@ on_both_databases!(
                 let digest = home.deploy(&rulebook(days));
                 server.reloads().await;
                 assert_eq!(server.digest().await, digest);
-                assert_eq!(server.days_overdue().await, [Some(28 - u64::from(days)); 2]);
+                assert_eq!(server.due_days().await, [Some(2 + u64::from(days)); 2]);
             }
             is_done.set(true);
         };
@@ -242,6 +244,22 @@ async fn a_request_keeps_the_rules_that_it_began_with() {
 }
 
 #[tokio::test]
+async fn a_new_rule_gives_a_task_for_a_child_whose_records_are_unchanged() {
+    let (home, database) = (Home::new(), TestDatabase::sqlite());
+    home.deploy(&rulebook(10));
+    let server = home.serve(&database, &[]);
+    server.child("CH-1", "visitAgreedOn", json!("2026-02-02")).await;
+    assert_eq!(server.read("/actions").await["items"], json!([]));
+    let mut document = rulebook(10);
+    let rule = &mut document["editions"][0]["rules"][2];
+    rule["when"]["fact"] = json!("visit_agreed_on");
+    rule["creates"]["occasion"] = json!("visit_agreed_on");
+    home.deploy(&document);
+    server.reloads().await;
+    assert_eq!(server.read("/actions").await["items"][0]["code"], "update_care_plan");
+}
+
+#[tokio::test]
 async fn councils_are_added_and_each_fault_leaves_the_rules_in_service() {
     let (home, database) = (Home::new(), TestDatabase::sqlite());
     let first = home.deploy(&rulebook(10));
@@ -283,6 +301,16 @@ async fn councils_are_added_and_each_fault_leaves_the_rules_in_service() {
     server.reloads().await;
     server.reloads().await;
     assert_eq!([status("otherton").await, status("somerset").await], [200, 200]);
+    let file = json!({ "name": "List 8 2026-02-27.csv", "content": LIST_8 });
+    let otherton_asks =
+        |method, path| server.0.ask_at("otherton", Role::IntegrationClient, method, path);
+    let body = json!({ "kind": "ssda903", "files": [file] });
+    otherton_asks(Method::POST, "/imports").json(&body).send().await.expect(202);
+    wait_until(60, async || {
+        let imports = otherton_asks(Method::GET, "/imports").send().await;
+        (imports.json()["items"][0]["status"] == "succeeded").then_some(()).ok_or(imports.text)
+    })
+    .await;
     assert!(metrics().await.contains("\npermanence_reload_failed 0\n"));
     assert_eq!(
         database.lines("SELECT council AS line FROM rulebooks ORDER BY council").await,
