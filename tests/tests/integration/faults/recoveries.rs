@@ -74,7 +74,7 @@ async fn a_follower_of_a_lost_recovery_is_told_to_start_again() {
     run(home.path(), &["backup", "friday"]);
     let server = restore(server, home.path(), "monday");
     create(&server, "lost", 1).await;
-    let seen = feed(&server, 1).await;
+    let seen = feed(&server, 2).await;
     assert_eq!(seen[0]["type"], RECOVERY);
 
     let server = restore(server, home.path(), "friday");
@@ -109,10 +109,11 @@ async fn a_follower_gets_every_change_after_the_restore_of_a_backup() {
     create(&server, "lost", 3).await;
     let position = last_position(&server).await;
     let server = restore(server, home.path(), "backup");
-    assert_follows(&feed(&server, position).await, 2, &[]);
+    // The rulebook and two cases were kept.
+    assert_follows(&feed(&server, position).await, 3, &[]);
     let cases = create(&server, "later", 5).await;
     let events = feed(&server, position).await;
-    assert_follows(&events, 2, &cases);
+    assert_follows(&events, 3, &cases);
     let position = sequence(events.last().expect("events"));
     // An ordinary restart is not a recovery.
     server.kill();
@@ -121,9 +122,9 @@ async fn a_follower_gets_every_change_after_the_restore_of_a_backup() {
     assert_eq!(feed(&server, position).await.len(), 1);
     let chain = server.ask(Role::Auditor, Method::GET, "/audit-chain").send().await;
     let chain = chain.expect(200).json();
-    // Nine changes, and those reads of the feed that have reached the audit trail.
+    // Ten changes, and those reads of the feed that have reached the audit trail.
     let count = chain["goodCount"].as_i64().expect("a number");
-    assert!(chain["intact"] == true && (9..30).contains(&count), "{chain}");
+    assert!(chain["intact"] == true && (10..30).contains(&count), "{chain}");
 }
 
 #[tokio::test]
@@ -149,7 +150,7 @@ async fn a_follower_is_refused_until_the_restore_of_a_snapshot_is_recorded() {
     assert_eq!(refused.faults(), [("/since".to_owned(), "unknown_position".to_owned())]);
     run(home.path(), &["restore", "--record-only"]);
     let cases = create(&server, "later", 5).await;
-    assert_follows(&feed(&server, 5).await, 2, &cases);
+    assert_follows(&feed(&server, 5).await, 3, &cases);
 }
 
 async fn serve(database: &TestDatabase) -> Day {

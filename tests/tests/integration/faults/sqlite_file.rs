@@ -45,7 +45,8 @@ async fn a_change_whose_sync_fails_is_never_visible_and_harms_no_other() {
     create_together(&server, "during", 503).await;
     assert_eq!(references(&server).await, acknowledged);
     let feed = server.ask(Role::IntegrationClient, Method::GET, "/events").send().await;
-    assert_eq!(feed.expect(200).json()["items"].as_array().map(Vec::len), Some(8));
+    // The rulebook, and the eight cases.
+    assert_eq!(feed.expect(200).json()["items"].as_array().map(Vec::len), Some(9));
     disk.mend();
     acknowledged.extend(create_together(&server, "after", 201).await);
     server.kill();
