@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use chrono::NaiveDate;
 use serde_json::Value;
 
-use super::{Asked, CodedRules, EvaluationError, Part, Parts, run};
+use super::{Asked, CodedRules, EvaluationError, Part, run};
 use crate::code::{ClauseId, FactName};
 use crate::evaluation::{Capability, Certainty, ClauseAnswer, Question};
 use crate::mechanism::{Coded, Context, Mechanism};
@@ -56,24 +56,20 @@ impl Survey {
         Self(policy)
     }
 
-    /// The clauses that apply to each child. A time limit applies once its clock has started, and a rule with
+    /// The clauses that apply to a child. A time limit applies once its clock has started, and a rule with
     /// `for_each` if there is an entry. A coded rule applies if its conditions hold; its code is not called.
-    pub fn of(&self, questions: &[&Question]) -> Result<Vec<Applying>, EvaluationError> {
+    pub fn of(&self, question: &Question) -> Result<Applying, EvaluationError> {
         let rules = self.0.rules_about_children();
-        let children = run(&self.0, &rules, questions, &WithoutCode, Asked::Capability)?;
-        let of_child = |(parts, question): (Parts<'_>, &&Question)| {
-            let mut applying = Applying::new();
-            for part in parts.into_iter().filter_map(|(_, part)| part) {
-                let Some(days) = days_to_meet(&part, self.has_entry(part.rule, question)) else {
-                    continue;
-                };
+        let parts = run(&self.0, &rules, &[question], &WithoutCode, Asked::Capability)?;
+        let mut applying = Applying::new();
+        for part in parts.into_iter().flatten().filter_map(|(_, part)| part) {
+            if let Some(days) = days_to_meet(&part, self.has_entry(part.rule, question)) {
                 for clause in part.clauses.iter() {
                     applying.entry(clause.clone()).or_default().extend(&days);
                 }
             }
-            applying
-        };
-        Ok(children.into_iter().zip(questions).map(of_child).collect())
+        }
+        Ok(applying)
     }
 
     /// `None` unless the rule runs for each entry of a list.

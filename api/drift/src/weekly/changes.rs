@@ -62,6 +62,8 @@ pub struct Changes {
     expected: BTreeMap<ClauseId, BTreeSet<FactName>>,
     /// Those of these facts that no child has had so far.
     unseen: BTreeSet<FactName>,
+    /// The clauses with the same rules on both sides that have applied to no child under the active rules.
+    pub silent_before: BTreeSet<ClauseId>,
     named: usize,
 }
 
@@ -123,6 +125,8 @@ impl Changes {
             }
             changes.unseen.extend(facts);
         }
+        let is_same = |id: &&ClauseId| active.rules_of(id).eq(draft.rules_of(id));
+        changes.silent_before = changes.expected.keys().filter(is_same).cloned().collect();
         changes
     }
 
@@ -142,6 +146,7 @@ impl Changes {
 
     pub(super) fn add(&mut self, case: &Case, active: &Judged, draft: &Judged) {
         self.cases.push(case.id);
+        self.silent_before.retain(|id| !active.applying.contains_key(id));
         let (before, after) = (&active.lists, &draft.lists);
         self.overdue.add(!before.overdue.is_empty(), !after.overdue.is_empty());
         self.due_soon.add(!before.due_soon.is_empty(), !after.due_soon.is_empty());

@@ -1,6 +1,5 @@
 //! Computes the weekly list under the active rules and under a draft. Nothing is stored.
 
-use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -9,9 +8,9 @@ use permanence_cases::child::Child;
 use permanence_core::evaluator::{Extent, Survey};
 use permanence_core::rulebook::Policy;
 use permanence_core::weekly::{Outlook, Window};
-use permanence_core::{Capability, Finding, Question};
+use permanence_core::{Capability, Finding};
 use permanence_host::plugins::draft::{self, Questions};
-use permanence_host::plugins::{Asked, Council, EvaluateError};
+use permanence_host::plugins::{Council, EvaluateError};
 use permanence_panel::due_work::{self, About, catch_up};
 use permanence_service::access::store::case_ids_within;
 use permanence_service::{CouncilContext, ServiceError};
@@ -29,8 +28,6 @@ pub const POINTER: &str = "/against/draft";
 
 /// Number of cases read at a time.
 const BATCH_SIZE: i64 = 200;
-/// Number of children after which the time is checked.
-const STEP: usize = 25;
 /// Maximum time for the rules of a draft, and what each child adds to it.
 const TIME_LIMIT: Duration = Duration::from_secs(10);
 const TIME_FOR_CHILD: Duration = Duration::from_millis(5);
@@ -76,8 +73,10 @@ pub async fn compare(
         let reports = reports_of(&context.services, &context.caller, ids).await?;
         let editions = Arc::clone(&editions);
         let work = draft::in_turn(move || {
-            for some in children.chunks(STEP) {
-                time_left = editions.compare(some, &reports, time_left, &mut changes)?;
+            for child in &children {
+                let reports = reports.get(&child.case.id).map(Vec::as_slice).unwrap_or_default();
+                let time = editions.compare(child, reports, &mut changes)?;
+                time_left = (time_left + TIME_FOR_CHILD).checked_sub(time).ok_or_else(too_slow)?;
             }
             Ok::<_, ServiceError>((changes, time_left))
         });
@@ -103,76 +102,55 @@ async fn within(
 }
 
 impl Editions {
-    /// Adds some children to the changes, and returns the time that the draft has left.
+    /// Adds a child to the changes, and returns the time that the draft took. One child at a time, so that a slow draft is
+    /// stopped early.
     fn compare(
         &self,
-        children: &[Child],
-        reports: &HashMap<CaseId, Vec<ReportOn>>,
-        time_left: Duration,
+        child: &Child,
+        reports: &[ReportOn],
         changes: &mut Changes,
     ) -> Result<Duration, ServiceError> {
-        let ask = |policy: &Policy| -> Result<Vec<ChildQuestions>, ServiceError> {
-            children.iter().map(|it| questions(&self.council, policy, it, self.window)).collect()
+        let judge = |survey: &Survey, asked: &ChildQuestions, findings, ahead| {
+            let applying =
+                survey.of(&asked.now.question).map_err(|_| EvaluateError::ServerFault)?;
+            let outlook = Outlook { situation: asked.situation.clone(), findings, ahead };
+            let lists = assess(&outlook, self.window, reports);
+            Ok::<_, EvaluateError>(Judged { lists, findings: outlook.findings, applying })
         };
-        let judge = |survey: &Survey, asked: &[ChildQuestions], now: Found, ahead: Found| {
-            let applying = survey.of(&plain(asked, |it| &it.now));
-            let applying = applying.map_err(|_| EvaluateError::ServerFault)?;
-            let all = children.iter().zip(asked).zip(now.into_iter().zip(ahead)).zip(applying);
-            let judged = all.map(|(((child, asked), (findings, ahead)), applying)| {
-                let outlook = Outlook { situation: asked.situation.clone(), findings, ahead };
-                let reports = reports.get(&child.case.id).map(Vec::as_slice).unwrap_or_default();
-                let lists = assess(&outlook, self.window, reports);
-                Judged { lists, findings: outlook.findings, applying }
-            });
-            Ok::<Vec<Judged>, ServiceError>(judged.collect())
-        };
-        let active = ask(&self.active.0)?;
-        let [now, ahead] = DAYS.map(|day| self.active_findings(&active, day));
-        let before = judge(&self.active.1, &active, now?, ahead?)?;
-        let started = Instant::now();
-        let draft = ask(&self.draft.0).map_err(unreadable)?;
-        let [now, ahead] = DAYS.map(|day| {
-            draft::findings(
-                &self.council,
-                Questions { policy: &self.active.0, children: &plain(&active, day) },
-                Questions { policy: &self.draft.0, children: &plain(&draft, day) },
-            )
-        });
-        let after = judge(&self.draft.1, &draft, now?, ahead?)?;
-        for ((child, asked), (before, after)) in
-            children.iter().zip(&draft).zip(before.iter().zip(&after))
-        {
-            changes.add(&child.case, before, after);
-            changes.note_facts(&self.draft.0, &asked.now.question);
-        }
-        let allowed = children.iter().fold(time_left, |time, _| time + TIME_FOR_CHILD);
-        allowed.checked_sub(started.elapsed()).ok_or_else(|| {
-            let message = format!(
-                "The rules of the draft need more than {} seconds and {} milliseconds for each child.",
-                TIME_LIMIT.as_secs(),
-                TIME_FOR_CHILD.as_millis()
-            );
-            ServiceError::invalid(POINTER, "draft_too_slow", message)
-        })
-    }
-
-    fn active_findings(&self, asked: &[ChildQuestions], day: Day) -> Result<Found, EvaluateError> {
-        let asked: Vec<&Asked> = asked.iter().map(day).collect();
+        let (council, window) = (&*self.council, self.window);
+        let active = questions(council, &self.active.0, child, window)?;
         let wanted = [(Capability::Exceptions, Extent::Findings)];
-        let answers = self.council.evaluate_several_here(wanted, &asked)?;
-        Ok(answers.into_iter().map(|[answer]| answer.findings).collect())
+        let answers = council.evaluate_several_here(wanted, &[&active.now, &active.ahead])?;
+        let [now, ahead] = two(answers.into_iter().map(|[answer]| answer.findings).collect())?;
+        let before = judge(&self.active.1, &active, now, ahead)?;
+
+        let started = Instant::now();
+        let draft = questions(council, &self.draft.0, child, window).map_err(unreadable)?;
+        let [of_active, of_draft] =
+            [&active, &draft].map(|it| [&it.now.question, &it.ahead.question]);
+        let [now, ahead] = two(draft::findings(
+            council,
+            Questions { policy: &self.active.0, questions: &of_active },
+            Questions { policy: &self.draft.0, questions: &of_draft },
+        )?)?;
+        changes.add(&child.case, &before, &judge(&self.draft.1, &draft, now, ahead)?);
+        changes.note_facts(&self.draft.0, &draft.now.question);
+        Ok(started.elapsed())
     }
 }
 
-/// The findings on each child.
-type Found = Vec<Vec<Finding>>;
+/// The findings on the day of the list, and those at the end of its window.
+fn two(findings: Vec<Vec<Finding>>) -> Result<[Vec<Finding>; 2], EvaluateError> {
+    findings.try_into().map_err(|_| EvaluateError::ServerFault)
+}
 
-/// Selects the question about the day of the list, or that about the end of its window.
-type Day = fn(&ChildQuestions) -> &Asked;
-const DAYS: [Day; 2] = [|it| &it.now, |it| &it.ahead];
-
-fn plain(asked: &[ChildQuestions], day: Day) -> Vec<&Question> {
-    asked.iter().map(|it| &day(it).question).collect()
+fn too_slow() -> ServiceError {
+    let message = format!(
+        "The rules of the draft need more than {} seconds, plus {} milliseconds for each child.",
+        TIME_LIMIT.as_secs(),
+        TIME_FOR_CHILD.as_millis()
+    );
+    ServiceError::invalid(POINTER, "draft_too_slow", message)
 }
 
 /// As active rules, such a draft would fail for the whole weekly list.

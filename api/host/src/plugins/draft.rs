@@ -127,14 +127,14 @@ impl Size {
     }
 }
 
-/// An edition, with one question about each child.
+/// An edition, with the questions to it.
 #[derive(Clone, Copy)]
 pub struct Questions<'a> {
     pub policy: &'a Policy,
-    pub children: &'a [&'a Question],
+    pub questions: &'a [&'a Question],
 }
 
-/// The findings of a draft and the law on each child, as for the weekly list. It blocks on coded rules.
+/// The findings of a draft and the law for each question, as for the weekly list. It blocks on coded rules.
 ///
 /// A coded rule of the draft gets the answer of the active rule with its name to the active question. So it changes
 /// nothing, and a draft cannot make the library fail. Without such a rule it gives no answer.
@@ -148,9 +148,9 @@ pub fn findings(
     let code = Code { council, policy: active.policy, capabilities, one_clause: false };
     let answers = code.outcome(|library| {
         let coded = AsActive { library, active, draft: draft.policy };
-        evaluate_several(draft.policy, wanted, draft.children, &coded)
+        evaluate_several(draft.policy, wanted, draft.questions, &coded)
     })?;
-    let findings = draft.children.iter().zip(answers).map(|(question, mut answers)| {
+    let findings = draft.questions.iter().zip(answers).map(|(question, mut answers)| {
         statute::beside(wanted, question, &mut answers);
         let [answer] = answers;
         answer.findings
@@ -170,14 +170,14 @@ impl CodedRules for AsActive<'_> {
         coded: &Coded,
         questions: &[&Question],
     ) -> Result<Vec<ClauseAnswer>, EvaluationError> {
-        let Questions { policy, children } = self.active;
+        let Questions { policy, questions: asked } = self.active;
         let mut rules = policy.rules(Capability::Exceptions);
         let Some((rule, active)) = rules
             .find_map(|rule| Some((rule, rule.rule.coded().filter(|it| it.name == coded.name)?)))
         else {
             return Ok(vec![ClauseAnswer::default(); questions.len()]);
         };
-        let derived: Vec<_> = children.iter().map(|it| policy.with_derived([rule], it)).collect();
+        let derived: Vec<_> = asked.iter().map(|it| policy.with_derived([rule], it)).collect();
         let derived: Vec<&Question> = derived.iter().map(AsRef::as_ref).collect();
         let mut answers = self.library.answer(active, &derived)?;
         // The draft may have given the rule other clauses.

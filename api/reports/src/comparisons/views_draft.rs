@@ -134,6 +134,9 @@ pub struct SilentClause {
     #[rule(len(1, 80))]
     #[schema(example = "ANY-ACTION-01")]
     pub clause: String,
+    /// False if the active rules have the same clause, and there it applies to no child either.
+    #[schema(example = true)]
+    pub is_new: bool,
     /// The facts that it reads and that none of the children has, which is often the cause.
     #[rule(items(0, 10000))]
     #[schema(example = json!(["lifeStoryStartedOn"]))]
@@ -155,6 +158,7 @@ impl DraftComparison {
     pub(crate) fn new(changes: Changes, later_editions: Vec<String>) -> Self {
         let silent = changes.silent().map(|(clause, facts)| SilentClause {
             clause: clause.to_string(),
+            is_new: !changes.silent_before.contains(clause),
             facts_of_no_child: facts.iter().map(|fact| fact.camel()).collect(),
         });
         let silent = silent.collect();

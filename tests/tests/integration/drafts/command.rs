@@ -35,9 +35,9 @@ async fn the_command_prints_what_a_service_answers() {
     add(&mut draft, "ANY-MATCH-01", "deadline", deadline("matched_on", "2 weeks"));
     let report = printed(compare(draft.clone(), &[]));
     for lines in [
-        "  overdue: 3, now 1\n",
+        "  overdue: 3 instead of 1\n",
         "Join the list of overdue children\n  CH-2: ANY-DRIFT-01\n  CH-3: ANY-DRIFT-01\n",
-        "  2 children newly overdue\n    CH-2: due 16 February 2026, now 16 March 2026\n",
+        "  2 children newly overdue\n    CH-2: due 16 February 2026 instead of 16 March 2026\n",
         "Clauses that apply to no child\n  ANY-MATCH-01: no child has matched_on\n",
     ] {
         assert!(report.contains(lines), "{lines}{report}");
@@ -56,15 +56,14 @@ async fn the_command_prints_what_a_service_answers() {
 fn two_files_are_compared_on_returns_without_a_service() {
     let folder = tempfile::tempdir().unwrap();
     invent_returns(folder.path());
-    let active = "council: { code: anytown, name: Anytown Council, gss: E00000000 }\n\
+    let active = "format: 2\ncouncil: { code: anytown, name: Anytown Council, gss: E00000000 }\n\
         edition: { id: '1', title: Permanence procedure }\n";
-    std::fs::create_dir(folder.path().join("active")).unwrap();
-    std::fs::write(folder.path().join("active/council.yaml"), active).unwrap();
+    std::fs::write(folder.path().join("active.yaml"), active).unwrap();
     let mut draft = rulebook("8 weeks");
     add(&mut draft, "ANY-CARE-01", "exception", deadline("became_looked_after_on", "1 years"));
     std::fs::write(folder.path().join("draft.json"), draft.to_string()).unwrap();
     let arguments =
-        "rulebook compare draft.json returns --against active --as-of 2026-03-02 --json";
+        "rulebook compare draft.json returns --against active.yaml --as-of 2026-03-02 --json";
     let answer = printed(permanence(folder.path(), &arguments.split(' ').collect::<Vec<_>>()));
     let found = &serde_json::from_str::<Value>(&answer).unwrap()["draft"];
     let joining = found["joining"].as_array().unwrap();
@@ -111,6 +110,10 @@ async fn the_active_rules_of_each_council_change_nothing() {
                 "{clause}"
             );
         }
+        assert!(
+            found["silent"].as_array().unwrap().iter().all(|it| it["isNew"] == false),
+            "{code}"
+        );
         let reasons = each(&found["notCompared"], "reason");
         assert!(reasons.iter().all(|it| *it == "coded"), "{code}: {reasons:?}");
         // The library is not asked for rules that it does not have.

@@ -54,7 +54,9 @@ on_both_databases!(
         draft["editions"][0]["rules"][1]["severity"] = json!("escalated");
         let found = changes(&app, &draft).await;
         assert_eq!(each(&found["silent"], "clause"), ["ANY-SILENT-01", "ANY-UNKNOWN-01"]);
-        assert_eq!(found["silent"][0]["factsOfNoChild"], json!(["lifeStoryOn"]));
+        let silent =
+            json!({ "clause": "ANY-SILENT-01", "isNew": true, "factsOfNoChild": ["lifeStoryOn"] });
+        assert_eq!(found["silent"][0], silent);
         let missing = json!([{ "fact": "lifeStoryOn", "children": counts(0, 3) }]);
         assert_eq!(clause(&found, "ANY-UNKNOWN-01")["missingFacts"], missing);
         assert_eq!(found["overdue"], counts(1, 1));

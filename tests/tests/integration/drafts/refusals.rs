@@ -67,3 +67,23 @@ async fn a_draft_past_a_limit_is_refused() {
         );
     }
 }
+
+#[tokio::test]
+async fn a_slow_draft_is_stopped() {
+    let (app, _) = anytown(&TestDatabase::sqlite(), &[]).await;
+    let token = app.token("anytown", Role::HeadOfService);
+    let mut draft = rulebook("8 weeks");
+    let always = json!({ "when": { "fact": "date_of_birth", "known": true }, "value": 1_000 });
+    draft["editions"][0]["derived"] =
+        json!({ "often": { "means": "Often.", "first_of": [always] } });
+    let mut slow = deadline("date_of_birth", "5000 working_days");
+    slow["for_each"] = json!({ "of": "often" });
+    add(&mut draft, "ANY-SLOW-01", "exception", slow);
+    // Enough children for the limit on a fast machine too.
+    for number in 0..200 {
+        let case = json!({ "reference": format!("MORE-{number}"), "dateOfBirth": "2019-05-04" });
+        app.post(&format!("{COUNCIL}/cases")).token(&token).json(&case).send().await.expect(201);
+    }
+    let refused = send(&app, &token, &request(&draft)).await;
+    assert_eq!(refused.faults(), [("/against/draft".into(), "draft_too_slow".into())]);
+}

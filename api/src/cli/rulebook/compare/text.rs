@@ -91,6 +91,7 @@ struct Changed {
 #[serde(rename_all = "camelCase")]
 struct Silent {
     clause: String,
+    is_new: bool,
     facts_of_no_child: Vec<String>,
 }
 
@@ -103,8 +104,8 @@ struct NotCompared {
 impl fmt::Display for Count {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.active == self.draft {
-            true => write!(f, "{}, as now", self.active),
-            false => write!(f, "{}, now {}", self.draft, self.active),
+            true => write!(f, "{}, unchanged", self.active),
+            false => write!(f, "{} instead of {}", self.draft, self.active),
         }
     }
 }
@@ -139,14 +140,17 @@ pub(super) fn write(comparison: &Comparison, out: &mut impl Write) -> Result<()>
     for (clause, lines) in changes {
         section(out, clause, &lines)?;
     }
-    let silent = draft.silent.iter().map(|it| {
+    let (new, old): (Vec<&Silent>, Vec<&Silent>) = draft.silent.iter().partition(|it| it.is_new);
+    let old: Vec<&str> = old.iter().map(|it| it.clause.as_str()).collect();
+    let old = (!old.is_empty()).then(|| format!("as with the active rules: {}", old.join(", ")));
+    let silent = new.iter().map(|it| {
         let facts: Vec<String> = it.facts_of_no_child.iter().map(|fact| snake(fact)).collect();
         match facts.is_empty() {
             true => it.clause.clone(),
             false => format!("{}: no child has {}", it.clause, facts.join(", ")),
         }
     });
-    section(out, "Clauses that apply to no child", &silent.collect::<Vec<_>>())?;
+    section(out, "Clauses that apply to no child", &silent.chain(old).collect::<Vec<_>>())?;
     let not_compared = NOT_COMPARED.iter().filter_map(|(reason, words)| {
         let clauses = draft.not_compared.iter().filter(|it| it.reason == *reason);
         let clauses: Vec<&str> = clauses.map(|it| it.clause.as_str()).collect();
@@ -188,10 +192,10 @@ impl Changed {
         let reference = &self.reference;
         match (self.draft_due_on.map(long_date), self.active_due_on.map(long_date)) {
             (Some(draft), Some(now)) if draft != now => {
-                format!("{reference}: due {draft}, now {now}")
+                format!("{reference}: due {draft} instead of {now}")
             }
             (Some(draft), _) => format!("{reference}: due {draft}"),
-            (None, Some(now)) => format!("{reference}: no date, now due {now}"),
+            (None, Some(now)) => format!("{reference}: no date instead of {now}"),
             (None, None) => reference.clone(),
         }
     }
