@@ -39,16 +39,18 @@ pub(crate) fn define(all: &Definitions, dictionary: &mut Dictionary) -> Vec<(Str
     let mut problems = Vec::new();
     let mut add = |name: &FactName, fault: Fault| problems.push((format!("derived {name}"), fault));
     let mut waiting: BTreeMap<&FactName, BTreeSet<&FactName>> = BTreeMap::new();
+    let mut faulty: BTreeSet<&FactName> = BTreeSet::new();
     for (name, derived) in all {
         if *name == "as_of" || dictionary.by_wire_name(&name.camel()).is_some() {
-            add(name, (None, "there is already a fact of this name: choose another".to_owned()));
+            let text = "there is already a fact with this name, or with it as an older name: choose another";
+            add(name, (None, text.to_owned()));
+            faulty.insert(name);
         } else {
             waiting.insert(name, derived.named_facts().collect());
         }
     }
     // The depth and the number of joined lists of each fact without a problem.
     let mut sizes: BTreeMap<&FactName, (usize, usize)> = BTreeMap::new();
-    let mut faulty: BTreeSet<&FactName> = BTreeSet::new();
     while let Some((name, circle)) = next(&waiting) {
         let (Some(reads), Some(derived)) = (waiting.remove(name), all.get(name)) else { break };
         let size = |name: &FactName| sizes.get(name).copied().unwrap_or((0, 1));

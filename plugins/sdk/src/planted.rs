@@ -81,6 +81,8 @@ fn unlike_the_register(edition: &Policy, register: &Register) -> Vec<String> {
 fn unmet(edition: &Policy) -> Result<Vec<String>, String> {
     let mut bare = edition.rulebook.clone();
     bare.rules.clear();
+    // These may read the entries of a checklist, which are facts only because of its rule.
+    bare.derived.clear();
     // These need the rules that create their follow-ups.
     bare.letters.clear();
     bare.recorded.retain(|entry| entry.completes.is_empty());
