@@ -96,6 +96,28 @@ trackers:
         completedOn: {type: string, format: date, description: Day on which it was}
         adherence: {type: string, maxLength: 4000, description: Whether it is kept to}
 
+derived:
+  decisions_listed: {means: The decisions in the question., entries: decisions, if_unknown: ignore}
+  decisions_of_panel: {means: The decisions of the panel so far., entries: panel_decisions, dated_by: decided_on, if_unknown: ignore}
+  decisions_to_track:
+    means: The decisions that belong on the tracking sheet.
+    first_of: [{when: {fact: decisions, absent: false}, fact: decisions_listed}, {fact: decisions_of_panel}]
+  decisions_on_sheet: {means: The decisions on the tracking sheet., all: [decision, child], of: tracker_entries, if_unknown: ignore}
+  unmarked_decisions:
+    means: The decisions that do not say themselves that they are tracked.
+    all: [id, decision, child]
+    of: decisions_to_track
+    where:
+      - {member: tracker_entry, yes: false}
+      - {member: tracked, yes: false}
+      - {member: tracked_on, yes: false}
+      - not: {any: [{member: tracker_entry, after: as_of}, {member: tracked_on, after: as_of}]}
+    if_unknown: ignore
+  untracked_decisions:
+    means: The decisions that are not on the tracking sheet.
+    entries: unmarked_decisions
+    where: [{not: {member: entry, among: decisions_on_sheet}}]
+
 rules:
   - clauses: [BRA-RECORD-01]
     creates: {kind: record, code: summary, due: summary_due_on, if_given: summary_due_on, responsible: court_consultant}
@@ -122,10 +144,7 @@ rules:
     responsible: court_consultant
     creates: {kind: record, code: panel_decision_tracker}
     rule:
-      coded:
-        name: decision_tracking
-        reads: [decisions, panel_decisions, tracker_entries]
-        returns: [decisions_not_tracked]
+      lookup: {rows: [], repeats: {decisions_not_tracked: untracked_decisions}}
 
   # The working group of the panel reads it; the three who receive written advice only for a child of their own.
   - clauses: [BRA-RECORD-03]

@@ -34,6 +34,33 @@ clauses:
     values:
       at_review_number: 2
 
+derived:
+  second_listed_review_on:
+    means: The day of the listed review with the number 2.
+    first: review_on
+    of: reviews
+    where: [{member: review_number, is: 2}]
+    planned: true
+    if_unknown: ignore
+  second_review_held_on:
+    means: The day of the second review, from the list of reviews or from the review that the question is about.
+    first_of:
+      - second_listed_review_on
+      - when: {all: [{fact: review_on, known: true}, {any: [{fact: review_number, absent: true}, {fact: review_number, is: 2}]}]}
+        fact: review_on
+    if_unknown: ignore
+  sgo_referral_listed_on:
+    means: The day of the referral form among the papers.
+    first: [completed_on, sent_on, received_on, received_at]
+    of: documents
+    where:
+      - {member: document, is: sgo_referral_form}
+      - {fact: sgo_referral_sent_on, yes: false}
+      - {fact: send_sgo_referral_form, yes: false}
+      - not: {fact: actions_done, contains: send_sgo_referral_form}
+      - {fact: documents, contains: sgo_referral_form}
+    if_unknown: ignore
+
 rules:
   # Only the early permanence panel starts this clock; a sitting of another panel does not.
   - clauses: [DUD-DEADLINE-03]
@@ -137,11 +164,20 @@ rules:
         - {fact: current_plan, is: special_guardianship}
         - {all: [{fact: current_plan, absent: true}, {not: {fact: option, is_not: special_guardianship}}]}
     rule:
-      coded:
-        name: sgo_referral
-        reads: [second_statutory_review_on, review_on, review_number, reviews, sgo_referral_sent_on, send_sgo_referral_form,
-          actions_done, documents]
-        returns: [referral_due_on, referral_late]
+      due_date:
+        from:
+          - {fact: second_statutory_review_on, offset: &referral_period 5 working_days}
+          - {fact: second_review_held_on, offset: *referral_period}
+        met_by: [sgo_referral_sent_on, send_sgo_referral_form, sgo_referral_listed_on]
+        met_in: [{list: actions_done, any_of: [send_sgo_referral_form]}]
+        met_when:
+          any:
+            - {fact: sgo_referral_sent_on, yes: true}
+            - {fact: send_sgo_referral_form, yes: true}
+            - {fact: actions_done, contains: send_sgo_referral_form}
+            - {fact: documents, contains: sgo_referral_form}
+        flag: sgo_referral_overdue
+        returns: {due: referral_due_on, late: referral_late}
     otherwise: {referral_due_on: null, referral_late: false}
 
   - clauses: [DUD-CHECKPOINT-01]

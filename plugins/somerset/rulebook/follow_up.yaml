@@ -198,24 +198,57 @@ rules:
         met_when: { fact: sittings_ratified, on_or_after: last_heard_on }
         flag: minutes_overdue
 
-  # One for each child, and one for each set of carers: code (src/rules/filing.rs).
   - clauses: [SOM-RECORD-01]
     concerns: { fact: approved_by_chair_on, absent: false }
+    when: { fact: approved_by_chair_on, yes: true }
+    message: The notes that the Chair agreed to go on this file.
+    for_each: { of: children_to_file, named_by: [child, text] }
     rule:
-      coded:
-        name: child_files
-        reads: [approved_by_chair_on, agenda]
-        returns: [actions]
+      create_actions:
+        actions:
+          - action: add_minutes_to_child_file
+            responsible: panel_administrator
+            responsible_assumed: true
+            with: { system: LCS, place: forms_tab/permanence_panel_meeting_form }
+        returns: actions
     creates: { kind: record }
 
   - clauses: [SOM-RECORD-02]
     concerns: { fact: approved_by_chair_on, absent: false }
+    when: { fact: approved_by_chair_on, yes: true }
+    message: The notes that the Chair agreed to go on this file.
+    for_each: { of: carers_to_file, named_by: carer }
     rule:
-      coded:
-        name: carer_files
-        reads: [approved_by_chair_on, agenda, request_type, carer]
-        returns: [actions]
+      create_actions:
+        actions:
+          - { action: add_minutes_to_carer_file, responsible: panel_administrator, responsible_assumed: true }
+        returns: actions
     creates: { kind: record }
+
+derived:
+  agenda_size: { means: The agenda if it is given as a number., first: integer, of: agenda, if_unknown: ignore }
+  agenda_by_child: { means: One item for each child., entries: agenda, one_per: [child, text], if_unknown: ignore }
+  agenda_by_carer:
+    means: One item for each set of carers.
+    entries: agenda
+    where:
+      - any:
+          - member: request_type
+            one_of: &about_carers [permanent_fostering_match, staying_put, special_guardianship_support,
+              sgo_financial_assessment, connected_person_temporary_approval]
+          - { member: code, one_of: *about_carers }
+          - { member: carer, yes: true }
+    one_per: carer
+    if_unknown: ignore
+  children_to_file:
+    means: The children whose files get the notes, or their number. Without an agenda, the question is about one child.
+    first_of: [agenda_size, { when: { fact: agenda, absent: false }, fact: agenda_by_child }, { value: 1 }]
+  carers_to_file:
+    means: The carers whose files get the notes, or their number. Without a list of items, the question is about one item.
+    first_of:
+      - { when: { all: [{ fact: agenda, at_least: 0 }, { fact: agenda_size, known: false }] }, fact: agenda_by_carer }
+      - { when: { any: [{ fact: request_type, one_of: *about_carers }, { fact: carer, yes: true }] }, value: 1 }
+    if_unknown: ignore
 
 recorded:
   - { fact: last_heard_on, from: decision, where: { outside_panel: false }, member: panel_date }

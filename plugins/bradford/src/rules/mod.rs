@@ -6,7 +6,6 @@ mod carried_actions;
 mod chair_decision;
 mod decision_actions;
 mod decision_summary;
-mod decision_tracking;
 mod discharge_heard;
 mod fostering_section;
 mod further_review;
@@ -39,7 +38,6 @@ pub(crate) fn of(name: &str) -> Option<Answer> {
         "chair_decision" => chair_decision::answer,
         "decision_actions" => decision_actions::answer,
         "decision_summary" => decision_summary::answer,
-        "decision_tracking" => decision_tracking::answer,
         "discharge_heard" => discharge_heard::answer,
         "fostering_section" => fostering_section::answer,
         "further_review" => further_review::answer,

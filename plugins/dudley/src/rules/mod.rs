@@ -7,7 +7,6 @@ mod initial_sections;
 mod pen_picture;
 mod referral_day;
 mod sgo_recommendation;
-mod sgo_referral;
 
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 
@@ -24,7 +23,6 @@ pub(crate) fn of(name: &str) -> Option<Answer> {
         "pen_picture" => pen_picture::answer,
         "referral_day" => referral_day::answer,
         "sgo_recommendation" => sgo_recommendation::answer,
-        "sgo_referral" => sgo_referral::answer,
         _ => return None,
     })
 }

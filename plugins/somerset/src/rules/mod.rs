@@ -1,3 +1,0 @@
-//! Rules that data cannot express, one file for each.
-
-pub(crate) mod filing;
