@@ -6,7 +6,9 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use clap::Args;
-use permanence_core::contract::{effects, origin};
+use permanence_core::contract::{effects, fact, origin};
+use permanence_core::facts::FactType;
+use permanence_core::mechanism::Context;
 use permanence_core::rulebook::{Clause, Policy, Step};
 use permanence_core::story::Standing;
 use permanence_core::{Capability, FactName};
@@ -17,6 +19,18 @@ use permanence_plugin::build::Compiled;
 use super::{counted, listed, read};
 use crate::cli::Failure;
 use crate::stories::{self, Book};
+
+/// Facts that say which sitting a question is about. The server supplies them, so an officer need not check them.
+const OF_THE_CALENDAR: [&str; 8] = [
+    fact::PANEL,
+    fact::PANEL_DATES,
+    fact::ANCHOR_DATE,
+    fact::STARTS_AT,
+    fact::FULL_SITTINGS,
+    fact::DEFERRED_ON,
+    "asked_at",
+    Step::TRACKED_FROM,
+];
 
 /// Options of the command.
 #[derive(Debug, Default, Args)]
@@ -67,11 +81,13 @@ fn describe(policy: &Policy, clause: &Clause, out: &mut impl Write) -> Result<()
     writeln!(out, "\n{}: {}\n  acts: {}", clause.id, clause.says.trim(), acts.join("; "))?;
     let mut facts: BTreeSet<FactName> = BTreeSet::new();
     policy.rules_of(&clause.id).for_each(|rule| rule.named_facts(&mut facts));
-    // An answer on a checklist can be sent as a fact of its own, but stored papers need none.
+    facts.extend(policy.facts_of(&clause.id));
+    // An entry of a checklist can be sent as a fact of its own, but stored papers need none.
     let is_shown = |name: &FactName| {
         let fact = policy.dictionary().get(name.as_str());
-        *name != Step::TRACKED_FROM
-            && fact.is_some_and(|it| it.kind != permanence_core::facts::FactType::Answer)
+        !OF_THE_CALENDAR.contains(&name.as_str())
+            && !Context::PERIOD.contains(&name.as_str())
+            && fact.is_some_and(|fact| fact.kind != FactType::Answer)
     };
     let mut origins: Vec<(String, Vec<&str>)> = Vec::new();
     for fact in facts.iter().filter(|name| is_shown(name)) {

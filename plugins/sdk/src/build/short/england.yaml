@@ -18,8 +18,8 @@ panels:
       recommendation:
         at: Fostering Services (England) Regulations 2011, regs 25(1) and 27
         reading: The regulations are about approving carers. They are applied to every item of this panel.
-      decision: { at: National minimum standard for fostering 14.9 }
-      notice: { at: National minimum standard for fostering 14.10 }
+      decision: { at: National minimum standard for fostering 14.9, reading: &reported The periods follow reports of the standard and not its own text. }
+      notice: { at: National minimum standard for fostering 14.10, reading: *reported }
 
   england.adoption_panel:
     chair: [chair, deputy_chair]

@@ -47,7 +47,7 @@ pub(super) struct ShortPanel {
     venue: Option<String>,
     /// The roles that may chair, in order of precedence. To refuse decisions without them, name them under `quorum` too.
     chair: Many<Code>,
-    /// The roles of its members.
+    /// The roles of its other members; list a role twice if it has two seats. Only members count for the quorum.
     members: Many<Code>,
     /// Who must be present. Without them the panel can only postpone an item.
     quorum: Many<QuorumNeed>,
@@ -302,9 +302,12 @@ impl<'a> Writer<'a, '_> {
 
     fn members(&mut self) {
         let panel = self.panel;
-        let mut roles: Vec<&Code> = Vec::new();
-        for role in panel.chair.iter().chain(panel.members.iter()) {
-            if !roles.contains(&role) {
+        // A role that is listed twice under `members` has two seats.
+        let mut roles: Vec<&Code> = panel.chair.iter().collect();
+        roles.retain(|role| !panel.members.contains(role));
+        roles.extend(panel.members.iter());
+        for role in panel.quorum.iter().flat_map(|need| need.of.iter().chain(&need.each_of)) {
+            if !roles.is_empty() && !roles.contains(&role) {
                 roles.push(role);
             }
         }

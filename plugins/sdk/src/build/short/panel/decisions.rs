@@ -181,12 +181,6 @@ impl Writer<'_, '_> {
     }
 
     fn only_after_recommendation(&mut self, id: &str, to: &Code) {
-        let source = self.source("recommends");
-        let fact = json!({ "type": "boolean", "means": "Whether the panel has made its recommendation on this booking." });
-        if self.to.implied_fact("item_recommended", Node::from_json(fact, &source.at)) {
-            let recorded = json!({ "fact": "item_recommended", "from": "recommendation", "where": { "this_booking": true }, "take": "any" });
-            self.to.push("recorded", recorded, source);
-        }
         let outcomes =
             self.vocabulary.lists().get("outcomes").into_iter().flat_map(|list| &list.codes);
         let postponing =
@@ -194,7 +188,7 @@ impl Writer<'_, '_> {
         let postponing: Vec<&Code> = postponing.map(|(code, _)| code).collect();
         let when = json!({ "when": [{ "not": { "fact": "outcome", "one_of": postponing } }] });
         let requirements = json!([
-            { "reason": "recommendation_missing", "requires": { "fact": "item_recommended", "is": true } },
+            { "reason": "recommendation_missing", "requires": { "fact": "recommended_on", "known": true } },
             { "reason": "decided_by_panel_member", "requires": { "not": { "fact": "decided_by_member", "is": true } } },
         ]);
         let first =

@@ -104,8 +104,8 @@ impl Writer<'_, '_> {
             &mut self.long,
             json!({ "papers": due.as_ref().map_or(json!("not_said"), |(long, _)| long.clone()) }),
         );
-        if let Some((_, when)) = due {
-            self.deadline(&when, checklist);
+        if let Some((long, when)) = due {
+            self.deadline(&long, &when, checklist);
         }
         if let Some(before) = self.to.positive(papers.to_members, source) {
             let says = format!(
@@ -175,7 +175,7 @@ impl Writer<'_, '_> {
         Some((long, format!("by {} on the {weekday:?} before the sitting", time.format("%H:%M"))))
     }
 
-    fn deadline(&mut self, when: &str, checklist_clause: Option<String>) {
+    fn deadline(&mut self, due: &Value, when: &str, checklist_clause: Option<String>) {
         let removes = self.panel.papers.if_late == Some(IfLate::RemoveFromList);
         let then = if removes {
             "A case whose papers are late is removed from the list"
@@ -184,6 +184,16 @@ impl Writer<'_, '_> {
         };
         let id =
             self.clause(Part::Deadline, "paperwork", format!("Papers are due {when}. {then}."));
+        let date = match due.get("at") {
+            Some(at) => {
+                json!({ "cut_off": { "sitting": "panel_date", "at": at, "returns": { "due_at": "paperwork_due_at" } } })
+            }
+            None => {
+                let from = json!([{ "fact": "panel_date", "offset": due.get("on") }]);
+                json!({ "due_date": { "from": from, "returns": { "due": "paperwork_due_on" } } })
+            }
+        };
+        self.rule("papers", &id, json!({ "rule": date }));
         if checklist_clause.is_none() {
             // Without a checklist the papers would never be complete.
             self.rule("papers", &id, checklist(json!({})));
