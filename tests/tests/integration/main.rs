@@ -12,6 +12,7 @@ mod faults;
 mod front_end;
 mod http;
 mod imports;
+mod law;
 mod markers;
 mod openapi;
 mod panel;
