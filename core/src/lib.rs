@@ -31,6 +31,7 @@ pub mod story;
 pub mod unused;
 pub mod vocabulary;
 pub mod weekly;
+mod word_or;
 
 pub use code::{ClauseId, Code, CouncilCode, FactName};
 pub use evaluation::{

@@ -69,6 +69,21 @@ fn a_code_that_the_council_lists_is_correct() {
 }
 
 #[test]
+fn a_wrong_date_deep_in_a_rule_is_named() {
+    for (date, text) in [
+        (json!("2026-02-30"), "2026-02-30 is not a day of the calendar"),
+        (json!({ "fact": "matched_on", "offset": "6 months" }), "Did you mean calendar_months?"),
+        (json!({ "fact": "matched_on", "ofset": "6 weeks" }), "unknown field `ofset`"),
+    ] {
+        let mut book = anytown();
+        let item = &mut book["rules"][1]["rule"]["checklist"]["required"][1];
+        item["when"] = json!({ "fact": "heard_on", "before": date });
+        let error = serde_json::from_value::<Rulebook>(book).unwrap_err().to_string();
+        assert!(error.contains(text), "{error}");
+    }
+}
+
+#[test]
 fn periods_are_read_from_digits_and_words() {
     for (text, periods) in [
         ("Within Ten working days, then every 6 weeks.", "10 working_days, 6 weeks"),

@@ -2,20 +2,19 @@
 
 use chrono::{NaiveDate, NaiveDateTime};
 use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
+use serde::de::Error as _;
+use serde::{Deserialize, Deserializer, Serialize};
 
 use super::subject::Subject;
 use crate::calendar::Offset;
 use crate::code::FactName;
 use crate::facts::FactValue;
 use crate::mechanism::Context;
+use crate::word_or::WordOr;
 
 /// A point in time to compare with: a fact, `as_of`, or one of them moved by an offset.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
-#[serde(
-    untagged,
-    expecting = "expected a day of the calendar such as 2026-02-28, a fact, or a fact with an offset such as { fact: matched_on, offset: 6 calendar_months }"
-)]
+#[derive(Debug, Clone, PartialEq, Serialize, JsonSchema)]
+#[serde(untagged)]
 pub enum When {
     /// A fixed day.
     Day(NaiveDate),
@@ -46,6 +45,39 @@ pub struct Moved {
     pub fact: FactName,
     /// How far it is moved.
     pub offset: Offset,
+}
+
+/// A [`Moved`] or an [`OfEntry`].
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Written {
+    fact: Option<FactName>,
+    offset: Option<Offset>,
+    #[serde(default)]
+    member: Option<FactName>,
+}
+
+impl<'de> Deserialize<'de> for When {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let when = match WordOr::<Written>::deserialize(deserializer)? {
+            WordOr::Word(word) if word.starts_with(|it: char| it.is_ascii_alphabetic()) => {
+                FactName::new(word).map(Self::Fact).map_err(|error| error.to_string())
+            }
+            WordOr::Word(word) => word.parse().map(Self::Day).map_err(|_| {
+                format!("{word} is not a day of the calendar. Write it like 2026-02-28.")
+            }),
+            WordOr::Record(Written { fact: Some(fact), member: None, offset: Some(offset) }) => {
+                Ok(Self::Moved(Moved { fact, offset }))
+            }
+            WordOr::Record(Written { fact: None, member: Some(member), offset }) => {
+                Ok(Self::Member(OfEntry { member, offset }))
+            }
+            WordOr::Record(_) => {
+                Err("a date is a day, a fact, a fact with an offset, or a member".to_owned())
+            }
+        };
+        when.map_err(D::Error::custom)
+    }
 }
 
 impl When {

@@ -1,7 +1,8 @@
 //! An entry of a checklist: when it is required, when it is present, and its name if it is missing.
 
 use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
+use serde::de::Error as _;
+use serde::{Deserialize, Deserializer, Serialize};
 
 use super::Checklist;
 use crate::code::{Code, FactName};
@@ -9,11 +10,12 @@ use crate::condition::Condition;
 use crate::facts::FactValue;
 use crate::mechanism::Context;
 use crate::vocabulary::Vocabulary;
+use crate::word_or::WordOr;
 
 const APPROVED_BY: &str = "approved_by";
 
 /// An entry of a checklist: a code, or a code with conditions, or alternatives.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, JsonSchema)]
 #[serde(untagged)]
 pub enum Item {
     /// The code alone.
@@ -58,6 +60,15 @@ pub struct Approval {
     /// The fact that says who approved it, if its entry in the list does not (`approved_by`).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fact: Option<FactName>,
+}
+
+impl<'de> Deserialize<'de> for Item {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        match WordOr::deserialize(deserializer)? {
+            WordOr::Word(word) => Code::new(word).map(Self::Code).map_err(D::Error::custom),
+            WordOr::Record(detail) => Ok(Self::Detailed(detail)),
+        }
+    }
 }
 
 impl Item {

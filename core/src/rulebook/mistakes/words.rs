@@ -45,6 +45,9 @@ impl<'a> Checker<'a> {
         hint: &str,
     ) {
         let word = word.as_ref();
+        if self.found.len() >= MAX_SUGGESTIONS {
+            return self.about(word, format!("{word} is not {what}."));
+        }
         let mut choices: Vec<&str> = choices.iter().map(AsRef::as_ref).collect();
         choices.sort_unstable();
         choices.dedup();
