@@ -21,6 +21,7 @@ mod plugins;
 mod policy;
 mod recommending;
 mod recorded;
+mod rulebook_commands;
 mod rulebook_files;
 mod several_panels;
 mod store;

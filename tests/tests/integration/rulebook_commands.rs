@@ -1,0 +1,110 @@
+//! An officer writes, checks and builds a rulebook with the program alone.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use permanence_api::plugins::Digest;
+use tempfile::tempdir;
+
+use crate::support::library;
+
+fn docs() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs")
+}
+
+/// The output of a command, or its error.
+fn run(folder: &Path, line: &str) -> Result<String, String> {
+    let mut command = Command::new(library("permanence"));
+    let output =
+        command.current_dir(folder).arg("rulebook").args(line.split(' ')).output().unwrap();
+    let text = |bytes| String::from_utf8(bytes).unwrap();
+    if output.status.success() { Ok(text(output.stdout)) } else { Err(text(output.stderr)) }
+}
+
+fn edit(file: &Path, old: &str, new: &str) {
+    let text = fs::read_to_string(file).unwrap();
+    assert!(text.contains(old), "{old}");
+    fs::write(file, text.replacen(old, new, 1)).unwrap();
+}
+
+#[test]
+fn a_new_rulebook_passes_its_check_and_is_built() {
+    let folder = tempdir().unwrap();
+    let run = |line| run(folder.path(), line);
+    run("new north-anytown").unwrap();
+    assert!(run("new north-anytown").unwrap_err().contains("north-anytown.yaml"));
+    let checked = run("check north-anytown.yaml").unwrap();
+    for words in [
+        "North Anytown Council",
+        "NOR-PLAN-01",
+        "acts: weekly list",
+        "panel records: heard_at_permanence_panel",
+    ] {
+        assert!(checked.contains(words), "{words} is not in {checked}");
+    }
+    assert!(!checked.contains("warning"), "{checked}");
+    let built = run("build north-anytown.yaml").unwrap();
+    let bytes = fs::read(folder.path().join("north-anytown.rulebook.json")).unwrap();
+    assert!(built.contains(&format!("sha256 = \"{}\"", Digest::of(&bytes))), "{built}");
+}
+
+#[test]
+fn one_edit_changes_the_rule_the_text_and_the_page() {
+    let folder = tempdir().unwrap();
+    let run = |line| run(folder.path(), line);
+    run("new anytown").unwrap();
+    edit(
+        &folder.path().join("anytown.yaml"),
+        "within: 4 calendar_months",
+        "within: 3 calendar_months",
+    );
+    let says = "The panel hears each child within 3 calendar months of coming into care.";
+    let rule = run("explain anytown.yaml ANY-PLAN-01").unwrap();
+    assert!(rule.contains("offset: 3 calendar_months") && !rule.contains("4 calendar"), "{rule}");
+    assert!(run("check anytown.yaml").unwrap().contains(says));
+    assert!(run("explain anytown.yaml --page").unwrap().contains(says));
+}
+
+#[test]
+fn a_mistake_or_a_failed_example_builds_nothing() {
+    for (old, new, words) in [
+        ("responsible: team_manager", "responsible: team_manger", "Did you mean team_manager?"),
+        (
+            "within: 10 working_days",
+            "within: 15 working_days",
+            "due_on is 2026-03-23, expected 2026-03-16",
+        ),
+    ] {
+        let folder = tempdir().unwrap();
+        run(folder.path(), "new anytown").unwrap();
+        edit(&folder.path().join("anytown.yaml"), old, new);
+        let error = run(folder.path(), "build anytown.yaml").unwrap_err();
+        assert!(error.contains("anytown.yaml, line ") && error.contains(words), "{error}");
+        assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 1);
+    }
+}
+
+#[test]
+fn the_blocks_of_the_tutorial_are_a_rulebook_without_mistakes() {
+    let page = fs::read_to_string(docs().join("rulebook.md")).unwrap();
+    let blocks = page.split("```yaml anytown.yaml\n").skip(1);
+    let text: String = blocks.map(|block| block.split("```").next().unwrap()).collect();
+    let folder = tempdir().unwrap();
+    fs::write(folder.path().join("anytown.yaml"), text).unwrap();
+    let checked = run(folder.path(), "check anytown.yaml").unwrap();
+    assert!(checked.contains("ANY-MOVES-01: After 2 moves in 12 calendar months"), "{checked}");
+    assert!(!checked.contains("warning") && !checked.contains("questions only"), "{checked}");
+}
+
+#[test]
+fn the_example_councils_are_short_and_their_stories_pass() {
+    for council in ["fellside", "spiretown"] {
+        let examples = docs().join("examples");
+        let checked = run(&examples, &format!("check {council}.yaml --quiet")).unwrap();
+        assert!(checked.contains("stories passed") && !checked.contains(" 0 stories"), "{checked}");
+        let lines =
+            fs::read_to_string(examples.join(format!("{council}.yaml"))).unwrap().lines().count();
+        assert!(lines <= 150, "{council} has {lines} lines");
+    }
+}
