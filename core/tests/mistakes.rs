@@ -84,6 +84,13 @@ fn a_wrong_date_deep_in_a_rule_is_named() {
 }
 
 #[test]
+fn a_panel_that_lists_only_its_chair_can_have_any_quorum() {
+    let members = json!([{ "role": "head_of_service", "clauses": [] }]);
+    let quorum = json!({ "quorum": { "needs": [{ "at_least": 3 }, { "of": ["iro_manager"] }] } });
+    assert_eq!(planted(&[("/panels/0/members", members), ("/rules/5/rule", quorum)]), []);
+}
+
+#[test]
 fn periods_are_read_from_digits_and_words() {
     for (text, periods) in [
         ("Within Ten working days, then every 6 weeks.", "10 working_days, 6 weeks"),

@@ -8,14 +8,19 @@ use crate::rulebook::{Panel, Part, Rule, Rulebook};
 /// Roles that any number of members can have.
 const OF_MANY: [&str; 3] = ["member", "independent_member", "specialist_member"];
 
-/// The panels that a rule can be about. There are none if one of them does not list its members, or has a mistake.
+/// The panels that a rule can be about. There are none if one of them lists no members but its chairs, or has a mistake.
 fn panels<'a>(rule: &Rule, found: &Checker<'a>) -> Vec<&'a Panel> {
     let all = found.rulebook.panels.iter().filter(|it| !rule.is_for_other_panels(&it.code));
     let is_known = |panel: &Panel| {
-        panel.members.iter().any(|post| matches!(post.part, Part::Core | Part::Optional))
+        members(panel).any(|role| chairs(panel).all(|chair| chair != role))
             && !found.has_mistake(&format!("panel {}", panel.code))
     };
     if all.clone().all(is_known) { all.collect() } else { Vec::new() }
+}
+
+fn members(panel: &Panel) -> impl Iterator<Item = &Code> {
+    let posts = panel.members.iter().filter(|it| matches!(it.part, Part::Core | Part::Optional));
+    posts.map(|post| &post.role)
 }
 
 fn chairs(panel: &Panel) -> impl Iterator<Item = &Code> {
@@ -61,9 +66,7 @@ pub(super) fn people(rule: &Rule, it: &QuorumRule, found: &mut Checker<'_>) {
 
 /// The number of members: one for each post, or as many as a need asks of its role.
 fn size(panel: &Panel, needs: &[QuorumNeed]) -> usize {
-    let posts =
-        panel.members.iter().filter(|post| matches!(post.part, Part::Core | Part::Optional));
-    let mut roles: Vec<&Code> = posts.map(|post| &post.role).collect();
+    let mut roles: Vec<&Code> = members(panel).collect();
     let named = needs.iter().flat_map(|need| need.of.iter().chain(&need.each_of));
     for role in chairs(panel).chain(named) {
         if !roles.contains(&role) {
