@@ -91,6 +91,14 @@ fn a_panel_that_lists_only_its_chair_can_have_any_quorum() {
 }
 
 #[test]
+fn a_misspelt_panel_is_reported_where_it_is_defined() {
+    let used = ("/recorded/0/where/panel", json!("permanence_panel"));
+    let found = planted(&[used, ("/panels/0/code", json!("permanance_panel"))]);
+    let places: Vec<&str> = found.iter().map(|it| it.place.as_str()).collect();
+    assert_eq!(places, ["panel permanance_panel"]);
+}
+
+#[test]
 fn periods_are_read_from_digits_and_words() {
     for (text, periods) in [
         ("Within Ten working days, then every 6 weeks.", "10 working_days, 6 weeks"),

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::mistakes::Checker;
+use super::mistakes::{Checker, hours};
 use super::{ClauseKind, PolicyDocument, Rule, Rulebook, held, recorded};
 use crate::code::{ClauseId, FactName};
 use crate::evaluation::Capability;
@@ -97,6 +97,7 @@ fn others(found: &mut Checker<'_>) {
     for panel in &rulebook.panels {
         found.at(format!("panel {}", panel.code));
         panel.calendar_problems().into_iter().for_each(|text| found.say(text));
+        hours(panel.starts_from, panel.ends_by, "sitting", found);
         panel.recommends.iter().filter_map(|it| it.problem()).for_each(|text| found.say(text));
     }
     for letter in &rulebook.letters {

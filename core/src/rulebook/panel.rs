@@ -26,7 +26,7 @@ impl Panel {
         calendar(self) == calendar(other)
     }
 
-    /// Errors in its anchor and its hours.
+    /// Errors in its anchor.
     pub(super) fn calendar_problems(&self) -> Vec<String> {
         let mut problems = Vec::new();
         if self.anchor.is_some() && !self.sits.needs_anchor() {
@@ -35,9 +35,6 @@ impl Panel {
         if let Some(anchor) = self.anchor.filter(|anchor| !self.sits.takes_anchor(*anchor)) {
             let (weekday, sits) = (anchor.format("%A"), self.sits);
             problems.push(format!("the anchor {anchor} is a {weekday}, but the panel sits {sits}"));
-        }
-        if self.starts_from.zip(self.ends_by).is_some_and(|(start, end)| end <= start) {
-            problems.push("ends_by must be later than starts_from".to_owned());
         }
         problems
     }

@@ -85,7 +85,7 @@ fn an_anchor_or_an_end_that_cannot_be_right_is_refused() {
     for (more, says) in [
         (json!({ "anchor": "2026-01-08" }), "only a panel that sits every_days"),
         (json!({ "sits": fortnightly, "anchor": "2026-01-09" }), "is a Friday"),
-        (json!({ "starts_from": "15:00:00", "ends_by": "09:00:00" }), "must be later"),
+        (json!({ "starts_from": "15:00:00", "ends_by": "09:00:00" }), "ends before it starts"),
     ] {
         let document: PolicyDocument = serde_json::from_value(json!({
             "council": { "code": "anytown", "name": "Anytown", "gss": "E06000099" },

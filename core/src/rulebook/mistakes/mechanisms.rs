@@ -31,7 +31,11 @@ pub(super) fn check<'a>(rule: &'a Rule, found: &mut Checker<'a>) {
 fn mechanism<'a>(rule: &'a Rule, found: &mut Checker<'a>) {
     match &rule.rule {
         Mechanism::DueDate(it) => {
-            found.needs("from", Need::Day, it.from.iter().map(|anchor| &anchor.fact));
+            found.needs(
+                "the start of a deadline",
+                Need::Day,
+                it.from.iter().map(|anchor| &anchor.fact),
+            );
             found.needs("met_by", Need::DaysOrYes, &it.met_by);
             found.needs("not_before", Need::Day, &it.not_before);
             for met in &it.met_in {

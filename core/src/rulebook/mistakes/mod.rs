@@ -15,11 +15,13 @@ mod words;
 
 use std::collections::BTreeSet;
 
+pub(super) use panels::hours;
 pub use periods::periods_in;
 
 use super::{Problem, Rulebook, check};
 use crate::code::FactName;
 use crate::facts::Dictionary;
+use crate::vocabulary::Vocabulary;
 
 /// A mistake in a rulebook.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -117,9 +119,9 @@ impl<'a> Checker<'a> {
         // A word that is misspelt where it is introduced makes each right use of it look wrong.
         let words = self.found.iter().filter_map(|(it, meant)| it.word.clone().zip(meant.clone()));
         let misspelt: BTreeSet<(String, String)> = words.collect();
-        let is_known = |word: &String| {
-            self.dictionary.vocabulary().lists().values().any(|it| it.codes.contains_key(&**word))
-        };
+        let listed = Vocabulary::shared().with_lists(&self.rulebook.codes);
+        let is_known =
+            |word: &String| listed.lists().values().any(|it| it.codes.contains_key(&**word));
         let mut fatal = BTreeSet::new();
         let mut all = Vec::new();
         for (mistake, meant) in &self.found {

@@ -76,7 +76,12 @@ fn sessions(panel: &Panel, found: &mut Checker<'_>) {
     }
 }
 
-fn hours(from: Option<NaiveTime>, to: Option<NaiveTime>, what: &str, found: &mut Checker<'_>) {
+pub(in crate::rulebook) fn hours(
+    from: Option<NaiveTime>,
+    to: Option<NaiveTime>,
+    what: &str,
+    found: &mut Checker<'_>,
+) {
     if let Some((from, to)) = from.zip(to).filter(|(from, to)| from >= to) {
         let (from, to) = (from.format("%H:%M"), to.format("%H:%M"));
         let text = format!(
