@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use super::supplied::{capabilities, is_supplied};
+use super::supplied::{capabilities, is_supplied, read_by};
 use super::{Output, code};
 use crate::code::{ClauseId, Code};
 use crate::evaluation::{Capability, Effect, FollowUpKind};
@@ -115,12 +115,16 @@ fn of_rule(policy: &Policy, rule: &Rule) -> Vec<Acts> {
 
 /// Whether the questions of a capability have what a rule needs. A rule that refuses also does so for a missing fact.
 fn can_answer(policy: &Policy, rule: &Rule, capability: Capability) -> bool {
-    let mut needed = BTreeSet::new();
-    match &rule.rule {
-        Mechanism::Threshold(clock) => needed.extend([clock.anchor.clone()]),
-        Mechanism::DueDate(due) => needed.extend(due.from.iter().map(|it| it.fact.clone())),
-        _ if can_refuse(rule) || Output::Quorate.is_returned_by(policy, rule) => {}
-        _ => rule.facts(&mut needed),
+    let mut needed = read_by(policy, rule);
+    let anchors: BTreeSet<_> = match &rule.rule {
+        Mechanism::Threshold(clock) => [clock.anchor.clone()].into(),
+        Mechanism::DueDate(due) => due.from.iter().map(|it| it.fact.clone()).collect(),
+        _ if can_refuse(rule) || Output::Quorate.is_returned_by(policy, rule) => return true,
+        _ => BTreeSet::new(),
+    };
+    // A clock needs its start, unless that is a derived fact or the member of an entry.
+    if !anchors.is_empty() && anchors.is_subset(&needed) {
+        needed = anchors;
     }
     needed.is_empty() || needed.iter().any(|name| is_supplied(policy, capability, name))
 }
@@ -207,9 +211,7 @@ fn in_capability(policy: &Policy, rule: &Rule, capability: Capability) -> Vec<Ac
 
 /// Whether a rule reads a fact that only a decision has.
 fn needs_decision(policy: &Policy, rule: &Rule) -> bool {
-    let mut read = BTreeSet::new();
-    rule.facts(&mut read);
-    read.iter().any(|name| !is_supplied(policy, Capability::Booking, name))
+    read_by(policy, rule).iter().any(|name| !is_supplied(policy, Capability::Booking, name))
 }
 
 /// Whether a rule that is written as data can give a blocking finding.

@@ -127,7 +127,7 @@ impl Output {
 
     /// Whether a rule returns it, under any name.
     pub(super) fn is_returned_by(self, policy: &Policy, rule: &Rule) -> bool {
-        let mut names = rule.rule.returns().into_iter().chain(rule.states.keys().cloned());
+        let mut names = rule.returns().into_iter().chain(rule.states.keys().cloned());
         self.named_by(policy, rule).is_some() || names.any(|name| name.is_camel(self.name()))
     }
 

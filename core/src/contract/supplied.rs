@@ -23,14 +23,21 @@ const OF_OCCASIONS: [&[&str]; 7] = [
 /// The facts that a rule reads and that no question about stored records has: the day of a decision in a rule about a child,
 /// or the age of a child in a rule on the quorum.
 pub fn never_supplied(policy: &Policy, rule: &Rule) -> Vec<FactName> {
-    let mut read = BTreeSet::new();
-    rule.facts(&mut read);
+    let mut read = read_by(policy, rule);
     let mut asked = capabilities(policy, rule);
     if rule.creates.as_ref().is_some_and(|creates| creates.occasion.is_some()) {
         asked.push(Capability::Checkpoints);
     }
     read.retain(|name| !asked.iter().any(|capability| is_supplied(policy, *capability, name)));
     read.into_iter().collect()
+}
+
+/// The facts that a rule takes from the question, and not from the entries under `for_each`.
+pub(super) fn read_by(policy: &Policy, rule: &Rule) -> BTreeSet<FactName> {
+    let mut read = BTreeSet::new();
+    rule.facts(&mut read);
+    let members = rule.for_each.as_ref().map(|each| each.members(policy.dictionary()));
+    &read - &members.unwrap_or_default()
 }
 
 /// The capabilities whose questions a rule answers.

@@ -81,6 +81,11 @@ fn a_clause_acts_where_the_server_asks_its_rules() {
         ("deadline", began(), "dates of a child"),
         ("deadline", with(began(), "also", json!(["exceptions"])), "weekly list, dates of a child"),
         ("exception", due("decided_on"), "questions only"),
+        (
+            "exception",
+            with(due("decided_on"), "for_each", json!({ "of": "panel_decisions" })),
+            "weekly list",
+        ),
         ("booking", needs("option", "block"), "refuses a booking"),
         ("booking", needs("option", "flag"), "shown on a booking"),
         ("decision", needs("option", "block"), "refuses a decision"),
