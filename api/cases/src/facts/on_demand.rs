@@ -127,7 +127,9 @@ impl<'a> Sheet<'a> {
     }
 
     fn present_placements(&self, history: &CareHistory) -> Option<Placements> {
-        if self.value(fact::LOOKED_AFTER) == Some(&Value::Bool(false)) {
+        let days = [fact::BECAME_LOOKED_AFTER_ON, fact::PLACEMENT_STARTED_ON];
+        let is_in_care = self.value(fact::LOOKED_AFTER).and_then(Value::as_bool);
+        if !is_in_care.unwrap_or_else(|| days.iter().any(|name| self.day(name).is_some())) {
             return Some(Placements::default());
         }
         let began = self.exact_day(fact::BECAME_LOOKED_AFTER_ON);
