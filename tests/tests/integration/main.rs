@@ -5,6 +5,7 @@ mod auth;
 mod authors;
 mod cli;
 mod databases;
+mod derived;
 mod drafts;
 mod drift;
 mod events;
