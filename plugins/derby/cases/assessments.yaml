@@ -58,12 +58,12 @@
 # DER-ASSESSMENT-03: the supervising social worker first
 - clause: DER-ASSESSMENT-03
   as_of: 2025-06-12
-  about: nobody talked first
+  about: no discussion came first
   facts: { approach_on: 2025-04-02, initiated_by: council, supervising_social_worker_discussion_on: null }
   findings: [carer_approached_directly]
 - clause: DER-ASSESSMENT-03
   as_of: 2025-06-12
-  about: talked the day after
+  about: discussed the day after
   facts: { approach_on: 2025-04-02, supervising_social_worker_discussion_on: 2025-04-03 }
   findings: [carer_approached_directly]
 - clause: DER-ASSESSMENT-03
@@ -113,7 +113,7 @@
   findings: []
 - clause: DER-ASSESSMENT-03
   as_of: 2025-06-12
-  about: nobody noted the day, and nobody talked first
+  about: the day is not recorded, and no discussion came first
   facts: { approached_by: social_worker, supervising_social_worker_discussion_on: null }
   findings: [carer_approached_directly]
   certainty: certain
@@ -181,7 +181,7 @@
   facts: { option: permanent_fostering, previous_service: locality_fieldwork, service: children_in_care }
   findings: [allocate_single_assessment]
 
-# DER-ASSESSMENT-06: talked through at each finished stage
+# DER-ASSESSMENT-06: discussed at each finished stage
 - clause: DER-ASSESSMENT-06
   as_of: 2025-07-01
   about: only in the fostering assessment
@@ -251,13 +251,13 @@
   findings: []
 - clause: DER-ASSESSMENT-06
   as_of: 2025-07-01
-  about: nobody has said what the finished stages talked about
+  about: it is not recorded what the finished stages discussed
   facts: { placement_type: connected_person, completed_stages: [viability_assessment] }
   results: { missing_stages: [viability_assessment] }
   findings: [connected_permanence_discussion_missing]
   certainty: cannot_be_known
 
-# DER-PAPERWORK-16: what the Single Assessment for a match goes into
+# DER-PAPERWORK-16: what the Single Assessment for a match covers
 - clause: DER-PAPERWORK-16
   as_of: 2025-07-01
   about: without the reviewing officer's views
@@ -298,7 +298,7 @@
   findings: []
 - clause: DER-PAPERWORK-16
   as_of: 2025-07-01
-  about: as the paper itself tells
+  about: the contents are listed with the paper
   facts:
     request_type: permanent_fostering_match
     documents:

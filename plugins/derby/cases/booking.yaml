@@ -1,4 +1,4 @@
-# How a case gets onto a panel, and who comes with it.
+# How a case is booked onto a panel, and who attends.
 
 # DER-BOOKING-01: the first panel whose papers are not yet due
 - clause: DER-BOOKING-01
@@ -103,7 +103,7 @@
   findings: []
 - clause: DER-BOOKING-03
   as_of: 2025-10-30
-  about: only the day of the decision is told
+  about: only the day of the decision is given
   facts: { outcome: deferred, decided_on: 2025-10-29, request_type: permanent_fostering_match }
   results: { target_panel_on: 2025-11-26 }
   findings: []
@@ -132,7 +132,7 @@
   findings: []
 - clause: DER-BOOKING-03
   as_of: 2025-10-30
-  about: bookings told by kind of case
+  about: bookings given by kind of case
   facts:
     outcome: deferred
     panel_date: 2025-10-29
@@ -253,7 +253,7 @@
   findings: []
 - clause: DER-ATTENDANCE-01
   as_of: 2025-11-26
-  about: nobody
+  about: no one
   facts: { placement_order_revoked_on: 2025-05-01, attended: [] }
   results:
     missing_roles:
@@ -280,7 +280,7 @@
   findings: []
 - clause: DER-ATTENDANCE-01
   as_of: 2025-07-30
-  about: nobody has said who came
+  about: attendance is not recorded
   facts: { follows_placement_order_revocation: true }
   findings: [required_attendee_missing]
   certainty: cannot_be_known
@@ -305,57 +305,57 @@
   findings: [attendance_mode_differs]
 - clause: DER-ATTENDANCE-02
   as_of: 2025-11-26
-  about: somebody else in person
+  about: another attendee in person
   facts:
     request_type: special_guardianship_support
     attended: [{ role: social_worker, mode: remote }, { role: iro_representative, mode: in_person }]
   findings: []
 - clause: DER-ATTENDANCE-02
   as_of: 2025-11-26
-  about: how is not said
+  about: the mode of attendance is not given
   facts: { request_type: special_guardianship_support, attended: [social_worker] }
   findings: []
 - clause: DER-ATTENDANCE-02
   as_of: 2025-11-26
-  about: how is said apart
+  about: the mode of attendance is a fact of its own
   facts: { request_type: special_guardianship_support, attended: [social_worker], attendance_mode: in_person }
   findings: [attendance_mode_differs]
 - clause: DER-ATTENDANCE-02
   as_of: 2025-11-26
-  about: Staying Put is not meant
+  about: the rule does not apply to Staying Put
   facts: { request_type: staying_put, attended: [] }
   findings: []
 
 - clause: DER-ATTENDANCE-02
   as_of: 2025-11-26
-  about: known that nobody came
+  about: known that no one came
   facts: { request_type: special_guardianship_support, attended: null }
   results: { missing_roles: [social_worker] }
   findings: [required_attendee_missing]
   certainty: certain
 - clause: DER-ATTENDANCE-02
   as_of: 2025-11-26
-  about: who came is not told
+  about: who came is not given
   facts: { request_type: special_guardianship_support }
   findings: [required_attendee_missing]
   certainty: cannot_be_known
 - clause: DER-ATTENDANCE-02
   as_of: 2025-11-26
-  about: a match needs nobody
+  about: a match needs no one
   facts: { request_type: permanent_fostering_match, attended: [] }
   results: { missing_roles: [] }
   findings: []
 
-# DER-ATTENDANCE-03: nobody has to come for Staying Put
+# DER-ATTENDANCE-03: no one has to come for Staying Put
 - clause: DER-ATTENDANCE-03
   as_of: 2025-11-26
-  about: nobody but the chair
+  about: no one but the chair
   facts: { request_type: staying_put, attended: [head_of_service_specialist_services] }
   results: { required_roles: [], missing_roles: [] }
   findings: []
 - clause: DER-ATTENDANCE-01
   as_of: 2025-11-26
-  about: who sent apologies did not come, and who came may be told by role
+  about: apologies are not attendance, and attendees may be given by role
   facts:
     placement_order_revoked_on: 2025-05-01
     attended: { supervising_social_worker: true, adoption_social_worker: apologies, locality_social_worker: remote }

@@ -1,4 +1,4 @@
-# Days that a child's facts imply: plan, exploration of Special Guardianship, its timetable, revocation.
+# A child's deadlines: the permanence plan, Special Guardianship, and the revocation of a Placement Order.
 
 # DER-PRINCIPLE-03: from the day of the decision until a plan exists
 - clause: DER-PRINCIPLE-03
@@ -15,7 +15,7 @@
   certainty: cannot_be_known
 - clause: DER-PRINCIPLE-03
   as_of: 2025-03-02
-  about: a decision to come is none yet
+  about: a future decision does not count yet
   facts: { decision_cannot_live_with_family_on: 2025-03-03, permanence_plan_on: null }
   findings: []
 - clause: DER-PRINCIPLE-03
@@ -106,7 +106,7 @@
   findings: []
 - clause: DER-CHECKPOINT-01
   as_of: 2025-03-20
-  about: reviews that talked about something else
+  about: reviews that discussed something else
   facts:
     placement_started_on: 2023-02-10
     special_guardianship_explored_on: 2025-03-01
@@ -180,19 +180,19 @@
   certainty: certain
 - clause: DER-CHECKPOINT-01
   as_of: 2025-03-20
-  about: explored, talked about, by two answers
+  about: explored and discussed, each given as a yes
   facts: { placement_started_on: 2023-02-10, special_guardianship_explored: true, sgo_discussed_at_review: true }
   findings: []
 - clause: DER-CHECKPOINT-01
   as_of: 2025-03-20
-  about: explored, and nobody knows since when the child is there
+  about: explored, and the start of the placement is not known
   facts: { special_guardianship_explored_on: 2025-03-01, statutory_reviews_where_discussed: [2025-02-15] }
   results: { threshold_on: null }
   findings: [sgo_exploration_not_in_review]
   certainty: cannot_be_known
 - clause: DER-CHECKPOINT-01
   as_of: 2025-03-20
-  about: reviews that each say whether they talked about it
+  about: reviews that each say whether they discussed it
   facts:
     placement_started_on: 2023-02-10
     exploration_on: 2025-03-01
@@ -469,7 +469,7 @@
   results: { target_panel_on: 2024-12-25, paperwork_due_on: 2024-12-18, paperwork_before_assessment_due: true }
   findings: []
 
-# DER-RECORD-02: a slip has its reason on record
+# DER-RECORD-02: a delay needs a recorded reason
 - clause: DER-RECORD-02
   as_of: 2025-04-03
   about: unfinished without a reason
@@ -477,7 +477,7 @@
   findings: [delay_reason_missing]
 - clause: DER-RECORD-02
   as_of: 2025-04-01
-  about: the first day of the slip
+  about: the first day of the delay
   facts: { formal_request_received_on: 2025-01-06 }
   findings: [delay_reason_missing]
 - clause: DER-RECORD-02
@@ -497,7 +497,7 @@
   findings: [delay_reason_missing]
 - clause: DER-RECORD-02
   as_of: 2025-05-01
-  about: finished late is a slip too
+  about: finished late is a delay too
   facts:
     formal_request_received_on: 2025-01-06
     assessment_completed_on: 2025-04-01
@@ -586,7 +586,7 @@
 # DER-ACTION-03: a Children in Care social worker from the application on
 - clause: DER-ACTION-03
   as_of: 2025-05-12
-  about: nobody on the day
+  about: no social worker on the day of the application
   facts: { revocation_application_on: 2025-05-12 }
   findings: [children_in_care_social_worker_not_allocated]
 - clause: DER-ACTION-03

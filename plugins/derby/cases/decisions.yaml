@@ -23,7 +23,7 @@
   findings: []
 - clause: DER-ROUTE-04
   as_of: 2025-06-01
-  about: a relative's home is not meant
+  about: the rule does not apply to a relative's home
   facts: { provider_type: connected_person, decided_on: 2025-02-26, forum: statutory_review }
   findings: []
 - clause: DER-ROUTE-04
@@ -67,7 +67,7 @@
   findings: []
 - clause: DER-ROUTE-04
   as_of: 2025-06-01
-  about: a match is a fostering case, whoever the carers belong to
+  about: a match is a fostering case, even without a provider
   facts: { request_type: permanent_fostering_match, decided_on: 2025-02-14, decided_by: statutory_review }
   findings: [must_be_heard_at_panel]
   certainty: cannot_be_known
@@ -114,7 +114,7 @@
   findings: []
 - clause: DER-DECISION-01
   as_of: 2025-06-01
-  about: a word that nobody has
+  about: an unknown outcome
   facts: { outcome: approved_in_part, request_type: staying_put }
   results: { accepted: false, error: outcome_not_allowed }
   findings: [outcome_not_allowed]
@@ -140,7 +140,7 @@
   findings: [decision_maker_not_authorised]
 - clause: DER-URGENT-01
   as_of: 2025-06-01
-  about: nobody decided
+  about: no one decided
   facts: { request_type: special_guardianship_support, decided_by: null, reason: court_timescale }
   results: { accepted: false, error: decision_maker_not_authorised }
   findings: [decision_maker_not_authorised]
@@ -178,7 +178,7 @@
   findings: []
 - clause: DER-URGENT-01
   as_of: 2025-06-01
-  about: whoever chairs the panel is no Head of Service by that
+  about: the panel's chair does not count as a Head of Service
   facts: { request_type: special_guardianship_support, decided_by: panel_chair, reason: court_timescale }
   results: { accepted: false, error: decision_maker_not_authorised }
   findings: [decision_maker_not_authorised]
@@ -244,7 +244,7 @@
   findings: []
 - clause: DER-URGENT-02
   as_of: 2025-06-01
-  about: a decision to come is none yet
+  about: a future decision does not count yet
   facts: { out_of_panel_decisions: [2025-03-31, 2025-06-02] }
   results: { out_of_panel_decision_count: 1 }
   findings: []

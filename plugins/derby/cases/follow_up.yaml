@@ -329,7 +329,7 @@
       - { action: my_life_my_journey_note, responsible: social_worker, responsible_assumed: false, due_on: null }
 - clause: DER-ACTION-SGO-DEFERRED-00
   as_of: 2025-10-29
-  about: only the day of the decision is told
+  about: only the day of the decision is given
   facts: { request_type: special_guardianship_support, outcome: deferred, decided_on: 2025-10-29 }
   results:
     actions:
@@ -369,7 +369,7 @@
   findings: []
 - clause: DER-ACTION-SGO-DEFERRED-00
   as_of: 2025-10-29
-  about: by the day at panel, where the sitting is not told
+  about: by the day at panel, where the sitting is not given
   facts: { request_type: special_guardianship_support, outcome: deferred, presented_at_panel_on: 2025-10-29 }
   results:
     actions:
@@ -379,7 +379,7 @@
       - { action: my_life_my_journey_note, responsible: social_worker, responsible_assumed: false, due_on: null }
 - clause: DER-MINUTES-02
   as_of: 2025-05-12
-  about: to the Chair a day late, told with the recipient
+  about: to the Chair a day late, given with the recipient
   facts: { panel_date: 2025-04-30, sent_to: [{ role: panel_chair, sent_on: 2025-05-09 }] }
   results: { minutes_due_on: 2025-05-08, status: completed_late }
   findings: []
@@ -396,7 +396,7 @@
   results: { recipients: [panel_chair, social_worker, team_manager, iro_representative] }
 - clause: DER-DISTRIBUTION-01
   as_of: 2025-05-12
-  about: whoever came as the chair is the Chair, and who sent apologies receives nothing by attending
+  about: the person who chaired is the Chair, and a person who sent apologies is not an attendee
   facts:
     approved_by_chair_on: 2025-05-09
     attended:

@@ -230,7 +230,7 @@
   findings: [form_incomplete]
 - clause: DER-FORM-29
   as_of: 2025-10-01
-  about: another form is not held to these rows
+  about: another form is not checked against these rows
   facts: { form: decision_letter }
   results: { missing_fields: [] }
   findings: []
@@ -267,7 +267,7 @@
 
 - clause: DER-FORM-30
   as_of: 2025-10-01
-  about: the answer as it stands on the form
+  about: the answer as written on the form
   facts: { mandatory_training_up_to_date: 'No', mandatory_training_outstanding: { outstanding_items: First aid } }
   results: { missing_fields: [remedial_action, completion_on] }
   findings: [form_incomplete]
@@ -296,12 +296,12 @@
   findings: []
 - clause: DER-FORM-31
   as_of: 2025-10-01
-  about: nobody looked after
+  about: no looked-after child
   facts: { children_in_placement: 1, children_looked_after: 0 }
   findings: [form_inconsistent]
 - clause: DER-FORM-31
   as_of: 2025-10-01
-  about: nobody at all
+  about: no child at all
   facts: { children_in_placement: 0, children_looked_after: 0 }
   findings: [form_inconsistent]
 - clause: DER-FORM-31

@@ -140,7 +140,7 @@
   findings: []
 - clause: DER-MINUTES-01
   as_of: 2025-06-01
-  about: the session tells the kind of case
+  about: the session implies the request type
   facts: { session: sgo_afternoon }
   results: { minutes_required: true, minute_taker: panel_administrator, pro_forma: null }
   findings: []
@@ -225,13 +225,13 @@
   findings: [minutes_overdue]
 - clause: DER-MINUTES-02
   as_of: 2025-05-09
-  about: by the day at panel, where the sitting is not told
+  about: by the day at panel, where the sitting is not given
   facts: { request_type: special_guardianship_support, presented_at_panel_on: 2025-04-30 }
   results: { minutes_due_on: 2025-05-08, status: overdue }
   findings: [minutes_overdue]
 - clause: DER-MINUTES-02
   as_of: 2025-05-09
-  about: whether they were sent is not told
+  about: whether they were sent is not given
   facts: { request_type: permanent_fostering_match, panel_date: 2025-04-30 }
   results: { status: overdue }
   findings: [minutes_overdue]
@@ -301,7 +301,7 @@
   findings: [distribution_before_approval]
 - clause: DER-DISTRIBUTION-01
   as_of: 2025-06-01
-  about: whether the Chair approved is not told
+  about: whether the Chair approved is not given
   facts: { request_type: special_guardianship_support, attended: [panel_chair] }
   results: { recipients: [panel_chair, social_worker, team_manager], accepted: false }
   findings: [distribution_before_approval]

@@ -59,7 +59,7 @@
   findings: []
 - clause: DER-QUORUM-01
   as_of: 2025-06-25
-  about: Staying Put with nobody
+  about: Staying Put with no one
   facts: { session: staying_put, present: [] }
   results:
     missing_required:
@@ -92,7 +92,7 @@
   findings: [expected_member_missing]
 - clause: DER-QUORUM-01
   as_of: 2025-06-25
-  about: nobody has said who was there
+  about: attendance is not recorded
   facts: { session: sgo_morning }
   results: { missing_required: [deputy_head_of_service_fieldwork, iro_representative] }
   findings: [required_member_missing]
@@ -202,7 +202,7 @@
   findings: []
 - clause: DER-SLOT-01
   as_of: 2025-06-25
-  about: noon is no morning
+  about: noon is not in the morning
   facts: { request_type: special_guardianship_support, service: locality_fieldwork, slot_starts_at: '12:00' }
   results: { session: sgo_morning }
   findings: [wrong_session]
@@ -227,13 +227,13 @@
 
 - clause: DER-SLOT-01
   as_of: 2025-06-25
-  about: a minute before noon is no afternoon
+  about: a minute before noon is not in the afternoon
   facts: { request_type: special_guardianship_support, service: children_in_care, slot_starts_at: '11:59' }
   results: { session: sgo_afternoon }
   findings: [wrong_session]
 - clause: DER-SLOT-01
   as_of: 2025-06-25
-  about: noon in Derby, told in another zone in summer
+  about: noon in Derby, given in another zone in summer
   facts:
     request_type: special_guardianship_support
     service: locality_fieldwork
@@ -242,13 +242,13 @@
   findings: [wrong_session]
 - clause: DER-SLOT-01
   as_of: 2025-06-25
-  about: the service is not told, and the session is one of neither
+  about: the service is not given, and the session is one of neither
   facts: { request_type: special_guardianship_support, session: permanent_fostering }
   results: { session: null }
   findings: [wrong_session]
 - clause: DER-SLOT-01
   as_of: 2025-06-25
-  about: a session that starts in the morning is no afternoon
+  about: a session that starts in the morning is not in the afternoon
   facts: { request_type: special_guardianship_support, service: idcs, starts_at: '11:30' }
   results: { session: sgo_afternoon }
   findings: [wrong_session]
@@ -301,7 +301,7 @@
   findings: []
 - clause: DER-SLOT-02
   as_of: 2025-06-25
-  about: the cases themselves are told
+  about: the cases themselves are given
   facts: { request_type: staying_put, starts_at: '15:45', cases: [C1, C2] }
   results: { slots: [{ starts_at: '15:45', ends_at: '16:15' }, { starts_at: '16:15', ends_at: '16:45' }] }
   findings: []
@@ -319,7 +319,7 @@
   findings: []
 - clause: DER-SLOT-02
   as_of: 2025-06-25
-  about: an item on the list stands among the slots itself
+  about: an item on the list is itself among the booked slots
   facts:
     request_type: staying_put
     item_status: listed
@@ -339,7 +339,7 @@
 # DER-CHAIR-01 and 02
 - clause: DER-CHAIR-01
   as_of: 2025-06-25
-  about: somebody else
+  about: another chair
   facts: { session: permanent_fostering, chair: deputy_head_of_service_fieldwork, panel_date: 2025-06-25 }
   findings: [chair_not_as_policy]
 - clause: DER-CHAIR-01
@@ -354,12 +354,12 @@
   findings: []
 - clause: DER-CHAIR-01
   as_of: 2025-06-25
-  about: another session is not meant
+  about: the rule does not apply to another session
   facts: { session: sgo_afternoon, chair: deputy_head_of_service_fieldwork }
   findings: []
 - clause: DER-CHAIR-02
   as_of: 2025-06-25
-  about: somebody else
+  about: another chair
   facts: { session: sgo_morning, chair: head_of_service_specialist_services }
   findings: [chair_not_as_policy]
 - clause: DER-CHAIR-02
@@ -369,17 +369,17 @@
   findings: []
 - clause: DER-CHAIR-01
   as_of: 2025-06-25
-  about: the kind of case tells the session
+  about: the request type implies the session
   facts: { request_type: permanent_fostering_match, chair: deputy_head_of_service_specialist_services }
   findings: [chair_not_as_policy]
 - clause: DER-CHAIR-01
   as_of: 2025-06-25
-  about: nobody in the chair yet
+  about: no one in the chair yet
   facts: { session: permanent_fostering, chair: null }
   findings: []
 - clause: DER-CHAIR-02
   as_of: 2025-06-25
-  about: kind of case and service tell the session
+  about: request type and service imply the session
   facts:
     request_type: special_guardianship_support
     service: locality_fieldwork

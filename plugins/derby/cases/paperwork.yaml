@@ -99,13 +99,13 @@
   findings: []
 - clause: DER-PAPERWORK-13
   as_of: 2025-09-18
-  about: nobody has said which papers are there
+  about: it is not recorded which papers have arrived
   facts: { request_type: staying_put }
   results: { missing_documents: [living_together_agreement, staying_put_proposal, latest_pathway_plan] }
   findings: [paperwork_incomplete]
   certainty: cannot_be_known
 
-# DER-PAPERWORK-14: life story work holds nothing up
+# DER-PAPERWORK-14: life story work delays nothing
 - clause: DER-PAPERWORK-14
   as_of: 2025-09-18
   about: all but life story work
@@ -224,7 +224,7 @@
   findings: []
 - clause: DER-PAPERWORK-15
   as_of: 2025-09-18
-  about: approved by nobody yet
+  about: approved by no one yet
   facts:
     request_type: special_guardianship_support
     provider_type: ifa
@@ -349,7 +349,7 @@
 
 - clause: DER-REMOVAL-01
   as_of: 2025-09-18
-  about: nothing is told about any paper
+  about: nothing is recorded about any paper
   facts: { panel_date: 2025-09-24, request_type: staying_put }
   results: { item_status: null, notifications: [] }
   findings: []
@@ -540,13 +540,13 @@
   findings: [role_not_authorised]
 - clause: DER-REMOVAL-02
   as_of: 2025-09-18
-  about: the session is not told, and they chair one
+  about: the session is not given, and they chair one
   facts: { item_status: removed_from_list, requested_by: team_manager, decided_by: deputy_head_of_service_fieldwork }
   results: { item_status: listed }
   findings: []
 - clause: DER-REMOVAL-02
   as_of: 2025-09-18
-  about: the session is not told, and they chair none
+  about: the session is not given, and they chair none
   facts: { item_status: removed_from_list, requested_by: team_manager, decided_by: iro_representative }
   results: { item_status: removed_from_list, error: decision_maker_not_authorised }
   findings: [decision_maker_not_authorised]
@@ -581,23 +581,23 @@
   findings: [decision_maker_not_authorised]
 - clause: DER-REMOVAL-02
   as_of: 2025-09-18
-  about: asked, and what the chair says is not told
+  about: asked, and what the chair says is not given
   facts: { item_status: removed_from_list, request_type: staying_put, requested_by: team_manager }
   results: { item_status: removed_from_list, maintained_by_chair: false, error: null }
   findings: []
 - clause: DER-PAPERWORK-14
   as_of: 2025-09-18
-  about: the kind of request not told, and the four papers of a match
+  about: the kind of request not given, and the four papers of a match
   facts: { documents: [updated_single_assessment, child_chronology, last_statutory_review_minutes, agency_ssw_report] }
   results: { paperwork_complete: true, optional_missing: [life_story_work], item_status: listed }
   findings: []
 - clause: DER-PAPERWORK-14
   as_of: 2025-09-18
-  about: the kind of request not told, and three of them
+  about: the kind of request not given, and three of them
   facts: { documents: [updated_single_assessment, child_chronology, last_statutory_review_minutes] }
   results: { paperwork_complete: false }
 - clause: DER-PAPERWORK-14
   as_of: 2025-09-18
-  about: the kind of request not told, and papers of another
+  about: the kind of request not given, and papers of another
   facts: { documents: [baaf_form_c, sgo_support_plan] }
   results: { paperwork_complete: null }

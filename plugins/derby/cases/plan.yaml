@@ -3,7 +3,7 @@
 # DER-OPTION-09: eight options
 - clause: DER-OPTION-09
   as_of: 2025-06-12
-  about: residential care is no option
+  about: residential care is not an option
   facts: { option: residential }
   results: { accepted: false, error: option_not_in_policy }
   findings: [option_not_in_policy]
@@ -53,7 +53,7 @@
   findings: []
 - clause: DER-OPTION-09
   as_of: 2025-06-01
-  about: an order is no option
+  about: an order is not an option
   facts: { option: child_arrangements_order }
   results: { accepted: false, error: option_not_in_policy }
   findings: [option_not_in_policy]

@@ -84,7 +84,7 @@
   findings: []
 - clause: DER-REPORT-02
   as_of: 2025-04-30
-  about: what was decided is not told
+  about: what was decided is not given
   facts: { from: 2024-04-01, to: 2025-03-31 }
   results: { agreed: null, stability: null }
   findings: []
@@ -177,7 +177,7 @@
   findings: []
 - clause: DER-KPI-01
   as_of: 2025-05-31
-  about: the children are not told
+  about: the children are not given
   facts: { month: 2025-05 }
   results: { with_decision: null, without_decision: null, total: null }
   findings: []
@@ -199,7 +199,7 @@
   findings: []
 - clause: DER-KPI-02
   as_of: 2025-04-10
-  about: the first placement is no move
+  about: the first placement is not a move
   facts: { month: 2025-03, placements: [2025-03-12] }
   results: { moves_in_month: 0, moves_total: 0, days_in_current_arrangement: 19 }
   findings: []
@@ -237,7 +237,7 @@
   findings: []
 - clause: DER-KPI-02
   as_of: 2024-02-29
-  about: only the present placement is told
+  about: only the present placement is given
   facts: { placement_started_on: 2024-02-01 }
   results: { moves_in_month: null, moves_total: null, days_in_current_arrangement: 28 }
   findings: []

@@ -33,7 +33,7 @@
   findings: []
 - clause: DER-ROUTE-02
   as_of: 2025-05-07
-  about: a refusal sets nothing off
+  about: a refusal starts nothing
   facts: { gateway_outcome: not_agreed, gateway_decision_on: 2025-05-06, planning_meeting_on: null }
   findings: []
 - clause: DER-ROUTE-02
@@ -74,7 +74,7 @@
   findings: []
 - clause: DER-ROUTE-03
   as_of: 2025-08-01
-  about: a later plan does not mend it
+  about: a later plan does not clear the flag
   facts: { second_statutory_review_on: 2025-06-12, permanence_plan_on: 2025-07-01 }
   findings: [plan_not_before_second_review]
 - clause: DER-ROUTE-03
@@ -86,7 +86,7 @@
 # DER-ROLE-07: three kinds of case and no others
 - clause: DER-ROLE-07
   as_of: 2025-06-12
-  about: a move is no business of the panel
+  about: a move is not panel business
   facts: { request_type: placement_move }
   results: { accepted: false, error: request_type_not_panel_business }
   findings: [request_type_not_panel_business]

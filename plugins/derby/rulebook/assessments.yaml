@@ -6,9 +6,9 @@ clauses:
   topic: assessment
   kind: rule
   says: >-
-    An assessment behind a permanence plan looks at outcomes, at lasting support, at the child's links and family
-    time, and at the assessments that went before.
-  reading: "One of the policy's points holds two things; they are checked apart, so there are four checks."
+    An assessment for a permanence plan covers outcomes, long-term support, and the child's links and family time. It
+    also builds on earlier assessments.
+  reading: One of the policy's points has two parts. They are checked separately, so there are four checks.
   values:
     required_checks:
       - outcomes_focused
@@ -21,20 +21,20 @@ clauses:
   topic: guidance
   kind: text
   says: >-
-    Carers to whom a child is close may well be the right ones for good, but nobody may take that for granted, with
-    foster carers or anyone else.
+    Carers to whom a child is attached may be the best permanent carers. This must not be assumed, for foster carers or
+    for anyone else.
 
 - id: DER-ASSESSMENT-03
   at: "Assessing and Planning for Permanence, paras 2-3"
   topic: assessment
   kind: rule
   says: >-
-    Staff do not ask foster carers outright to become permanent carers; their supervising social worker takes the
-    thought to them first.
+    Staff must not ask foster carers directly to become permanent carers. The carers' supervising social worker
+    discusses it with them first.
   reading: >-
-    Two things must hold: the supervising social worker makes the approach, and she has discussed it with the carers by
-    the day of the approach. Carers who raise it themselves are not meant. If it is missing who made the approach, on which
-    day, or when the discussion was, the finding is raised and says that it cannot be known.
+    There are two conditions: the supervising social worker makes the approach, and has discussed it with the carers by
+    that date. The rule does not apply if the carers raise it themselves. If the record lacks who made the approach, its
+    date or the date of the discussion, the flag is raised as uncertain.
   values:
     approach_allowed_by: [supervising_social_worker]
 
@@ -43,8 +43,8 @@ clauses:
   topic: assessment
   kind: data
   says: >-
-    Where the thought holds up, the carer is assessed as a permanent carer, if need be beside others who have come
-    forward.
+    If the option is viable, the carer is assessed as a permanent carer. Other applicants may be assessed at the same
+    time.
   held_in:
     - form: { form: carer_exploration, fields: [supervisingSocialWorkerDiscussionOn, exploredWithCarerOn, viable,
         permanentCarerAssessmentStartedOn, permanentCarerAssessmentCompletedOn, parallelAssessments] }
@@ -57,17 +57,18 @@ clauses:
   topic: assessment
   kind: rule
   says: >-
-    When a permanent fostering case passes from Locality to Children in Care, that service allocates it for a Single
-    Assessment of whether this placement can be the permanent one.
-  reading: No date is given; the action has none.
+    When a permanent fostering case transfers from Locality to Children in Care, that service allocates it for a Single
+    Assessment of whether the placement can become permanent.
+  reading: The policy gives no deadline, so the task has no due date.
 
 - id: DER-ASSESSMENT-06
   at: "Assessing and Planning for Permanence, para 7"
   topic: assessment
   kind: rule
   says: >-
-    For a child with a connected person, both the viability and the fostering assessment talk permanence through.
-  reading: Only a stage that is finished can lack the talk.
+    For a child who lives with a connected person, permanence is discussed in both the viability assessment and the
+    fostering assessment.
+  reading: Only completed assessments are checked.
   values:
     required_stages: [viability_assessment, fostering_assessment]
 
@@ -75,7 +76,7 @@ clauses:
   at: "Assessing and Planning for Permanence, para 13"
   topic: assessment
   kind: data
-  says: The Children in Care social worker works out what the child needs from a placement in the long run.
+  says: The Children in Care social worker assesses what the child needs from a long-term placement.
   held_in:
     - form: { form: long_term_needs_assessment, fields: [longTermPlacementNeeds, responsible, completedOn] }
   values:
@@ -92,8 +93,8 @@ forms:
       additionalProperties: false
       minProperties: 1
       properties:
-        outcomesFocused: { type: boolean, description: It looks at outcomes for the child }
-        longTermSupportConsidered: { type: boolean, description: It covers the lasting support that child and family need }
+        outcomesFocused: { type: boolean, description: It focuses on outcomes for the child }
+        longTermSupportConsidered: { type: boolean, description: It covers the long-term support that the child and the family need }
         linksAndFamilyTimeConsidered: { type: boolean, description: "It covers the child's links and family time" }
         linkedToPreviousAssessments: { type: boolean, description: It builds on the earlier assessments }
 
@@ -105,10 +106,10 @@ forms:
       type: object
       additionalProperties: false
       properties:
-        viabilityAssessmentPermanenceDiscussed: { type: boolean, description: The viability assessment talked permanence through }
-        fosteringAssessmentPermanenceDiscussed: { type: boolean, description: The fostering assessment talked permanence through }
+        viabilityAssessmentPermanenceDiscussed: { type: boolean, description: The viability assessment discussed permanence }
+        fosteringAssessmentPermanenceDiscussed: { type: boolean, description: The fostering assessment discussed permanence }
 
-  # From the first thought to the assessment of the carers.
+  # From the first discussion to the assessment of the carers.
   - code: carer_exploration
     title: Carers as permanent carers
     about: case
@@ -126,7 +127,7 @@ forms:
         supervisingSocialWorkerDiscussionOn:
           type: string
           format: date
-          description: When the supervising social worker talked it over with them
+          description: When the supervising social worker discussed it with the carers
         approachOn: { type: string, format: date, description: When they were asked }
         approachedBy:
           type: string
@@ -134,8 +135,8 @@ forms:
             adoption_social_worker, family_finding_social_worker, fostering_family_finder, team_manager,
             fostering_team_manager, independent_reviewing_officer]
           description: Who asked them
-        exploredWithCarerOn: { type: string, format: date, description: When it was gone into with them }
-        viable: { type: boolean, description: Whether the thought holds up }
+        exploredWithCarerOn: { type: string, format: date, description: When it was explored with the carers }
+        viable: { type: boolean, description: Whether the option is viable }
         permanentCarerAssessmentStartedOn:
           type: string
           format: date
@@ -145,12 +146,12 @@ forms:
           type: array
           maxItems: 20
           items: { type: string, maxLength: 200 }
-          description: "Others who are assessed beside them, by reference"
+          description: "Other applicants who are assessed at the same time, by reference"
         comment: { type: string, maxLength: 4000, description: Anything else }
 
-  # After a revocation; its answers decide which time limit holds.
+  # After a revocation; its answers decide which deadline applies.
   - code: long_term_needs_assessment
-    title: What the child needs from a placement in the long run
+    title: What the child needs from a long-term placement
     about: case
     clauses: [DER-ASSESSMENT-07]
     schema:
@@ -160,20 +161,20 @@ forms:
         longTermPlacementNeeds:
           type: string
           maxLength: 4000
-          description: What the child needs from a placement in the long run
-        responsible: { type: string, enum: [children_in_care_social_worker, locality_social_worker, social_worker], description: Who worked it out }
+          description: What the child needs from a long-term placement
+        responsible: { type: string, enum: [children_in_care_social_worker, locality_social_worker, social_worker], description: Who made the assessment }
         completedOn: { type: string, format: date, description: When it was done }
         currentCarerOffersPermanence:
           type: boolean
-          description: Whether the present carers would keep the child for good
-        meetsLongTermNeeds: { type: boolean, description: Whether they can give what the child needs }
+          description: Whether the current carers offer permanence
+        meetsLongTermNeeds: { type: boolean, description: Whether they can meet the child's long-term needs }
 
 rules:
-  # Four checks; each may be confirmed by itself or be named in the list of those confirmed.
+  # Each of the four checks may be a fact of its own, or an entry in the list of confirmed checks.
   - &four_checks
     clauses: [DER-ASSESSMENT-01]
     when: { not: &stored { fact: has_social_worker, absent: false } }
-    concerns: &checks_told
+    concerns: &checks_given
       any:
         - { fact: confirmed_checks, absent: false }
         - { fact: outcomes_focused, absent: false }
@@ -181,7 +182,7 @@ rules:
         - { fact: links_and_family_time_considered, absent: false }
         - { fact: linked_to_previous_assessments, absent: false }
     settled_by: [confirmed_checks]
-    certain_when: *checks_told
+    certain_when: *checks_given
     rule:
       checklist:
         given: [confirmed_checks]
@@ -190,7 +191,7 @@ rules:
         flag: assessment_incomplete
         returns: { missing: missing_checks }
   # For a stored child, these rules also check the form and the plan.
-  - { <<: *four_checks, also: [plan_check], concerns: { all: [*stored, *checks_told] }, when: *stored }
+  - { <<: *four_checks, also: [plan_check], concerns: { all: [*stored, *checks_given] }, when: *stored }
 
   - &approach
     clauses: [DER-ASSESSMENT-03]
@@ -216,7 +217,7 @@ rules:
         - all:
             - { fact: supervising_social_worker_discussion_on, absent: false }
             - { fact: supervising_social_worker_discussion_on, known: false }
-    message: Carers are approached by their supervising social worker, and after she has discussed it with them.
+    message: Only the supervising social worker may approach the carers, and only after discussing it with them.
     rule:
       must_be_recorded:
         requires:
@@ -229,7 +230,7 @@ rules:
     also: [plan_check, exceptions]
     responsible: team_manager
     matter: carer_approach
-    next_step: Have the supervising social worker take it up with the carers, and record that approach.
+    next_step: Ask the supervising social worker to discuss it with the carers, and record that approach.
     concerns: &stored_approach { all: [*stored, *approached] }
     when: *stored_approach
 
@@ -252,7 +253,7 @@ rules:
         - any:
             - { fact: transferred_on, absent: true }
             - { fact: transferred_on, known: true }
-    message: Allocate a Single Assessment of whether permanent fostering with these carers is right.
+    message: Allocate a Single Assessment of whether permanent fostering with these carers is suitable.
     creates: { kind: action, occasion: transferred_on }
     rule:
       create_actions:

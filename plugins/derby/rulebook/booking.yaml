@@ -1,37 +1,37 @@
-# How a case gets onto a panel, when it should, and who comes with it.
+# How and when a case is booked onto a panel, and who attends.
 
 clauses:
 - id: DER-BOOKING-01
   at: "Assessing and Planning for Permanence, para 5"
   topic: booking
   kind: rule
-  says: "As soon as permanent fostering is the agreed care plan, the case goes to the next panel it can reach."
+  says: Once permanent fostering is agreed as the care plan, the case goes to the first possible panel.
   reading: >-
-    No number is given: the sitting to reach is the first whose papers are due on or after the day of the agreement.
-    No booking, or a later one, is flagged. A plan that repeats the option is no new agreement, and a child who is
-    already matched with the present carers is not meant.
+    The policy gives no period, so the target is the first sitting whose papers are due on or after the date of the
+    agreement. A missing or later booking is flagged. A plan that repeats the option is not a new agreement. The rule
+    does not apply to a child who is already matched with the current carers.
 
 - id: DER-BOOKING-02
   at: "Assessing and Planning for Permanence, para 6"
   topic: booking
   kind: text
-  says: Social workers book panel the way Appendix 3 describes.
+  says: Social workers book cases onto the panel as Appendix 3 describes.
 
 - id: DER-BOOKING-03
   at: "Permanency Panel, post-deferment lists"
   topic: booking
   kind: rule
-  says: A deferred case comes back to the next panel with room for it.
+  says: A deferred case returns to the next panel that has a free slot.
   reading: >-
-    How many cases fit is not said: a sitting has room unless a capacity is set and used up. Where only the day of the
-    decision is told, it counts as the day of the sitting that deferred the case.
+    The policy does not limit the number of cases, so a sitting is only full if a capacity is set and reached. If only
+    the date of the decision is given, it counts as the date of the sitting that deferred the case.
 
 - id: DER-BOOKING-04
   at: "Appendix 3, booking process, step 1"
   topic: booking
   kind: rule
-  says: "The allocated social worker books, by e-mail to the panel mailbox."
-  reading: A booking by somebody else is taken and flagged.
+  says: The allocated social worker makes the booking by email to the panel's mailbox.
+  reading: A booking by anyone else is accepted and flagged.
   values:
     requested_by: [social_worker]
     channel: email
@@ -41,9 +41,8 @@ clauses:
   at: "Appendix 3, booking process, step 2"
   topic: booking
   kind: rule
-  says: >-
-    Two weeks before panel, Panel Support reminds the social worker and asks for the papers of that kind of case.
-  reading: "Booked later than that, the reminder goes out on the day of the booking."
+  says: Two weeks before panel, Panel Support reminds the social worker and asks for the papers for that type of case.
+  reading: If the case is booked later than that, the reminder is sent on the day of the booking.
   values:
     deadline: { anchor: panel_date, offset: -14, unit: calendar_days }
     sent_by: panel_administrator
@@ -54,11 +53,11 @@ clauses:
   topic: attendance
   kind: rule
   says: >-
-    After a revocation the supervising social worker, the adoption social worker and the social worker of Children
-    in Care or Locality come to panel.
+    After a Placement Order is revoked, three people attend panel: the supervising social worker, the adoption social
+    worker, and the social worker from Children in Care or Locality.
   reading: >-
-    Of the last two, the one who holds the case. Where nothing is said about a revocation, the question itself is
-    taken to say that there was one.
+    The third is the social worker who holds the case. If a question about this clause does not mention a revocation, it
+    is assumed that there was one.
   values:
     required_roles: [supervising_social_worker, adoption_social_worker]
     required_one_of: [[children_in_care_social_worker, locality_social_worker]]
@@ -67,10 +66,9 @@ clauses:
   at: "Appendix 3, items 2-3"
   topic: attendance
   kind: rule
-  says: In Special Guardianship cases the social worker joins from afar to talk the case through.
+  says: For a Special Guardianship case, the social worker attends remotely to discuss it.
   reading: >-
-    Coming in person is not forbidden: it is noted, no more. Where it was not told who came, the flag stands and is not
-    certain.
+    Attendance in person is allowed, and is only noted. If attendance is not recorded, the flag is raised as uncertain.
   values:
     request_type: special_guardianship_support
     required_roles: [social_worker]
@@ -80,7 +78,7 @@ clauses:
   at: "Appendix 3, item 4"
   topic: attendance
   kind: rule
-  says: Nobody has to come for Staying Put.
+  says: No one is required to attend for a Staying Put case.
   values:
     request_type: staying_put
     required_roles: []
@@ -89,8 +87,8 @@ clauses:
   at: "Appendix 3, item 1"
   topic: attendance
   kind: data
-  says: Whether the social worker comes for an ordinary match is left open.
-  reading: It may be recorded; only after a revocation is anybody required.
+  says: The policy does not say whether the social worker attends for an ordinary permanent fostering match.
+  reading: Attendance can be recorded. It is only required after a revocation.
   held_in:
     - operation: { operation: recordAttendance, member: /present }
     - fact: { fact: attended, codes: [social_worker] }
@@ -100,7 +98,7 @@ clauses:
     required_roles: []
 
 rules:
-  # The first sitting whose papers are due on or after the agreement; none or a later one booked is flagged.
+  # The target is the first sitting whose papers are due on or after the agreement. A missing or later booking is flagged.
   - &next_panel
     clauses: [DER-BOOKING-01]
     also: [exceptions]
@@ -126,7 +124,7 @@ rules:
     drift_ends_when: { fact: match_heard_on, known: true }
     responsible: social_worker
     step: once
-    message: Permanent fostering is the agreed plan, and the case is not booked onto the first panel it can reach.
+    message: Permanent fostering is the agreed plan, and the case is not booked onto the first possible panel.
     matter: permanent_fostering_panel
     next_step: Book the case onto the next Permanence Panel.
     book_as: [permanent_fostering_match]
@@ -144,7 +142,7 @@ rules:
     rule:
       target_sitting: { <<: *first_in_reach, booked: match_booked_for, met_by: [match_heard_on] }
 
-  # Code, because room is counted by session (src/rules/next_available_panel.rs).
+  # Code, because free slots are counted by session (src/rules/next_available_panel.rs).
   - &next_with_room
     clauses: [DER-BOOKING-03]
     concerns:
@@ -170,7 +168,7 @@ rules:
     rule: { coded: { <<: *with_room, name: stored_next_available_panel } }
 
   - clauses: [DER-BOOKING-04]
-    message: The booking was made by somebody other than the allocated social worker.
+    message: The booking was not made by the allocated social worker.
     rule:
       closed_list:
         fact: requested_by
@@ -205,7 +203,7 @@ rules:
             staying_put: [living_together_agreement, staying_put_proposal, latest_pathway_plan]
         returns: { required: documents_requested }
 
-  # After a revocation three people come.
+  # After a revocation, three people must attend.
   - clauses: [DER-ATTENDANCE-01]
     concerns: &after_revocation
       any:
@@ -216,7 +214,7 @@ rules:
             - any:
                 - { fact: placement_order_revoked_on, known: true }
                 - { fact: placement_order_revocation_decided_on, known: true }
-    # Asked without a word about a revocation, the question itself says that there was one.
+    # If the question does not mention a revocation, one is assumed.
     when:
       any:
         - *after_revocation
@@ -257,7 +255,7 @@ rules:
         flag: required_attendee_missing
         returns: { missing: missing_roles }
 
-  # In person is fine, and noted.
+  # Attendance in person is allowed, and noted.
   - clauses: [DER-ATTENDANCE-02]
     concerns: *an_sgo_item
     when:
@@ -268,7 +266,7 @@ rules:
             - { fact: present, contains: social_worker }
             - { fact: social_worker, yes: true }
     severity: information
-    message: The social worker came in another way than remotely.
+    message: The social worker attended, but not remotely.
     rule:
       must_be_recorded:
         requires:

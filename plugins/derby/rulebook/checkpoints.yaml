@@ -1,5 +1,5 @@
-# Days that a child's facts imply: plan, exploration of Special Guardianship, its timetable, revocation.
-# Rules that also answer for exceptions say that a child waits too long.
+# A child's deadlines: the permanence plan, Special Guardianship, and the revocation of a Placement Order.
+# Rules that also answer for exceptions put a child on the list of overdue children.
 
 clauses:
 - id: DER-PRINCIPLE-03
@@ -7,23 +7,23 @@ clauses:
   topic: checkpoint
   kind: rule
   says: >-
-    Once it is decided that a child cannot live with parents or relatives in good time, the child must have a
-    permanence plan.
+    A child must have a permanence plan once it is decided that they cannot live with parents or relatives within a
+    suitable time.
   reading: >-
-    The policy puts no number on "good time", so there is no grace: the flag is up from the day of the decision
-    until a plan dated on or before the day asked about exists.
+    The policy does not say how long that is, so there is no grace period. The flag is raised from the date of the
+    decision until there is a plan dated on or before the day in question.
 
 - id: DER-CHECKPOINT-01
   at: "Assessing and Planning for Permanence, para 4"
   topic: checkpoint
   kind: rule
   says: >-
-    After more than two years with the same foster carers, Special Guardianship is explored with them and brought to
-    the looked-after reviews.
+    When a child has lived with the same foster carers for more than two years, Special Guardianship is explored with
+    the carers and discussed at looked-after reviews.
   reading: >-
-    Two years to the day is not more than two years; the flag is up from the day after. Once the exploration is
-    recorded, a review on or after it has to have recorded the talk, whether or not it is known since when the child
-    has been there. A child for whom an order was made, or who is with a connected person, is not meant.
+    The flag is raised from the day after the second anniversary. Once the exploration is recorded, a review on or after
+    that date must record the discussion, even if the start of the placement is not known. The rule does not apply once
+    the order is made, or to a child who lives with a connected person.
   values:
     anchor: placement_started_on
     threshold: { offset: 24, unit: calendar_months, comparison: more_than }
@@ -32,8 +32,8 @@ clauses:
   at: "Assessing and Planning for Permanence, para 4"
   topic: tracker
   kind: data
-  says: Children for whom Special Guardianship is explored are kept in a tracker of their own.
-  reading: The policy does not describe the tracker; its fields are those that other clauses need.
+  says: A separate tracker lists the children for whom Special Guardianship is explored.
+  reading: The policy does not describe the tracker, so it has the fields that other clauses need.
   held_in:
     - tracker: { tracker: sgo_tracker, fields: [child, carers, placementStartedOn, explorationOn, explorationOutcome,
         statutoryReviewsWhereDiscussed, formalRequestOn, assessmentDueOn, panelOn, delayReasons] }
@@ -56,13 +56,12 @@ clauses:
   topic: deadline
   kind: rule
   says: >-
-    A child with a connected person should have the order, Special Guardianship or else Child Arrangements, within
-    twelve months of moving in.
+    For a child who lives with a connected person, a Special Guardianship Order or a Child Arrangements Order should be
+    made within twelve months of the start of the placement.
   reading: >-
-    The policy speaks of the great majority: the flag is a warning and a good reason does not take it away. A child in
-    long-term fostering with these carers has a permanent home and is not listed as overdue. The order has to be made;
-    an application does not count. Of an order that was made on a day nobody noted, it is taken that it was made in
-    time.
+    The policy expects this in the great majority of cases, so the flag is a warning. A good reason does not remove it.
+    A child in long-term fostering with these carers has a permanent home and is not listed as overdue. The order must
+    be made: an application does not count. An order without a recorded date is assumed to have been made on time.
   values:
     deadline: { anchor: placement_started_on, offset: 12, unit: calendar_months }
     met_by: [special_guardianship_order, child_arrangements_order]
@@ -71,7 +70,7 @@ clauses:
   at: "Assessing and Planning for Permanence, para 8"
   topic: deadline
   kind: rule
-  says: Carers who show interest in Special Guardianship get a visit and the information within fourteen days.
+  says: Carers who express an interest in Special Guardianship are visited and given information within fourteen days.
   values:
     deadline: { anchor: interest_expressed_on, offset: 14, unit: calendar_days }
 
@@ -79,16 +78,16 @@ clauses:
   at: "Assessing and Planning for Permanence, para 8"
   topic: action
   kind: rule
-  says: A written declaration of interest that also asks for an assessment leads to the case being allocated.
+  says: When carers declare their interest in writing and ask for an assessment, the case is allocated.
   reading: >-
-    Who allocates, and by when, is not said: the team manager, without a date. Interest voiced informally creates
-    nothing.
+    The policy does not say who allocates it or by when, so the team manager gets a task without a due date. Informal
+    interest does not create a task.
 
 - id: DER-DEADLINE-03
   at: "Assessing and Planning for Permanence, para 9"
   topic: deadline
   kind: rule
-  says: The Special Guardianship assessment is finished within twelve weeks of the request.
+  says: The Special Guardianship assessment is completed within twelve weeks of the carers' request.
   values:
     deadline: { anchor: formal_request_received_on, offset: 84, unit: calendar_days }
 
@@ -96,19 +95,19 @@ clauses:
   at: "Assessing and Planning for Permanence, para 9"
   topic: deadline
   kind: rule
-  says: The case then goes to the first panel after those twelve weeks.
+  says: The Special Guardianship case goes to the first panel after the twelve weeks for the assessment.
   reading: >-
-    A panel on the last day of the twelve weeks does not count. Papers are due a week before panel, so they can fall
-    due before the assessment does: the answer warns of that and keeps the panel. Going earlier is fine. A
-    deferral counts as a hearing; a booking for another request does not.
+    A panel on the last day of the twelve weeks does not count. Papers are due a week before panel, so they can be due
+    before the assessment is. The answer then gives a warning and keeps the same panel. An earlier panel is allowed. A
+    deferral counts as a hearing, but a booking for another request does not.
 
 - id: DER-RECORD-01
   at: "Assessing and Planning for Permanence, para 10"
   topic: record
   kind: data
   says: >-
-    In supervision the team manager writes down when the request came, when the twelve weeks end and which panel it
-    goes to, and comes back to these dates.
+    In supervision, the team manager records the date of the request, the end of the twelve weeks and the panel date,
+    and keeps them under review.
   held_in:
     - form: { form: supervision_record, fields: [formalRequestReceivedOn, assessmentDueOn, panelOn, reviewNotes] }
   values:
@@ -120,25 +119,25 @@ clauses:
   at: "Assessing and Planning for Permanence, para 10"
   topic: record
   kind: rule
-  says: "If the Special Guardianship timetable slips, the reason is on record."
+  says: If the Special Guardianship timetable is delayed, the reason must be recorded.
   reading: >-
-    It has slipped when the assessment is unfinished or was finished after twelve weeks, or when the panel to reach
-    was missed.
+    It is delayed if the assessment was not completed within twelve weeks, or if the case missed its target panel.
 
 - id: DER-MEETING-01
   at: "Assessing and Planning for Permanence, para 11"
   topic: meeting
   kind: rule
   says: >-
-    If the adoption plan is given up and revoking the Placement Order is decided, needs and plan are assessed again
-    and a case management meeting talks about what comes next.
-  reading: "No time limit: the flag stays until a meeting on or after the decision is recorded."
+    When adoption is no longer the plan and it is decided to revoke the Placement Order, the child's needs and plan are
+    reassessed. A case management meeting discusses the next steps.
+  reading: >-
+    The policy sets no deadline. The flag is raised until a meeting is recorded on or after the date of the decision.
 
 - id: DER-ROLE-01
   at: "Assessing and Planning for Permanence, para 12"
   topic: role
   kind: data
-  says: The Child Permanence Team does the work of a revocation.
+  says: The Child Permanence Team is responsible for the work on revoking a Placement Order.
   held_in:
     - form: { form: revocation_work, fields: [carriedOutBy] }
     - codes: { list: services_and_teams, codes: [child_permanence_team] }
@@ -150,8 +149,8 @@ clauses:
   topic: action
   kind: data
   says: >-
-    Part of it: the Single Assessment is brought up to date for the next steps and, where it helps, relatives are
-    looked at once more.
+    The work on a revocation includes updating the Single Assessment with the next steps. If needed, relatives are
+    considered again as carers.
   held_in:
     - form: { form: revocation_work, fields: [updateSingleAssessmentCompletedOn, nextCarePlanningSteps,
         revisitBirthFamilyViabilityNeeded, revisitBirthFamilyViabilityCompletedOn] }
@@ -165,21 +164,24 @@ clauses:
   at: "Assessing and Planning for Permanence, para 13"
   topic: action
   kind: rule
-  says: "From the application to revoke on, the child has a social worker of the Children in Care Service."
+  says: >-
+    Once the application to revoke the Placement Order is made, the child has a social worker in the Children in Care
+    Service.
   reading: >-
-    No period is given: flagged from the day of the application until that service holds the case and it has a social
-    worker.
+    The policy gives no period. The flag is raised from the date of the application until that service holds the case
+    and a social worker is allocated.
 
 - id: DER-DEADLINE-05
   at: "Assessing and Planning for Permanence, para 13"
   topic: deadline
   kind: rule
   says: >-
-    After a revocation, carers who offer to keep the child have their assessment at panel as soon as it is done, six
-    months after the revocation at the latest, and sooner where the parents do not contest.
+    If the current carers offer permanence after a revocation, their assessment goes to panel as soon as it is complete,
+    and within six months of the revocation. It goes sooner if the parents do not contest the plan.
   reading: >-
-    Whether the six months end with the assessment or with panel is unclear; the stricter reading is taken: the
-    sitting lies within them. "Sooner" has no number, so the answer only says that it is expected.
+    It is unclear whether the six months apply to the assessment or to the panel. The stricter reading is used: the
+    sitting must be within them. The policy gives no period for "sooner", so the answer only says that an earlier panel
+    is expected.
   values:
     deadline: { anchor: placement_order_revoked_on, offset: 6, unit: calendar_months }
 
@@ -188,16 +190,16 @@ clauses:
   topic: deadline
   kind: rule
   says: >-
-    Where the carers do not offer, or cannot meet the needs, a matched placement is found, and its permanence plan
-    is at panel within twelve months of the move.
+    If the current carers do not offer permanence or cannot meet the child's needs, a matched placement is found. Its
+    permanence plan goes to panel within twelve months of the move.
   reading: >-
-    The placement meant is the new one: unless another day is stated, the family with whom the child has lived since
-    the earlier carers were ruled out. A Staying Put hearing does not count.
+    The twelve months run from the start of the new placement. Unless another date is recorded, this is the family with
+    whom the child has lived since the earlier carers were ruled out. A Staying Put hearing does not count.
   values:
     deadline: { anchor: alternative_placement_started_on, offset: 12, unit: calendar_months }
 
 forms:
-  # What the team manager keeps an eye on.
+  # The dates that the team manager keeps under review.
   - code: supervision_record
     title: "Supervision: the Special Guardianship timetable"
     about: case
@@ -207,16 +209,16 @@ forms:
       additionalProperties: false
       properties:
         supervisionOn: { type: string, format: date, description: The day of the supervision }
-        formalRequestReceivedOn: { type: string, format: date, description: When the written request came }
+        formalRequestReceivedOn: { type: string, format: date, description: When the written request was received }
         assessmentDueOn: { type: string, format: date, description: When the twelve weeks end }
         assessmentCompletedOn: { type: string, format: date, description: When the assessment was finished }
-        panelOn: { type: string, format: date, description: The panel it goes to }
-        presentedAtPanelOn: { type: string, format: date, description: When it was before the panel }
-        delayReason: { type: string, maxLength: 4000, description: Why it takes longer }
+        panelOn: { type: string, format: date, description: The date of the panel }
+        presentedAtPanelOn: { type: string, format: date, description: When the panel heard the case }
+        delayReason: { type: string, maxLength: 4000, description: The reason for the delay }
         reviewNotes:
           type: string
           maxLength: 4000
-          description: What was found when these dates were looked at again
+          description: Notes from the review of these dates
 
   - code: sgo_interest
     title: The carers' interest in Special Guardianship
@@ -228,7 +230,7 @@ forms:
       properties:
         interestExpressedOn: { type: string, format: date, description: When the carers showed interest }
         visitedOn: { type: string, format: date, description: When they were visited and informed }
-        formalRequestReceivedOn: { type: string, format: date, description: When the written request came }
+        formalRequestReceivedOn: { type: string, format: date, description: When the written request was received }
 
   # The work of a revocation.
   - code: revocation_work
@@ -243,7 +245,7 @@ forms:
           type: string
           format: date
           description: When it was decided to ask for revocation
-        revocationApplicationOn: { type: string, format: date, description: When the court was asked }
+        revocationApplicationOn: { type: string, format: date, description: When the application was made to the court }
         placementOrderRevokedOn: { type: string, format: date, description: When the order was revoked }
         caseManagementMeetingOn: { type: string, format: date, description: When the case management meeting was held }
         carriedOutBy:
@@ -254,14 +256,14 @@ forms:
           type: string
           format: date
           description: When the Single Assessment was brought up to date
-        nextCarePlanningSteps: { type: string, maxLength: 4000, description: What it says about the next steps }
+        nextCarePlanningSteps: { type: string, maxLength: 4000, description: The next steps in the updated assessment }
         revisitBirthFamilyViabilityNeeded:
           type: boolean
-          description: Whether looking at relatives once more would help
-        revisitBirthFamilyViabilityCompletedOn: { type: string, format: date, description: When that was done }
+          description: Whether relatives need to be considered again
+        revisitBirthFamilyViabilityCompletedOn: { type: string, format: date, description: When relatives were considered again }
 
 trackers:
-  # What the other clauses need to know; the policy does not describe the tracking itself.
+  # The policy does not describe the tracker, so it has the fields that other clauses need.
   - code: sgo_tracker
     title: Special Guardianship tracker
     clauses: [DER-TRACKER-01]
@@ -277,20 +279,20 @@ trackers:
           description: "The carers, by reference"
         placementStartedOn: { type: string, format: date, description: When the child moved in with them }
         explorationOn: { type: string, format: date, description: When Special Guardianship was explored with them }
-        explorationOutcome: { type: string, maxLength: 4000, description: What came of it }
+        explorationOutcome: { type: string, maxLength: 4000, description: The outcome of the exploration }
         statutoryReviewsWhereDiscussed:
           type: array
           maxItems: 100
           items: { type: string, format: date }
-          description: Looked-after reviews that talked about it
-        formalRequestOn: { type: string, format: date, description: When the written request came }
+          description: The looked-after reviews that discussed it
+        formalRequestOn: { type: string, format: date, description: When the written request was received }
         assessmentDueOn: { type: string, format: date, description: When the twelve weeks end }
-        panelOn: { type: string, format: date, description: The panel it goes to }
+        panelOn: { type: string, format: date, description: The date of the panel }
         delayReasons:
           type: array
           maxItems: 100
           items: { type: string, maxLength: 4000 }
-          description: Why it took longer
+          description: The reasons for delay
 
 rules:
   - clauses: [DER-PRINCIPLE-03]
@@ -311,7 +313,7 @@ rules:
         flag: permanence_plan_missing
         since: decision_cannot_live_with_family_on
 
-  # The day on which two years are full, whatever has been done since.
+  # The second anniversary of the placement, even if Special Guardianship has been explored.
   - clauses: [DER-CHECKPOINT-01]
     rule:
       threshold:
@@ -364,13 +366,13 @@ rules:
         name: review_discussion
         reads: [special_guardianship_explored_on, statutory_reviews_where_discussed, reviews]
 
-  # Either order will do, once it is made.
+  # Either order counts, once it is made.
   - clauses: [DER-DEADLINE-01]
     also: [exceptions]
     when:
       all:
         - &with_a_connected_person { not: { fact: placement_type, is_not: connected_person } }
-        - not: &the_order_is_told
+        - not: &the_order_is_named
             all:
               - { fact: order_made_on, known: true }
               - any:
@@ -406,8 +408,8 @@ rules:
 
   # The same where the order is named, with the day on which it was made.
   - clauses: [DER-DEADLINE-01]
-    concerns: &told_of_a_connected_person { all: [*with_a_connected_person, *the_order_is_told] }
-    when: *told_of_a_connected_person
+    concerns: &named_for_a_connected_person { all: [*with_a_connected_person, *the_order_is_named] }
+    when: *named_for_a_connected_person
     otherwise: *left_to_another_rule
     rule:
       due_date:
@@ -415,10 +417,10 @@ rules:
         met_by: [order_made_on, special_guardianship_order_on, child_arrangements_order_on]
         returns: { due: due_date, status: status, non_working_day: non_working_day }
 
-  # A child who lives with somebody else.
+  # A child who does not live with a connected person.
   - clauses: [DER-DEADLINE-01]
-    concerns: &with_somebody_else { not: *with_a_connected_person }
-    when: *with_somebody_else
+    concerns: &in_another_placement { not: *with_a_connected_person }
+    when: *in_another_placement
     rule:
       lookup:
         rows: [{ gives: { due_date: null, status: not_applicable } }]
@@ -460,7 +462,7 @@ rules:
     step: once
     message: The Special Guardianship assessment is not finished, over twelve weeks after the request.
     matter: special_guardianship_assessment
-    next_step: Have the assessment finished, and record the reason for the delay.
+    next_step: Make sure that the assessment is completed, and record the reason for the delay.
     rule:
       due_date:
         from: [{ fact: formal_request_received_on, offset: 84 calendar_days }]
@@ -521,7 +523,7 @@ rules:
     when: { not: *stored }
     settled_by: [delay_reason]
     responsible: team_manager
-    message: The Special Guardianship timetable has slipped and no reason is on record.
+    message: The Special Guardianship timetable is delayed, and no reason is recorded.
     rule:
       coded: &slipped
         name: delay_reason
@@ -559,7 +561,7 @@ rules:
     settled_by: [children_in_care_social_worker_allocated_on]
     certain_when: { all: [*stored, { fact: service, known: true }] }
     responsible: children_in_care
-    message: Revocation was applied for, and nobody in the Children in Care Service is allocated to the child.
+    message: The application to revoke has been made, and the child has no social worker in the Children in Care Service.
     matter: social_worker_allocation
     next_step: Allocate a social worker in the Children in Care Service.
     rule:
@@ -573,7 +575,7 @@ rules:
         flag: children_in_care_social_worker_not_allocated
         since: revocation_application_on
 
-  # The carers offer to keep the child: six months.
+  # The current carers offer permanence: six months from the revocation.
   - &six_months
     clauses: [DER-DEADLINE-05]
     also: [exceptions]
@@ -590,7 +592,7 @@ rules:
     certain_when: { all: [*stored, { fact: current_carer_offers_permanence, is: true }] }
     step: once
     responsible: social_worker
-    message: The panel has not had the carers' assessment, over six months after the Placement Order was revoked.
+    message: The carers' assessment has not been to panel within six months of the revocation of the Placement Order.
     matter: planning_after_revocation
     next_step: Present the carers' assessment to the Permanence Panel.
     book_as: [permanent_fostering_match, special_guardianship_support]
@@ -618,7 +620,7 @@ rules:
           - { when: { fact: plan_contested, is: true }, gives: { sooner_expected: false } }
         otherwise: { sooner_expected: null }
 
-  # They do not, or cannot: twelve months from the move to the matched placement.
+  # The current carers are ruled out: twelve months from the move to the matched placement.
   - &twelve_months
     clauses: [DER-DEADLINE-06]
     also: [exceptions]
@@ -646,7 +648,7 @@ rules:
     certain_when: *stored
     step: once
     responsible: social_worker
-    message: The panel has not had the plan for the new placement, over twelve months after the move.
+    message: The plan for the new placement has not been to panel within twelve months of the move.
     matter: planning_after_revocation
     next_step: Present the permanence plan to the Permanence Panel.
     book_as: [permanent_fostering_match, special_guardianship_support]

@@ -1,4 +1,4 @@
-# Which council this is, which edition of its policy these files hold, and what that policy leaves open.
+# The council, the edition of its policy, and the points that the policy leaves open.
 
 council:
   code: derby
@@ -11,7 +11,7 @@ edition:
   title: Derby City Council Permanency Policy
   published: 2025-12
 
-# Nobody may take silence for consent: answers to these kinds of question name what the policy does not settle.
+# Answers to these kinds of question list the open points, so that they are not mistaken for permission.
 silent:
   - topic: How many members make a quorum (DER-QUORUM-01).
     capabilities: [quorum, decision]

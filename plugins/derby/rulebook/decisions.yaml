@@ -6,13 +6,13 @@ clauses:
   topic: decision
   kind: rule
   says: >-
-    From January 2025 on, permanence for a child with foster carers, Derby's own or an agency's, is decided at the
-    Permanence Panel and nowhere else.
+    From January 2025, only the Permanence Panel decides on permanence for a child with foster carers. This applies to
+    Derby's own carers and to agency carers.
   reading: >-
-    Only the month is given: decisions of 1 January 2025 or later. A special guardianship support plan that a Head
-    of Service decides outside panel is the one exception the policy itself makes. A match or a plan of permanent
-    fostering concerns foster carers even where nobody says whose they are. A placement that is recorded as
-    long-term needs the panel's approval of that match.
+    The policy gives only the month, so the rule applies to decisions from 1 January 2025. The policy makes one
+    exception: a Special Guardianship support plan that a Head of Service decides outside panel. A permanent fostering
+    match or plan is covered even if the provider is not recorded. A placement that is recorded as long-term needs the
+    panel's approval of the match.
   values:
     effective_from: "2025-01-01"
     provider_types: [in_house, ifa]
@@ -23,12 +23,12 @@ clauses:
   topic: urgent_decision
   kind: rule
   says: >-
-    If the court presses, say, a Head of Service may settle a Special Guardianship support plan without waiting for
-    panel. Nothing else may be settled so.
+    A Head of Service may decide a Special Guardianship support plan that cannot wait for panel, for example because of
+    a court timetable. Nothing else may be decided outside panel.
   reading: >-
-    Any Head of Service will do, a deputy will not. First the kind of case is checked, then who decides, then the
-    reason. If it is missing who decides, or on what, the decision is not accepted, and the answer says that this cannot be known. A
-    decision taken at panel is not meant.
+    Any Head of Service may decide, but a deputy may not. The request type is checked first, then the decision maker,
+    then the reason. If the decision maker or the request type is missing, the decision is refused, and the finding is
+    marked as uncertain. The rule does not apply to decisions made at panel.
   values:
     request_types: [special_guardianship_support]
     decision_makers: [head_of_service, head_of_service_specialist_services]
@@ -37,18 +37,19 @@ clauses:
   at: "Permanency Panel, para after first list"
   topic: urgent_decision
   kind: rule
-  says: "Such a decision is the exception: it states its reason, and the number of them can be seen."
+  says: Decisions outside panel are exceptional. Each one states its reason, and they are counted.
   reading: >-
-    The reason is compulsory; the policy sets no ceiling. Of a list of decisions those count that are marked as taken
-    outside panel.
+    The reason is required. The policy sets no maximum number. In a list of decisions, only those marked as made outside
+    panel are counted.
 
 - id: DER-RETROSPECTIVE-01
   at: "Permanency Panel, para after first list"
   topic: retrospective
   kind: data
-  says: A decision taken outside panel does not go back to panel.
+  says: A decision made outside panel does not need to be ratified by the panel.
   reading: >-
-    The policy is silent, so no item is made for it; the decision stays visible with the child and in the count.
+    The policy does not mention ratification, so no agenda item is created. The decision stays on the child's record and
+    is included in the count.
   held_in:
     - values: { names: [retrospective_ratification_required] }
     - operation: { operation: recordUrgentDecision, member: /decidedOn }
@@ -59,7 +60,7 @@ clauses:
   at: "Permanency Panel, after standard documents"
   topic: decision
   kind: rule
-  says: "The panel approves, rejects or defers; there is no fourth outcome."
+  says: The panel approves, rejects or defers a case. No other outcome is allowed.
   values:
     outcomes: [approved, rejected, deferred]
 
@@ -67,10 +68,10 @@ clauses:
   at: "Permanency Panel, after standard documents"
   topic: decision
   kind: text
-  says: Whatever is decided serves the child best.
+  says: Every decision must serve the child's best interests.
 
 rules:
-  # In force since January 2025. A decision outside panel that the policy allows is no breach.
+  # In force since January 2025. A decision outside panel that the policy allows is not a breach.
   - clauses: [DER-ROUTE-04]
     when:
       all:
@@ -102,7 +103,7 @@ rules:
                   - { fact: forum, known: false }
                   - { fact: panel, known: true }
                   - { fact: panel, is_not: permanence_panel }
-              # Where nothing says where, who decided has to tell.
+              # If the forum is not given, the decision maker shows whether the panel decided.
               - all:
                   - not: { fact: decided_outside_panel, is: false }
                   - { fact: forum, known: false }
@@ -143,7 +144,7 @@ rules:
         error: outcome_not_allowed
         returns: { accepted: accepted, error: error, allowed: outcomes }
 
-  # Of a decision outside panel both must be known: first the kind of case ...
+  # A decision outside panel is checked in order: first the request type ...
   - clauses: [DER-URGENT-01]
     concerns: &some_decision
       any:
@@ -168,7 +169,7 @@ rules:
       all:
         - *outside_panel
         - not: { fact: request_type, is_not: special_guardianship_support }
-    message: A decision outside panel is a Head of Service's.
+    message: Only a Head of Service may decide outside panel.
     rule:
       closed_list:
         fact: decided_by
@@ -192,21 +193,21 @@ rules:
             - { fact: request_type, known: true }
             - { fact: decided_by, known: true }
             - { fact: reason, absent: false }
-    message: A decision outside panel states why it could not wait.
+    message: A decision outside panel must state why it could not wait.
     rule:
       must_be_recorded:
         requires: { fact: reason, known: true }
         flag: urgent_reason_missing
         effect: block
         returns: { accepted: accepted, error: error }
-  # Both lists of decisions may hold some.
+  # Decisions outside panel can be in either list.
   - clauses: [DER-URGENT-02]
     also: [reports]
-    concerns: &decisions_told
+    concerns: &decisions_given
       any:
         - { fact: out_of_panel_decisions, absent: false }
         - { fact: panel_decisions, absent: false }
-    when: *decisions_told
+    when: *decisions_given
     rule:
       count:
         events: out_of_panel_decisions

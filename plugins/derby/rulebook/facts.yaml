@@ -3,11 +3,11 @@
 
 facts:
   # Plans and orders
-  route: { type: { code: routes }, means: "The way by which the case came to have a permanence plan." }
-  contingency_options: { type: { list: { code: options } }, means: "Options that a plan keeps in reserve." }
-  option: { type: { code: options }, means: "The way to permanence that the plan names." }
+  route: { type: { code: routes }, means: "The route by which the child came to need a permanence plan." }
+  contingency_options: { type: { list: { code: options } }, means: "The contingency options of the plan." }
+  option: { type: { code: options }, means: "The permanence option that the plan names." }
   order: { type: { code: orders }, means: "The court order that the question is about." }
-  order_made_on: { type: date, means: "The day on which the order under order was made." }
+  order_made_on: { type: date, means: "The day on which the order in the fact order was made." }
   orders_made:
     type: { entries: { key: order, list: orders, members: { made_on: date } } }
     means: Orders made for the child.
@@ -24,7 +24,7 @@ facts:
   # Assessments
   confirmed_checks:
     type: { entries: { key: check, members: { confirmed: boolean } } }
-    means: Checks of an assessment that are confirmed, or each check with whether it is.
+    means: The confirmed checks of an assessment, or each check with a yes or no.
   approached_by:
     type: { code: roles }
     means: The role that asked the carers whether they would care for the child permanently.
@@ -41,17 +41,17 @@ facts:
     means: Assessments of a connected person that are finished, viability_assessment or fostering_assessment.
   discussed_stages:
     type: { list: { code: null } }
-    means: Assessments of a connected person in which permanence was talked through.
+    means: Assessments of a connected person in which permanence was discussed.
   stages:
     type: { entries: { key: stage, members: { completed: boolean, completed_on: date,
       permanence_discussed: boolean } } }
-    means: Assessments of a connected person, each with whether or when it was finished and whether it talked permanence through.
+    means: Assessments of a connected person, each with whether or when it was finished and whether it discussed permanence.
   viability_assessment:
     type: &viability_assessment { record: { completed: boolean, completed_on: date, permanence_discussed: boolean } }
-    means: The viability assessment, whether or when it was finished and whether it talked permanence through.
+    means: The viability assessment, whether or when it was finished and whether it discussed permanence.
   fostering_assessment:
     type: *viability_assessment
-    means: The fostering assessment, whether or when it was finished and whether it talked permanence through.
+    means: The fostering assessment, whether or when it was finished and whether it discussed permanence.
   viability_assessment_completed_on:
     type: { one_of: [date, boolean] }
     means: The day on which the viability assessment was finished, or whether it is.
@@ -60,10 +60,10 @@ facts:
     means: The day on which the fostering assessment was finished, or whether it is.
   viability_assessment_permanence_discussed:
     type: answer
-    means: Whether the viability assessment talked permanence through.
+    means: Whether the viability assessment discussed permanence.
   fostering_assessment_permanence_discussed:
     type: answer
-    means: Whether the fostering assessment talked permanence through.
+    means: Whether the fostering assessment discussed permanence.
 
   # Special Guardianship and revocation
   special_guardianship_explored_on:
@@ -75,7 +75,7 @@ facts:
   reviews:
     type: { dated: { key: review_on, members: { review_number: integer, discussed: { list: { code: null } },
       special_guardianship_discussed: boolean } } }
-    means: Looked-after reviews that were held, each with what it talked about.
+    means: Looked-after reviews that were held, each with the subjects that it discussed.
   children_in_care_social_worker_allocated_on:
     type: { one_of: [date, boolean, text] }
     means: Since when a social worker of the Children in Care Service is allocated, or whether one is.
@@ -90,7 +90,7 @@ facts:
     means: Whether the present carers were found unable to meet long-term needs.
   meets_long_term_needs:
     type: boolean
-    means: Whether the present carers can give what the child needs in the long run.
+    means: Whether the current carers can meet the child's long-term needs.
 
   # Booking and attendance
   deferred_on: { type: date, planned: true, means: "The sitting that deferred the case." }
@@ -102,8 +102,8 @@ facts:
     type: { dated: { key: panel_date, members: { session: { code: sessions }, request_type: { code: request_types },
       service: { code: services_and_teams } } } }
     planned: true
-    means: Cases booked on sittings to come, each with its day and its session, or its kind and service.
-  full_sittings: { type: { list: date }, planned: true, means: "Sittings that have no room left." }
+    means: Cases booked on future sittings, each with its date and its session, or its request type and service.
+  full_sittings: { type: { list: date }, planned: true, means: "Sittings that have no free slot." }
   free_slots:
     type: { dated: { key: panel_date, members: { session: { code: sessions }, free_slots: integer } } }
     planned: true
@@ -135,7 +135,7 @@ facts:
       mode: { one_of: [{ code: attendance_modes }, { code: absences }] }, attended: { one_of: [boolean,
       { code: null }] }, present: boolean, status: { code: null }, substitute_for: { code: roles },
       sent_on: date } } }
-    means: Who came to an item or a meeting, each by role.
+    means: Who attended an item or a meeting, each by role.
   present: { type: *attended, means: "Who was present at the panel, each by role." }
   attendance_mode:
     type: { one_of: [{ code: attendance_modes }, { code: absences }] }
@@ -146,7 +146,7 @@ facts:
   documents:
     type: { entries: { key: document, list: documents, members: { received_on: date, received_at: date_time,
       received: boolean, approved_by: { list: { code: roles } }, contents: { list: { code: null } } } } }
-    means: Papers that are there, each with when it came, who approved it and what it covers.
+    means: Papers that have been received, each with when it arrived, who approved it and what it covers.
   document: { type: { code: documents }, means: "The paper that the question is about." }
   document_received_on:
     type: { one_of: [date, date_time] }
@@ -155,20 +155,20 @@ facts:
     type: { one_of: [boolean, { list: { code: documents } }] }
     means: Required papers that are known to be missing, or whether any is.
   approved_by: { type: { list: { code: roles } }, means: "Who approved the financial form." }
-  assessment_contents: { type: { list: { code: null } }, means: "What the Single Assessment goes into." }
+  assessment_contents: { type: { list: { code: null } }, means: "The subjects that the Single Assessment covers." }
   long_term_placement_suitability:
     type: answer
-    means: Whether the placement suits in the long run, as the Single Assessment has it.
-  voice_of_child: { type: answer, means: "Whether the Single Assessment lets the child be heard." }
+    means: Whether the Single Assessment covers the long-term suitability of the placement.
+  voice_of_child: { type: answer, means: "Whether the Single Assessment includes the voice of the child." }
   childs_wishes_and_feelings:
     type: answer
-    means: Whether the Single Assessment tells the child's wishes and feelings.
+    means: Whether the Single Assessment gives the child's wishes and feelings.
   carers_views: { type: answer, means: "Whether the Single Assessment gives the carers' views." }
   iro_views: { type: answer, means: "Whether the Single Assessment gives the reviewing officer's views." }
   other_significant_persons_views:
     type: answer
-    means: Whether the Single Assessment gives the views of others who matter to the child.
-  paperwork_complete: { type: boolean, means: "Whether all required papers are in." }
+    means: Whether the Single Assessment gives the views of other people who are significant to the child.
+  paperwork_complete: { type: boolean, means: "Whether all required papers have been received." }
   decided_by: { type: { code: null }, means: "Who decided, a role or the panel." }
   agreed: { type: boolean, means: "Whether the chair agreed to keep the case on the list." }
 
@@ -203,7 +203,7 @@ facts:
   approved_by_chair_on:
     type: { one_of: [date, boolean] }
     means: The day on which the Chair approved the minutes, or whether that was done.
-  distributed_on: { type: date, planned: true, means: "The day on which the minutes go out." }
+  distributed_on: { type: date, planned: true, means: "The day on which the minutes are circulated." }
 
   # The Appendix 4 report; rows without an entry here may be answered in any form
   answered_fields: { type: { list: { code: null } }, means: "Rows of the annual report form that are answered." }
@@ -226,7 +226,7 @@ facts:
   mandatory_training_outstanding:
     type: *answers
     planned: true
-    means: What training is open, what is done about it, and by when.
+    means: The outstanding training, the action being taken and the completion date.
   ability_to_meet_needs:
     type: answer
     means: The section of the form on the carers' ability to meet the child's needs.
@@ -248,4 +248,4 @@ facts:
     means: Children for a report; each by a reference, never by name.
   placements:
     type: { dated: { key: started_on, members: { ended_on: date, placement_type: { code: null } } } }
-    means: A child's placements since coming into care, each with its first day, and its last where it is over.
+    means: A child's placements since coming into care, each with its start date, and its end date if it has ended.

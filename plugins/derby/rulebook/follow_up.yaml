@@ -5,14 +5,14 @@ clauses:
   at: "Permanency Panel, Actions post approval (Permanent Foster Care)"
   topic: action
   kind: rule
-  says: "After a permanent fostering match is approved, these actions and no others arise, in this order."
-  reading: "No dates are given but two: the next panel and the carers' annual review."
+  says: After a permanent fostering match is approved, only the following actions are created, in this order.
+  reading: "The policy gives only two due dates for actions: the next panel and the carers' annual review."
 
 - id: DER-ACTION-PF-APPROVED-01
   at: "Permanency Panel, Actions post approval (Permanent Foster Care)"
   topic: action
   kind: data
-  says: "After a permanent fostering match is approved: the social worker visits the child and says what was decided."
+  says: After a permanent fostering match is approved, the social worker visits the child and explains the decision.
   held_in:
     - entries: { clause: DER-ACTION-PF-APPROVED-00, entries: [visit_child] }
   values:
@@ -26,8 +26,7 @@ clauses:
   topic: action
   kind: data
   says: >-
-    After a permanent fostering match is approved: the carers get the Appendix 2 letter, with reasons, from the
-    Chair.
+    After a permanent fostering match is approved, the Chair sends the carers the Appendix 2 letter, with the reasons.
   held_in:
     - entries: { clause: DER-ACTION-PF-APPROVED-00, entries: [send_decision_letter] }
   values:
@@ -40,8 +39,8 @@ clauses:
   at: "Permanency Panel, Actions post approval (Permanent Foster Care)"
   topic: action
   kind: data
-  says: "After a permanent fostering match is approved: the decision goes on the child's file."
-  reading: The policy names nobody; social worker is assumed.
+  says: After a permanent fostering match is approved, the decision is recorded on the child's file.
+  reading: The policy does not say who does this, so the social worker is assumed.
   held_in:
     - entries: { clause: DER-ACTION-PF-APPROVED-00, entries: [update_child_file] }
   values:
@@ -56,11 +55,11 @@ clauses:
   topic: action
   kind: data
   says: >-
-    After a permanent fostering match is approved: the carers' approval becomes a long-term one (POF1) when it is
-    next reviewed.
+    After a permanent fostering match is approved, the carers' approval is changed to long-term (POF1) at their next
+    annual review.
   reading: >-
-    The policy names nobody; supervising social worker is assumed. Agency carers are approved by their agency; the
-    action arises all the same. Due at the next annual review where its day is known.
+    The policy does not say who does this, so the supervising social worker is assumed. The action is also created for
+    agency carers, although their agency approves them. It is due at the next annual review, if that date is known.
   held_in:
     - entries: { clause: DER-ACTION-PF-APPROVED-00, entries: [change_carer_approval_long_term] }
     - fact: { fact: carer_next_annual_review_on }
@@ -78,8 +77,8 @@ clauses:
   topic: action
   kind: data
   says: >-
-    After a permanent fostering match is approved: a My Life My Journey note tells the child what was decided and
-    why.
+    After a permanent fostering match is approved, the social worker writes a My Life My Journey note that explains the
+    decision and its reasons to the child.
   held_in:
     - entries: { clause: DER-ACTION-PF-APPROVED-00, entries: [my_life_my_journey_note] }
   values:
@@ -92,16 +91,16 @@ clauses:
   at: "Permanency Panel, Actions post rejection (Permanent Foster Care)"
   topic: action
   kind: rule
-  says: "After a permanent fostering match is rejected, these actions and no others arise, in this order."
-  reading: "No dates are given but two: the next panel and the carers' annual review."
+  says: After a permanent fostering match is rejected, only the following actions are created, in this order.
+  reading: "The policy gives only two due dates for actions: the next panel and the carers' annual review."
 
 - id: DER-ACTION-PF-REJECTED-01
   at: "Permanency Panel, Actions post rejection (Permanent Foster Care)"
   topic: action
   kind: data
   says: >-
-    After a permanent fostering match is rejected: the social worker visits the child and explains why the match was
-    not ratified.
+    After a permanent fostering match is rejected, the social worker visits the child and explains why the match was not
+    ratified.
   held_in:
     - entries: { clause: DER-ACTION-PF-REJECTED-00, entries: [visit_child] }
   values:
@@ -115,8 +114,7 @@ clauses:
   topic: action
   kind: data
   says: >-
-    After a permanent fostering match is rejected: the carers get the Appendix 2 letter, with reasons, from the
-    Chair.
+    After a permanent fostering match is rejected, the Chair sends the carers the Appendix 2 letter, with the reasons.
   held_in:
     - entries: { clause: DER-ACTION-PF-REJECTED-00, entries: [send_decision_letter] }
   values:
@@ -130,8 +128,8 @@ clauses:
   topic: action
   kind: data
   says: >-
-    After a permanent fostering match is rejected: care planning looks at once at whether the placement can go on.
-  reading: The policy names nobody; social worker is assumed.
+    After a permanent fostering match is rejected, urgent care planning considers whether the placement can continue.
+  reading: The policy does not say who does this, so the social worker is assumed.
   held_in:
     - entries: { clause: DER-ACTION-PF-REJECTED-00, entries: [urgent_care_planning] }
   values:
@@ -146,8 +144,8 @@ clauses:
   topic: action
   kind: data
   says: >-
-    After a permanent fostering match is rejected: the supervising social worker goes through the outcome and what
-    follows with the carer.
+    After a permanent fostering match is rejected, the supervising social worker discusses the outcome and the next
+    steps with the carer.
   held_in:
     - entries: { clause: DER-ACTION-PF-REJECTED-00, entries: [ssw_discuss_outcome_with_carer] }
   values:
@@ -161,8 +159,8 @@ clauses:
   topic: action
   kind: data
   says: >-
-    After a permanent fostering match is rejected: a My Life My Journey note tells the child what was decided and
-    why.
+    After a permanent fostering match is rejected, the social worker writes a My Life My Journey note that explains the
+    decision and its reasons to the child.
   held_in:
     - entries: { clause: DER-ACTION-PF-REJECTED-00, entries: [my_life_my_journey_note] }
   values:
@@ -175,14 +173,14 @@ clauses:
   at: "Permanency Panel, Actions post deferment (Permanent Foster Care)"
   topic: action
   kind: rule
-  says: "After a permanent fostering match is deferred, these actions and no others arise, in this order."
-  reading: "No dates are given but two: the next panel and the carers' annual review."
+  says: After a permanent fostering match is deferred, only the following actions are created, in this order.
+  reading: "The policy gives only two due dates for actions: the next panel and the carers' annual review."
 
 - id: DER-ACTION-PF-DEFERRED-01
   at: "Permanency Panel, Actions post deferment (Permanent Foster Care)"
   topic: action
   kind: data
-  says: "After a permanent fostering match is deferred: the social worker visits the child and says what was decided."
+  says: After a permanent fostering match is deferred, the social worker visits the child and explains the decision.
   held_in:
     - entries: { clause: DER-ACTION-PF-DEFERRED-00, entries: [visit_child] }
   values:
@@ -196,9 +194,8 @@ clauses:
   topic: action
   kind: data
   says: >-
-    After a permanent fostering match is deferred: the carers get the Appendix 2 letter, with reasons, from the
-    Chair.
-  reading: The policy names nobody; panel chair is assumed.
+    After a permanent fostering match is deferred, the Chair sends the carers the Appendix 2 letter, with the reasons.
+  reading: The policy does not say who does this, so the Chair is assumed.
   held_in:
     - entries: { clause: DER-ACTION-PF-DEFERRED-00, entries: [send_decision_letter] }
   values:
@@ -212,8 +209,8 @@ clauses:
   at: "Permanency Panel, Actions post deferment (Permanent Foster Care)"
   topic: action
   kind: data
-  says: "After a permanent fostering match is deferred: a dated action plan deals with what stood in the way."
-  reading: The policy names nobody; social worker is assumed.
+  says: After a permanent fostering match is deferred, an action plan with dates is written to resolve the issues.
+  reading: The policy does not say who does this, so the social worker is assumed.
   held_in:
     - entries: { clause: DER-ACTION-PF-DEFERRED-00, entries: [develop_action_plan] }
   values:
@@ -227,8 +224,8 @@ clauses:
   at: "Permanency Panel, Actions post deferment (Permanent Foster Care)"
   topic: action
   kind: data
-  says: "After a permanent fostering match is deferred: the case goes to the next panel with room."
-  reading: The policy names nobody; social worker is assumed.
+  says: After a permanent fostering match is deferred, it is booked onto the next panel that has a free slot.
+  reading: The policy does not say who does this, so the social worker is assumed.
   held_in:
     - entries: { clause: DER-ACTION-PF-DEFERRED-00, entries: [book_next_available_panel] }
   values:
@@ -244,8 +241,8 @@ clauses:
   topic: action
   kind: data
   says: >-
-    After a permanent fostering match is deferred: the supervising social worker goes through the outcome and what
-    follows with the carer.
+    After a permanent fostering match is deferred, the supervising social worker discusses the outcome and the next
+    steps with the carer.
   held_in:
     - entries: { clause: DER-ACTION-PF-DEFERRED-00, entries: [ssw_discuss_outcome_with_carer] }
   values:
@@ -259,8 +256,8 @@ clauses:
   topic: action
   kind: data
   says: >-
-    After a permanent fostering match is deferred: a My Life My Journey note tells the child what was decided and
-    why.
+    After a permanent fostering match is deferred, the social worker writes a My Life My Journey note that explains the
+    decision and its reasons to the child.
   held_in:
     - entries: { clause: DER-ACTION-PF-DEFERRED-00, entries: [my_life_my_journey_note] }
   values:
@@ -273,16 +270,16 @@ clauses:
   at: "Permanency Panel, Actions post approval (Special Guardianship Order)"
   topic: action
   kind: rule
-  says: "After a Special Guardianship case is approved, these actions and no others arise, in this order."
-  reading: "No dates are given but two: the next panel and the carers' annual review."
+  says: After a Special Guardianship case is approved, only the following actions are created, in this order.
+  reading: "The policy gives only two due dates for actions: the next panel and the carers' annual review."
 
 - id: DER-ACTION-SGO-APPROVED-01
   at: "Permanency Panel, Actions post approval (Special Guardianship Order)"
   topic: action
   kind: data
   says: >-
-    After a Special Guardianship case is approved: the social worker visits child and carer and says what was
-    decided.
+    After a Special Guardianship case is approved, the social worker visits the child and the carers and explains the
+    decision.
   held_in:
     - entries: { clause: DER-ACTION-SGO-APPROVED-00, entries: [visit_child_and_carer] }
   values:
@@ -295,7 +292,7 @@ clauses:
   at: "Permanency Panel, Actions post approval (Special Guardianship Order)"
   topic: action
   kind: data
-  says: "After a Special Guardianship case is approved: the Chair signs the support plan."
+  says: After a Special Guardianship case is approved, the Chair signs the support plan.
   held_in:
     - entries: { clause: DER-ACTION-SGO-APPROVED-00, entries: [sign_off_support_plan] }
   values:
@@ -308,7 +305,8 @@ clauses:
   at: "Permanency Panel, Actions post approval (Special Guardianship Order)"
   topic: action
   kind: data
-  says: "After a Special Guardianship case is approved: the carers receive a signed copy from the social worker."
+  says: >-
+    After a Special Guardianship case is approved, the social worker gives the carers a signed copy of the support plan.
   held_in:
     - entries: { clause: DER-ACTION-SGO-APPROVED-00, entries: [give_signed_copy_to_carer] }
   values:
@@ -321,7 +319,9 @@ clauses:
   at: "Permanency Panel, Actions post approval (Special Guardianship Order)"
   topic: action
   kind: data
-  says: "After a Special Guardianship case is approved: a signed copy is filed."
+  says: >-
+    After a Special Guardianship case is approved, the social worker puts a signed copy of the support plan on the
+    child's file.
   held_in:
     - entries: { clause: DER-ACTION-SGO-APPROVED-00, entries: [attach_signed_copy_to_file] }
   values:
@@ -334,7 +334,7 @@ clauses:
   at: "Permanency Panel, Actions post approval (Special Guardianship Order)"
   topic: action
   kind: data
-  says: "After a Special Guardianship case is approved: the minutes are filed."
+  says: After a Special Guardianship case is approved, the minute taker adds the minutes to the child's file.
   held_in:
     - entries: { clause: DER-ACTION-SGO-APPROVED-00, entries: [add_minutes_to_child_file] }
   values:
@@ -347,7 +347,7 @@ clauses:
   at: "Permanency Panel, Actions post approval (Special Guardianship Order)"
   topic: action
   kind: data
-  says: "After a Special Guardianship case is approved: the Chair leaves a case note of the decision."
+  says: After a Special Guardianship case is approved, the Chair records the decision in a case note.
   held_in:
     - entries: { clause: DER-ACTION-SGO-APPROVED-00, entries: [chair_case_note] }
   values:
@@ -361,8 +361,8 @@ clauses:
   topic: action
   kind: data
   says: >-
-    After a Special Guardianship case is approved: a My Life My Journey note tells the child what was decided and
-    why.
+    After a Special Guardianship case is approved, the social worker writes a My Life My Journey note that explains the
+    decision and its reasons to the child.
   held_in:
     - entries: { clause: DER-ACTION-SGO-APPROVED-00, entries: [my_life_my_journey_note] }
   values:
@@ -375,16 +375,16 @@ clauses:
   at: "Permanency Panel, Actions post rejection (Special Guardianship Order)"
   topic: action
   kind: rule
-  says: "After a Special Guardianship case is rejected, these actions and no others arise, in this order."
-  reading: "No dates are given but two: the next panel and the carers' annual review."
+  says: After a Special Guardianship case is rejected, only the following actions are created, in this order.
+  reading: "The policy gives only two due dates for actions: the next panel and the carers' annual review."
 
 - id: DER-ACTION-SGO-REJECTED-01
   at: "Permanency Panel, Actions post rejection (Special Guardianship Order)"
   topic: action
   kind: data
   says: >-
-    After a Special Guardianship case is rejected: the social worker visits child and carer and says what was
-    decided.
+    After a Special Guardianship case is rejected, the social worker visits the child and the carers and explains the
+    decision.
   held_in:
     - entries: { clause: DER-ACTION-SGO-REJECTED-00, entries: [visit_child_and_carer] }
   values:
@@ -397,7 +397,7 @@ clauses:
   at: "Permanency Panel, Actions post rejection (Special Guardianship Order)"
   topic: action
   kind: data
-  says: "After a Special Guardianship case is rejected: the minutes are filed."
+  says: After a Special Guardianship case is rejected, the minute taker adds the minutes to the child's file.
   held_in:
     - entries: { clause: DER-ACTION-SGO-REJECTED-00, entries: [add_minutes_to_child_file] }
   values:
@@ -410,7 +410,7 @@ clauses:
   at: "Permanency Panel, Actions post rejection (Special Guardianship Order)"
   topic: action
   kind: data
-  says: "After a Special Guardianship case is rejected: the Chair leaves a case note of the decision."
+  says: After a Special Guardianship case is rejected, the Chair records the decision in a case note.
   held_in:
     - entries: { clause: DER-ACTION-SGO-REJECTED-00, entries: [chair_case_note] }
   values:
@@ -424,8 +424,8 @@ clauses:
   topic: action
   kind: data
   says: >-
-    After a Special Guardianship case is rejected: care planning looks at once at whether the placement can go on.
-  reading: The policy names nobody; social worker is assumed.
+    After a Special Guardianship case is rejected, urgent care planning considers whether the placement can continue.
+  reading: The policy does not say who does this, so the social worker is assumed.
   held_in:
     - entries: { clause: DER-ACTION-SGO-REJECTED-00, entries: [urgent_care_planning] }
   values:
@@ -440,8 +440,8 @@ clauses:
   topic: action
   kind: data
   says: >-
-    After a Special Guardianship case is rejected: a My Life My Journey note tells the child what was decided and
-    why.
+    After a Special Guardianship case is rejected, the social worker writes a My Life My Journey note that explains the
+    decision and its reasons to the child.
   held_in:
     - entries: { clause: DER-ACTION-SGO-REJECTED-00, entries: [my_life_my_journey_note] }
   values:
@@ -454,18 +454,19 @@ clauses:
   at: "Permanency Panel, Actions post deferment (Special Guardianship Order)"
   topic: action
   kind: rule
-  says: "After a Special Guardianship case is deferred, these actions and no others arise, in this order."
+  says: After a Special Guardianship case is deferred, only the following actions are created, in this order.
   reading: >-
-    Filing the minutes and a Chair's case note are not on this list, unlike the other two; the list is followed as
-    it stands. No dates are given but two: the next panel and the carers' annual review.
+    Unlike the lists for approval and rejection, this list does not include filing the minutes or a case note by the
+    Chair. It is followed as written. The policy gives only two due dates for actions: the next panel and the carers'
+    annual review.
 
 - id: DER-ACTION-SGO-DEFERRED-01
   at: "Permanency Panel, Actions post deferment (Special Guardianship Order)"
   topic: action
   kind: data
   says: >-
-    After a Special Guardianship case is deferred: the social worker visits child and carer and says what was
-    decided.
+    After a Special Guardianship case is deferred, the social worker visits the child and the carers and explains the
+    decision.
   held_in:
     - entries: { clause: DER-ACTION-SGO-DEFERRED-00, entries: [visit_child_and_carer] }
   values:
@@ -478,8 +479,8 @@ clauses:
   at: "Permanency Panel, Actions post deferment (Special Guardianship Order)"
   topic: action
   kind: data
-  says: "After a Special Guardianship case is deferred: a dated action plan deals with what stood in the way."
-  reading: The policy names nobody; social worker is assumed.
+  says: After a Special Guardianship case is deferred, an action plan with dates is written to resolve the issues.
+  reading: The policy does not say who does this, so the social worker is assumed.
   held_in:
     - entries: { clause: DER-ACTION-SGO-DEFERRED-00, entries: [develop_action_plan] }
   values:
@@ -493,8 +494,8 @@ clauses:
   at: "Permanency Panel, Actions post deferment (Special Guardianship Order)"
   topic: action
   kind: data
-  says: "After a Special Guardianship case is deferred: the case goes to the next panel with room."
-  reading: The policy names nobody; social worker is assumed.
+  says: After a Special Guardianship case is deferred, it is booked onto the next panel that has a free slot.
+  reading: The policy does not say who does this, so the social worker is assumed.
   held_in:
     - entries: { clause: DER-ACTION-SGO-DEFERRED-00, entries: [book_next_available_panel] }
   values:
@@ -510,8 +511,8 @@ clauses:
   topic: action
   kind: data
   says: >-
-    After a Special Guardianship case is deferred: a My Life My Journey note tells the child what was decided and
-    why.
+    After a Special Guardianship case is deferred, the social worker writes a My Life My Journey note that explains the
+    decision and its reasons to the child.
   held_in:
     - entries: { clause: DER-ACTION-SGO-DEFERRED-00, entries: [my_life_my_journey_note] }
   values:
@@ -524,14 +525,15 @@ clauses:
   at: "Permanency Panel, Actions post approval (Staying Put)"
   topic: action
   kind: rule
-  says: "After a Staying Put case is approved, these actions and no others arise, in this order."
-  reading: "No dates are given but two: the next panel and the carers' annual review."
+  says: After a Staying Put case is approved, only the following actions are created, in this order.
+  reading: "The policy gives only two due dates for actions: the next panel and the carers' annual review."
 
 - id: DER-ACTION-SP-APPROVED-01
   at: "Permanency Panel, Actions post approval (Staying Put)"
   topic: action
   kind: data
-  says: "After a Staying Put case is approved: the social worker visits child and carer and says what was decided."
+  says: >-
+    After a Staying Put case is approved, the social worker visits the child and the carers and explains the decision.
   held_in:
     - entries: { clause: DER-ACTION-SP-APPROVED-00, entries: [visit_child_and_carer] }
   values:
@@ -544,7 +546,7 @@ clauses:
   at: "Permanency Panel, Actions post approval (Staying Put)"
   topic: action
   kind: data
-  says: "After a Staying Put case is approved: the Chair signs the Staying Put agreement."
+  says: After a Staying Put case is approved, the Chair signs the Staying Put agreement.
   held_in:
     - entries: { clause: DER-ACTION-SP-APPROVED-00, entries: [sign_off_staying_put_agreement] }
   values:
@@ -557,7 +559,7 @@ clauses:
   at: "Permanency Panel, Actions post approval (Staying Put)"
   topic: action
   kind: data
-  says: "After a Staying Put case is approved: the carers receive a signed copy from the social worker."
+  says: After a Staying Put case is approved, the social worker gives the carers a signed copy of the agreement.
   held_in:
     - entries: { clause: DER-ACTION-SP-APPROVED-00, entries: [give_signed_copy_to_carer] }
   values:
@@ -570,7 +572,7 @@ clauses:
   at: "Permanency Panel, Actions post approval (Staying Put)"
   topic: action
   kind: data
-  says: "After a Staying Put case is approved: a signed copy is filed."
+  says: After a Staying Put case is approved, the social worker puts a signed copy of the agreement on the child's file.
   held_in:
     - entries: { clause: DER-ACTION-SP-APPROVED-00, entries: [attach_signed_copy_to_file] }
   values:
@@ -583,8 +585,8 @@ clauses:
   at: "Permanency Panel, Actions post approval (Staying Put)"
   topic: action
   kind: data
-  says: "After a Staying Put case is approved: the minutes are filed."
-  reading: "Staying Put is not minuted, so what is filed is the Chair's record of the decision."
+  says: After a Staying Put case is approved, the social worker adds the minutes to the child's file.
+  reading: Staying Put cases are not minuted, so the Chair's record of the decision is filed instead.
   held_in:
     - entries: { clause: DER-ACTION-SP-APPROVED-00, entries: [add_minutes_to_child_file] }
   values:
@@ -597,7 +599,8 @@ clauses:
   at: "Permanency Panel, Actions post approval (Staying Put) and Appendix 3, item 4"
   topic: action
   kind: data
-  says: "After a Staying Put case is approved: before writing, the Chair talks to the allocated social worker."
+  says: >-
+    After a Staying Put case is approved, the Chair speaks to the allocated social worker before writing the case note.
   held_in:
     - entries: { clause: DER-ACTION-SP-APPROVED-00, entries: [chair_liaise_with_social_worker] }
   values:
@@ -610,7 +613,7 @@ clauses:
   at: "Permanency Panel, Actions post approval (Staying Put)"
   topic: action
   kind: data
-  says: "After a Staying Put case is approved: the Chair leaves a case note of the decision."
+  says: After a Staying Put case is approved, the Chair records the decision in a case note.
   held_in:
     - entries: { clause: DER-ACTION-SP-APPROVED-00, entries: [chair_case_note] }
   values:
@@ -623,7 +626,9 @@ clauses:
   at: "Permanency Panel, Actions post approval (Staying Put)"
   topic: action
   kind: data
-  says: "After a Staying Put case is approved: a My Life My Journey note tells the child what was decided and why."
+  says: >-
+    After a Staying Put case is approved, the social worker writes a My Life My Journey note that explains the decision
+    and its reasons to the child.
   held_in:
     - entries: { clause: DER-ACTION-SP-APPROVED-00, entries: [my_life_my_journey_note] }
   values:
@@ -636,14 +641,15 @@ clauses:
   at: "Permanency Panel, Actions post rejection (Staying Put)"
   topic: action
   kind: rule
-  says: "After a Staying Put case is rejected, these actions and no others arise, in this order."
-  reading: "No dates are given but two: the next panel and the carers' annual review."
+  says: After a Staying Put case is rejected, only the following actions are created, in this order.
+  reading: "The policy gives only two due dates for actions: the next panel and the carers' annual review."
 
 - id: DER-ACTION-SP-REJECTED-01
   at: "Permanency Panel, Actions post rejection (Staying Put)"
   topic: action
   kind: data
-  says: "After a Staying Put case is rejected: the social worker visits child and carer and says what was decided."
+  says: >-
+    After a Staying Put case is rejected, the social worker visits the child and the carers and explains the decision.
   held_in:
     - entries: { clause: DER-ACTION-SP-REJECTED-00, entries: [visit_child_and_carer] }
   values:
@@ -656,8 +662,8 @@ clauses:
   at: "Permanency Panel, Actions post rejection (Staying Put)"
   topic: action
   kind: data
-  says: "After a Staying Put case is rejected: the minutes are filed."
-  reading: "Staying Put is not minuted, so what is filed is the Chair's record of the decision."
+  says: After a Staying Put case is rejected, the social worker adds the minutes to the child's file.
+  reading: Staying Put cases are not minuted, so the Chair's record of the decision is filed instead.
   held_in:
     - entries: { clause: DER-ACTION-SP-REJECTED-00, entries: [add_minutes_to_child_file] }
   values:
@@ -670,7 +676,8 @@ clauses:
   at: "Permanency Panel, Actions post rejection (Staying Put) and Appendix 3, item 4"
   topic: action
   kind: data
-  says: "After a Staying Put case is rejected: before writing, the Chair talks to the allocated social worker."
+  says: >-
+    After a Staying Put case is rejected, the Chair speaks to the allocated social worker before writing the case note.
   held_in:
     - entries: { clause: DER-ACTION-SP-REJECTED-00, entries: [chair_liaise_with_social_worker] }
   values:
@@ -683,7 +690,7 @@ clauses:
   at: "Permanency Panel, Actions post rejection (Staying Put)"
   topic: action
   kind: data
-  says: "After a Staying Put case is rejected: the Chair leaves a case note of the decision."
+  says: After a Staying Put case is rejected, the Chair records the decision in a case note.
   held_in:
     - entries: { clause: DER-ACTION-SP-REJECTED-00, entries: [chair_case_note] }
   values:
@@ -696,8 +703,8 @@ clauses:
   at: "Permanency Panel, Actions post rejection (Staying Put)"
   topic: action
   kind: data
-  says: "After a Staying Put case is rejected: care planning looks at once at whether the placement can go on."
-  reading: The policy names nobody; social worker is assumed.
+  says: After a Staying Put case is rejected, urgent care planning considers whether the placement can continue.
+  reading: The policy does not say who does this, so the social worker is assumed.
   held_in:
     - entries: { clause: DER-ACTION-SP-REJECTED-00, entries: [urgent_care_planning] }
   values:
@@ -711,7 +718,9 @@ clauses:
   at: "Permanency Panel, Actions post rejection (Staying Put)"
   topic: action
   kind: data
-  says: "After a Staying Put case is rejected: a My Life My Journey note tells the child what was decided and why."
+  says: >-
+    After a Staying Put case is rejected, the social worker writes a My Life My Journey note that explains the decision
+    and its reasons to the child.
   held_in:
     - entries: { clause: DER-ACTION-SP-REJECTED-00, entries: [my_life_my_journey_note] }
   values:
@@ -724,16 +733,17 @@ clauses:
   at: "Permanency Panel, Actions post deferment (Staying Put)"
   topic: action
   kind: rule
-  says: "After a Staying Put case is deferred, these actions and no others arise, in this order."
+  says: After a Staying Put case is deferred, only the following actions are created, in this order.
   reading: >-
-    There is no action plan on this list, and booking is only meant where it is needed: it arises when that is
-    recorded. No dates are given but two: the next panel and the carers' annual review.
+    This list has no action plan. The action to book again is only created if the record says that it is needed. The
+    policy gives only two due dates for actions: the next panel and the carers' annual review.
 
 - id: DER-ACTION-SP-DEFERRED-01
   at: "Permanency Panel, Actions post deferment (Staying Put)"
   topic: action
   kind: data
-  says: "After a Staying Put case is deferred: the social worker visits child and carer and says what was decided."
+  says: >-
+    After a Staying Put case is deferred, the social worker visits the child and the carers and explains the decision.
   held_in:
     - entries: { clause: DER-ACTION-SP-DEFERRED-00, entries: [visit_child_and_carer] }
   values:
@@ -746,8 +756,8 @@ clauses:
   at: "Permanency Panel, Actions post deferment (Staying Put)"
   topic: action
   kind: data
-  says: "After a Staying Put case is deferred: the minutes are filed."
-  reading: "Staying Put is not minuted, so what is filed is the Chair's record of the decision."
+  says: After a Staying Put case is deferred, the social worker adds the minutes to the child's file.
+  reading: Staying Put cases are not minuted, so the Chair's record of the decision is filed instead.
   held_in:
     - entries: { clause: DER-ACTION-SP-DEFERRED-00, entries: [add_minutes_to_child_file] }
   values:
@@ -760,7 +770,8 @@ clauses:
   at: "Permanency Panel, Actions post deferment (Staying Put) and Appendix 3, item 4"
   topic: action
   kind: data
-  says: "After a Staying Put case is deferred: before writing, the Chair talks to the allocated social worker."
+  says: >-
+    After a Staying Put case is deferred, the Chair speaks to the allocated social worker before writing the case note.
   held_in:
     - entries: { clause: DER-ACTION-SP-DEFERRED-00, entries: [chair_liaise_with_social_worker] }
   values:
@@ -773,7 +784,7 @@ clauses:
   at: "Permanency Panel, Actions post deferment (Staying Put)"
   topic: action
   kind: data
-  says: "After a Staying Put case is deferred: the Chair leaves a case note of the decision."
+  says: After a Staying Put case is deferred, the Chair records the decision in a case note.
   held_in:
     - entries: { clause: DER-ACTION-SP-DEFERRED-00, entries: [chair_case_note] }
   values:
@@ -786,8 +797,8 @@ clauses:
   at: "Permanency Panel, Actions post deferment (Staying Put)"
   topic: action
   kind: data
-  says: "After a Staying Put case is deferred: care planning looks at once at whether the placement can go on."
-  reading: The policy names nobody; social worker is assumed.
+  says: After a Staying Put case is deferred, urgent care planning considers whether the placement can continue.
+  reading: The policy does not say who does this, so the social worker is assumed.
   held_in:
     - entries: { clause: DER-ACTION-SP-DEFERRED-00, entries: [urgent_care_planning] }
   values:
@@ -802,8 +813,9 @@ clauses:
   topic: action
   kind: data
   says: >-
-    After a Staying Put case is deferred: if it has to be heard again, the case goes to the next panel with room.
-  reading: The policy names nobody; social worker is assumed.
+    After a Staying Put case is deferred, it is booked onto the next panel that has a free slot, if it needs to be heard
+    again.
+  reading: The policy does not say who does this, so the social worker is assumed.
   held_in:
     - entries: { clause: DER-ACTION-SP-DEFERRED-00, entries: [book_next_available_panel] }
     - fact: { fact: rebook_needed }
@@ -820,7 +832,9 @@ clauses:
   at: "Permanency Panel, Actions post deferment (Staying Put)"
   topic: action
   kind: data
-  says: "After a Staying Put case is deferred: a My Life My Journey note tells the child what was decided and why."
+  says: >-
+    After a Staying Put case is deferred, the social worker writes a My Life My Journey note that explains the decision
+    and its reasons to the child.
   held_in:
     - entries: { clause: DER-ACTION-SP-DEFERRED-00, entries: [my_life_my_journey_note] }
   values:
@@ -833,8 +847,10 @@ clauses:
   at: "Permanency Panel, all post-decision lists"
   topic: action
   kind: data
-  says: "Actions after a decision carry no dates of their own; who did them, and when, can be recorded."
-  reading: Due dates stay empty unless a clause gives one.
+  says: >-
+    The policy sets no deadlines for the actions after a decision. The record can show who completed each action, and
+    when.
+  reading: An action has no due date unless a clause gives one.
   held_in:
     - operation: { operation: completeAction, member: /completedOn }
     - operation: { operation: completeAction, member: /note }
@@ -847,8 +863,8 @@ clauses:
   topic: guidance
   kind: text
   says: >-
-    What happens while a permanent fostering case is deferred, such as a resignation, an incident or an allegation,
-    is for case management.
+    Events while a permanent fostering case is deferred, such as a resignation, an incident or an allegation, are
+    handled through case management.
 
 rules:
   - clauses: [DER-ACTION-PF-APPROVED-00]

@@ -29,7 +29,7 @@ clauses:
   at: "Appendix 4, row 3"
   topic: form
   kind: data
-  says: "Row 3: who the supervising social worker is."
+  says: "Row 3: the name of the supervising social worker."
   held_in:
     - form: { form: agency_ssw_report, fields: [supervisingSocialWorkerName] }
   values:
@@ -41,7 +41,7 @@ clauses:
   at: "Appendix 4, row 4"
   topic: form
   kind: data
-  says: "Row 4: which agency the carers belong to."
+  says: "Row 4: the carers' fostering agency."
   held_in:
     - form: { form: agency_ssw_report, fields: [fosteringAgency] }
   values:
@@ -53,7 +53,7 @@ clauses:
   at: "Appendix 4, row 5"
   topic: form
   kind: data
-  says: "Row 5: who the child's social worker is."
+  says: "Row 5: the name of the child's social worker."
   held_in:
     - form: { form: agency_ssw_report, fields: [childSocialWorkerName] }
   values:
@@ -65,7 +65,7 @@ clauses:
   at: "Appendix 4, row 6"
   topic: form
   kind: data
-  says: "Row 6: who the carers are."
+  says: "Row 6: the names of the foster carers."
   held_in:
     - form: { form: agency_ssw_report, fields: [fosterCarerNames] }
   values:
@@ -77,7 +77,7 @@ clauses:
   at: "Appendix 4, row 7"
   topic: form
   kind: data
-  says: "Row 7: children in the home, this one counted."
+  says: "Row 7: the number of children in the home, including this child."
   held_in:
     - form: { form: agency_ssw_report, fields: [childrenInPlacement] }
   values:
@@ -89,7 +89,7 @@ clauses:
   at: "Appendix 4, row 8"
   topic: form
   kind: data
-  says: "Row 8: those of them who are looked after."
+  says: "Row 8: how many of these children are looked after."
   held_in:
     - form: { form: agency_ssw_report, fields: [childrenLookedAfter] }
   values:
@@ -101,7 +101,7 @@ clauses:
   at: "Appendix 4, row 9"
   topic: form
   kind: data
-  says: "Row 9: when the carers were last at Fostering Panel."
+  says: "Row 9: the date of the carers' last Fostering Panel."
   held_in:
     - form: { form: agency_ssw_report, fields: [lastFosteringPanelOn] }
   values:
@@ -113,7 +113,7 @@ clauses:
   at: "Appendix 4, row 10"
   topic: form
   kind: data
-  says: "Row 10: what that panel asked for and is still to do."
+  says: "Row 10: any outstanding recommendations of that Fostering Panel."
   held_in:
     - form: { form: agency_ssw_report, fields: [fosteringPanelRecommendations] }
   values:
@@ -125,7 +125,7 @@ clauses:
   at: "Appendix 4, row 11"
   topic: form
   kind: data
-  says: "Row 11: are the statutory checks, health and DBS among them, in date?"
+  says: "Row 11: whether the statutory checks, including health and DBS, are up to date."
   held_in:
     - form: { form: agency_ssw_report, fields: [statutoryChecksUpToDate] }
   values:
@@ -137,7 +137,7 @@ clauses:
   at: "Appendix 4, row 12"
   topic: form
   kind: data
-  says: "Row 12: is the mandatory training complete?"
+  says: "Row 12: whether the mandatory training is complete."
   held_in:
     - form: { form: agency_ssw_report, fields: [mandatoryTrainingUpToDate] }
   values:
@@ -149,7 +149,7 @@ clauses:
   at: "Appendix 4, row 13"
   topic: form
   kind: data
-  says: "Row 13: if it is not: what is open, what is being done, and until when."
+  says: "Row 13: any outstanding mandatory training, the action being taken and the completion date."
   held_in:
     - form: { form: agency_ssw_report, fields: [mandatoryTrainingOutstanding, outstandingItems, remedialAction,
         completionOn] }
@@ -162,7 +162,7 @@ clauses:
   at: "Appendix 4, row 14"
   topic: form
   kind: data
-  says: "Row 14: special training that bears on this child."
+  says: "Row 14: specialist training that is relevant to this child."
   held_in:
     - form: { form: agency_ssw_report, fields: [specialistTraining] }
   values:
@@ -174,7 +174,7 @@ clauses:
   at: "Appendix 4, row 15"
   topic: form
   kind: data
-  says: "Row 15: what training or support is still wanted, and where it will come from."
+  says: "Row 15: the training or support that the carers still need, and how it will be provided."
   held_in:
     - form: { form: agency_ssw_report, fields: [trainingSupportNeeds] }
   values:
@@ -186,7 +186,7 @@ clauses:
   at: "Appendix 4, row 16"
   topic: form
   kind: data
-  says: "Row 16: heading: how well the carers meet this child's needs and plan."
+  says: "Row 16: the heading for the rows on how well the carers meet this child's needs and plan."
   held_in:
     - form: { form: agency_ssw_report, fields: [abilityToMeetNeeds, abilityPlacement, abilityHealth,
         abilityEducation, abilityEmotionalBehaviouralTherapeutic, abilityContact] }
@@ -199,7 +199,7 @@ clauses:
   at: "Appendix 4, row 17"
   topic: form
   kind: data
-  says: "Row 17: on the placement."
+  says: "Row 17: how the carers meet the child's placement needs."
   held_in:
     - form: { form: agency_ssw_report, fields: [abilityPlacement] }
   values:
@@ -211,7 +211,7 @@ clauses:
   at: "Appendix 4, row 18"
   topic: form
   kind: data
-  says: "Row 18: on health."
+  says: "Row 18: how the carers meet the child's health needs."
   held_in:
     - form: { form: agency_ssw_report, fields: [abilityHealth] }
   values:
@@ -223,7 +223,7 @@ clauses:
   at: "Appendix 4, row 19"
   topic: form
   kind: data
-  says: "Row 19: on schooling."
+  says: "Row 19: how the carers meet the child's educational needs."
   held_in:
     - form: { form: agency_ssw_report, fields: [abilityEducation] }
   values:
@@ -235,7 +235,7 @@ clauses:
   at: "Appendix 4, row 20"
   topic: form
   kind: data
-  says: "Row 20: on feelings, behaviour and therapy."
+  says: "Row 20: how the carers meet the child's emotional, behavioural and therapeutic needs."
   held_in:
     - form: { form: agency_ssw_report, fields: [abilityEmotionalBehaviouralTherapeutic] }
   values:
@@ -247,7 +247,7 @@ clauses:
   at: "Appendix 4, row 21"
   topic: form
   kind: data
-  says: "Row 21: on contact."
+  says: "Row 21: how the carers meet the child's need for contact."
   held_in:
     - form: { form: agency_ssw_report, fields: [abilityContact] }
   values:
@@ -259,7 +259,7 @@ clauses:
   at: "Appendix 4, row 22"
   topic: form
   kind: data
-  says: "Row 22: what the carers take permanence to mean."
+  says: "Row 22: what the carers understand by permanence."
   held_in:
     - form: { form: agency_ssw_report, fields: [carersUnderstandingOfPermanence] }
   values:
@@ -271,7 +271,7 @@ clauses:
   at: "Appendix 4, row 23"
   topic: form
   kind: data
-  says: "Row 23: how the carers see themselves giving it to this child."
+  says: "Row 23: the carers' views on offering permanence to this child."
   held_in:
     - form: { form: agency_ssw_report, fields: [carersViewsOnPermanence] }
   values:
@@ -283,7 +283,7 @@ clauses:
   at: "Appendix 4, row 24"
   topic: form
   kind: data
-  says: "Row 24: what the supervising social worker thinks of long-term fostering here."
+  says: "Row 24: the supervising social worker's view of long-term fostering in this placement."
   held_in:
     - form: { form: agency_ssw_report, fields: [supervisingSocialWorkerViews] }
   values:
@@ -295,7 +295,7 @@ clauses:
   at: "Appendix 4, row 25"
   topic: form
   kind: data
-  says: "Row 25: signature."
+  says: "Row 25: the signature."
   held_in:
     - form: { form: agency_ssw_report, fields: [signed] }
   values:
@@ -307,7 +307,7 @@ clauses:
   at: "Appendix 4, row 26"
   topic: form
   kind: data
-  says: "Row 26: who signed."
+  says: "Row 26: the name of the person who signed."
   held_in:
     - form: { form: agency_ssw_report, fields: [signatoryName] }
   values:
@@ -319,7 +319,7 @@ clauses:
   at: "Appendix 4, row 27"
   topic: form
   kind: data
-  says: "Row 27: in what role."
+  says: "Row 27: the role of the person who signed."
   held_in:
     - form: { form: agency_ssw_report, fields: [signatoryRole] }
   values:
@@ -331,7 +331,7 @@ clauses:
   at: "Appendix 4, row 28"
   topic: form
   kind: data
-  says: "Row 28: on which day."
+  says: "Row 28: the date of the signature."
   held_in:
     - form: { form: agency_ssw_report, fields: [signedOn] }
   values:
@@ -343,10 +343,10 @@ clauses:
   at: Appendix 4
   topic: form
   kind: rule
-  says: The report is complete when nothing on it is left open.
+  says: The Appendix 4 report is complete when every row is answered.
   reading: >-
-    Nothing is marked as optional, so everything is wanted; "none" is an answer. Two rows are not asked for by
-    themselves: the details of open training, and the heading over the five sections.
+    No row is marked as optional, so all are required, and "none" counts as an answer. Two rows are not required on
+    their own: the details of outstanding training, and the heading above the five sections.
   values:
     form: agency_ssw_report
     required_fields:
@@ -382,7 +382,8 @@ clauses:
   topic: form
   kind: rule
   says: >-
-    Where training is not complete, the report says what is open, what is done about it and when it will be over.
+    If mandatory training is not complete, the report says what is outstanding, what action is being taken and when it
+    will be completed.
   values:
     required_fields: [outstanding_items, remedial_action, completion_on]
 
@@ -390,12 +391,14 @@ clauses:
   at: "Appendix 4, rows 7-8"
   topic: form
   kind: rule
-  says: "Of the children in the home, at least this one is looked after, and never more than live there."
-  reading: The policy does not say so; it follows from what the two numbers mean.
+  says: >-
+    The number of looked-after children in the home is at least one, and not more than the number of children who live
+    there.
+  reading: The policy does not state this. It follows from the meaning of the two numbers.
 
 forms:
-  # Appendix 4, row by row, then what the list of papers asks of it besides. Half a form can be handed in: the checks
-  # name what is open.
+  # Appendix 4, row by row, then the further contents that the list of papers asks for. An incomplete form is accepted,
+  # and the checks list the missing rows.
   - code: agency_ssw_report
     title: Report of the agency or supervising social worker
     about: case
@@ -418,7 +421,7 @@ forms:
           type: integer
           minimum: 0
           maximum: 50
-          description: "Children who live in the home, this child among them"
+          description: "The number of children in the home, including this child"
         childrenLookedAfter:
           type: integer
           minimum: 0
@@ -428,20 +431,20 @@ forms:
         fosteringPanelRecommendations:
           type: string
           maxLength: 4000
-          description: What that panel recommended and is still open
+          description: Any outstanding recommendations of that panel
         statutoryChecksUpToDate:
           type: [boolean, string]
           maxLength: 4000
-          description: "Whether health checks, DBS and the like are current, yes or no or in words"
+          description: "Whether health, DBS and other statutory checks are up to date: yes, no or a text"
         mandatoryTrainingUpToDate: { type: boolean, description: Whether mandatory training is complete }
         mandatoryTrainingOutstanding:
           type: string
           maxLength: 4000
-          description: "Where it is not: what is open, in one text"
-        outstandingItems: { type: string, maxLength: 4000, description: "Where it is not: the training that is open" }
-        remedialAction: { type: string, maxLength: 4000, description: "Where it is not: what is done about it" }
-        completionOn: { type: string, format: date, description: "Where it is not: when it will be over" }
-        specialistTraining: { type: string, maxLength: 4000, description: Special training of use to this child }
+          description: "If training is not complete: the details, as one text"
+        outstandingItems: { type: string, maxLength: 4000, description: "If training is not complete: what is outstanding" }
+        remedialAction: { type: string, maxLength: 4000, description: "If training is not complete: the action being taken" }
+        completionOn: { type: string, format: date, description: "If training is not complete: when it will be completed" }
+        specialistTraining: { type: string, maxLength: 4000, description: Specialist training that is relevant to this child }
         trainingSupportNeeds:
           type: string
           maxLength: 4000
@@ -449,15 +452,15 @@ forms:
         abilityToMeetNeeds:
           type: string
           maxLength: 4000
-          description: "How well the carers can meet this child's needs and plan, all in all; the next five rows go into it"
-        abilityPlacement: { type: string, maxLength: 4000, description: The same for the placement }
-        abilityHealth: { type: string, maxLength: 4000, description: The same for health }
-        abilityEducation: { type: string, maxLength: 4000, description: The same for education }
+          description: "How well the carers can meet this child's needs and plan overall; the next five rows give the details"
+        abilityPlacement: { type: string, maxLength: 4000, description: How the carers meet the placement needs }
+        abilityHealth: { type: string, maxLength: 4000, description: How the carers meet the health needs }
+        abilityEducation: { type: string, maxLength: 4000, description: How the carers meet the educational needs }
         abilityEmotionalBehaviouralTherapeutic:
           type: string
           maxLength: 4000
-          description: "The same for feelings, behaviour and therapy"
-        abilityContact: { type: string, maxLength: 4000, description: The same for family time }
+          description: "How the carers meet the emotional, behavioural and therapeutic needs"
+        abilityContact: { type: string, maxLength: 4000, description: How the carers meet the need for family time }
         carersUnderstandingOfPermanence:
           type: string
           maxLength: 4000
@@ -472,7 +475,7 @@ forms:
           description: What the supervising social worker thinks of long-term fostering here
         signed: { type: [boolean, string], maxLength: 200, description: "The signature, or that it was given" }
         signatoryName: { type: string, maxLength: 200, description: Who signed }
-        signatoryRole: { type: string, maxLength: 200, description: As what they signed }
+        signatoryRole: { type: string, maxLength: 200, description: The role of the person who signed }
         signedOn: { type: string, format: date, description: The day of the signature }
         annualReview: { type: string, maxLength: 4000, description: "The carers' annual review" }
         safeguardingIssues: { type: string, maxLength: 4000, description: Safeguarding }
@@ -512,13 +515,13 @@ rules:
     concerns: *the_whole_report
     when: *the_whole_report
     responsible: supervising_social_worker
-    message: The number of looked-after children in the home does not fit the number of children who live there.
+    message: The number of looked-after children in the home must be at least one, and not more than the number of children who live there.
     rule:
       coded:
         name: whole_report_counts
         reads: [answers, form]
 
-  # Every row is wanted; "none" and "no" are answers, an unsigned signature is not.
+  # Every row is required. "None" and "no" count as answers, except for the signature.
   - clauses: [DER-FORM-29]
     concerns:
       any:
@@ -588,10 +591,10 @@ rules:
         flag: form_incomplete
         returns: { missing: missing_fields }
 
-  # At least this child is looked after, and no more than live there.
+  # At least one child is looked after, and not more than the number who live in the home.
   - clauses: [DER-FORM-31]
     responsible: supervising_social_worker
-    message: The number of looked-after children in the home does not fit the number of children who live there.
+    message: The number of looked-after children in the home must be at least one, and not more than the number of children who live there.
     rule:
       must_be_recorded:
         requires:

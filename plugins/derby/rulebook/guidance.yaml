@@ -5,59 +5,64 @@ clauses:
   at: "Appendix 1, opening para"
   topic: guidance
   kind: text
-  says: "Planning looks for what this one child needs most, with the child's own wishes in the scales."
+  says: >-
+    Permanence planning looks for the option that best meets the child's needs, and takes account of the child's wishes.
 
 - id: DER-GUIDANCE-02
   at: "Appendix 1, list, item 1"
   topic: guidance
   kind: text
-  says: "The panel reads the assessment with one question: where will stability come from?"
+  says: The panel uses the assessment to consider how the child will achieve stability.
 
 - id: DER-GUIDANCE-03
   at: "Appendix 1, list, item 2"
   topic: guidance
   kind: text
-  says: "Stability in the long run means one home and family, one community and culture, and relationships that last."
+  says: >-
+    Long-term stability means staying in one home and family, in the same community and culture, with lasting
+    relationships.
 
 - id: DER-GUIDANCE-04
   at: "Appendix 1, list, item 3"
   topic: guidance
   kind: text
   says: >-
-    Stability in the meantime counts as well: each uncertain spell, parting or change of school wears attachments
-    down.
+    Stability in the shorter term also matters. Uncertainty, separations and changes of school harm a child's
+    attachments.
 
 - id: DER-GUIDANCE-05
   at: "Appendix 1, list, item 4"
   topic: guidance
   kind: text
-  says: "School, wider family, hobbies, friends and backing for carers keep a placement together."
+  says: >-
+    School, the wider family, hobbies, friends and support for the carers help to prevent a placement from breaking
+    down.
 
 - id: DER-GUIDANCE-06
   at: "Appendix 1, list, item 5"
   topic: guidance
   kind: text
   says: >-
-    Hear the child, nurture the bond with the carer, plan family time with care, stand by in a crisis, and keep an
-    open mind about carers who want to adopt.
+    Good practice is to listen to the child, support the relationship with the carer, plan family time carefully and
+    help in a crisis. Staff keep an open mind about carers who want to adopt.
 
 - id: DER-GUIDANCE-07
   at: "Appendix 1, list, item 6"
   topic: guidance
   kind: text
-  says: Adoption becomes less likely with each year of age.
+  says: Adoption becomes less likely as a child gets older.
 
 - id: DER-GUIDANCE-08
   at: "Appendix 1, list, item 7"
   topic: guidance
   kind: text
-  says: "For many siblings together, one home that suits them all is hard to find."
+  says: It is harder to find one placement that suits every child in a large sibling group.
 
 - id: DER-GUIDANCE-09
   at: "Permanency Panel, first list, item 4"
   topic: record
   kind: data
-  says: "With each item the panel can note which points of good practice it weighed, and any remark."
+  says: For each item, the panel can record which points of good practice it considered, and add a comment.
   held_in:
     - form: { form: good_practice_note, fields: [requestType, panelDate, consideredPoints, comment] }
   values:
@@ -77,16 +82,18 @@ clauses:
   topic: guidance
   kind: rule
   says: >-
-    Agency carers who think of staying for good are asked whether they would come over to Derby, with an allowance
-    to match their agency's.
-  reading: "It stands under suggestions and speaks of an agency's offer: a prompt for agency carers, never an error."
+    Agency carers who are considering permanence are asked whether they would transfer to Derby, with an allowance that
+    matches their agency's.
+  reading: >-
+    The policy lists this as a suggestion and refers to an agency's offer. So it is a prompt for agency carers only, and
+    never an error.
   values:
     prompts: [invite_transfer_to_council, offer_matching_allowance]
 
 forms:
   # One for each item.
   - code: good_practice_note
-    title: Good practice weighed with an item
+    title: Good practice considered for an item
     about: case
     clauses: [DER-GUIDANCE-09, DER-ROLE-06]
     schema:
@@ -96,7 +103,7 @@ forms:
         requestType:
           type: string
           enum: [permanent_fostering_match, special_guardianship_support, staying_put]
-          description: "The item's kind of case"
+          description: "The item's request type"
         panelDate: { type: string, format: date, description: "The item's sitting" }
         consideredPoints:
           type: array
@@ -106,7 +113,7 @@ forms:
             type: string
             enum: [DER-GUIDANCE-02, DER-GUIDANCE-03, DER-GUIDANCE-04, DER-GUIDANCE-05, DER-GUIDANCE-06, DER-GUIDANCE-07,
               DER-GUIDANCE-08]
-          description: The points of Appendix 1 that were weighed
+          description: The points of Appendix 1 that were considered
         comment: { type: string, maxLength: 4000, description: Any remark }
 
 rules:
@@ -120,7 +127,7 @@ rules:
       lookup:
         rows: [{ gives: { prompts: [invite_transfer_to_council, offer_matching_allowance] } }]
 
-  # A booked match shows that the carers think of staying for good.
+  # A booked match shows that the carers are considering permanence.
   - clauses: [DER-GUIDANCE-10]
     concerns: &agency_match { all: [{ fact: match_first_booked_on, known: true }, { fact: provider_type, is: ifa }] }
     when: *agency_match

@@ -5,9 +5,9 @@ clauses:
   at: "Appendix 2 and Permanency Panel, post-decision lists"
   topic: letter
   kind: rule
-  says: "There is a decision letter for permanent fostering, for each of the three outcomes, and for nothing else."
+  says: A decision letter is sent only for permanent fostering cases. It covers all three outcomes.
   only_answers: >-
-    A stored decision gets a letter only where this clause allows one, so no record can ask for the letter that it refuses.
+    A stored decision gets a letter only if this clause allows one, so stored records never cause this refusal.
   values:
     request_types: [permanent_fostering_match]
     outcomes: [approved, rejected, deferred]
@@ -17,9 +17,11 @@ clauses:
   at: Appendix 2
   topic: letter
   kind: rule
-  says: "The letter cannot go out without addressee, child, date, outcome, reasons and the Chair's name."
+  says: >-
+    The letter cannot be sent without the addressee, the child's name, the date, the outcome, the reasons and the
+    Chair's name.
   reading: >-
-    The template has no room for reasons, but every list of actions wants them in the letter: they are compulsory.
+    The template has no space for reasons, but each list of actions asks for them in the letter, so they are required.
   values:
     required_fields: [addressee_names, child_name, decision_date, outcome, rationale, panel_chair_name]
     signed_as: "Panel Chair"
@@ -29,8 +31,8 @@ clauses:
   topic: distribution
   kind: rule
   says: >-
-    The carers receive the letter; the social worker, the supervising social worker and the reviewing officer get
-    copies.
+    The letter goes to the carers, with copies to the social worker, the supervising social worker and the independent
+    reviewing officer.
   values:
     to: [foster_carer]
     cc: [social_worker, supervising_social_worker, independent_reviewing_officer]
@@ -40,8 +42,8 @@ clauses:
   topic: letter
   kind: data
   says: >-
-    The letter says what was decided and when, that a looked-after review had recommended the case, and that reports
-    and views were read first.
+    The letter gives the decision and its date. It says that a looked-after review recommended the case, and that the
+    panel considered the reports and views first.
   held_in:
     - form:
         form: decision_letter
@@ -74,12 +76,12 @@ forms:
         requestType:
           type: string
           enum: [permanent_fostering_match]
-          description: The kind of case; only this one has a letter
+          description: The request type; only a permanent fostering match has a letter
         addresseeNames:
           type: array
           maxItems: 10
           items: { type: string, maxLength: 200 }
-          description: To whom it goes
+          description: The people to whom it is addressed
         childName: { type: string, maxLength: 200, description: The child it is about }
         decisionDate: { type: string, format: date, description: The day of the decision }
         outcome: { type: string, enum: [approved, rejected, deferred], description: What was decided }
@@ -97,7 +99,7 @@ forms:
         representationsAndReportsConsidered:
           type: string
           maxLength: 4000
-          description: That reports and views were read first
+          description: That the reports and views were considered first
         decision: { type: string, maxLength: 4000, description: The decision in words }
         rationale: { type: string, maxLength: 4000, description: The reasons }
         signaturePanelChair: { type: string, maxLength: 200, description: "The Chair's signature" }
@@ -105,7 +107,7 @@ forms:
           type: array
           maxItems: 20
           items: { type: string, maxLength: 200 }
-          description: "Who receives copies, roles"
+          description: "The roles that receive a copy"
 
 facts:
   foster_carers_of_placement:

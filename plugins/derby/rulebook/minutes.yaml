@@ -1,4 +1,4 @@
-# Minutes: which cases have them, when they are with the Chair, and who receives them.
+# Minutes: which cases have them, when they are due with the Chair, and who receives them.
 
 clauses:
 - id: DER-MINUTES-01
@@ -6,8 +6,8 @@ clauses:
   topic: minutes
   kind: rule
   says: >-
-    Permanent fostering (on the agreed form) and Special Guardianship are minuted by Panel Support; Staying Put is
-    not.
+    Panel Support takes the minutes for permanent fostering cases, on the agreed form, and for Special Guardianship
+    cases. Staying Put cases are not minuted.
   values:
     minuted: { permanent_fostering_match: true, special_guardianship_support: true, staying_put: false }
     minute_taker: panel_administrator
@@ -17,11 +17,11 @@ clauses:
   at: "Appendix 3, booking process, step 4"
   topic: minutes
   kind: rule
-  says: Within five working days the minutes are written and with the Chair.
+  says: The minutes are completed and sent to the Chair within five working days of panel.
   reading: >-
-    Both belong inside the five days; approval and circulation have no limit. Minutes that are written and not sent are
-    not done; minutes that the Chair approved had been sent. Where nobody told whether they were sent, the flag stands
-    and is not certain.
+    Both steps must be done within the five days. Approval and circulation have no deadline. Minutes that are completed
+    but not sent do not meet it, and minutes that the Chair approved count as sent. If it is not recorded whether they
+    were sent, the flag is raised as uncertain.
   values:
     request_types: [special_guardianship_support, permanent_fostering_match]
     deadline: { anchor: panel_date, offset: 5, unit: working_days }
@@ -33,11 +33,11 @@ clauses:
   topic: distribution
   kind: rule
   says: >-
-    Once the Chair has approved them, Panel Support sends the minutes to chair, social worker, team manager and
-    everybody else who was there.
+    Once the Chair has approved the minutes, Panel Support sends them to the Chair, the social worker, the team manager
+    and all other attendees.
   reading: >-
-    People, not posts: one copy each. Where it was not told whether the Chair approved them, they do not go out, and
-    that is not certain.
+    Each person gets one copy, even if they hold several posts. If it is not recorded whether the Chair approved the
+    minutes, they cannot be sent, and the finding is marked as uncertain.
   values:
     sent_by: panel_administrator
     recipients: [panel_chair, social_worker, team_manager, panel_attendees]
@@ -58,7 +58,7 @@ rules:
               { fact: session, is: staying_put }] }] }
             gives: { minutes_required: false, minute_taker: null, pro_forma: null }
 
-  # Written and with the Chair; approval and circulation have no limit.
+  # Completed and sent to the Chair. Approval and circulation have no deadline.
   - clauses: [DER-MINUTES-02]
     when:
       any:
@@ -69,7 +69,7 @@ rules:
     responsible: panel_administrator
     settled_by: [minutes_sent_to_chair_on]
     certain_when: { fact: sent_to, absent: false }
-    message: The minutes were to be with the Chair within five working days of panel.
+    message: The minutes were due with the Chair within five working days of panel.
     creates: { kind: record, code: minutes, due: minutes_due_on }
     rule:
       due_date:
@@ -93,14 +93,14 @@ rules:
     concerns: &a_minuted_hearing { all: [{ fact: minuted_panel_on, known: true }, { fact: request_type, absent: true }] }
     when: *a_minuted_hearing
     responsible: panel_administrator
-    message: The minutes were to be with the Chair within five working days of panel.
+    message: The minutes were due with the Chair within five working days of panel.
     rule:
       due_date:
         from: [{ fact: minuted_panel_on, offset: 5 working_days }]
         met_by: [minutes_finished_for_chair_on]
         flag: minutes_overdue
 
-  # One copy a person; whoever holds the chair is the Chair.
+  # Each person gets one copy. The post that is recorded as chair counts as the Chair.
   - clauses: [DER-DISTRIBUTION-01]
     concerns:
       any:
@@ -125,7 +125,7 @@ rules:
         also_called: { panel_chair: [chair] }
         returns: { recipients: recipients, missing: missing_recipients }
 
-  # Where it was told who was present at the panel, and not who came to the item.
+  # If attendance is recorded for the panel, but not for the item.
   - clauses: [DER-DISTRIBUTION-01]
     concerns: { fact: present, absent: false }
     when:
@@ -154,7 +154,7 @@ rules:
     when: { not: { fact: request_type, is: staying_put } }
     responsible: panel_administrator
     settled_by: [approved_by_chair_on]
-    message: Minutes go out once the Chair has approved them.
+    message: The minutes can only be sent once the Chair has approved them.
     rule:
       recipients:
         to: [panel_chair]

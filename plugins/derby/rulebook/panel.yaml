@@ -5,8 +5,8 @@ clauses:
   at: Permanency Panel
   topic: role
   kind: text
-  says: Permanency Panel and Permanence Panel are two names of one panel.
-  reading: "IDCS, POF1 and BAAF are nowhere spelt out; they stay as they are."
+  says: Permanency Panel and Permanence Panel are two names for the same panel.
+  reading: The policy does not spell out IDCS, POF1 or BAAF, so these abbreviations are kept.
   values:
     abbreviations:
       HoS: "Head of Service"
@@ -24,11 +24,11 @@ clauses:
   topic: membership
   kind: data
   says: >-
-    Five posts make the panel: from Specialist Services its Head of Service and the deputy, from fieldwork the
-    Deputy Head of Service, somebody for the reviewing officers, and the fostering team manager.
+    The panel has five members: the Head and the Deputy Head of Service for Specialist Services, the Deputy Head of
+    Service for fieldwork, a representative of the independent reviewing officers, and the fostering team manager.
   reading: >-
-    All five are members; who sits depends on the session. Children's Fieldwork and Locality Fieldwork are taken for
-    the same post.
+    All five are members, but who attends depends on the session. Children's Fieldwork and Locality Fieldwork are read
+    as the same post.
   held_in:
     - posts:
         panel: permanence_panel
@@ -47,12 +47,12 @@ clauses:
   topic: quorum
   kind: rule
   says: >-
-    There is no quorum. Each session is held against the people whom the policy describes for it, and those absent
-    are named.
+    The policy sets no quorum. Attendance at each session is compared with the people whom the policy names for it, and
+    absent members are listed.
   reading: >-
-    Appendix 3 and the general list differ: whom Appendix 3 names is required, whom only the list names is expected.
-    Absence is shown and never stops a decision. Where no session is named, a match and a Staying Put case are held
-    against the only session they can have.
+    Appendix 3 differs from the general list of members. People named in Appendix 3 are required, and people who are
+    only on the general list are expected. An absence is reported but never blocks a decision. If no session is given, a
+    match or a Staying Put case is checked against the only session that can hear it.
   values:
     quorum_number: null
     sessions:
@@ -77,8 +77,8 @@ clauses:
   at: "Permanency Panel, opening para"
   topic: frequency
   kind: rule
-  says: There is a panel in every calendar month.
-  reading: Where no sittings were entered, the last Wednesdays are the calendar, and every month has one.
+  says: The panel meets in every calendar month.
+  reading: If no sittings have been entered, the last Wednesday of each month is assumed, so no month is missed.
   values:
     every: 1
     unit: calendar_months
@@ -87,10 +87,10 @@ clauses:
   at: "Appendix 3, item 1"
   topic: frequency
   kind: rule
-  says: "The panel meets on a month's last Wednesday."
+  says: The panel meets on the last Wednesday of the month.
   reading: >-
-    Bank holidays are not mentioned: the day stays and is marked. A sitting entered for another day is taken and
-    flagged.
+    The policy does not mention bank holidays, so a sitting on one keeps its date and is marked. A sitting on another
+    day is accepted and flagged.
   values:
     weekday: wednesday
     position: last
@@ -100,7 +100,7 @@ clauses:
   at: "Permanency Panel, first list, item 1"
   topic: role
   kind: data
-  says: "The panel ratifies matches with permanent foster carers, agency or Derby's own."
+  says: The panel ratifies matches with permanent foster carers, whether they are agency carers or Derby's own.
   held_in:
     - requests: { panel: permanence_panel, types: [permanent_fostering_match] }
     - fact: { fact: provider_type, codes: [ifa, in_house] }
@@ -133,7 +133,7 @@ clauses:
   at: "Permanency Panel, first list, item 4"
   topic: role
   kind: data
-  says: The panel works with the good practice guide of Appendix 1 in mind.
+  says: The panel takes account of the good practice guide in Appendix 1.
   held_in:
     - form: { form: good_practice_note, fields: [consideredPoints, comment] }
   values:
@@ -151,10 +151,10 @@ clauses:
   at: "Permanency Panel, first list"
   topic: role
   kind: rule
-  says: Nothing but these three kinds of case comes to panel.
+  says: The panel hears only permanent fostering matches, Staying Put arrangements and Special Guardianship cases.
   reading: >-
-    Child Arrangements are an option, but no task of the panel mentions them. A case after a revoked Placement Order
-    is booked as a permanent fostering match.
+    Child Arrangements are a permanence option, but they are not among the panel's tasks. A case that follows a revoked
+    Placement Order is booked as a permanent fostering match.
   values:
     request_types: [permanent_fostering_match, staying_put, special_guardianship_support]
 
@@ -163,11 +163,11 @@ clauses:
   topic: slot
   kind: rule
   says: >-
-    Panel day has four parts: permanent fostering, Special Guardianship for Locality in the morning, for Children in
-    Care and IDCS in the afternoon, and Staying Put.
+    A panel day has four sessions: permanent fostering, Special Guardianship for Locality (morning), Special
+    Guardianship for Children in Care and IDCS (afternoon), and Staying Put.
   reading: >-
-    No clock times are given: a morning slot starts before noon, an afternoon slot at noon or later. The other two
-    parts may be at any time.
+    The policy gives no times. A morning slot starts before noon, and an afternoon slot at noon or later. The other two
+    sessions may be at any time.
   values:
     sessions:
       permanent_fostering: { request_type: permanent_fostering_match }
@@ -179,8 +179,9 @@ clauses:
   at: "Appendix 3, items 2-4"
   topic: slot
   kind: rule
-  says: Half an hour for each Special Guardianship and Staying Put case.
-  reading: Slots that touch do not overlap; an item's own slot is held against those that are taken.
+  says: Each Special Guardianship or Staying Put case has a slot of 30 minutes.
+  reading: >-
+    A slot may start at the time when another ends. An item's slot is checked against the slots that are already booked.
   values:
     slot_minutes: { special_guardianship_support: 30, staying_put: 30 }
 
@@ -188,7 +189,7 @@ clauses:
   at: "Appendix 3, item 1"
   topic: slot
   kind: data
-  says: Every panel day has room for permanent fostering.
+  says: Every panel day has slots for permanent fostering cases.
   held_in:
     - operation: { operation: createBooking, member: /session }
     - fact: { fact: session, codes: [permanent_fostering] }
@@ -199,7 +200,7 @@ clauses:
   at: "Appendix 3, item 4"
   topic: slot
   kind: data
-  says: There is room for Staying Put in every month.
+  says: There are slots for Staying Put cases every month.
   held_in:
     - operation: { operation: createBooking, member: /session }
     - fact: { fact: session, codes: [staying_put] }
@@ -211,8 +212,8 @@ clauses:
   at: "Appendix 3, item 1"
   topic: slot
   kind: data
-  says: How long a permanent fostering case takes is left open.
-  reading: "Half an hour is assumed, like the others; it is a setting."
+  says: The policy does not say how long a permanent fostering slot is.
+  reading: Thirty minutes are assumed, as for the other cases. This is a setting.
   held_in:
     - operation: { operation: createBooking, member: /slotStartTime }
     - operation: { operation: createBooking, member: /slotEndTime }
@@ -226,8 +227,8 @@ clauses:
   at: "Appendix 3, item 1"
   topic: chair
   kind: rule
-  says: The Head of Service for Specialist Services is in the chair for permanent fostering.
-  reading: "No deputy is named: somebody else in the chair is taken and flagged."
+  says: The Head of Service for Specialist Services chairs the permanent fostering session.
+  reading: The policy names no deputy. Another chair is accepted and flagged.
   values:
     session: permanent_fostering
     chair: [head_of_service_specialist_services]
@@ -237,8 +238,8 @@ clauses:
   topic: chair
   kind: rule
   says: >-
-    The Deputy Head of Service for Locality Fieldwork is in the chair in the morning, with a reviewing officers'
-    representative beside them.
+    The Deputy Head of Service for Locality Fieldwork chairs the morning session, supported by a representative of the
+    independent reviewing officers.
   values:
     session: sgo_morning
     chair: [deputy_head_of_service_fieldwork]
@@ -248,8 +249,10 @@ clauses:
   at: "Appendix 3, items 3-4"
   topic: chair
   kind: data
-  says: Who chairs the afternoon and Staying Put is left open.
-  reading: "Specialist Services is taken to lead, as it holds Children in Care. Whoever is recorded as chair counts."
+  says: The policy does not say who chairs the afternoon session or the Staying Put session.
+  reading: >-
+    Specialist Services is assumed to chair them, because it includes Children in Care. The person who is recorded as
+    chair is accepted.
   held_in:
     - operation: { operation: recordAttendance, member: /chair }
     - operation: { operation: recordAttendance, member: /sessionChairs }
@@ -311,7 +314,7 @@ panels:
         slot_minutes: 30
 
 rules:
-  # Who must be there, by session. A decision can be recorded all the same.
+  # Who must be there, by session. An absence does not block a decision.
   - clauses: [DER-QUORUM-01]
     concerns: &an_attendance
       any:
@@ -339,7 +342,7 @@ rules:
         flag: required_member_missing
         returns: { missing: missing_required }
 
-  # Who is expected, because only the general list of members has them.
+  # People who are only on the general list of members are expected, not required.
   - clauses: [DER-QUORUM-01]
     concerns: *an_attendance
     when: { fact: session, known: true }
@@ -411,7 +414,7 @@ rules:
         error: request_type_not_panel_business
         returns: { accepted: accepted, error: error }
 
-  # The sessions themselves stand with the panel above.
+  # The sessions are defined with the panel above.
   - clauses: [DER-SLOT-01]
     also: [booking]
     when: { not: &only_a_start { all: [{ fact: item_status, absent: true }, { fact: slot_starts_at, absent: true },
@@ -442,7 +445,7 @@ rules:
         overlap: slot_overlap
         returns: slots
 
-  # The slot of one item, where the start of its session is not told.
+  # The slot of one item, if the start of its session is not given.
   - clauses: [DER-SLOT-02]
     also: [booking]
     concerns: *some_slots
@@ -456,7 +459,7 @@ rules:
         overlap: slot_overlap
         returns: slots
 
-  # The server refuses a stored slot that overlaps another, and takes one of any length (src/rules/slot_length.rs).
+  # The server refuses a stored slot that overlaps another, and accepts one of any length (src/rules/slot_length.rs).
   - clauses: [DER-SLOT-02]
     also: [booking]
     concerns: &a_stored_slot

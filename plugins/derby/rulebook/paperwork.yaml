@@ -1,4 +1,4 @@
-# Which papers each kind of case needs, when they are due, and what happens when they are not in.
+# The papers for each type of case, their due date, and what happens if they are late.
 
 clauses:
 - id: DER-PAPERWORK-01
@@ -6,8 +6,9 @@ clauses:
   topic: deadline
   kind: rule
   capability: paperwork
-  says: "Papers are in a week before panel, whatever the option."
-  reading: "The last day is in time. \"Within 1 week of panel\" in Appendix 3 means the same."
+  says: Papers are due one week before panel, for every permanence option.
+  reading: >-
+    Papers that arrive on the due date are on time. "Within 1 week of panel" in Appendix 3 is read as the same deadline.
   values:
     deadline: { anchor: panel_date, offset: -7, unit: calendar_days }
 
@@ -16,8 +17,8 @@ clauses:
   topic: paperwork
   kind: data
   says: >-
-    A permanent fostering match needs an updated Single Assessment that asks whether this placement suits in the
-    long run.
+    A permanent fostering match needs an updated Single Assessment of whether the placement is suitable in the long
+    term.
   held_in:
     - entries: { clause: DER-PAPERWORK-13, entries: [updated_single_assessment] }
     - operation: { operation: submitPaperwork, member: /document }
@@ -30,8 +31,8 @@ clauses:
   at: "Permanency Panel, standard documents, bullets 1-5"
   topic: paperwork
   kind: data
-  says: A permanent fostering match needs a full and current chronology.
-  reading: The bullets that name no option stand after the permanent fostering one and are read as belonging to it.
+  says: A permanent fostering match needs a full, up-to-date chronology.
+  reading: The bullet points that name no option follow the one on permanent fostering, so they are read as part of it.
   held_in:
     - entries: { clause: DER-PAPERWORK-13, entries: [child_chronology] }
     - operation: { operation: submitPaperwork, member: /document }
@@ -57,7 +58,7 @@ clauses:
   at: "Permanency Panel, standard documents, bullets 1-5"
   topic: paperwork
   kind: data
-  says: "Life story work is good to have for a permanent fostering match, but can come later."
+  says: Life story work is welcome for a permanent fostering match, but it can follow later.
   held_in:
     - entries: { clause: DER-PAPERWORK-14, entries: [life_story_work] }
     - operation: { operation: submitPaperwork, member: /document }
@@ -83,7 +84,7 @@ clauses:
   at: "Permanency Panel, standard documents, Special Guardianship bullet"
   topic: paperwork
   kind: data
-  says: Special Guardianship needs the BAAF Form C assessment.
+  says: A Special Guardianship case needs the BAAF Form C assessment.
   held_in:
     - entries: { clause: DER-PAPERWORK-13, entries: [baaf_form_c] }
     - operation: { operation: submitPaperwork, member: /document }
@@ -96,7 +97,7 @@ clauses:
   at: "Permanency Panel, standard documents, Special Guardianship bullet"
   topic: paperwork
   kind: data
-  says: Special Guardianship needs the support plan.
+  says: A Special Guardianship case needs the support plan.
   held_in:
     - entries: { clause: DER-PAPERWORK-13, entries: [sgo_support_plan] }
     - operation: { operation: submitPaperwork, member: /document }
@@ -110,8 +111,8 @@ clauses:
   topic: paperwork
   kind: data
   says: >-
-    If agency foster carers are to become special guardians, the financial form comes with the Head of Service's
-    approval.
+    If agency foster carers are to become special guardians, the case needs a financial form that the Head of Service
+    has approved.
   held_in:
     - entries: { clause: DER-PAPERWORK-15, entries: [sgo_financial_form_hos_approved] }
     - operation: { operation: submitPaperwork, member: /document }
@@ -125,8 +126,8 @@ clauses:
   at: "Permanency Panel, standard documents, Staying Put bullet"
   topic: paperwork
   kind: data
-  says: "Staying Put needs the Living Together agreement, written with the independent living checklist at hand."
-  reading: The checklist feeds the agreement and is no paper of its own.
+  says: A Staying Put case needs the Living Together agreement, based on the independent living skills checklist.
+  reading: The checklist informs the agreement. It is not a separate paper.
   held_in:
     - entries: { clause: DER-PAPERWORK-13, entries: [living_together_agreement] }
     - operation: { operation: submitPaperwork, member: /document }
@@ -140,7 +141,7 @@ clauses:
   at: "Permanency Panel, standard documents, Staying Put bullet"
   topic: paperwork
   kind: data
-  says: Staying Put needs the proposal.
+  says: A Staying Put case needs the Staying Put proposal.
   held_in:
     - entries: { clause: DER-PAPERWORK-13, entries: [staying_put_proposal] }
     - operation: { operation: submitPaperwork, member: /document }
@@ -153,7 +154,7 @@ clauses:
   at: "Permanency Panel, standard documents, Staying Put bullet"
   topic: paperwork
   kind: data
-  says: Staying Put needs the latest Pathway Plan.
+  says: A Staying Put case needs the latest Pathway Plan.
   held_in:
     - entries: { clause: DER-PAPERWORK-13, entries: [latest_pathway_plan] }
     - operation: { operation: submitPaperwork, member: /document }
@@ -166,7 +167,7 @@ clauses:
   at: "Permanency Panel, standard documents"
   topic: paperwork
   kind: rule
-  says: "What is still missing from the required papers is listed in the policy's order."
+  says: Required papers that are still missing are listed in the policy's order.
   values:
     required_documents:
       permanent_fostering_match:
@@ -181,10 +182,10 @@ clauses:
   at: "Permanency Panel, standard documents, life story bullet"
   topic: paperwork
   kind: rule
-  says: Life story work that is not there holds nothing up.
+  says: Missing life story work does not delay a case.
   reading: >-
-    A case without it is as complete, and as much on the list, as it would be with it. Where the kind of request was not
-    told, the papers are held against those of a permanent fostering match, unless they are another kind's.
+    It affects neither whether the papers are complete nor whether the case stays on the list. If the request type is
+    not given, the papers are checked as for a permanent fostering match, unless they belong to another type.
   values:
     document: life_story_work
     required: false
@@ -193,9 +194,8 @@ clauses:
   at: "Permanency Panel, standard documents, Special Guardianship bullet"
   topic: paperwork
   kind: rule
-  says: >-
-    For agency carers who would become special guardians, the approved financial form is one of the required papers.
-  reading: A form that somebody below a Head of Service approved is not there yet.
+  says: If the prospective special guardians are agency carers, the approved financial form is a required paper.
+  reading: A form that was approved below Head of Service level counts as missing.
   values:
     document: sgo_financial_form_hos_approved
     approved_by: [head_of_service, head_of_service_specialist_services]
@@ -206,8 +206,9 @@ clauses:
   kind: rule
   capability: paperwork
   says: >-
-    The Single Assessment for a match speaks of the placement in the long run, lets the child be heard, and gives
-    the views of carers, reviewing officer and others who matter.
+    The Single Assessment for a match covers whether the placement is suitable in the long term, and the child's voice,
+    wishes and feelings. It also gives the views of the carers, the independent reviewing officer and other significant
+    people.
   values:
     document: updated_single_assessment
     required_contents:
@@ -223,8 +224,8 @@ clauses:
   topic: paperwork
   kind: data
   says: >-
-    The Appendix 4 report goes through the carers' annual review, safeguarding, training and health, what carers and
-    agency think of the match, and what other children in the home mean for this one.
+    The Appendix 4 report covers the carers' annual review, safeguarding, training and health. It also gives the carers'
+    and the agency's views of the match, and the effect on this child of other placements in the home.
   held_in:
     - form: { form: agency_ssw_report, fields: [annualReview, safeguardingIssues, training, medicalFitness,
         carersViewOfMatch, agencyViewOfMatch, otherPlacementsAndImpact] }
@@ -244,7 +245,7 @@ clauses:
   at: "Appendix 3, booking process, step 3"
   topic: paperwork
   kind: rule
-  says: "One week before panel, Panel Support puts the papers together for the Chair."
+  says: One week before panel, Panel Support collates the papers and sends them to the Chair.
   values:
     deadline: { anchor: panel_date, offset: -7, unit: calendar_days }
     sent_by: panel_administrator
@@ -254,11 +255,13 @@ clauses:
   at: "Appendix 3, booking process, step 3"
   topic: removal
   kind: rule
-  says: "A case whose papers are not in by then is taken off the list, and Panel Support tells the team manager."
+  says: >-
+    If the required papers have not arrived one week before panel, the case is removed from the list and Panel Support
+    informs the team manager.
   reading: >-
-    The day itself is still in time; from the next day on the case is off. Life story work never costs a place, and
-    papers that come afterwards do not bring it back. Where nothing was told about any paper, nobody knows whether the
-    case is on the list, and nobody is told.
+    Papers that arrive on the due date are on time, and the case is removed from the next day. Missing life story work
+    never removes a case, and late papers do not restore it. If nothing is recorded about the papers, it is not known
+    whether the case is on the list, and no one is informed.
   values:
     notify: [team_manager]
     notified_by: panel_administrator
@@ -267,11 +270,13 @@ clauses:
   at: "Appendix 3, booking process, step 3"
   topic: removal
   kind: rule
-  says: "It only comes back by the team manager's direct request and the chairing Head of Service's consent."
+  says: >-
+    A removed case returns to the list only if the team manager asks the chairing Head of Service directly, and the Head
+    of Service agrees.
   reading: >-
-    Whoever chairs the item's own session decides, be it a deputy. Where nothing tells the session, whoever chairs one
-    of them will do. A case that never left the list stays on it, whatever becomes of the request. Where it is known
-    that nobody asked, or that nobody decided, the request is refused; what is not told is not judged.
+    The chair of the case's session decides, even if that is a deputy. If the session is not known, the chair of any
+    session may decide. A case that was never removed stays on the list, even if the request fails. The request is
+    refused if the record shows that no one asked or no one decided. Facts that are not given are not checked.
   values:
     requested_by: [team_manager]
 
@@ -284,7 +289,7 @@ rules:
         from: [{ fact: panel_date, offset: -7 calendar_days }]
         returns: { due: paperwork_due_on, non_working_day: non_working_day }
 
-  # Late is what came later, and what is still missing after the day.
+  # Papers are late if they arrived after the due date, or are still missing after it.
   - clauses: [DER-PAPERWORK-01]
     also: [checkpoints]
     when: { fact: panel_date, known: true }
@@ -328,7 +333,7 @@ rules:
         flag: paperwork_incomplete
         returns: { missing: missing_documents, required: required_documents }
 
-  # Life story work is wanted, never waited for.
+  # Life story work is optional.
   - clauses: [DER-PAPERWORK-14]
     concerns: &about_papers
       any:
@@ -341,7 +346,7 @@ rules:
           - { item: life_story_work, when: { not: { fact: request_type, is_not: permanent_fostering_match } } }
         returns: { optional_missing: optional_missing }
 
-  # Whether the rest is complete is code, like the financial form that belongs to it (src/rules/papers_complete.rs).
+  # Code, because it combines the checklists of two other clauses (src/rules/papers_complete.rs).
   - clauses: [DER-PAPERWORK-14]
     concerns: *about_papers
     rule:
@@ -374,7 +379,7 @@ rules:
   # Code, because the paper itself may tell what it covers (src/rules/assessment_contents.rs).
   - clauses: [DER-PAPERWORK-16]
     also: [checkpoints]
-    concerns: &contents_told
+    concerns: &contents_given
       any:
         - { fact: assessment_contents, absent: false }
         - { fact: documents, has_entry: [updated_single_assessment] }
@@ -387,7 +392,7 @@ rules:
     when: { not: { fact: request_type, is_not: permanent_fostering_match } }
     otherwise: { missing_contents: [] }
     settled_by: [assessment_contents]
-    certain_when: *contents_told
+    certain_when: *contents_given
     rule:
       coded:
         name: assessment_contents
@@ -404,7 +409,7 @@ rules:
         from: [{ fact: panel_date, offset: -7 calendar_days }]
         returns: { due: send_to_chair_on, non_working_day: non_working_day }
 
-  # Off the list, and back on it, are code (src/rules/removal_from_list.rs, return_to_list.rs).
+  # Removal from the list and return to it are code (src/rules/removal_from_list.rs, return_to_list.rs).
   - clauses: [DER-REMOVAL-01]
     when: { fact: panel_date, known: true }
     otherwise: { item_status: null, notifications: [] }

@@ -5,7 +5,7 @@ clauses:
   at: "Options for Permanence, item 1"
   topic: option
   kind: data
-  says: "Option 1 of 8. Going home, or staying there."
+  says: Option 1 of 8. Returning home, or staying at home.
   held_in:
     - fact: { fact: option, codes: [return_home] }
     - fact: { fact: contingency_options, codes: [return_home] }
@@ -109,10 +109,12 @@ clauses:
   at: Options for Permanence
   topic: option
   kind: rule
-  says: "A plan names one of the eight options, in this order; no other code is taken."
+  says: >-
+    A permanence plan names one of the eight options, which are listed in the policy's order. No other option is
+    accepted.
   reading: >-
-    Residential care and supported living are placements and not options here, although the policy tolerates them
-    for exceptional needs: as an option they are refused.
+    The policy allows residential care and supported living for exceptional needs. They are placements rather than
+    options, so they are refused as the option of a plan.
   values:
     options:
       - return_home
@@ -129,7 +131,9 @@ clauses:
   at: "Identifying Permanence Options (table), column 1 (Child Arrangements / Special Guardianship Orders), row 1"
   topic: option
   kind: data
-  says: Fits a child who needs a home secured by law but no change of identity for life.
+  says: >-
+    Special Guardianship or Child Arrangements may suit a child who needs a legally secure home, but not a lifelong
+    change of identity.
   held_in:
     - form: { form: comparison_of_options, fields: [legalSecurityWithoutIdentityChange,
         childArrangementsOrSpecialGuardianshipComment] }
@@ -143,8 +147,8 @@ clauses:
   topic: option
   kind: data
   says: >-
-    Fits where somebody close, or a foster carer, can and will make a parent's daily decisions until the child is
-    grown up and beyond.
+    Special Guardianship or Child Arrangements may be suitable if a person close to the child, or a foster carer, can
+    and will make a parent's daily decisions, into adulthood and beyond.
   held_in:
     - form: { form: comparison_of_options, fields: [carerExercisesParentalResponsibility,
         childArrangementsOrSpecialGuardianshipComment] }
@@ -157,7 +161,9 @@ clauses:
   at: "Identifying Permanence Options (table), column 1 (Child Arrangements / Special Guardianship Orders), row 3"
   topic: option
   kind: data
-  says: "Fits where the council need not watch and review any longer, even if some support has to be arranged."
+  says: >-
+    Special Guardianship or Child Arrangements may be suitable if the council no longer needs to monitor and review,
+    even if it has to arrange some support.
   held_in:
     - form: { form: comparison_of_options, fields: [noContinuingMonitoring,
         childArrangementsOrSpecialGuardianshipComment] }
@@ -171,7 +177,8 @@ clauses:
   topic: option
   kind: data
   says: >-
-    Fits where the child is firmly attached to the carers and an order is judged to add to the feeling of belonging.
+    Special Guardianship or Child Arrangements may be suitable if the child is strongly attached to the carers, and an
+    order is assessed as adding to the child's sense of belonging.
   held_in:
     - form: { form: comparison_of_options, fields: [strongAttachmentAndLegalPermanenceHelps,
         childArrangementsOrSpecialGuardianshipComment] }
@@ -184,7 +191,7 @@ clauses:
   at: "Identifying Permanence Options (table), column 2 (Adoption), row 1"
   topic: option
   kind: data
-  says: Fits a child whose first need is a family for life.
+  says: Adoption may suit a child whose main need is a family for life.
   held_in:
     - form: { form: comparison_of_options, fields: [needsLifelongFamilyCommitment, adoptionComment] }
   values:
@@ -197,8 +204,8 @@ clauses:
   topic: option
   kind: data
   says: >-
-    Fits where birth parents are unable or unwilling to share responsibility in a way that helps the child; some
-    contact may go on.
+    Adoption may be suitable if the birth parents cannot or will not share parental responsibility in a way that helps
+    the child. Some contact may continue.
   held_in:
     - form: { form: comparison_of_options, fields: [parentsCannotShareResponsibility, adoptionComment] }
   values:
@@ -210,7 +217,7 @@ clauses:
   at: "Identifying Permanence Options (table), column 2 (Adoption), row 3"
   topic: option
   kind: data
-  says: Fits a child who should be able to take on a new identity while being helped to understand the old one.
+  says: Adoption may suit a child who needs the chance of a new identity, with help to understand their past.
   held_in:
     - form: { form: comparison_of_options, fields: [needsNewIdentityWithUnderstandingOfPast, adoptionComment] }
   values:
@@ -222,7 +229,7 @@ clauses:
   at: "Identifying Permanence Options (table), column 2 (Adoption), row 4"
   topic: option
   kind: data
-  says: Fits a child who says that this is what they want; age decides how much that weighs.
+  says: Adoption may suit a child who wants to be adopted. The weight of that wish depends on the child's age.
   held_in:
     - form: { form: comparison_of_options, fields: [childWishesAdoption, adoptionComment] }
   values:
@@ -234,7 +241,9 @@ clauses:
   at: "Identifying Permanence Options (table), column 3 (Permanent Fostering), row 1"
   topic: option
   kind: data
-  says: Fits a child who needs calm and care in a family while relatives stay closely involved.
+  says: >-
+    Permanent fostering may suit a child who needs a stable and caring family while the birth family stays closely
+    involved.
   held_in:
     - form: { form: comparison_of_options, fields: [stableFamilyWithBirthFamilyInvolvement, permanentFosteringComment] }
   values:
@@ -246,7 +255,7 @@ clauses:
   at: "Identifying Permanence Options (table), column 3 (Permanent Fostering), row 2"
   topic: option
   kind: data
-  says: Fits a child who feels part of the birth family and yet cannot be looked after there.
+  says: Permanent fostering may suit a child who identifies with the birth family but cannot live with them.
   held_in:
     - form: { form: comparison_of_options, fields: [clearBirthFamilyIdentity, permanentFosteringComment] }
   values:
@@ -258,7 +267,7 @@ clauses:
   at: "Identifying Permanence Options (table), column 3 (Permanent Fostering), row 3"
   topic: option
   kind: data
-  says: Fits where development has to be watched over for longer.
+  says: Permanent fostering may be suitable if the child's development needs continued monitoring.
   held_in:
     - form: { form: comparison_of_options, fields: [continuingOversightNeeded, permanentFosteringComment] }
   values:
@@ -270,7 +279,9 @@ clauses:
   at: "Identifying Permanence Options (table), column 3 (Permanent Fostering), row 4"
   topic: option
   kind: data
-  says: Fits where birth parents are able and willing to carry part of their responsibility.
+  says: >-
+    Permanent fostering may be suitable if the birth parents can and will exercise some of their parental
+    responsibility.
   held_in:
     - form: { form: comparison_of_options, fields: [parentsExerciseSomeResponsibility, permanentFosteringComment] }
   values:
@@ -283,8 +294,8 @@ clauses:
   topic: order
   kind: data
   says: >-
-    With a connected person the order to expect is Special Guardianship; now and then Child Arrangements suit a
-    child better.
+    For a child who lives with a connected person, the expected order is a Special Guardianship Order. Sometimes a Child
+    Arrangements Order suits the child better.
   held_in:
     - fact: { fact: order, codes: [special_guardianship_order, child_arrangements_order] }
     - fact: { fact: orders_made, codes: [special_guardianship_order, child_arrangements_order] }
@@ -299,10 +310,10 @@ clauses:
   at: "Assessing and Planning for Permanence, para 7"
   topic: order
   kind: rule
-  says: No Special Guardianship Order without a thorough support plan and a way to support afterwards.
+  says: A Special Guardianship Order needs a thorough support plan, and access to support after the order is made.
   reading: >-
-    Both are wanted once there is such an order, or a plan for one. Where nothing is said about any order, the
-    question itself is taken to be about this one.
+    Both are required once there is such an order, or a plan for one. If a question about this clause mentions no order,
+    a Special Guardianship Order is assumed.
   values:
     requires: [sgo_support_plan, post_order_support_access]
 
@@ -320,44 +331,44 @@ forms:
         comparedOn: { type: string, format: date, description: When the options were compared }
         legalSecurityWithoutIdentityChange:
           type: boolean
-          description: "A home secured by law, without a change of identity for life"
+          description: "The child needs a legally secure home without a lifelong change of identity"
         carerExercisesParentalResponsibility:
           type: boolean
-          description: Somebody close can and will decide like a parent for good
-        noContinuingMonitoring: { type: boolean, description: No watching and reviewing by the council any longer }
+          description: A person close to the child can and will make a parent's decisions permanently
+        noContinuingMonitoring: { type: boolean, description: The council no longer needs to monitor and review }
         strongAttachmentAndLegalPermanenceHelps:
           type: boolean
-          description: A firm attachment that an order would add to
+          description: The child has a strong attachment that an order would strengthen
         childArrangementsOrSpecialGuardianshipComment:
           type: string
           maxLength: 4000
-          description: What else speaks for or against either of these orders
-        needsLifelongFamilyCommitment: { type: boolean, description: A family for life before all else }
+          description: Other points for or against either of these orders
+        needsLifelongFamilyCommitment: { type: boolean, description: The child's main need is a family for life }
         parentsCannotShareResponsibility:
           type: boolean
           description: Birth parents cannot share responsibility in a way that helps
         needsNewIdentityWithUnderstandingOfPast:
           type: boolean
-          description: "A new identity, with help to understand the old one"
+          description: "The child needs a new identity, with help to understand their past"
         childWishesAdoption: { type: boolean, description: The child wants to be adopted }
         adoptionComment:
           type: string
           maxLength: 4000
-          description: "What else speaks for or against adoption, such as how much the child's wish weighs"
+          description: "Other points for or against adoption, such as the weight of the child's wish"
         stableFamilyWithBirthFamilyInvolvement:
           type: boolean
-          description: "Calm and care, with relatives closely involved"
+          description: "The child needs a stable family, with the birth family closely involved"
         clearBirthFamilyIdentity:
           type: boolean
           description: The child feels part of the birth family and cannot live there
-        continuingOversightNeeded: { type: boolean, description: Development has to be watched over for longer }
+        continuingOversightNeeded: { type: boolean, description: The child's development needs continued monitoring }
         parentsExerciseSomeResponsibility:
           type: boolean
-          description: Birth parents carry part of their responsibility
+          description: The birth parents exercise some parental responsibility
         permanentFosteringComment:
           type: string
           maxLength: 4000
-          description: What else speaks for or against permanent fostering
+          description: Other points for or against permanent fostering
 
 rules:
   - clauses: [DER-OPTION-09]
@@ -369,7 +380,7 @@ rules:
         error: option_not_in_policy
         returns: { accepted: accepted, error: error, allowed: options }
 
-  # The options that a plan keeps in reserve come from the same list.
+  # The contingency options of a plan come from the same list.
   - clauses: [DER-OPTION-09]
     when: { fact: contingency_options, known: true }
     rule:
@@ -380,7 +391,7 @@ rules:
         error: option_not_in_policy
         returns: { accepted: accepted, error: error }
 
-  # Two things, each with a flag of its own.
+  # Two requirements, each with its own flag.
   - clauses: [DER-ORDER-02]
     concerns: &an_sgo
       any:
@@ -391,7 +402,7 @@ rules:
         - { fact: legal_orders, contains: special_guardianship_order }
         - { fact: sgo_support_plan, absent: false }
         - { fact: post_order_support_access, absent: false }
-    # Asked without a word about any order, the question itself says that it is this one.
+    # If the question mentions no order, a Special Guardianship Order is assumed.
     when: &about_an_sgo
       all:
         - not: { fact: order, is_not: special_guardianship_order }
@@ -426,7 +437,7 @@ rules:
     concerns: *an_sgo
     when: *about_an_sgo
     settled_by: [post_order_support_access]
-    message: A Special Guardianship Order needs a way to support after it is made.
+    message: A Special Guardianship Order needs access to support after it is made.
     rule:
       must_be_recorded:
         requires: { fact: post_order_support_access, yes: true }

@@ -110,7 +110,7 @@ recorded:
   - { fact: support_plan_received_on, from: paper, where: { document: sgo_support_plan }, member: date }
   - { fact: support_plan_received_on, from: decision, where: { request_type: special_guardianship_support, outcome: approved }, member: date }
 
-  # A stored report has no answers beside its rows, so an empty row is known to be missing.
+  # A stored report has no answers other than its rows, so an empty row is known to be missing.
   - { fact: answered_fields, from: form, where: { form: agency_ssw_report }, value: [] }
 
   # After a revocation

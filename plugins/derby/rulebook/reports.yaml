@@ -5,22 +5,21 @@ clauses:
   at: Appendix 5
   topic: report
   kind: text
-  says: Four regular reports show whether permanence is reached and the panel works.
+  says: Four regular reports show whether children achieve permanence and whether the panel is effective.
 
 - id: DER-REPORT-02
   at: "Appendix 5, list, item 1"
   topic: report
   kind: rule
   says: >-
-    Once a year: how many support plans, Staying Put arrangements and permanent placements the panel agreed, and how
-    they held.
+    An annual report shows how many support plans, Staying Put arrangements and permanent placements the panel agreed,
+    and how stable they have been.
   reading: >-
-    The year and "held" are not defined. The report is owed for 1 April to 31 March, and a question to the rules without
-    a period is about that year. The report from the records covers the twelve months up to today, unless it is asked
-    for with other dates. An arrangement has held if
-    it goes on at the end of the period. It ends when the child leaves the foster home; an order or the eighteenth
-    birthday does not end it. What was decided outside panel was not agreed by it. Of a period with one end
-    told, the other is a year away.
+    The policy defines neither the year nor stability. The report is due for 1 April to 31 March, and a question to the
+    rules without a period is about that year. The report from the stored records covers the twelve months up to today,
+    unless other dates are given. If only the start or the end is given, the period is one year. An arrangement is
+    stable if it continues at the end of the period. It ends when the child leaves the foster home, but not with an
+    order or the eighteenth birthday. Decisions made outside panel are not counted.
   values:
     frequency: annual
     default_period: "1 April to 31 March"
@@ -30,12 +29,12 @@ clauses:
   topic: report
   kind: rule
   says: >-
-    Twice a year the Deputy Head of Service for Specialist Services reports how many children in long-term care
-    still have no permanence decision, and for what reason.
+    Twice a year, the Deputy Head of Service for Specialist Services reports how many children in long-term care have no
+    permanence decision yet, and why.
   reading: >-
-    Long-term care is not defined: twelve months in care without a break, or a long-term foster placement. A decision
-    no longer counts once its arrangement has ended; a placement order counts as one. The count is of the last day of
-    the half-year (30 September, 31 March), and each child needs a reason.
+    The policy does not define long-term care. It is read as twelve months in care without a break, or a long-term
+    foster placement. A placement order counts as a decision, and a decision no longer counts once its arrangement has
+    ended. Children are counted on the last day of the half-year (30 September or 31 March), and each needs a reason.
   values:
     frequency: six_monthly
     author: deputy_head_of_service_specialist_services
@@ -46,9 +45,11 @@ clauses:
   topic: kpi
   kind: rule
   says: >-
-    Monthly, for Social Care managers: children in long-term care who have a permanence decision, and those who have
-    none.
-  reading: The policy names no author for this, the other monthly report and the annual one; the panel's administrator gets the task.
+    Each month, Social Care managers receive the numbers of children in long-term care with and without a permanence
+    decision.
+  reading: >-
+    The policy names no author for the two monthly reports or the annual report, so the panel administrator gets these
+    tasks.
   values:
     frequency: monthly
     recipients: [social_care_managers]
@@ -58,10 +59,13 @@ clauses:
   at: "Appendix 5, list, item 4"
   topic: kpi
   kind: rule
-  says: "Monthly, for Social Care managers: how often children moved, and how long they have been where they are."
+  says: >-
+    Each month, Social Care managers receive figures on how often children have moved, and how long they have been in
+    their current arrangement.
   reading: >-
-    For each child, moves in the month and since coming into care; the first placement is no move. The days run to
-    the end of the month; a child whose last placement has ended is in no arrangement.
+    For each child, the report counts the moves in the month and since the child came into care. The first placement is
+    not a move. Days are counted to the end of the month. A child whose last placement has ended has no current
+    arrangement.
   values:
     frequency: monthly
     recipients: [social_care_managers]
@@ -76,7 +80,7 @@ reports:
       sgo_support_plans_agreed: Support plans for Special Guardianship that the panel agreed
       staying_put_agreed: Staying Put arrangements that the panel agreed
       permanent_placements_agreed: Permanent placements that the panel agreed
-      held: Arrangements of each kind that go on at the end of the period
+      held: Arrangements of each kind that continue at the end of the period
     labels:
       agreed: Agreed by the panel
       permanent_fostering_match: Permanent foster placements
@@ -171,7 +175,7 @@ facts:
   undecided_reason: { type: text, means: "Why a child in long-term care has no permanence decision yet." }
 
 rules:
-  # All four count things over time, which is code (src/rules/).
+  # All four reports count over periods, which needs code (src/rules/).
   - clauses: [DER-REPORT-02]
     concerns: { fact: panel_decisions, absent: false }
     when: { fact: panel_decisions, absent: false }

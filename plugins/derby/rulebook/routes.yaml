@@ -1,4 +1,4 @@
-# How a child comes to have a permanence plan: what the policy is for, and the three ways in.
+# How a child comes to have a permanence plan: the purpose of the policy, and the three routes.
 
 clauses:
 - id: DER-PRINCIPLE-01
@@ -6,21 +6,20 @@ clauses:
   topic: principle
   kind: text
   says: >-
-    Each child should grow up in a safe and lasting family. Living outside a family is only right where needs are so
-    great that no family could meet them.
+    Every child should grow up in a safe and stable family. Another setting is only suitable if no family could meet the
+    child's needs.
 
 - id: DER-PRINCIPLE-02
   at: "Policy Scope, para 1"
   topic: principle
   kind: text
-  says: >-
-    Where the birth family cannot give a lasting home, Derby must find another one, and must not let time slip by.
+  says: If the birth family cannot provide a permanent home, Derby must find another one without delay.
 
 - id: DER-ROUTE-01
   at: "Policy Scope, routes list, item 1"
   topic: route
   kind: data
-  says: "First way in: a pregnant woman asks for her baby to be adopted. The case exists before the birth."
+  says: "Route 1: an expectant mother asks for her baby to be adopted. The case is opened before the birth."
   held_in:
     - fact: { fact: route, codes: [unborn_adoption_request] }
     - fact: { fact: option, codes: [adoption] }
@@ -35,12 +34,12 @@ clauses:
   topic: route
   kind: rule
   says: >-
-    Second way in: Gateway says yes to going to court. Planning for permanence then has to keep pace, with a meeting
-    of its own.
+    Route 2: the Gateway Panel agrees to care proceedings. A permanence planning meeting is then held in line with their
+    timetable.
   reading: >-
-    No days are given. The meeting is missing until one, held or planned, has a date; it is late only where the
-    proceedings have a recorded deadline and the meeting comes after it. A refusal at Gateway sets nothing off, nor
-    does a yes to something other than proceedings.
+    The policy gives no period. The meeting counts as missing until a held or planned meeting has a date. It is late
+    only if it is after a recorded deadline for the proceedings. The rule does not apply if the Gateway Panel refuses,
+    or agrees to something other than proceedings.
   values:
     route: gateway_care_proceedings
 
@@ -48,11 +47,11 @@ clauses:
   at: "Policy Scope, routes list, item 3"
   topic: route
   kind: rule
-  says: "Third way in: the plan is made ahead of the second looked-after review, which is there to endorse it."
+  says: "Route 3: the permanence plan is made before the second looked-after review, so that the review can endorse it."
   reading: >-
-    Ahead means an earlier day; a plan of the same day is too late. Nothing is flagged until the review's day has come.
-    A child who has a plan by now, or is on remand, is not listed as overdue. If imported records do not show the second
-    review, the plan is due four months after the child came into care.
+    A plan made on the day of the review is late. Nothing is flagged before that day. A child who now has a plan, or is
+    on remand, is not listed as overdue. If imported records do not show the second review, the plan is due four months
+    after the child came into care.
   values:
     route: before_second_review
 
@@ -106,7 +105,7 @@ rules:
         requires: { fact: planning_meeting_on, on_or_before: proceedings_deadline_on }
         flag: permanence_planning_meeting_late
 
-  # A plan of the review's own day is too late.
+  # A plan made on the day of the review is late.
   - clauses: [DER-ROUTE-03]
     also: [exceptions]
     when: { fact: second_statutory_review_on, on_or_before: as_of }

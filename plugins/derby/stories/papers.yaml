@@ -41,7 +41,7 @@ steps:
 - panel_chair overridePaperworkRemoval: { requestedBy: team_manager, decidedBy: head_of_service_specialist_services, reason: It comes today. }
   has: { booking: { status: listed } }
   clears: [DER-REMOVAL-02]
-# The chronology had come in time, and nobody had entered it.
+# The chronology had come in time, but had not been entered.
 - panel_administrator submitPaperwork: { document: child_chronology, receivedAt: "2026-03-17T09:00:00Z" }
   clears: [DER-PAPERWORK-01, DER-PAPERWORK-13]
   gives: { DER-PAPERWORK-14: { paperworkComplete: true, optionalMissing: [life_story_work] } }
