@@ -169,6 +169,92 @@ forms:
           description: Whether the current carers offer permanence
         meetsLongTermNeeds: { type: boolean, description: Whether they can meet the child's long-term needs }
 
+# An assessment of a connected person can be given as a record, in lists, or as facts of its own.
+derived:
+  viability_records:
+    means: The record of the viability assessment, or else its entries in the list of stages.
+    entries: [viability_assessment, stages]
+    where:
+      - any:
+          - { member: stage, absent: true }
+          - all: [{ member: stage, is: viability_assessment }, { fact: viability_assessment, known: false }]
+    planned: true
+    if_unknown: ignore
+  finished_viability_records:
+    means: The records which show that the viability assessment is finished.
+    entries: viability_records
+    where:
+      - &is_finished
+        any:
+          - { member: completed, yes: true }
+          - { member: completed_on, yes: true }
+          # A stage that is listed without these details is finished.
+          - all: [{ member: stage, known: true }, { member: completed, absent: true }, { member: completed_on, absent: true }]
+    if_unknown: ignore
+  viability_answers:
+    means: The records which say whether the viability assessment discussed permanence.
+    entries: viability_records
+    where: [{ member: permanence_discussed, absent: false }]
+    if_unknown: ignore
+  viability_discussed_on_record:
+    means: Whether the viability assessment discussed permanence, according to its record.
+    first: permanence_discussed
+    of: viability_answers
+    if_unknown: ignore
+  viability_discussed_if_needed:
+    means: Whether a finished viability assessment discussed permanence, if no list or record says so.
+    first_of:
+      - when:
+          all:
+            - &viability_finished
+              any:
+                - { fact: finished_viability_records, known: true }
+                - { fact: completed_stages, contains: viability_assessment }
+                - { fact: viability_assessment_completed_on, yes: true }
+            - { fact: discussed_stages, absent: true }
+            - { fact: viability_answers, known: false }
+        fact: viability_assessment_permanence_discussed
+    if_unknown: ignore
+
+  fostering_records:
+    means: The record of the fostering assessment, or else its entries in the list of stages.
+    entries: [fostering_assessment, stages]
+    where:
+      - any:
+          - { member: stage, absent: true }
+          - all: [{ member: stage, is: fostering_assessment }, { fact: fostering_assessment, known: false }]
+    planned: true
+    if_unknown: ignore
+  finished_fostering_records:
+    means: The records which show that the fostering assessment is finished.
+    entries: fostering_records
+    where: [*is_finished]
+    if_unknown: ignore
+  fostering_answers:
+    means: The records which say whether the fostering assessment discussed permanence.
+    entries: fostering_records
+    where: [{ member: permanence_discussed, absent: false }]
+    if_unknown: ignore
+  fostering_discussed_on_record:
+    means: Whether the fostering assessment discussed permanence, according to its record.
+    first: permanence_discussed
+    of: fostering_answers
+    if_unknown: ignore
+  fostering_discussed_if_needed:
+    means: Whether a finished fostering assessment discussed permanence, if no list or record says so.
+    first_of:
+      - when:
+          all:
+            - &fostering_finished
+              any:
+                - { fact: finished_fostering_records, known: true }
+                - { fact: completed_stages, contains: fostering_assessment }
+                - { fact: fostering_assessment_completed_on, yes: true }
+            - { fact: discussed_stages, absent: true }
+            - { fact: fostering_answers, known: false }
+        fact: fostering_assessment_permanence_discussed
+    if_unknown: ignore
+
 rules:
   # Each of the four checks may be a fact of its own, or an entry in the list of confirmed checks.
   - &four_checks
@@ -263,20 +349,33 @@ rules:
             with: { remit: permanent_fostering_in_current_placement }
         returns: actions
 
-  # Only finished stages are looked at. Code, because a stage can be told in several ways (src/rules/connected_stages.rs).
+  # Only finished stages are checked.
   - &both_stages
     clauses: [DER-ASSESSMENT-06]
     when: { all: [{ not: *stored }, &connected { not: { fact: placement_type, is_not: connected_person } }] }
     otherwise: { missing_stages: [] }
+    settled_by: [viability_discussed_if_needed, fostering_discussed_if_needed]
+    message: Permanence was not discussed in each completed assessment of the connected person.
     rule:
-      coded: &finished_stages
-        name: connected_stages
-        reads: [completed_stages, discussed_stages, stages, viability_assessment, viability_assessment_completed_on,
-          viability_assessment_permanence_discussed, fostering_assessment, fostering_assessment_completed_on,
-          fostering_assessment_permanence_discussed]
-        returns: [missing_stages]
+      checklist:
+        required:
+          - item: viability_assessment
+            when: *viability_finished
+            met_when:
+              any:
+                - { fact: viability_discussed_on_record, is: true }
+                - { fact: discussed_stages, contains: viability_assessment }
+                - { fact: viability_assessment_permanence_discussed, yes: true }
+          - item: fostering_assessment
+            when: *fostering_finished
+            met_when:
+              any:
+                - { fact: fostering_discussed_on_record, is: true }
+                - { fact: discussed_stages, contains: fostering_assessment }
+                - { fact: fostering_assessment_permanence_discussed, yes: true }
+        flag: connected_permanence_discussion_missing
+        returns: { missing: missing_stages }
   - <<: *both_stages
     also: [plan_check]
     concerns: { all: [*stored, *connected] }
     when: { all: [*stored, *connected] }
-    rule: { coded: { <<: *finished_stages, name: stored_connected_stages } }

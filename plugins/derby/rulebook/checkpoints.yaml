@@ -294,6 +294,52 @@ trackers:
           items: { type: string, maxLength: 4000 }
           description: The reasons for delay
 
+derived:
+  reviews_on_guardianship:
+    means: The reviews whose record shows that they discussed Special Guardianship.
+    entries: reviews
+    where:
+      - any:
+          - { member: special_guardianship_discussed, is: true }
+          - { member: discussed, contains: special_guardianship }
+          - { member: discussed, contains: special_guardianship_order }
+          - { member: discussed, contains: sgo }
+    if_unknown: ignore
+  guardianship_last_discussed_on:
+    means: The last review that discussed Special Guardianship.
+    last: review_on
+    of: [statutory_reviews_where_discussed, reviews_on_guardianship]
+    if_unknown: ignore
+
+  # The rest decides whether the flag is certain. A statutory return has the dates of reviews, but not their subjects.
+  reviews_with_subjects:
+    means: The reviews whose record says what they discussed.
+    entries: reviews
+    where: [{ any: [{ member: special_guardianship_discussed, absent: false }, { member: discussed, absent: false }] }]
+    planned: true
+    if_unknown: ignore
+  guardianship_discussions:
+    means: The number of reviews with a yes for Special Guardianship; unknown if the records do not say.
+    count: [reviews, statutory_reviews_where_discussed]
+    where: [{ member: special_guardianship_discussed, is: true }]
+    planned: true
+  guardianship_discussions_if_needed:
+    means: The same number, if there may have been reviews and none of their subjects are recorded.
+    first_of:
+      - when:
+          all:
+            - { fact: statutory_reviews_where_discussed, absent: true }
+            - any: [{ fact: reviews, absent: true }, { fact: reviews, known: true }]
+            - { fact: reviews_with_subjects, known: false }
+        fact: guardianship_discussions
+    if_unknown: ignore
+  explorations_after_discussion:
+    means: 1 if the exploration came after the last discussion; unknown if there was a discussion and the exploration has no date.
+    count: special_guardianship_explored_on
+    where:
+      - { fact: guardianship_last_discussed_on, known: true }
+      - { member: date, after: guardianship_last_discussed_on }
+
 rules:
   - clauses: [DER-PRINCIPLE-03]
     also: [exceptions]
@@ -343,7 +389,7 @@ rules:
         comparison: more_than
         flag: sgo_exploration_due
 
-  # Explored, but no review on or after that day recorded the talk (src/rules/review_discussion.rs).
+  # Explored, but no review on or after that day recorded the discussion.
   - clauses: [DER-CHECKPOINT-01]
     also: [exceptions]
     when:
@@ -355,16 +401,20 @@ rules:
             - { fact: as_of, after: { fact: placement_started_on, offset: 24 calendar_months } }
         - not: { fact: placement_type, is_not: foster_placement }
         - { fact: special_guardianship_order_on, yes: false }
-    settled_by: [placement_started_on]
+    settled_by: [placement_started_on, guardianship_discussions_if_needed, explorations_after_discussion]
     step: once
     responsible: independent_reviewing_officer
     message: Special Guardianship was explored, but no review has discussed it since.
     matter: special_guardianship_exploration
     next_step: Discuss Special Guardianship at the next review and record it.
     rule:
-      coded:
-        name: review_discussion
-        reads: [special_guardianship_explored_on, statutory_reviews_where_discussed, reviews]
+      must_be_recorded:
+        requires:
+          any:
+            - { fact: statutory_reviews_where_discussed, is: true }
+            - { fact: guardianship_last_discussed_on, on_or_after: special_guardianship_explored_on }
+        flag: sgo_exploration_not_in_review
+        since: special_guardianship_explored_on
 
   # Either order counts, once it is made.
   - clauses: [DER-DEADLINE-01]

@@ -489,38 +489,6 @@ forms:
           description: "Other children placed in the home, and what they mean for this child"
 
 rules:
-  # A report may be told as a whole instead of row by row; what is asked of it is the same (src/rules/whole_report.rs).
-  - clauses: [DER-FORM-29]
-    concerns: &the_whole_report
-      any:
-        - { fact: answers, absent: false }
-        - { fact: form, is_not: agency_ssw_report }
-    when: *the_whole_report
-    responsible: supervising_social_worker
-    rule:
-      coded:
-        name: whole_report_rows
-        reads: [answers, form]
-        returns: [missing_fields]
-  - clauses: [DER-FORM-30]
-    concerns: *the_whole_report
-    when: *the_whole_report
-    responsible: supervising_social_worker
-    rule:
-      coded:
-        name: whole_report_training
-        reads: [answers, form]
-        returns: [missing_fields]
-  - clauses: [DER-FORM-31]
-    concerns: *the_whole_report
-    when: *the_whole_report
-    responsible: supervising_social_worker
-    message: The number of looked-after children in the home must be at least one, and not more than the number of children who live there.
-    rule:
-      coded:
-        name: whole_report_counts
-        reads: [answers, form]
-
   # Every row is required. "None" and "no" count as answers, except for the signature.
   - clauses: [DER-FORM-29]
     concerns:
@@ -535,11 +503,15 @@ rules:
         - { fact: carers_understanding_of_permanence, absent: false }
         - { fact: supervising_social_worker_name, absent: false }
         - { fact: fostering_agency, absent: false }
-    when: { not: *the_whole_report }
+    when:
+      not: &the_whole_report
+        any:
+          - { fact: answers, absent: false }
+          - { fact: form, is_not: agency_ssw_report }
     otherwise: { missing_fields: [] }
     responsible: supervising_social_worker
     rule:
-      checklist:
+      checklist: &every_row
         given: [answered_fields]
         no_is_an_answer: true
         required:
@@ -584,7 +556,7 @@ rules:
     otherwise: { missing_fields: [] }
     responsible: supervising_social_worker
     rule:
-      checklist:
+      checklist: &training_details
         given: [answered_fields, mandatory_training_outstanding]
         no_is_an_answer: true
         required: [outstanding_items, remedial_action, completion_on]
@@ -594,7 +566,9 @@ rules:
   # At least one child is looked after, and not more than the number who live in the home.
   - clauses: [DER-FORM-31]
     responsible: supervising_social_worker
-    message: The number of looked-after children in the home must be at least one, and not more than the number of children who live there.
+    message: &numbers_do_not_fit >-
+      The number of looked-after children in the home must be at least one, and not more than the number of children
+      who live there.
     rule:
       must_be_recorded:
         requires:
@@ -606,4 +580,36 @@ rules:
                   - { fact: children_looked_after, known: true }
                   - { fact: children_in_placement, known: true }
                   - not: { fact: children_looked_after, at_most: children_in_placement }
+        flag: form_inconsistent
+
+  # The same three checks for a report that is given as one record. The code of a form is not such a record.
+  - &as_one_record
+    clauses: [DER-FORM-29]
+    concerns: *the_whole_report
+    when: *the_whole_report
+    for_each: { of: [answers, form], where: [{ member: entry, absent: true }] }
+    responsible: supervising_social_worker
+    rule:
+      checklist: { <<: *every_row, given: [answered_fields, answers, form] }
+  - <<: *as_one_record
+    clauses: [DER-FORM-30]
+    for_each:
+      of: [answers, form]
+      where: [{ member: mandatory_training_up_to_date, one_of: [false, 'no', 'No', 'NO'] }]
+    rule:
+      checklist: { <<: *training_details, given: [answered_fields, mandatory_training_outstanding, answers, form] }
+  - <<: *as_one_record
+    clauses: [DER-FORM-31]
+    message: *numbers_do_not_fit
+    rule:
+      must_be_recorded:
+        requires:
+          not:
+            any:
+              - { member: children_looked_after, at_most: 0 }
+              - { member: children_in_placement, at_most: 0 }
+              - all:
+                  - { member: children_looked_after, known: true }
+                  - { member: children_in_placement, known: true }
+                  - not: { member: children_looked_after, at_most: children_in_placement }
         flag: form_inconsistent

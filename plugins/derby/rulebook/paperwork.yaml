@@ -211,7 +211,7 @@ clauses:
     people.
   values:
     document: updated_single_assessment
-    required_contents:
+    required_contents: &required_contents
       - long_term_placement_suitability
       - voice_of_child
       - childs_wishes_and_feelings
@@ -279,6 +279,14 @@ clauses:
     refused if the record shows that no one asked or no one decided. Facts that are not given are not checked.
   values:
     requested_by: [team_manager]
+
+derived:
+  contents_of_single_assessment:
+    means: The subjects that are listed with the Single Assessment among the papers.
+    all: contents
+    of: documents
+    where: [{ member: document, is: updated_single_assessment }]
+    if_unknown: ignore
 
 rules:
   - clauses: [DER-PAPERWORK-01]
@@ -376,7 +384,7 @@ rules:
         flag: paperwork_incomplete
         returns: { missing: missing_documents }
 
-  # Code, because the paper itself may tell what it covers (src/rules/assessment_contents.rs).
+  # A subject can be in a list, in a fact of its own, or listed with the paper.
   - clauses: [DER-PAPERWORK-16]
     also: [checkpoints]
     concerns: &contents_given
@@ -394,11 +402,11 @@ rules:
     settled_by: [assessment_contents]
     certain_when: *contents_given
     rule:
-      coded:
-        name: assessment_contents
-        reads: [assessment_contents, documents, long_term_placement_suitability, voice_of_child,
-          childs_wishes_and_feelings, carers_views, iro_views, other_significant_persons_views]
-        returns: [missing_contents]
+      checklist:
+        given: [assessment_contents, contents_of_single_assessment]
+        required: *required_contents
+        flag: assessment_content_incomplete
+        returns: { missing: missing_contents }
 
   - clauses: [DER-PAPERWORK-18]
     responsible: panel_administrator
