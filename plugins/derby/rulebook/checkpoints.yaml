@@ -364,7 +364,7 @@ rules:
     rule:
       threshold:
         anchor: placement_started_on
-        limit: 24 calendar_months
+        limit: &time_before_exploration 24 calendar_months
         comparison: more_than
         returns: { threshold_on: threshold_on }
 
@@ -385,7 +385,7 @@ rules:
       threshold:
         anchor: placement_started_on
         started_when: { fact: placement_type, is: foster_placement }
-        limit: 24 calendar_months
+        limit: *time_before_exploration
         comparison: more_than
         flag: sgo_exploration_due
 
@@ -398,7 +398,7 @@ rules:
         # Two years are counted from the move: counted back from a 29 February they would end a day later.
         - any:
             - { fact: placement_started_on, absent: true }
-            - { fact: as_of, after: { fact: placement_started_on, offset: 24 calendar_months } }
+            - { fact: as_of, after: { fact: placement_started_on, offset: *time_before_exploration } }
         - not: { fact: placement_type, is_not: foster_placement }
         - { fact: special_guardianship_order_on, yes: false }
     settled_by: [placement_started_on, guardianship_discussions_if_needed, explorations_after_discussion]
@@ -443,7 +443,7 @@ rules:
     next_step: Agree with the carers which order they will apply for, and by when.
     rule:
       due_date:
-        from: [{ fact: placement_started_on, offset: 12 calendar_months }]
+        from: [{ fact: placement_started_on, offset: &time_for_the_order 12 calendar_months }]
         started_when: { fact: placement_type, is: connected_person }
         met_by: [special_guardianship_order_on, child_arrangements_order_on]
         met_in: [{ list: orders_made, any_of: [special_guardianship_order, child_arrangements_order] }]
@@ -463,7 +463,7 @@ rules:
     otherwise: *left_to_another_rule
     rule:
       due_date:
-        from: [{ fact: placement_started_on, offset: 12 calendar_months }]
+        from: [{ fact: placement_started_on, offset: *time_for_the_order }]
         met_by: [order_made_on, special_guardianship_order_on, child_arrangements_order_on]
         returns: { due: due_date, status: status, non_working_day: non_working_day }
 
@@ -515,7 +515,7 @@ rules:
     next_step: Make sure that the assessment is completed, and record the reason for the delay.
     rule:
       due_date:
-        from: [{ fact: formal_request_received_on, offset: 84 calendar_days }]
+        from: [{ fact: formal_request_received_on, offset: &time_for_the_assessment 84 calendar_days }]
         met_by: [assessment_completed_on]
         flag: sgo_assessment_overdue
         returns: { due: due_date, status: status, non_working_day: non_working_day }
@@ -527,7 +527,7 @@ rules:
     settled_by: []
     rule:
       due_date:
-        from: [{ fact: formal_request_received_on, offset: 84 calendar_days }]
+        from: [{ fact: formal_request_received_on, offset: *time_for_the_assessment }]
         met_by: [assessment_completed_on, form_c_received_on]
         since_start: true
         flag: sgo_assessment_overdue
@@ -551,7 +551,7 @@ rules:
     book_as: [special_guardianship_support]
     rule:
       target_sitting: &after_twelve_weeks
-        earliest: { after_offset: { fact: formal_request_received_on, offset: 84 calendar_days } }
+        earliest: { after_offset: { fact: formal_request_received_on, offset: *time_for_the_assessment } }
         booked: panel_date
         met_by: [presented_at_panel_on, sgo_heard_on]
         flag: sgo_panel_target_missed
@@ -704,7 +704,7 @@ rules:
     book_as: [permanent_fostering_match, special_guardianship_support]
     rule:
       due_date: &after_the_move
-        from: [{ fact: alternative_placement_started_on, offset: 12 calendar_months }]
+        from: [{ fact: alternative_placement_started_on, offset: &time_after_the_move 12 calendar_months }]
         met_by: [presented_at_panel_on]
         since_start: true
         flag: alternative_placement_panel_overdue
@@ -718,6 +718,6 @@ rules:
       due_date:
         <<: *after_the_move
         from:
-          - { fact: alternative_placement_started_on, offset: 12 calendar_months }
-          - { fact: placement_started_on, offset: 12 calendar_months }
+          - { fact: alternative_placement_started_on, offset: *time_after_the_move }
+          - { fact: placement_started_on, offset: *time_after_the_move }
         met_by: [permanence_heard_on]

@@ -14,7 +14,7 @@ clauses:
     match or plan is covered even if the provider is not recorded. A placement that is recorded as long-term needs the
     panel's approval of the match.
   values:
-    effective_from: "2025-01-01"
+    effective_from: &effective_from "2025-01-01"
     provider_types: [in_house, ifa]
     required_forum: permanence_panel
 
@@ -82,7 +82,7 @@ rules:
                 - any:
                     - { fact: request_type, is: permanent_fostering_match }
                     - { fact: option, is: permanent_fostering }
-        - { fact: decided_on, on_or_after: 2025-01-01 }
+        - { fact: decided_on, on_or_after: *effective_from }
         - not:
             all:
               - { fact: request_type, is: special_guardianship_support }
@@ -119,7 +119,7 @@ rules:
     also: [exceptions]
     concerns: &made_long_term
       all:
-        - { fact: long_term_fostering_from, on_or_after: 2025-01-01 }
+        - { fact: long_term_fostering_from, on_or_after: *effective_from }
         - { fact: matched, is: true }
         - { fact: records_known_to, absent: true }
         - { fact: request_type, absent: true }

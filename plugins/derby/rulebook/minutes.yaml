@@ -74,8 +74,8 @@ rules:
     rule:
       due_date:
         from:
-          - { fact: panel_date, offset: 5 working_days }
-          - { fact: presented_at_panel_on, offset: 5 working_days }
+          - { fact: panel_date, offset: &time_for_minutes 5 working_days }
+          - { fact: presented_at_panel_on, offset: *time_for_minutes }
         met_by: [minutes_sent_to_chair_on, approved_by_chair_on]
         met_in: [{ list: sent_to, any_of: [panel_chair, chair] }]
         met_when:
@@ -96,7 +96,7 @@ rules:
     message: The minutes were due with the Chair within five working days of panel.
     rule:
       due_date:
-        from: [{ fact: minuted_panel_on, offset: 5 working_days }]
+        from: [{ fact: minuted_panel_on, offset: *time_for_minutes }]
         met_by: [minutes_finished_for_chair_on]
         flag: minutes_overdue
 

@@ -183,7 +183,7 @@ clauses:
   reading: >-
     A slot may start at the time when another ends. An item's slot is checked against the slots that are already booked.
   values:
-    slot_minutes: { special_guardianship_support: 30, staying_put: 30 }
+    slot_minutes: &slot_minutes { special_guardianship_support: &sgo_minutes 30, staying_put: &staying_put_minutes 30 }
 
 - id: DER-SLOT-03
   at: "Appendix 3, item 1"
@@ -295,7 +295,7 @@ panels:
         request_types: [special_guardianship_support]
         services: [locality_fieldwork]
         chair: [deputy_head_of_service_fieldwork]
-        slot_minutes: 30
+        slot_minutes: *sgo_minutes
         starts_before: '12:00:00'
       - code: sgo_afternoon
         clauses: [DER-SLOT-01, DER-SLOT-02, DER-CHAIR-03]
@@ -303,7 +303,7 @@ panels:
         services: [children_in_care, idcs]
         chair: [head_of_service_specialist_services, deputy_head_of_service_specialist_services]
         chair_assumed: true
-        slot_minutes: 30
+        slot_minutes: *sgo_minutes
         starts_from: '12:00:00'
       - code: staying_put
         clauses: [DER-SLOT-01, DER-SLOT-02, DER-SLOT-04, DER-CHAIR-03]
@@ -311,7 +311,7 @@ panels:
         chair: [head_of_service_specialist_services, deputy_head_of_service_specialist_services,
           deputy_head_of_service_fieldwork]
         chair_assumed: true
-        slot_minutes: 30
+        slot_minutes: *staying_put_minutes
 
 rules:
   # Who must be there, by session. An absence does not block a decision.
@@ -438,7 +438,7 @@ rules:
     when: { not: &only_an_own_slot { all: [{ fact: starts_at, absent: true }, { fact: slot_starts_at, absent: false }] } }
     rule:
       slots:
-        minutes: { special_guardianship_support: 30, staying_put: 30 }
+        minutes: *slot_minutes
         start: starts_at
         cases: cases
         taken: taken_slots
@@ -452,7 +452,7 @@ rules:
     when: *only_an_own_slot
     rule:
       slots:
-        minutes: { special_guardianship_support: 30, staying_put: 30 }
+        minutes: *slot_minutes
         start: slot_starts_at
         cases: cases
         taken: taken_slots
@@ -469,7 +469,7 @@ rules:
     when: *a_stored_slot
     responsible: panel_administrator
     rule:
-      coded: { name: slot_length, reads: [slot_starts_at, slot_ends_at] }
+      coded: { name: slot_length, reads: [request_type, slot_starts_at, slot_ends_at] }
 
   - clauses: [DER-CHAIR-01]
     when:

@@ -23,6 +23,8 @@ clauses:
   values:
     frequency: annual
     default_period: "1 April to 31 March"
+    period: &year 12 calendar_months
+    first_month: &first_month 4
 
 - id: DER-REPORT-03
   at: "Appendix 5, list, item 2"
@@ -39,6 +41,8 @@ clauses:
     frequency: six_monthly
     author: deputy_head_of_service_specialist_services
     default_periods: ["1 April-30 September", "1 October-31 March"]
+    period: &half_year 6 calendar_months
+    first_month: *first_month
 
 - id: DER-KPI-01
   at: "Appendix 5, list, item 3"
@@ -70,12 +74,19 @@ clauses:
     frequency: monthly
     recipients: [social_care_managers]
     snapshot: "last day of month"
+    # The lower limit of each band. The report below has their labels.
+    by_moves: { moved_0: 0, moved_1: 1, moved_2: 2, moved_3_or_more: 3 }
+    by_time:
+      months_00_to_05: 0 calendar_months
+      months_06_to_11: 6 calendar_months
+      months_12_to_23: 12 calendar_months
+      months_24_or_more: 24 calendar_months
 
 reports:
   - code: annual_panel_report
     title: Annual report of the panel
     clauses: [DER-REPORT-01, DER-REPORT-02]
-    every: 12 calendar_months
+    every: *year
     indicators:
       sgo_support_plans_agreed: Support plans for Special Guardianship that the panel agreed
       staying_put_agreed: Staying Put arrangements that the panel agreed
@@ -93,7 +104,7 @@ reports:
   - code: undecided_children
     title: Children in long-term care without a permanence decision
     clauses: [DER-REPORT-01, DER-REPORT-03]
-    every: 6 calendar_months
+    every: *half_year
     indicators:
       without_decision: Children in long-term care without a permanence decision, each with the reason
     labels: { count: Children without a decision }
@@ -152,14 +163,14 @@ duties:
     clauses: [DER-REPORT-02]
     next_step: Write the annual report of the panel.
     responsible: panel_administrator
-    every: 12 calendar_months
-    first_month: 4
+    every: *year
+    first_month: *first_month
   - code: report_undecided_children
     clauses: [DER-REPORT-03]
     next_step: Report the children in long-term care who have no permanence decision, with the reasons.
     responsible: deputy_head_of_service_specialist_services
-    every: 6 calendar_months
-    first_month: 4
+    every: *half_year
+    first_month: *first_month
   - code: send_decision_indicator
     clauses: [DER-KPI-01]
     next_step: Send the monthly figures on permanence decisions to the Social Care managers.

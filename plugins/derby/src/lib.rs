@@ -28,7 +28,7 @@ impl CouncilPlugin for Derby {
         rule: &Rule,
     ) -> Result<ClauseAnswer, CodedError> {
         Ok(match name.as_str() {
-            "annual_report" => rules::annual_report::answer(context),
+            "annual_report" => rules::annual_report::answer(context, rule)?,
             "decision_indicator" => rules::decision_indicator::answer(context),
             "delay_reason" | "stored_delay_reason" => rules::delay_reason::answer(context, rule)?,
             "next_available_panel" | "stored_next_available_panel" => {
@@ -37,9 +37,9 @@ impl CouncilPlugin for Derby {
             "papers_complete" => rules::papers_complete::answer(context),
             "removal_from_list" => rules::removal_from_list::answer(context),
             "return_to_list" => rules::return_to_list::answer(context, rule),
-            "slot_length" => rules::slot_length::answer(context, rule),
-            "stability_indicator" => rules::stability_indicator::answer(context),
-            "undecided_children" => rules::undecided_children::answer(context, rule),
+            "slot_length" => rules::slot_length::answer(context, rule)?,
+            "stability_indicator" => rules::stability_indicator::answer(context, rule)?,
+            "undecided_children" => rules::undecided_children::answer(context, rule)?,
             _ => return Err(CodedError::NotAnswered),
         })
     }

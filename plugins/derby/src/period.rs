@@ -1,42 +1,54 @@
 //! The dates and periods of Derby's reports, with defaults if the question has none.
 
 use chrono::{Datelike, Months, NaiveDate};
-use permanence_core::calendar::Period;
-use permanence_plugin::Context;
+use permanence_core::calendar::{Offset, Period};
+use permanence_plugin::reading::{number, period};
+use permanence_plugin::{CodedError, Context, Rule};
 
-/// The first day of the latest month with this number (1 to 12) that began by `by`.
-fn begun(month: u32, by: NaiveDate) -> Option<NaiveDate> {
-    let this_year = NaiveDate::from_ymd_opt(by.year(), month, 1)?;
-    if this_year <= by { Some(this_year) } else { NaiveDate::from_ymd_opt(by.year() - 1, month, 1) }
+/// The reporting periods of a clause, from `period` and `first_month` under its `values`.
+pub(crate) struct Periods {
+    length: Offset,
+    first_month: u32,
 }
 
-/// The period in the question, or the year that begins or ends on a given date. Default: the last complete year from 1 April to
-/// 31 March.
-pub(crate) fn reporting_year(context: &Context<'_>) -> Option<Period> {
-    let year = Months::new(12);
-    let facts = context.facts();
-    let from = || {
-        let from = facts.date("from")?;
-        Period::new(from, from.checked_add_months(year)?.pred_opt()?)
-    };
-    let to = || {
-        let to = facts.date("to")?;
-        Period::new(to.succ_opt()?.checked_sub_months(year)?, to)
-    };
-    let past = || {
-        // On its last day the year counts as complete.
-        let next = begun(4, context.as_of().succ_opt()?)?;
-        Period::new(next.checked_sub_months(year)?, next.pred_opt()?)
-    };
-    context.period().or_else(from).or_else(to).or_else(past)
-}
+impl Periods {
+    pub(crate) fn of(context: &Context<'_>, rule: &Rule) -> Result<Self, CodedError> {
+        let length = period(context, rule, "period")?;
+        match u32::try_from(number(context, rule, "first_month")?) {
+            Ok(first_month @ 1..=12) if length.amount > 0 => Ok(Self { length, first_month }),
+            _ => Err(CodedError::Failed(
+                "values.period must be above zero, and values.first_month from 1 to 12".to_owned(),
+            )),
+        }
+    }
 
-/// The date in the question; by default the last 30 September or 31 March.
-pub(crate) fn end_of_half_year(context: &Context<'_>) -> Option<NaiveDate> {
-    asked(context).or_else(|| {
-        let tomorrow = context.as_of().succ_opt()?;
-        begun(4, tomorrow)?.max(begun(10, tomorrow)?).pred_opt()
-    })
+    /// The period in the question, or the one that begins or ends on a given date. Default: the last complete one.
+    pub(crate) fn reported(&self, context: &Context<'_>) -> Option<Period> {
+        let facts = context.facts();
+        let from = |from| Period::new(from, self.length.from(from)?.pred_opt()?);
+        let to = |to: NaiveDate| Period::new(self.length.back_from(to.succ_opt()?)?, to);
+        context
+            .period()
+            .or_else(|| from(facts.date("from")?))
+            .or_else(|| to(facts.date("to")?))
+            .or_else(|| to(self.last_end(context.as_of())?))
+    }
+
+    /// The date in the question; by default the end of the last complete period.
+    pub(crate) fn snapshot(&self, context: &Context<'_>) -> Option<NaiveDate> {
+        asked(context).or_else(|| self.last_end(context.as_of()))
+    }
+
+    /// The end of the last complete period. A period counts as complete on its last day.
+    fn last_end(&self, today: NaiveDate) -> Option<NaiveDate> {
+        let tomorrow = today.succ_opt()?;
+        let first_in = |year| NaiveDate::from_ymd_opt(year, self.first_month, 1);
+        let first = first_in(tomorrow.year())
+            .filter(|first| *first <= tomorrow)
+            .or_else(|| first_in(tomorrow.year() - 1));
+        let starts = std::iter::successors(first, |start| self.length.from(*start));
+        starts.take_while(|start| *start <= tomorrow).last()?.pred_opt()
+    }
 }
 
 /// The last day of the month in the question; by default of the last complete month.

@@ -6,10 +6,10 @@
 use permanence_core::facts::FactValue;
 use permanence_plugin::answering::give;
 use permanence_plugin::reading::member_day;
-use permanence_plugin::{ClauseAnswer, Context};
+use permanence_plugin::{ClauseAnswer, CodedError, Context, Rule};
 use serde_json::{Map, Value, json};
 
-use crate::period::reporting_year;
+use crate::period::Periods;
 
 const KINDS: [&str; 3] =
     ["special_guardianship_support", "staying_put", "permanent_fostering_match"];
@@ -17,10 +17,10 @@ const KINDS: [&str; 3] =
 /// Members that may contain the date of the panel's decision.
 const DECIDED: [&str; 3] = ["decided_on", "panel_date", "heard_on"];
 
-pub(crate) fn answer(context: &Context<'_>) -> ClauseAnswer {
+pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> Result<ClauseAnswer, CodedError> {
     let mut answer = ClauseAnswer::default();
-    let Some(period) = reporting_year(context) else {
-        return answer;
+    let Some(period) = Periods::of(context, rule)?.reported(context) else {
+        return Ok(answer);
     };
     let agreed: Vec<&FactValue> = context
         .facts()
@@ -60,7 +60,7 @@ pub(crate) fn answer(context: &Context<'_>) -> ClauseAnswer {
     );
     give(&mut answer, "agreed", Value::Object(counts));
     give(&mut answer, "stability", json!({ "continuing": of_panel.len() - ended, "ended": ended }));
-    answer
+    Ok(answer)
 }
 
 fn is(decision: &FactValue, member: &str, code: &str) -> bool {

@@ -34,7 +34,7 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> Result<ClauseAnswer,
             rule,
             "delay_reason_missing",
             Effect::Flag,
-            "The Special Guardianship timetable has slipped and no reason is on record.",
+            "The Special Guardianship timetable is delayed, and no reason is recorded.",
         )
     {
         finding.ran_out_on = slip.on;

@@ -3,22 +3,18 @@
 //! Example: placements from 1 October 2024 and 12 March 2025, report for March 2025: one move, one in total, 19 days.
 //! The first placement is not a move.
 
-use chrono::{Datelike, Months, NaiveDate};
+use chrono::{Datelike, NaiveDate};
 use permanence_plugin::answering::{give, json_day};
-use permanence_plugin::reading::member_day;
-use permanence_plugin::{ClauseAnswer, Context};
+use permanence_plugin::reading::{member_day, number, period};
+use permanence_plugin::{ClauseAnswer, CodedError, Context, Rule};
 use serde_json::Value;
 
 use crate::period::end_of_month;
 
-const BY_MOVES: [&str; 4] = ["moved_0", "moved_1", "moved_2", "moved_3_or_more"];
-const BY_TIME: [&str; 4] =
-    ["months_00_to_05", "months_06_to_11", "months_12_to_23", "months_24_or_more"];
-
-pub(crate) fn answer(context: &Context<'_>) -> ClauseAnswer {
+pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> Result<ClauseAnswer, CodedError> {
     let mut answer = ClauseAnswer::default();
     let Some(end) = end_of_month(context) else {
-        return answer;
+        return Ok(answer);
     };
     let known = end.min(context.as_of());
     give(&mut answer, "snapshot_on", json_day(Some(end)));
@@ -29,7 +25,7 @@ pub(crate) fn answer(context: &Context<'_>) -> ClauseAnswer {
         give(&mut answer, "moves_in_month", Value::Null);
         give(&mut answer, "moves_total", Value::Null);
         give(&mut answer, "days_in_current_arrangement", length(days, end));
-        return answer;
+        return Ok(answer);
     }
     let spells = since_coming_into_care(context, known);
     let moves = spells.iter().skip(1).map(|(start, _)| start);
@@ -47,12 +43,17 @@ pub(crate) fn answer(context: &Context<'_>) -> ClauseAnswer {
         .map(|(start, _)| *start);
     give(&mut answer, "days_in_current_arrangement", length(present, end));
     if let Some(start) = present {
-        let months =
-            [6, 12, 24].into_iter().filter_map(|n| start.checked_add_months(Months::new(n)));
-        give(&mut answer, "by_moves", banded(BY_MOVES, total));
-        give(&mut answer, "by_time", banded(BY_TIME, months.filter(|day| *day <= end).count()));
+        let by_moves = banded(context, rule, "by_moves", |band| {
+            let from = usize::try_from(number(context, rule, band)?).ok();
+            Ok(from.filter(|from| *from <= total))
+        })?;
+        let by_time = banded(context, rule, "by_time", |band| {
+            Ok(period(context, rule, band)?.from(start).filter(|from| *from <= end))
+        })?;
+        give(&mut answer, "by_moves", by_moves);
+        give(&mut answer, "by_time", by_time);
     }
-    answer
+    Ok(answer)
 }
 
 /// First and last day of each placement that began by a date, in order. Earlier periods in care do not count.
@@ -78,11 +79,24 @@ fn since_coming_into_care(
     spells
 }
 
-/// 1 for the child's band and 0 for the others, so that a report can add the children up. The last band is open.
-fn banded(bands: [&str; 4], own: usize) -> Value {
-    let count =
-        |(at, band): (usize, &str)| (band.to_owned(), Value::from(u8::from(at == own.min(3))));
-    Value::Object(bands.into_iter().enumerate().map(count).collect())
+/// 1 for the child's band and 0 for the others, so that a report can add the children up.
+///
+/// The bands are under `name` in the clause's `values`. `reached` gives the lower limit of a band if the child has reached it.
+fn banded<T: Ord>(
+    context: &Context<'_>,
+    rule: &Rule,
+    name: &str,
+    reached: impl Fn(&str) -> Result<Option<T>, CodedError>,
+) -> Result<Value, CodedError> {
+    let mut clauses = rule.clauses.iter().filter_map(|id| context.policy().clause(id));
+    let bands = clauses.find_map(|clause| clause.values.get(name)?.as_object());
+    let bands = bands.ok_or_else(|| CodedError::Failed(format!("values.{name} has no bands")))?;
+    let mut own = None;
+    for band in bands.keys() {
+        own = own.max(reached(&format!("{name}.{band}"))?.map(|from| (from, band)));
+    }
+    let own = own.map(|(_, band)| band);
+    Ok(bands.keys().map(|band| (band.clone(), u8::from(Some(band) == own))).collect())
 }
 
 fn length(start: Option<NaiveDate>, end: NaiveDate) -> Value {

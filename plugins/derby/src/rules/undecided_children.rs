@@ -8,15 +8,15 @@ use permanence_core::evaluation::Effect;
 use permanence_core::facts::FactValue;
 use permanence_plugin::answering::{finding, give, json_day};
 use permanence_plugin::reading::member;
-use permanence_plugin::{ClauseAnswer, Context, Rule};
+use permanence_plugin::{ClauseAnswer, CodedError, Context, Rule};
 use serde_json::{Map, Value};
 
-use crate::period::end_of_half_year;
+use crate::period::Periods;
 
-pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
+pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> Result<ClauseAnswer, CodedError> {
     let mut answer = ClauseAnswer::default();
-    let Some(snapshot) = end_of_half_year(context) else {
-        return answer;
+    let Some(snapshot) = Periods::of(context, rule)?.snapshot(context) else {
+        return Ok(answer);
     };
     let mut listed = Vec::new();
     // Decisions after the `as_of` date do not exist yet.
@@ -44,7 +44,7 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     give(&mut answer, "snapshot_on", json_day(Some(snapshot)));
     give(&mut answer, "count", listed.len());
     give(&mut answer, "children", listed);
-    answer
+    Ok(answer)
 }
 
 /// Children marked as being in long-term care; all children if the list has no such marks.
