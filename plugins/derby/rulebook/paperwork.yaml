@@ -401,6 +401,7 @@ rules:
     otherwise: { missing_contents: [] }
     settled_by: [assessment_contents]
     certain_when: *contents_given
+    message: The Single Assessment does not cover all the required subjects.
     rule:
       checklist:
         given: [assessment_contents, contents_of_single_assessment]
