@@ -10,7 +10,7 @@ use permanence_core::evaluator::Applying;
 use permanence_core::mechanism::Context;
 use permanence_core::rulebook::{Policy, Rule, Step};
 use permanence_core::weekly::Assessment;
-use permanence_core::{Certainty, ClauseId, Effect, FactName, Finding, Question};
+use permanence_core::{Certainty, ClauseId, Effect, FactName, FactValue, Finding, Question};
 use permanence_store::ids::CaseId;
 
 /// Maximum number of children that all clauses together name; the others are only counted.
@@ -141,7 +141,7 @@ impl Changes {
 
     pub(super) fn note_facts(&mut self, draft: &Policy, question: &Question) {
         let context = Context::new(draft, question.as_of, &question.facts);
-        self.unseen.retain(|fact| context.value(fact).is_none());
+        self.unseen.retain(|fact| matches!(context.value(fact), None | Some(FactValue::None)));
     }
 
     pub(super) fn add(&mut self, case: &Case, active: &Judged, draft: &Judged) {
