@@ -62,7 +62,7 @@ pub(super) fn run(policy: &CouncilPolicy, examples: &[Example]) -> Outcome {
             continue;
         }
         let differences = match answer(edition, &example.case) {
-            Ok(answer) => example.differences(&answer),
+            Ok(answer) => example.differences(answer),
             Err(cause) => vec![cause],
         };
         if differences.is_empty() {
@@ -105,13 +105,19 @@ impl Example {
         self.at.line > 0
     }
 
-    fn differences(&self, answer: &Answer) -> Vec<String> {
+    fn differences(&self, mut answer: Answer) -> Vec<String> {
+        // A task has its date in its finding.
+        if let Some(due) =
+            answer.findings.iter().find_map(|it| it.due_on).filter(|_| self.is_of_clause())
+        {
+            answer.results.entry("dueOn").or_insert(due.to_string().into());
+        }
         let in_snake_case = |difference: String| match difference.split_once(' ') {
             Some((name, rest)) => format!("{} {}", snake(name), rest.replace('"', "")),
             None => difference,
         };
         let mut differences: Vec<String> =
-            self.case.differences(answer).into_iter().map(in_snake_case).collect();
+            self.case.differences(&answer).into_iter().map(in_snake_case).collect();
         let flagged = answer.findings.iter().any(|finding| needs_clearing(finding.effect));
         if self.flagged.is_some_and(|expected| expected != flagged) {
             differences.push(format!("flagged is {flagged}, expected {}", !flagged));

@@ -109,6 +109,8 @@ clauses:
     panel: permanence_panel
     task: { do: write_to_parents, within: 2 weeks }
     responsible: social_worker
+    examples:
+      - { as_of: 2026-03-03, facts: { outcome: agreed, decided_on: 2026-03-03 }, expect: { due_on: 2026-03-17 } }
 
   - id: ANY-PRINCIPLE-01
     says: Brothers and sisters stay together unless an assessment advises against it.

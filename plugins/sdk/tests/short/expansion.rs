@@ -24,7 +24,7 @@ fn the_examples_give_their_answers_without_a_warning() {
     let compiled = compiled(ANYTOWN).unwrap();
     let outcome = compiled.run_examples();
     assert_eq!((outcome.failures, compiled.warnings), (vec![], vec![]));
-    assert_eq!(outcome.passed, 10);
+    assert_eq!(outcome.passed, 11);
 }
 
 #[test]
@@ -119,4 +119,23 @@ fn a_period_that_a_text_repeats_is_a_warning() {
     let text = edited(ANYTOWN, "held within {within}", "held within ten working days");
     let warnings = compiled(&text).unwrap().warnings;
     assert!(warnings.len() == 1 && warnings[0].text.contains("Write {within}"), "{warnings:?}");
+}
+
+#[test]
+fn an_earlier_date_meets_a_deadline_and_an_earlier_entry_of_a_list_does_not() {
+    for (kind, earlier, status) in
+        [("date", "2026-02-02", "completed_on_time"), ("{ list: date }", "[2026-02-02]", "overdue")]
+    {
+        let text = format!(
+            "{THREE_LINES}clauses:
+  - id: ANY-VISIT-01
+    says: The child is visited within {{within}} of a move.
+    due: {{ within: 1 weeks, of: placement_started_on, met_by: visited }}
+    examples:
+      - {{ as_of: 2026-03-20, facts: {{ placement_started_on: 2026-03-02, visited: {earlier} }}, expect: {{ status: {status} }} }}
+facts: {{ visited: {{ type: {kind}, means: When the child was visited. }} }}
+"
+        );
+        assert_eq!(compiled(&text).unwrap().run_examples().failures, []);
+    }
 }

@@ -1,9 +1,10 @@
 //! A clause with its text, its rule and its examples.
 
+mod task;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
-use permanence_core::calendar::Offset;
 use permanence_core::condition::{Condition, Test};
 use permanence_core::evaluation::Severity;
 use permanence_core::rulebook::{ClauseKind, Held, Rule};
@@ -13,11 +14,12 @@ use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::{Value, json};
 
-use super::due::{Due, backwards};
+use super::due::Due;
 use super::example::ShortExample;
 use super::forms::Many;
 use super::{Expansion, england};
 use crate::build::yaml::Node;
+use task::Task;
 
 /// A statement of the policy. With `due`, `requires` or `task` it is a rule; without, it is shown as guidance.
 #[derive(Deserialize, JsonSchema)]
@@ -114,20 +116,6 @@ enum Otherwise {
     Flag,
     /// The booking or decision is refused.
     Refuse,
-}
-
-/// A task on a person's to-do list. They complete it there.
-#[derive(Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
-struct Task {
-    /// A code for what is to be done, such as `write_to_parents`. It may be new.
-    r#do: Code,
-    /// It is due this long after `of`.
-    within: Option<Offset>,
-    /// It is due this long before `of`.
-    before: Option<Offset>,
-    /// The date to count from. For a child it starts the task. Default: the day of the sitting or the decision.
-    of: Option<FactName>,
 }
 
 /// The keys that say something only about `due`, `requires` or `task`.
@@ -252,43 +240,6 @@ impl Expansion<'_> {
         });
         extend(&mut rule, more);
         rule
-    }
-
-    fn task(&mut self, clause: &ShortClause, task: &Task, node: &Node) -> Option<Value> {
-        let source = node.get("task").unwrap_or(node);
-        let offset = self
-            .positive(task.within, source)
-            .or(self.positive(task.before, source).map(backwards));
-        let of = match (&task.of, clause.about) {
-            _ if task.within.is_some() && task.before.is_some() => {
-                Err("a task has within or before, not both.")
-            }
-            (Some(of), _) => Ok(of.as_str()),
-            (None, Subject::Booking) => Ok("panel_date"),
-            (None, Subject::Decision) => Ok("decided_on"),
-            (None, Subject::Child) => Err("a task for a child needs of: the date that starts it."),
-        };
-        let of = of.map_err(|text| self.draft.report.error(&source.at, text)).ok()?;
-        self.new_codes.push(("actions", task.r#do.clone()));
-        let mut when = clause.conditions();
-        let creates = match clause.about {
-            Subject::Child => json!({ "kind": "action", "occasion": of }),
-            _ => json!({ "kind": "action" }),
-        };
-        when.push(match clause.about {
-            Subject::Decision => json!({ "fact": "outcome", "known": true }),
-            _ => json!({ "fact": of, "known": true }),
-        });
-        let due = offset.map(|offset| json!({ "after": { "fact": of, "offset": offset } }));
-        let action = json!({ "action": task.r#do, "responsible": clause.responsible, "due": due });
-        let mut rule = clause.rule(when);
-        let more = json!({
-            "also": if clause.about == Subject::Decision { &["follow_up"][..] } else { &[] },
-            "creates": creates,
-            "rule": { "create_actions": { "actions": [action] } },
-        });
-        extend(&mut rule, more);
-        Some(rule)
     }
 }
 

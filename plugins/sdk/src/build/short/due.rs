@@ -2,7 +2,9 @@
 
 use permanence_core::calendar::{Offset, Unit};
 use permanence_core::condition::Condition;
+use permanence_core::facts::FactType;
 use permanence_core::rulebook::Step;
+use permanence_core::vocabulary::Vocabulary;
 use permanence_core::{Code, FactName};
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -104,11 +106,11 @@ impl Expansion<'_> {
             Some((kind, panel, _)) => format!("not_{}_at_{panel}", kind.word),
             None => format!("{}_overdue", first.trim_end_matches("_on")),
         };
-        // Dates end in `_on`. Anything else happens again and again, so an earlier time was another occasion.
-        let recurs = met_by.iter().any(|fact| !fact.ends_with("_on") && !fact.ends_with("_date"));
         let is_hearing = met_by.iter().any(|fact| {
             [HEARD, AGREED].iter().any(|it| fact.starts_with(&format!("{}_at_", it.word)))
         });
+        // What happens again and again was about something else if it came earlier.
+        let recurs = is_hearing || met_by.iter().any(|fact| self.is_list(fact));
         let then_every = self.positive(due.then_every, source);
         let parameters = json!({
             "from": [{ "fact": anchor, "offset": offset }],
@@ -127,6 +129,27 @@ impl Expansion<'_> {
             }),
             book_as: first_hearing.map(|(.., types)| types.to_vec()).unwrap_or_default(),
         })
+    }
+
+    /// Whether a fact is a list. The rulebook may define it further down.
+    fn is_list(&self, name: &str) -> bool {
+        let is_list = |kind: &FactType| {
+            matches!(
+                kind,
+                FactType::List(_)
+                    | FactType::Dated { .. }
+                    | FactType::Entries { .. }
+                    | FactType::Keyed { .. }
+            )
+        };
+        let mut own = self.files.iter().flat_map(|file| [file.get("facts"), file.get("derived")]);
+        match own.find_map(|facts| facts?.get(name)) {
+            Some(fact) => match fact.get("type") {
+                Some(kind) => kind.typed().is_ok_and(|kind| is_list(&kind)),
+                None => fact.get("all").or(fact.get("entries")).is_some(),
+            },
+            None => Vocabulary::shared().facts().get(name).is_some_and(|fact| is_list(&fact.kind)),
+        }
     }
 
     /// Defines the fact with the days on which a panel heard the child, and returns its name.

@@ -122,7 +122,7 @@ pub(super) fn editions(
             report.error(start, format!("its editions have more than {MAX_WORDS} words together."));
             return Vec::new();
         }
-        let mut expansion = Expansion::new(Draft::new(edition, report), examples);
+        let mut expansion = Expansion::new(Draft::new(edition, report), &files, examples);
         // The texts of a panel use the labels of the council's codes.
         let entries = files.iter().flat_map(Node::entries);
         let (codes, others): (Vec<_>, Vec<_>) =
@@ -151,6 +151,7 @@ fn days_of_entries(files: &[Node]) -> impl Iterator<Item = NaiveDate> {
 /// One edition while it is expanded.
 struct Expansion<'a> {
     draft: Draft<'a>,
+    files: &'a [Node],
     examples: &'a mut Vec<Example>,
     /// Codes that an entry introduces by using them, with their lists.
     new_codes: Vec<(&'static str, Code)>,
@@ -159,8 +160,8 @@ struct Expansion<'a> {
 }
 
 impl<'a> Expansion<'a> {
-    fn new(draft: Draft<'a>, examples: &'a mut Vec<Example>) -> Self {
-        Self { draft, examples, new_codes: Vec::new(), new_facts: BTreeMap::new() }
+    fn new(draft: Draft<'a>, files: &'a [Node], examples: &'a mut Vec<Example>) -> Self {
+        Self { draft, files, examples, new_codes: Vec::new(), new_facts: BTreeMap::new() }
     }
 
     fn add(&mut self, key: &Node, content: &Node) {
