@@ -1,11 +1,106 @@
-//! The hours of a panel, the requests and rules that are its own, and errors in its calendar.
+//! A panel: its sittings and hours, and the requests and rules that are its own.
 
-use chrono::NaiveTime;
+use chrono::{NaiveDate, NaiveTime};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
 
-use super::{Panel, Policy, Rule};
-use crate::code::Code;
+use super::{Policy, Post, Recommends, Rule};
+use crate::calendar::{CutOff, Offset, OnBankHoliday, Pattern};
+use crate::code::{ClauseId, Code};
 use crate::condition::{Condition, Literal, Test};
 use crate::contract::fact;
+
+/// A panel and its sittings.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Panel {
+    /// Its code.
+    pub code: Code,
+    /// Clauses that say when it sits.
+    pub clauses: Vec<ClauseId>,
+    /// When it sits.
+    pub sits: Pattern,
+    /// For `every_days`: the date of any one sitting, such as `2026-01-08`. The setting `anchor_date` overrides it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub anchor: Option<NaiveDate>,
+    /// What happens to a sitting on a bank holiday.
+    pub on_bank_holiday: OnBankHoliday,
+    /// Earliest start in local time, if the policy gives a part of the day (`HH:MM:SS`).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<String>")]
+    pub starts_from: Option<NaiveTime>,
+    /// Local time before which a sitting must start.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<String>")]
+    pub starts_before: Option<NaiveTime>,
+    /// Local time at which a sitting ends, such as `"15:00:00"`. A slot that ends later is refused.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<String>")]
+    pub ends_by: Option<NaiveTime>,
+    /// When papers for a sitting are due.
+    pub papers: PapersDue,
+    /// The parts of a sitting; empty if it has none.
+    #[serde(default)]
+    pub sessions: Vec<Session>,
+    /// Roles that may chair, in order of precedence, if the sessions do not name any.
+    #[serde(default)]
+    pub chair: Vec<Code>,
+    /// Kinds of request it accepts.
+    pub request_types: Vec<Code>,
+    /// Its usual venue, if the policy names one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub venue: Option<String>,
+    /// The posts on it.
+    #[serde(default)]
+    pub members: Vec<Post>,
+    /// Who decides, if the panel only recommends.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub recommends: Option<Recommends>,
+}
+
+/// When papers are due for a sitting.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub enum PapersDue {
+    /// By the end of the day at this offset from the sitting, such as `-7 calendar_days`.
+    On(Offset),
+    /// By a weekday and time before the sitting.
+    At(CutOff),
+    /// The policy gives no day, so no paper is late.
+    NotSaid,
+}
+
+/// A part of a sitting.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Session {
+    /// Its code.
+    pub code: Code,
+    /// Clauses that describe it.
+    pub clauses: Vec<ClauseId>,
+    /// Kinds of request heard in it.
+    pub request_types: Vec<Code>,
+    /// Services whose cases it hears; all if empty.
+    #[serde(default)]
+    pub services: Vec<Code>,
+    /// Roles that may chair, in order of precedence.
+    #[serde(default)]
+    pub chair: Vec<Code>,
+    /// Whether the policy leaves the chair open and this one is assumed.
+    #[serde(default)]
+    pub chair_assumed: bool,
+    /// Length of a slot in minutes, if the policy gives one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub slot_minutes: Option<u16>,
+    /// Slots start from this local time.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<String>")]
+    pub starts_from: Option<NaiveTime>,
+    /// Slots start before this local time.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<String>")]
+    pub starts_before: Option<NaiveTime>,
+}
 
 impl Panel {
     /// Whether a sitting that starts at this time is within the panel's hours.
