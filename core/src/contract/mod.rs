@@ -13,6 +13,7 @@ mod reading;
 pub mod record;
 pub mod source;
 mod supplied;
+mod values;
 
 pub use days::{NamedDay, named_days};
 pub use effects::{Acts, effects};
@@ -23,3 +24,4 @@ pub use papers::Papers;
 pub use quorum::Quorum;
 pub use reading::Reading;
 pub use supplied::never_supplied;
+pub use values::long_term_care_after;

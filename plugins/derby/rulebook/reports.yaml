@@ -41,6 +41,7 @@ clauses:
     frequency: six_monthly
     author: deputy_head_of_service_specialist_services
     default_periods: ["1 April-30 September", "1 October-31 March"]
+    long_term_care_after: 12 calendar_months
     period: &half_year 6 calendar_months
     first_month: *first_month
 

@@ -7,17 +7,14 @@ use permanence_cases::facts::stated::Stated;
 use permanence_core::care::{CodedValue as _, EndReason};
 use permanence_core::code::camel;
 use permanence_core::contract::code::is_favourable;
-use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
+use permanence_core::contract::{fact, long_term_care_after};
 use permanence_core::option::PermanenceOption;
 use permanence_core::rulebook::Policy;
 use permanence_core::{FactValue, Facts};
 use serde_json::{Value, json};
 
 use super::records::Placement;
-
-/// The national statistics report separately on children who have been looked after for this long without a break.
-const LONG_TERM: Months = Months::new(12);
 
 /// Placements that are recorded as long-term foster care in the statutory return.
 const LONG_TERM_FOSTERING: [&str; 2] = ["U1", "U4"];
@@ -32,9 +29,14 @@ const PLACEMENT_ORDER: &str = "E1";
 const ADULT: Months = Months::new(18 * 12);
 
 /// Whether a child in this placement is in long-term care on a day.
-pub(super) fn is_long_term(facts: &Facts, current: &Placement, on: NaiveDate) -> bool {
+pub(super) fn is_long_term(
+    policy: &Policy,
+    facts: &Facts,
+    current: &Placement,
+    on: NaiveDate,
+) -> bool {
     let since = facts.date(fact::BECAME_LOOKED_AFTER_ON);
-    let long_from = since.and_then(|since| since.checked_add_months(LONG_TERM));
+    let long_from = since.and_then(|since| long_term_care_after(policy).from(since));
     LONG_TERM_FOSTERING.contains(&current.code.as_str()) || long_from.is_some_and(|day| day <= on)
 }
 

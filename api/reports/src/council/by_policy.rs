@@ -145,7 +145,7 @@ impl Own {
             row.insert(camel(fact::CHILD), json!(reference));
             row.insert(
                 camel(fact::IN_LONG_TERM_CARE),
-                is_long_term(facts, current, period.to).into(),
+                is_long_term(policy, facts, current, period.to).into(),
             );
             let decided = permanence_decision(policy, child, &all, period.to);
             row.insert(camel(fact::PERMANENCE_DECISION), decided);
