@@ -8,7 +8,7 @@
   findings: [after_final_court_date]
 
 - clause: SOM-DEADLINE-01
-  about: a booking on the last panel that will do
+  about: a booking on the last panel that is in time
   as_of: 2025-09-01
   facts: { request_type: sgo_financial_assessment, panel_dates: [2025-09-04, 2025-09-18, 2025-10-02], final_court_date: 2025-10-02, panel_date: 2025-09-18 }
   results: { latest_panel_on: 2025-09-18 }
@@ -62,7 +62,7 @@
   results: { booking_email_on: 2026-03-27 }
 
 - clause: SOM-BOOKING-01
-  about: booked on the day of the mail
+  about: booked on the day of the email
   as_of: 2025-08-30
   facts: { panel_date: 2025-09-04, booked_on: 2025-08-26 }
   results: { booking_email_on: 2025-08-26 }
@@ -86,7 +86,7 @@
   results: { booking_email_on: 2025-09-09, sent_to: [social_worker, team_manager] }
 
 - clause: SOM-BOOKING-01
-  about: booked on a Saturday, late, and the mail stays on it
+  about: booked late on a Saturday, so the email is due that day
   as_of: 2025-08-30
   facts: { panel_date: 2025-09-04, booked_on: 2025-08-30 }
   results: { booking_email_on: 2025-08-30, non_working_day: true }
@@ -119,13 +119,13 @@
   findings: [attendance_mode_differs]
 
 - clause: SOM-ATTENDANCE-02
-  about: the manager's way is not looked at
+  about: the manager's way of attending is not checked
   as_of: 2025-09-18
   facts: { request_type: staying_put, attended: [social_worker, { role: team_manager, mode: email }] }
   findings: []
 
 - clause: SOM-ATTENDANCE-02
-  about: the way stands apart
+  about: the way of attending is a separate fact
   as_of: 2025-09-18
   facts: { request_type: staying_put, attended: [social_worker], attendance_mode: email }
   findings: [attendance_mode_differs]
@@ -138,14 +138,14 @@
   findings: []
 
 - clause: SOM-ATTENDANCE-02
-  about: routine tracking needs nobody
+  about: routine tracking needs no attendance
   as_of: 2025-09-18
   facts: { request_type: permanence_plan_tracking, attended: [] }
   results: { required_roles: [], invited_roles: [] }
   findings: []
 
 - clause: SOM-ATTENDANCE-02
-  about: the way by its longer name
+  about: the way of attending under its older name
   as_of: 2025-09-18
   facts: { request_type: staying_put, present_roles: [{ role: social_worker, attendance_mode: email }] }
   findings: [attendance_mode_differs]
@@ -158,7 +158,7 @@
   findings: [required_attendee_missing]
 
 - clause: SOM-ATTENDANCE-02
-  about: only the way is told
+  about: only the way of attending is given
   as_of: 2025-09-18
   facts: { request_type: staying_put, attendance_mode: email }
   findings: [attendance_mode_differs]
@@ -171,7 +171,7 @@
   findings: [required_attendee_missing]
 
 - clause: SOM-ATTENDANCE-02
-  about: told by role
+  about: attendance given by role
   as_of: 2025-09-18
   facts: { request_type: staying_put, attended: { social_worker: conference_call } }
   results: { missing_roles: [] }

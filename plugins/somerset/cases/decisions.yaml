@@ -46,7 +46,7 @@
   findings: [action_plan_timescale_missing]
 
 - clause: SOM-DECISION-02
-  about: a plan that is said to be none
+  about: it is recorded that there is no plan
   as_of: 2025-09-18
   facts: { outcome: ratified, action_plan: none }
   results: { accepted: true }
@@ -185,13 +185,13 @@
   findings: []
 
 - clause: SOM-MINUTES-02
-  about: a space is no reason
+  about: a space is not a reason
   as_of: 2025-09-18
   facts: { outcome: refused, rationale: '  ' }
   findings: [rationale_missing]
 
 - clause: SOM-MINUTES-02
-  about: why a request was refused is told to those who asked, and is not yet the reasons of the panel
+  about: the explanation of a refusal does not replace the panel's reasons
   as_of: 2025-09-18
   facts: { outcome: refused, explanation: The home is full. }
   results: { accepted: false, error: rationale_missing }
@@ -289,21 +289,21 @@
   findings: []
 
 - clause: SOM-URGENT-01
-  about: the first post, be it marked absent
+  about: the Deputy Director may decide, even if recorded as absent
   as_of: 2025-09-04
   facts: { decided_by: deputy_director_children_and_families, deputy_director_absent: true }
   results: { accepted: true, error: null }
   findings: []
 
 - clause: SOM-URGENT-01
-  about: another post, be the first one absent
+  about: another post is refused, even if the Deputy Director is absent
   as_of: 2025-09-04
   facts: { decided_by: operations_manager_cla, deputy_director_absent: true }
   results: { accepted: false, error: decision_maker_not_authorised }
   findings: [decision_maker_not_authorised]
 
 - clause: SOM-URGENT-01
-  about: nobody
+  about: no decision maker
   as_of: 2025-09-04
   facts: { decided_by: null }
   results: { accepted: false, error: decision_maker_not_authorised }
@@ -407,7 +407,7 @@
   certainty: certain
 
 - clause: SOM-RETROSPECTIVE-01
-  about: known to have been heard, the day is not told
+  about: known to have been heard, without a date
   as_of: 2025-09-19
   facts: { decided_on: 2025-09-04, panel_dates: [2025-09-18], item_heard: true }
   findings: []
@@ -426,21 +426,21 @@
   findings: [retrospective_item_missing]
 
 - clause: SOM-DECISION-05
-  about: the outcomes beside which it stands, as a list
+  about: the linked outcomes as a list
   as_of: 2025-09-18
   facts: { outcome: return_for_review, linked_outcome: [alternative_course_set, ratified] }
   results: { accepted: true, error: null }
   findings: []
 
 - clause: SOM-DECISION-05
-  about: none of a list will do
+  about: no entry of the list qualifies
   as_of: 2025-09-18
   facts: { outcome: return_for_review, linked_outcome: [deferred] }
   results: { accepted: false, error: linked_outcome_missing }
   findings: [linked_outcome_missing]
 
 - clause: SOM-RETROSPECTIVE-01
-  about: a decision of tomorrow comes back nowhere yet
+  about: a decision dated tomorrow has no target panel yet
   as_of: 2025-09-17
   facts: { decided_outside_panel: true, decided_on: 2025-09-18, anchor_date: 2025-09-04 }
   results: { target_panel_on: null }

@@ -1,4 +1,4 @@
-# Adoption plans that stand still, and children at home with their parents. Each limit from both sides.
+# Delayed adoption plans, and children at home with their parents. Each limit from both sides.
 
 - clause: SOM-EXCEPTION-01
   about: the last day, a month end
@@ -45,7 +45,7 @@
   findings: []
 
 - clause: SOM-EXCEPTION-01
-  about: matched late is history
+  about: a late match ends the flag
   as_of: 2025-12-01
   facts: { placement_order_on: 2025-01-31, matched_on: 2025-08-01 }
   results: { status: completed_late }
@@ -53,7 +53,7 @@
   findings: []
 
 - clause: SOM-EXCEPTION-01
-  about: a match of tomorrow does not exist yet
+  about: a match dated tomorrow does not count yet
   as_of: 2025-08-01
   facts: { placement_order_on: 2025-01-31, matched_on: 2025-08-02 }
   results: { status: overdue }
@@ -74,7 +74,7 @@
   findings: []
 
 - clause: SOM-EXCEPTION-01
-  about: the last day is Christmas Day, and stays it
+  about: the last day is Christmas Day, and is not moved
   as_of: 2025-12-26
   facts: { placement_order_on: 2025-06-25, matched_on: null }
   results: { due_date: 2025-12-25, status: overdue, non_working_day: true }
@@ -117,14 +117,14 @@
   findings: []
 
 - clause: SOM-CHECKPOINT-02
-  about: never looked at, the last day
+  about: never monitored, the last day
   as_of: 2025-04-15
   facts: { placement_type: with_parents, placement_started_on: 2025-01-15, last_monitored_on: null }
   results: { next_due_on: 2025-04-15, status: open }
   findings: []
 
 - clause: SOM-CHECKPOINT-02
-  about: never looked at, the day after
+  about: never monitored, the day after
   as_of: 2025-04-16
   facts: { placement_type: with_parents, placement_started_on: 2025-01-15, last_monitored_on: null }
   results: { next_due_on: 2025-04-15, status: overdue }
@@ -132,14 +132,14 @@
   certainty: certain
 
 - clause: SOM-CHECKPOINT-02
-  about: whether the panel looked is not known
+  about: whether the panel monitored it is not known
   as_of: 2025-04-16
   facts: { placement_type: with_parents, placement_started_on: 2025-01-15 }
   findings: [quarterly_monitoring_overdue]
   certainty: cannot_be_known
 
 - clause: SOM-CHECKPOINT-02
-  about: three months from the last look, to the end of a short month
+  about: three months from the last monitoring, to the end of a short month
   as_of: 2026-02-28
   facts: { placement_type: with_parents, placement_started_on: 2025-01-15, last_monitored_on: 2025-11-30 }
   results: { next_due_on: 2026-02-28, status: open }
@@ -153,7 +153,7 @@
   findings: [quarterly_monitoring_overdue]
 
 - clause: SOM-CHECKPOINT-02
-  about: a look at an earlier placement does not count for this one
+  about: monitoring of an earlier placement does not count
   as_of: 2025-04-12
   facts: { placement_type: with_parents, placement_started_on: 2025-01-15, last_monitored_on: 2025-01-10 }
   results: { next_due_on: 2025-04-15, status: open }
@@ -181,7 +181,7 @@
   findings: [quarterly_monitoring_overdue]
 
 - clause: SOM-CHECKPOINT-02
-  about: a look of tomorrow has not been
+  about: monitoring dated tomorrow does not count yet
   as_of: 2025-04-16
   facts: { placement_type: with_parents, placement_started_on: 2025-01-15, last_monitored_on: 2025-04-17 }
   results: { next_due_on: 2025-04-15, status: overdue }

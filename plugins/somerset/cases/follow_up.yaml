@@ -58,7 +58,7 @@
   certainty: cannot_be_known
 
 - clause: SOM-MINUTES-01
-  about: there is one, written by somebody else
+  about: a summary by another author
   as_of: 2025-09-19
   facts: { panel_date: 2025-09-18, written_summary: true, summary_taken_by: team_manager }
   findings: []
@@ -70,7 +70,7 @@
   findings: [written_summary_missing]
 
 - clause: SOM-MINUTES-01
-  about: written some days later it is there all the same
+  about: a late summary ends the flag
   as_of: 2025-09-23
   facts: { panel_date: 2025-09-18, written_summary_on: 2025-09-23 }
   findings: []
@@ -110,7 +110,7 @@
   findings: []
 
 - clause: SOM-MINUTES-03
-  about: agreed later is history
+  about: a late approval ends the flag
   as_of: 2025-09-10
   facts: { panel_date: 2025-08-21, approved_by_chair_on: 2025-09-01 }
   results: { status: completed_late }
@@ -166,14 +166,14 @@
   findings: []
 
 - clause: SOM-MINUTES-03
-  about: both are done, the days are not told
+  about: both are done, without dates
   as_of: 2025-09-10
   facts: { meeting_on: 2025-08-21, produced: true, approved_by_chair: true }
   results: { minutes_due_on: 2025-08-29, status: completed_on_time }
   findings: []
 
 - clause: SOM-MINUTES-03
-  about: the Chair agreed, and only the day of writing is told, which is too late
+  about: approved without a date, and written too late
   as_of: 2025-09-10
   facts: { panel_date: 2025-08-21, produced_on: 2025-09-01, approved_by_chair: true }
   results: { status: completed_late }
@@ -237,7 +237,7 @@
   findings: [add_minutes_to_child_file]
 
 - clause: SOM-RECORD-01
-  about: the Chair agreed, the day is not told
+  about: approved without a date
   as_of: 2025-09-26
   facts: { notes_ratified_by_chair: true, agenda: [{ child_id: a, item_type: staying_put }, { child_id: b, item_type: staying_put }] }
   findings: [add_minutes_to_child_file, add_minutes_to_child_file]

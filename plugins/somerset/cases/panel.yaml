@@ -1,4 +1,4 @@
-# What the panel takes, when it sits, and who fills its seats.
+# What the panel hears, when it sits, and who fills its seats.
 
 - clause: SOM-ROLE-09
   about: a residential match is not the panel's business
@@ -15,7 +15,7 @@
   findings: []
 
 - clause: SOM-ROLE-09
-  about: a Child Arrangements Order is no case of its own
+  about: a Child Arrangements Order is not a type of request
   as_of: 2025-09-01
   facts: { request_type: child_arrangements_application }
   findings: [request_type_not_panel_business]
@@ -73,14 +73,14 @@
   results: { panel_dates: ['2028-02-17', '2028-03-02', '2028-03-16', '2028-03-30'] }
 
 - clause: SOM-FREQUENCY-01
-  about: an anchor that is no Thursday
+  about: an anchor that is not a Thursday
   as_of: 2025-09-01
   facts: { anchor_date: 2025-09-03, from: 2025-09-01, to: 2025-10-31 }
   results: { panel_dates: null, accepted: false, error: anchor_not_thursday }
   findings: [anchor_not_thursday]
 
 - clause: SOM-FREQUENCY-01
-  about: without an anchor no day can be told
+  about: without an anchor no date can be calculated
   as_of: 2025-09-01
   facts: { from: 2025-09-01, to: 2025-10-31 }
   results: { panel_dates: null, non_working_day_dates: null }
@@ -159,7 +159,7 @@
   findings: [core_member_missing]
 
 - clause: SOM-QUORUM-01
-  about: a member who stands in for another leaves the own seat empty
+  about: a member who is a substitute leaves their own seat empty
   as_of: 2025-09-18
   facts:
     attended:
@@ -173,7 +173,7 @@
   findings: [core_member_missing]
 
 - clause: SOM-QUORUM-01
-  about: those who may come are never missed, and nobody came
+  about: no one attended, and optional members are not listed
   as_of: 2025-09-18
   facts: { present: [] }
   results:
@@ -183,7 +183,7 @@
   findings: [core_member_missing]
 
 - clause: SOM-QUORUM-01
-  about: somebody in a seat's role who only presents fills no seat
+  about: a presenter with a core role fills no seat
   as_of: 2025-09-18
   facts:
     present:
@@ -213,7 +213,7 @@
   findings: [core_member_missing]
 
 - clause: SOM-QUORUM-01
-  about: the one substitute stands outside any list
+  about: a single substitute, given outside a list
   as_of: 2025-09-18
   facts:
     attended: [operations_manager_cla, family_finding_social_worker, iro_manager, childrens_finance_manager,
@@ -224,7 +224,7 @@
   findings: []
 
 - clause: SOM-QUORUM-01
-  about: somebody marked as a substitute whose grade differs fills no seat
+  about: a substitute of another grade fills no seat
   as_of: 2025-09-18
   facts:
     present:
@@ -261,14 +261,14 @@
   findings: []
 
 - clause: SOM-SUBSTITUTION-01
-  about: an optional member's substitute is not looked at
+  about: an optional member's substitute is not checked
   as_of: 2025-09-18
   facts: { substitutes: [{ substitute_for: placements_team_manager, grade: '10', member_grade: '12' }] }
   results: { accepted: true }
   findings: []
 
 - clause: SOM-SUBSTITUTION-01
-  about: a grade that nobody recorded cannot be compared
+  about: a grade that is not recorded cannot be compared
   as_of: 2025-09-18
   facts: { member: iro_manager, substitute: { grade: '13' } }
   results: { accepted: true }
@@ -290,7 +290,7 @@
   findings: []
 
 - clause: SOM-SUBSTITUTION-01
-  about: among those who came, held against the members on record
+  about: a substitute in the attendance is compared with the recorded members
   as_of: 2025-09-18
   facts:
     attended:
@@ -319,7 +319,7 @@
   findings: []
 
 - clause: SOM-QUORUM-01
-  about: who sent apologies fills no seat, however that is written down
+  about: a member who sent apologies fills no seat, however that is recorded
   as_of: 2025-06-12
   facts:
     present:
@@ -334,7 +334,7 @@
   findings: [core_member_missing]
 
 - clause: SOM-QUORUM-01
-  about: who came, told by role
+  about: attendance given by role
   as_of: 2025-06-12
   facts:
     present: { operations_manager_cla: true, family_finding_social_worker: remote, iro_manager: apologies,
@@ -344,7 +344,7 @@
   findings: [core_member_missing]
 
 - clause: SOM-SUBSTITUTION-01
-  about: those who stand in, told by the seat
+  about: substitutes given by seat
   as_of: 2025-09-18
   facts:
     substitutes: { iro_manager: { name: Ada Brook, grade: '13', member_grade: '14' }, virtual_school_head: { grade: '15', member_grade: '15' } }
@@ -352,7 +352,7 @@
   findings: [substitute_grade_differs]
 
 - clause: SOM-FREQUENCY-01
-  about: two months told as months, and as a range
+  about: two months, given as months
   as_of: 2025-09-01
   facts: { anchor_date: 2025-09-04, range: { from: 2025-09, to: 2025-10 } }
   results:

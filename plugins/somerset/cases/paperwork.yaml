@@ -27,7 +27,7 @@
   findings: [paperwork_late]
 
 - clause: SOM-PAPERWORK-01
-  about: what nobody asked about is not missing
+  about: papers that the question does not mention are not missing
   as_of: 2025-10-03
   facts: { panel_date: 2025-10-16 }
   findings: []
@@ -76,7 +76,7 @@
   results: { paperwork_due_on: 2028-02-17 }
 
 - clause: SOM-PAPERWORK-01
-  about: no limit for an emergency decision on its way back
+  about: no limit when an emergency decision is presented
   as_of: 2025-10-10
   facts: { panel_date: 2025-10-16, document_received_on: 2025-10-08, decided_outside_panel: true }
   results: { paperwork_due_on: null }

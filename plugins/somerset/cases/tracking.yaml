@@ -34,13 +34,13 @@
   findings: []
 
 - clause: SOM-CHECKPOINT-01
-  about: a plan of the day itself
+  about: a plan dated today
   as_of: 2025-05-08
   facts: { second_statutory_review_on: 2025-05-08, permanence_plan_on: 2025-05-08 }
   findings: []
 
 - clause: SOM-CHECKPOINT-01
-  about: a plan of tomorrow does not exist yet
+  about: a plan dated tomorrow does not count yet
   as_of: 2025-05-08
   facts: { second_statutory_review_on: 2025-05-08, permanence_plan_on: 2025-05-09 }
   findings: [permanence_plan_missing]
@@ -112,7 +112,7 @@
   findings: []
 
 - clause: SOM-TRACKER-01
-  about: an entry of a leap day, told by its day
+  about: an entry dated on a leap day
   as_of: 2028-02-29
   facts: { second_statutory_review_on: 2028-02-29, looked_after: true, entry_on_panel_tracker: 2028-02-29 }
   results: { tracked_from: 2028-02-29 }
@@ -156,7 +156,7 @@
   findings: []
 
 - clause: SOM-TRACKER-10
-  about: a comment is no answer, and none is none
+  about: neither a comment nor null is an answer
   as_of: 2025-09-18
   facts:
     tracking_answers:
@@ -215,7 +215,7 @@
   without: [invited_roles]
 
 - clause: SOM-TRACKER-11
-  about: no update has a time
+  about: no update is scheduled
   as_of: 2025-10-01
   facts: { request_type: legal_gateway_decision_review, agreed_timescale_on: 2025-10-15, update_timetabled_on: null, progressed_on: null }
   results: { due_date: 2025-10-15, status: open }
@@ -270,7 +270,7 @@
   certainty: certain
 
 - clause: SOM-TRACKER-11
-  about: over, and no update ever had a time
+  about: overdue, and no update was scheduled
   as_of: 2025-10-16
   facts: { agreed_timescale_on: 2025-10-15, update_timetabled_on: null, progressed_on: null }
   findings: [gateway_update_not_timetabled, gateway_timescale_missed]
@@ -283,21 +283,21 @@
   findings: []
 
 - clause: SOM-TRACKER-11
-  about: carried out late is history
+  about: carrying it out late ends the flag
   as_of: 2025-10-20
   facts: { agreed_timescale_on: 2025-10-15, progressed_on: 2025-10-16 }
   results: { status: completed_late }
   findings: []
 
 - clause: SOM-TRACKER-11
-  about: known to have no time, on the agreed day
+  about: known not to be scheduled, on the agreed day
   as_of: 2025-10-15
   facts: { agreed_timescale_on: 2025-10-15, update_scheduled: false, progressed_on: null }
   results: { status: open }
   findings: [gateway_update_not_timetabled]
 
 - clause: SOM-TRACKER-11
-  about: it has a time, and is carried out only tomorrow
+  about: the update is scheduled, and the decision is carried out tomorrow
   as_of: 2025-10-16
   facts: { agreed_timescale_on: 2025-10-15, update_scheduled: true, progressed_on: 2025-10-17 }
   results: { status: overdue }

@@ -5,10 +5,11 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 5"
   topic: deadline
   kind: rule
-  says: Special Guardianship, its finances among it, is through the panel before the court finally decides.
+  says: >-
+    The panel ratifies a Special Guardianship assessment, support plan and financial assessment before the final court
+    date.
   reading: >-
-    On the day of the court is too late. The last sitting that will do is the last one planned before that day, if
-    there is one.
+    A panel on the court date is too late. The latest suitable sitting is the last one planned before that date, if any.
   values:
     request_types: [special_guardianship_support, sgo_financial_assessment]
     anchor: final_court_date
@@ -18,10 +19,10 @@ clauses:
   topic: booking
   kind: rule
   says: >-
-    Social worker and Team Manager of a booked case have a mail from the Panel Administrator seven working days before
-    panel; it asks them to come.
+    The Panel Administrator emails an invitation to the social worker and Team Manager of each booked case 7 working
+    days before the panel.
   reading: >-
-    What is booked later than that has its mail on the day of the booking. Routine tracking has none.
+    If a case is booked later than that, the email is due on the day of booking. No email is sent for routine tracking.
   values:
     deadline: { anchor: panel_date, offset: -7, unit: working_days }
     sent_by: panel_administrator
@@ -31,10 +32,10 @@ clauses:
   at: "7. Panel Administration, last para, with 8. Core Membership"
   topic: attendance
   kind: rule
-  says: For a booked case the social worker makes the time, in the room or on the telephone.
+  says: >-
+    The social worker of a booked case is expected to attend, in person or by conference call.
   reading: >-
-    Of social workers it is expected; Team Managers are asked, and nothing is flagged when they do not come. Another
-    way of taking part is accepted and noted.
+    The Team Manager is only invited, so their absence is not flagged. Attending in another way is accepted and noted.
   values:
     required_roles: [social_worker]
     invited_roles: [social_worker, team_manager]
@@ -44,7 +45,8 @@ clauses:
   at: "8. Core Membership, last sentence"
   topic: attendance
   kind: data
-  says: For a case of theirs, social worker and Team Manager are asked in.
+  says: >-
+    The social worker and the Team Manager are invited to the panel for their own cases.
   held_in:
   - posts: { panel: permanence_panel, roles: [social_worker, team_manager] }
   - entries: { clause: SOM-ATTENDANCE-02, entries: [social_worker, team_manager] }
@@ -96,7 +98,7 @@ rules:
         - not: { fact: final_court_date, before: became_looked_after_on }
     drift_ends_when: { fact: special_guardianship_panels, on_or_before: as_of }
     responsible: social_worker
-    message: The plan is special guardianship, and no panel before the final court date has it on its agenda.
+    message: The plan is special guardianship, and it is not booked for a panel before the final court date.
     matter: special_guardianship
     next_step: Book the assessment and the support plan onto a panel before the final court date.
     book_as: [special_guardianship_support]
@@ -140,7 +142,7 @@ rules:
             - { fact: attended, absent: false }
             - { fact: present, absent: false }
             - { fact: social_worker, absent: false }
-    message: The social worker of a booked case is expected, in the room or by conference call.
+    message: The social worker of a booked case is expected to attend, in person or by conference call.
     rule:
       checklist:
         given: [attended, present]
@@ -166,7 +168,7 @@ rules:
                 - { fact: social_worker, absent: true }
                 - { fact: attendance_mode, known: true }
     severity: information
-    message: The social worker took part in another way than in the room or by conference call.
+    message: The social worker took part, but not in person or by conference call.
     rule:
       must_be_recorded:
         requires:

@@ -17,15 +17,15 @@ silent:
     capabilities: [quorum, decision]
   - topic: Who chairs (SOM-CHAIR-01).
     capabilities: [quorum, sittings, decision]
-  - topic: What becomes of a case whose reports are late (SOM-PAPERWORK-01).
+  - topic: What happens to a case whose reports are late (SOM-PAPERWORK-01).
     capabilities: [paperwork, booking]
   - topic: How long a slot is and at what time of day the panel sits.
     capabilities: [sittings, booking]
-  - topic: On which Thursday the fortnights begin (SOM-FREQUENCY-01).
+  - topic: Which Thursday the pattern of sittings starts from (SOM-FREQUENCY-01).
     capabilities: [sittings]
   - topic: When actions after a decision are due, and decision letters.
     capabilities: [follow_up, decision]
-  - topic: Which permanence options there are beyond those that the text happens to name (SOM-OPTION-01).
+  - topic: Which permanence options exist besides those that the chapter mentions (SOM-OPTION-01).
     capabilities: [plan_check]
   - topic: Who receives the notes, apart from the files they go on.
     capabilities: [follow_up]

@@ -5,10 +5,12 @@ clauses:
   at: "4. Outcomes of the Permanence Panel"
   topic: decision
   kind: rule
-  says: "Five things may come of a case: yes, another course, not yet, back to us later, no."
+  says: >-
+    The panel ratifies the request, sets another course of action, defers the case, asks to review it later, or refuses
+    it.
   reading: >-
-    The second of them says "justify the request", which is no outcome; it is read as modifying the request or setting
-    another course.
+    The second outcome is worded "justify the request", which is not an outcome. It is read as changing the request or
+    setting another course of action.
   values:
     outcomes: [ratified, alternative_course_set, deferred, return_for_review, refused]
 
@@ -16,8 +18,10 @@ clauses:
   at: "4. Outcomes of the Permanence Panel, bullet 1"
   topic: decision
   kind: rule
-  says: "To a yes belongs a day by which what is planned is done."
-  reading: Where nothing is to be done, saying so (action_plan none) is enough.
+  says: >-
+    When the panel ratifies a request, it sets a date for completing the action plan.
+  reading: >-
+    If there are no actions, it is enough to record that (action_plan none).
   values:
     outcome: ratified
     field: action_plan_timescale
@@ -26,7 +30,8 @@ clauses:
   at: "4. Outcomes of the Permanence Panel, bullet 2"
   topic: decision
   kind: rule
-  says: Where the panel wants something else than was asked, what it wants is written down.
+  says: >-
+    When the panel sets another course of action than the one requested, that course is recorded.
   values:
     outcome: alternative_course_set
     field: alternative_course
@@ -35,7 +40,8 @@ clauses:
   at: "4. Outcomes of the Permanence Panel, bullet 3"
   topic: decision
   kind: rule
-  says: "To a deferral belong two things: what is still to be learned, and by which day."
+  says: >-
+    When the panel defers a case, it records which information it needs and by when.
   values:
     outcome: deferred
     fields: [information_required, information_due_on]
@@ -44,10 +50,11 @@ clauses:
   at: "4. Outcomes of the Permanence Panel, bullet 4"
   topic: decision
   kind: rule
-  says: The panel may want a case back once what it agreed to, or set instead, has been done.
+  says: >-
+    The panel may ask to review a case once the ratified request, or the other course of action, has been carried out.
   reading: >-
-    "(a) or (b)" stands before a list without letters. They are taken for the first two outcomes, and the one meant is
-    recorded beside this one.
+    The policy refers to "(a) or (b)", but its list has no letters. They are read as the first two outcomes, and the one
+    that applies is recorded with this outcome.
   values:
     outcome: return_for_review
     linked_outcomes: [ratified, alternative_course_set]
@@ -56,7 +63,8 @@ clauses:
   at: "4. Outcomes of the Permanence Panel, bullet 5"
   topic: decision
   kind: rule
-  says: A no is explained, and clearly.
+  says: >-
+    When the panel refuses a request, it explains clearly why.
   values:
     outcome: refused
     field: explanation
@@ -66,8 +74,10 @@ clauses:
   topic: minutes
   kind: rule
   capability: decision # it refuses a decision, not minutes
-  says: What was decided stands beside why.
-  reading: It goes for each outcome, and is looked at after what that outcome itself needs.
+  says: >-
+    Each decision is recorded with its reasons.
+  reading: >-
+    This applies to every outcome. It is checked after the details that the outcome itself needs.
   values:
     fields: [outcome, rationale]
 
@@ -76,11 +86,11 @@ clauses:
   topic: urgent_decision
   kind: rule
   says: >-
-    In an emergency the Deputy Director for Children and Families alone decides outside panel. While that post's
-    holder is away, and only then, the Strategic Manager Resources does.
+    Only the Deputy Director for Children and Families may make an emergency decision outside panel. The Strategic
+    Manager Resources may do so only while the Deputy Director is absent.
   reading: >-
-    The absence has to be on record. First it is checked who decides, then the absence. If either is missing from the facts,
-    the decision is not accepted, and the answer says that this cannot be known.
+    The absence must be recorded. The decision maker is checked first, then the absence. If either fact is missing, the
+    decision is refused, and the answer says that it cannot be known.
   values:
     decision_makers: [deputy_director_children_and_families]
     in_absence_of_first: [strategic_manager_resources]
@@ -89,10 +99,11 @@ clauses:
   at: "5. Emergency decisions made outside the Panel"
   topic: retrospective
   kind: rule
-  says: An emergency decision goes to the panel that meets next.
+  says: >-
+    An emergency decision is presented to the next panel.
   reading: >-
-    The next panel is a later day: a decision of a panel day goes to the panel after. It is flagged once that panel is
-    over and did not hear the item; an item heard late ends the flag.
+    A decision made on a panel day goes to the following panel. It is flagged once that panel has passed without hearing
+    it. A late hearing ends the flag.
   values:
     target: first sitting strictly after decided_on
 
@@ -102,11 +113,11 @@ clauses:
   kind: rule
   capability: decision # it refuses a decision on the match
   says: >-
-    Carers must be approved for a lasting placement before the panel hears the match. Where they are not, their
-    supervising social worker first has the Fostering Panel change the approval.
+    Carers must be approved for permanent placements before the panel hears the match. If they are not, their
+    supervising social worker first asks the Fostering Panel to change the approval.
   reading: >-
-    The match can be booked. Whatever the outcome, no decision on it is taken while the approval is not confirmed, or
-    was changed later than the day of the panel. A confirmation on the form holds for one match.
+    The match can still be booked. No decision on it is accepted, with any outcome, if the approval is unconfirmed or
+    was changed after the panel date. A confirmation on the form is valid for one match.
   values:
     request_type: permanent_fostering_match
     action: present_carers_to_fostering_panel
@@ -137,7 +148,7 @@ rules:
   # No actions at all is a plan, too, if somebody says so.
   - clauses: [SOM-DECISION-02]
     when: { fact: outcome, is: ratified }
-    message: Ratifying sets a timescale for the action plan, or says that there is none.
+    message: A ratified request needs a timescale for the action plan, or a record that there is no action plan.
     rule:
       must_be_recorded:
         requires:
@@ -154,7 +165,7 @@ rules:
 
   - clauses: [SOM-DECISION-03]
     when: { fact: outcome, is: alternative_course_set }
-    message: The course set in place of the request is written down.
+    message: The course of action that the panel set instead must be recorded.
     rule:
       must_be_recorded:
         requires: { fact: alternative_course, known: true }
@@ -190,7 +201,7 @@ rules:
 
   - clauses: [SOM-DECISION-05]
     when: { fact: outcome, is: return_for_review }
-    message: A case comes back after it was ratified or another course was set; that outcome is recorded with it.
+    message: A return for review must record whether the request was ratified or another course of action was set.
     rule:
       must_be_recorded:
         requires:
@@ -203,7 +214,7 @@ rules:
 
   - clauses: [SOM-DECISION-06]
     when: { fact: outcome, is: refused }
-    message: A refusal is explained.
+    message: A refusal needs an explanation.
     rule:
       must_be_recorded:
         requires: { fact: explanation, known: true }
@@ -218,7 +229,7 @@ rules:
     settled_by: [carers_approved_long_term]
     certain_when: { fact: carers_approval_confirmed, known: true }
     responsible: supervising_social_worker
-    message: The match cannot be heard before the carers' approval covers a lasting placement.
+    message: The panel cannot hear the match until the carers are approved for permanent placements.
     rule:
       must_be_recorded:
         requires: &carers_approved
@@ -272,7 +283,7 @@ rules:
     also: [booking]
     when: { all: [*stored, { fact: request_type, is: permanent_fostering_match }, { fact: outcome, absent: true }] }
     responsible: supervising_social_worker
-    message: The panel cannot decide on the match until the carers' approval for a lasting placement is confirmed.
+    message: The panel cannot decide on the match until the carers' approval for permanent placements is confirmed.
     rule:
       must_be_recorded:
         requires: *carers_approved
@@ -317,7 +328,7 @@ rules:
   - clauses: [SOM-URGENT-01]
     when: { all: [*outside_panel, { fact: decided_by, is: strategic_manager_resources }] }
     settled_by: [deputy_director_absent]
-    message: The Strategic Manager Resources decides only while the Deputy Director's absence is on record.
+    message: The Strategic Manager Resources may decide only if the Deputy Director's absence is recorded.
     rule:
       must_be_recorded:
         requires: { fact: deputy_director_absent, is: true }
@@ -344,7 +355,7 @@ rules:
     concerns: &brings_it_back { fact: urgent_decision_on, known: true }
     when: *brings_it_back
     responsible: panel_administrator
-    message: An emergency decision goes to the next panel, and this sitting is a later one.
+    message: An emergency decision must go to the next panel, and this sitting is a later one.
     rule:
       target_sitting:
         earliest: { after: urgent_decision_on }
@@ -370,7 +381,7 @@ rules:
               - { fact: panel_date, on_or_before: as_of }
     responsible: panel_administrator
     step: once
-    message: The panel after this emergency decision is over and did not hear it.
+    message: The first panel after this emergency decision has passed without hearing it.
     matter: emergency_decision
     next_step: Put the emergency decision on the agenda of the next panel.
     rule: &brought_back
@@ -391,7 +402,7 @@ rules:
     settled_by: [presented_at_panel_on]
     responsible: panel_administrator
     step: once
-    message: The panel after this emergency decision is over and did not hear it.
+    message: The first panel after this emergency decision has passed without hearing it.
     matter: emergency_decision
     next_step: Put the emergency decision on the agenda of the next panel.
     rule: *brought_back

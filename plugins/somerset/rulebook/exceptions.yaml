@@ -5,12 +5,13 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 7, bullet 1"
   topic: exception
   kind: rule
-  says: Half a year under a Placement Order and still no match brings the adoption plan back to panel.
+  says: >-
+    The panel reviews the adoption plan if a child has no match 6 calendar months after the Placement Order.
   reading: >-
-    Six calendar months, month ends taken as they are; the last of those days is still in time, so the case is one from
-    the day after. The match is the day recorded for it; a child who lives with adopters is matched, even without that
-    day. An order that was revoked, or ended by adoption, is no longer in force. An item for the next sitting is
-    proposed. After the panel's review the child stays on the weekly list until there is a match.
+    The last day of the 6 calendar months is still in time, and the child is flagged from the next day. If the last
+    month is too short, the period ends on its last day. The recorded date of the match is used; a child who lives with
+    adopters counts as matched without it. An order that was revoked, or ended by adoption, no longer counts. An item is
+    proposed for the next sitting. After the panel's review the child stays on the weekly list until there is a match.
   values:
     deadline: { anchor: placement_order_on, offset: 6, unit: calendar_months }
     met_by: matched_on
@@ -20,10 +21,12 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 7, bullet 2"
   topic: exception
   kind: rule
-  says: So does half a year with the adopters in which nobody applied to the court.
+  says: >-
+    The panel reviews the adoption plan if no adoption application is made within 6 calendar months of placement with
+    adopters.
   reading: >-
-    Counted like SOM-EXCEPTION-01. A child who was adopted needs no application any more. An item for the next sitting
-    is proposed.
+    The period is counted as in SOM-EXCEPTION-01. The clause ends when the child is adopted. An item is proposed for the
+    next sitting.
   values:
     deadline: { anchor: placed_for_adoption_on, offset: 6, unit: calendar_months }
     met_by: adoption_application_lodged_on
@@ -33,11 +36,12 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 8"
   topic: checkpoint
   kind: rule
-  says: Every three months the panel looks at each child who lives with its parents under the regulations of 2010.
+  says: >-
+    Every 3 calendar months the panel monitors each child who is placed with parents under the 2010 Regulations.
   reading: >-
-    Not the quarters of the calendar: three calendar months since the panel last looked, or since the child moved in
-    where it has not looked yet. A look at an earlier placement does not count for this one. Of stored hearings,
-    those on the placement with parents or on ending the Care Order count, unless the item was deferred.
+    The period is not a calendar quarter. It runs from the panel's last monitoring of this placement, or from the start
+    of the placement if there was none. A stored hearing counts if it was about the placement with parents or about
+    ending the Care Order, and was not deferred.
   values:
     applies_to: with_parents
     deadline: { anchor: last_monitored_on or placement_started_on, offset: 3, unit: calendar_months }
@@ -56,7 +60,7 @@ rules:
         - all: [{ fact: shobpa_decision, is: false }, { fact: option, is_not: adoption }]
         - &kept_here { all: [&stored { fact: has_social_worker, absent: false }, { fact: records_known_to, absent: true }] }
     responsible: social_worker
-    message: The child has not been matched with adopters, over six months after the Placement Order.
+    message: The child has not been matched with adopters, over 6 calendar months after the Placement Order.
     matter: adoption_match
     next_step: Bring the adoption plan to the next panel for review.
     book_as: [adoption_review]
@@ -110,7 +114,7 @@ rules:
     settled_by: [adoption_application_lodged_on]
     certain_when: *kept_here
     responsible: social_worker
-    message: The child has been with the adopters for more than six months and no application was made.
+    message: The child has been with the adopters for more than 6 calendar months and no application has been made.
     matter: adoption_application
     next_step: Bring the case to the next panel, with the reasons why the adopters have not applied.
     book_as: [adoption_review]
@@ -160,7 +164,7 @@ rules:
         - { fact: presented_at_panel_on, on_or_after: placement_started_on }
     step: repeating
     responsible: social_worker
-    message: The child lives with parents, and the panel has not monitored this for over three months.
+    message: The child lives with parents, and the panel has not monitored this for over 3 calendar months.
     matter: placement_with_parents
     next_step: Book the placement onto the next panel for monitoring.
     book_as: [placed_with_parents_review]

@@ -1,4 +1,4 @@
-# Facts that only Somerset's clauses name; all others are in the shared dictionary.
+# Codes and facts that only Somerset uses; all others are in the shared dictionary.
 # Each fact has one name and one type; older names and forms are in older_names.yaml.
 
 codes:
@@ -30,13 +30,13 @@ codes:
 facts:
   has_social_worker:
     type: boolean
-    means: Whether the case names a social worker. Every stored case says so, and rules tell stored records by it.
+    means: Whether the case names a social worker. Every stored case has this fact, so rules use it to recognise stored records.
 
   # The calendar
   anchor_date:
     type: date
     planned: true
-    means: A Thursday on which the panel sits; the fortnights are counted from it, in both directions.
+    means: A Thursday on which the panel sits; other sittings are counted forwards and backwards from it.
   from: { type: date, planned: true, means: "The first day, or month, of the period that is asked about." }
   to: { type: date, planned: true, means: "The last day, or month, of the period that is asked about." }
   panel_date: { type: date, planned: true, means: "Day of the sitting the item is booked on." }
@@ -96,9 +96,9 @@ facts:
     means: Whether the timescales meet the child's needs; the eighth tracking question.
   concerns_identified:
     type: boolean
-    means: Whether tracking found something that could get in the way of permanence.
+    means: Whether tracking raised a concern about permanence.
   tracking_form_on: { type: date, means: "Day on which the tracking form was last filled in." }
-  concerns_raised_on: { type: date, means: "Day on which such concerns were last recorded." }
+  concerns_raised_on: { type: date, means: "Day on which concerns about permanence were last recorded." }
   tracking_panels:
     type: { list: date }
     planned: true
@@ -108,7 +108,7 @@ facts:
     planned: true
     means: The sittings at which an update on a Legal Gateway decision is timetabled, or whether one is.
 
-  # Members and those who stand in
+  # Members and substitutes
   members:
     type: { entries: { key: role, list: roles, members: { name: text, grade: { one_of: [text, integer] },
       started_on: date, ended_on: date } } }
@@ -116,24 +116,24 @@ facts:
   member:
     type: &member { one_of: [{ code: roles }, { record: { role: { code: roles }, name: text, grade: { one_of: [text,
       integer] } } }] }
-    means: The member who cannot come.
+    means: The member who cannot attend.
   role: { type: { code: roles }, means: "The core seat that the question is about." }
-  member_grade: { type: { one_of: [text, integer] }, means: "The grade of the member who cannot come." }
+  member_grade: { type: { one_of: [text, integer] }, means: "The grade of the member who cannot attend." }
   substitute:
     type: { record: { role: { code: null }, substitute_for: { code: roles }, name: text, grade: { one_of: [text,
       integer] }, member_grade: { one_of: [text, integer] } } }
-    means: The person who stands in for the member who cannot come.
-  substitute_for: { type: { code: roles }, means: "The seat that somebody stands in for." }
-  substitute_grade: { type: { one_of: [text, integer] }, means: "The grade of whoever stands in." }
+    means: The substitute for the member who cannot attend.
+  substitute_for: { type: { code: roles }, means: "The seat that the substitute fills." }
+  substitute_grade: { type: { one_of: [text, integer] }, means: "The grade of the substitute." }
   linked_outcome:
     type: { list: { code: outcomes } }
-    means: The outcome, or outcomes, beside which a return for review stands.
+    means: The outcome, or outcomes, recorded with a return for review.
   substitutes:
     type: { keyed: { key: substitute_for, type: { code: roles }, members: { role: { code: null }, name: text,
       grade: { one_of: [text, integer] }, member_grade: { one_of: [text, integer] }, member: *member,
       substitute: &substitutes { record: { role: { code: null }, name: text, grade: { one_of: [text,
       integer] } } } } } }
-    means: Those who stand in for members, each with the seat, the own grade and the member's; or the seats that somebody stands in for.
+    means: The substitutes, each with the seat, their grade and the member's grade; or the seats that have a substitute.
   present:
     type: &present { entries: { key: role, list: roles, members: { name: text,
       attendance_type: { one_of: [{ code: attendance_types }, { code: absences }] },
@@ -141,16 +141,16 @@ facts:
       { code: null }] }, present: boolean, status: { code: null }, substitute_for: { code: roles },
       grade: { one_of: [text, integer] }, member_grade: { one_of: [text, integer] }, substitute: { one_of: [boolean,
       *substitutes] }, sent_on: date } } }
-    means: Roles, or people, present at the panel, with the grade of whoever stands in for somebody.
+    means: Roles, or people, present at the panel, with the grade of each substitute.
   attended: { type: *present, means: "Who attended the item or meeting, by role." }
   attendance_mode:
     type: { one_of: [{ code: attendance_modes }, { code: absences }] }
     means: How the social worker took part.
-  social_worker: { type: answer, means: "Whether the social worker came." }
+  social_worker: { type: answer, means: "Whether the social worker attended." }
   team_manager: { type: answer, means: "Whether the Team Manager attended, which is optional." }
 
   # Papers
-  retrospective: { type: boolean, means: "Whether the item brings back a decision that was taken outside panel." }
+  retrospective: { type: boolean, means: "Whether the item presents a decision that was made outside panel." }
   documents:
     type: { entries: { key: document, list: documents, members: { received_on: date, received_at: date_time,
       received: boolean, approved_by: { list: { code: roles } }, contents: { list: { code: null } } } } }
@@ -168,16 +168,16 @@ facts:
   decided_by: { type: { code: null }, means: "Role, or the panel, that decided." }
   deputy_director_absent: { type: boolean, means: "Whether the Deputy Director's absence is recorded." }
   information_required: { type: { list: text }, means: "The information for which the case is deferred." }
-  rationale: { type: text, means: "The reasons of a decision." }
+  rationale: { type: text, means: "The reasons for a decision." }
   presented_at_panel_on:
     type: { one_of: [date, boolean] }
     means: The day on which the panel heard the case, or whether it did.
   decided_outside_panel: { type: boolean, means: "Whether a decision was taken outside panel." }
-  urgent_decision_on: { type: date, means: "Day of the emergency decision that a booked item brings back." }
+  urgent_decision_on: { type: date, means: "Day of the emergency decision that a booked item presents." }
   carers_approval_confirmed:
     type: boolean
-    means: Whether it is confirmed, for the match in hand, that the carers are approved for permanent placements.
-  carers_found_unapproved_on: { type: date, means: "Day on which it was recorded that they are not." }
+    means: Whether it is confirmed, for the current match, that the carers are approved for permanent placements.
+  carers_found_unapproved_on: { type: date, means: "Day on which it was recorded that the carers are not approved for permanent placements." }
   carers_approved_long_term_on:
     type: date
     planned: true
@@ -186,7 +186,7 @@ facts:
   # Notes
   last_heard_on: { type: date, means: "Day of the last sitting that took a decision on the child." }
   sittings_summarised: { type: { list: date }, means: "The child's sittings whose written summary is finished." }
-  sittings_ratified: { type: { list: date }, means: "The child's sittings whose notes the Chair has agreed to." }
+  sittings_ratified: { type: { list: date }, means: "The child's sittings whose notes the Chair has approved." }
   written_summary_on:
     type: { one_of: [date, boolean, text] }
     means: The day of the written summary, or whether there is one.
@@ -196,7 +196,7 @@ facts:
     means: The day on which the notes were written, or whether they are.
   approved_by_chair_on:
     type: { one_of: [date, boolean] }
-    means: The day on which the Chair agreed to the notes, or whether the Chair did.
+    means: The day on which the Chair approved the notes, or whether the Chair did.
   agenda:
     type: { one_of: [integer, { list: { record: { child: text, tracked: boolean,
       request_type: { code: request_types }, carer: { one_of: [boolean, text, { list: text }] } } } },

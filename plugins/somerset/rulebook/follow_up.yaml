@@ -6,10 +6,10 @@ clauses:
   topic: action
   kind: rule
   says: >-
-    A child with a plan for permanence whose needs are complex and call for other agencies goes on to the Complex
-    Cases Panel right after this one, so that help and money can be put together.
+    If a child has a permanence plan and complex needs that require other agencies' support, they are referred to the
+    Complex Cases Panel directly after this panel. That panel considers joint support and funding.
   reading: >-
-    Who refers is not said: the social worker is assumed. Right after is the day of the panel that heard the case.
+    The policy does not say who refers, so the social worker is assumed. The referral is due on the day of the hearing.
   values:
     action: refer_to_complex_cases_panel
     responsible: social_worker
@@ -20,10 +20,11 @@ clauses:
   at: "10. Panel Records, para 1"
   topic: minutes
   kind: rule
-  says: No meeting goes without the Panel Administrator's summary.
+  says: >-
+    The Panel Administrator writes a summary of every meeting.
   reading: >-
-    It goes for each meeting that was held, and is flagged from the day after while none is there. A summary that
-    somebody else wrote is taken, with who wrote it.
+    This applies to each meeting that was held. A missing summary is flagged from the next day. A summary by another
+    author is accepted, and the author is recorded.
   values:
     minute_taker: panel_administrator
     required_for: every meeting
@@ -32,10 +33,11 @@ clauses:
   at: "10. Panel Records, para 3"
   topic: minutes
   kind: rule
-  says: Five working days after panel the notes are there and the Chair has agreed to them.
+  says: >-
+    The notes are written, and approved by the Chair, within 5 working days of the panel.
   reading: >-
-    Both belong inside the five days, and the later of the two days counts. Notes that the Chair agreed to have been
-    written, unless it is on record that they have not.
+    Both steps must be within the 5 working days, so the later date counts. Approved notes count as written, unless the
+    records say that they are not.
   values:
     deadline: { anchor: panel_date, offset: 5, unit: working_days }
     covers: [produced, approved_by_chair]
@@ -44,10 +46,11 @@ clauses:
   at: "10. Panel Records, para 4"
   topic: record
   kind: rule
-  says: On LCS, among the forms of the child, the panel's meeting form takes up the notes.
+  says: >-
+    The notes are added to the child's record on LCS, in the panel's meeting form under the forms tab.
   reading: >-
-    Who files them is not said: the Panel Administrator is assumed. It is done once the Chair has agreed to them, for
-    each child on the agenda, those that are only tracked among them.
+    The policy does not say who files them, so the Panel Administrator is assumed. They are filed once the Chair has
+    approved them, for every child on the agenda, including those who are only tracked.
   values:
     action: add_minutes_to_child_file
     responsible: panel_administrator
@@ -59,9 +62,11 @@ clauses:
   at: "10. Panel Records, para 4"
   topic: record
   kind: rule
-  says: Where carers are concerned, their file takes up the notes as well.
+  says: >-
+    If a case involves carers, the notes are also added to the carers' file.
   reading: >-
-    What is concerned is not said: kinds of case that are about certain carers, and any other that names some.
+    The policy does not say which cases these are. They are read as the types of request that are about particular
+    carers, and any other item that names carers.
   values:
     action: add_minutes_to_carer_file
     responsible: panel_administrator
@@ -109,7 +114,7 @@ rules:
     settled_by: [written_summary_on]
     states: { minute_taker: panel_administrator }
     responsible: panel_administrator
-    message: The meeting has been and there is no written summary of it.
+    message: The meeting has taken place and has no written summary.
     creates: { kind: record, code: minutes, when: *at_a_sitting }
     rule:
       due_date:
@@ -135,7 +140,7 @@ rules:
     otherwise: { status: null }
     settled_by: [approved_by_chair_on]
     responsible: panel_administrator
-    message: &by_the_fifth_day The notes were to be written and agreed by the Chair within five working days of panel.
+    message: &by_the_fifth_day The notes had to be written and approved by the Chair within 5 working days of the panel.
     creates: &the_minutes { kind: record, code: minutes, due: minutes_due_on, when: *at_a_sitting }
     rule:
       due_date:
@@ -201,7 +206,7 @@ rules:
   - clauses: [SOM-RECORD-01]
     concerns: { fact: approved_by_chair_on, absent: false }
     when: { fact: approved_by_chair_on, yes: true }
-    message: The notes that the Chair agreed to go on this file.
+    message: The notes that the Chair approved must be added to this file.
     for_each: { of: children_to_file, named_by: [child, text] }
     rule:
       create_actions:
@@ -216,7 +221,7 @@ rules:
   - clauses: [SOM-RECORD-02]
     concerns: { fact: approved_by_chair_on, absent: false }
     when: { fact: approved_by_chair_on, yes: true }
-    message: The notes that the Chair agreed to go on this file.
+    message: The notes that the Chair approved must be added to this file.
     for_each: { of: carers_to_file, named_by: carer }
     rule:
       create_actions:

@@ -5,7 +5,8 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 2"
   topic: role
   kind: data
-  says: A child in care who is to move to another placement comes to the panel first, and the panel agrees or does not.
+  says: >-
+    Before a looked-after child moves to another placement, the panel decides whether to approve the move.
   held_in:
   - requests: { panel: permanence_panel, types: [placement_move] }
   values:
@@ -15,7 +16,8 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 3"
   topic: role
   kind: data
-  says: "Whoever the foster carers belong to, the council or an agency: a lasting match with them is put to the panel."
+  says: >-
+    Every permanent match with foster carers goes to the panel, whether they foster for the council or for an agency.
   held_in:
   - requests: { panel: permanence_panel, types: [permanent_fostering_match] }
   - fact: { fact: provider_type, codes: [in_house, ifa] }
@@ -27,7 +29,8 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 4"
   topic: role
   kind: data
-  says: Staying Put arrangements, all of them, are put to the panel.
+  says: >-
+    Every Staying Put arrangement goes to the panel.
   held_in:
   - requests: { panel: permanence_panel, types: [staying_put] }
   values:
@@ -37,7 +40,8 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 5"
   topic: role
   kind: data
-  says: For Special Guardianship the panel has to confirm assessment and support plan, and to agree to the finances.
+  says: >-
+    For Special Guardianship, the assessment, the support plan and the financial assessment need the panel's agreement.
   held_in:
   - requests: { panel: permanence_panel, types: [special_guardianship_support, sgo_financial_assessment] }
   values:
@@ -48,7 +52,8 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 6"
   topic: role
   kind: data
-  says: A connected person whose assessment allows it is approved for the time being with the panel's consent.
+  says: >-
+    After a connected person has been assessed, their temporary approval needs the panel's agreement.
   held_in:
   - requests: { panel: permanence_panel, types: [connected_person_temporary_approval] }
   values:
@@ -58,8 +63,10 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 7"
   topic: role
   kind: data
-  says: "Adoption plans that do not move are looked at again: what else could be tried?"
-  reading: When that is, SOM-EXCEPTION-01 and SOM-EXCEPTION-02 say.
+  says: >-
+    The panel reviews adoption plans that are delayed, and considers what else could be tried.
+  reading: >-
+    SOM-EXCEPTION-01 and SOM-EXCEPTION-02 say when a review is due.
   held_in:
   - requests: { panel: permanence_panel, types: [adoption_review] }
   values:
@@ -69,7 +76,8 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 8"
   topic: role
   kind: data
-  says: The panel keeps an eye on children who, under the regulations of 2010, live with their parents.
+  says: >-
+    The panel monitors children who are placed with their parents under the 2010 Regulations.
   held_in:
   - requests: { panel: permanence_panel, types: [placed_with_parents_review] }
   - values: { names: [legal_basis] }
@@ -81,7 +89,8 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 8"
   topic: role
   kind: data
-  says: Of such a child the panel may find that the Care Order is no longer needed, and recommend that it end.
+  says: >-
+    If a child who is placed with parents no longer needs the Care Order, the panel may recommend ending it.
   held_in:
   - requests: { panel: permanence_panel, types: [care_order_discharge] }
   - values: { names: [legal_basis] }
@@ -93,10 +102,11 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, items 1-9, with 6. Review of Decisions"
   topic: role
   kind: rule
-  says: What the chapter names as business of the panel is its business; nothing else is.
+  says: >-
+    The panel hears only the types of request that the chapter names.
   reading: >-
-    A Child Arrangements Order is only named among the tracking questions and is no case of its own. The finances of
-    Special Guardianship may come alone or together with the rest.
+    A Child Arrangements Order appears only in the tracking questions, so it is not a type of request. The financial
+    assessment for Special Guardianship may be heard alone, or with the assessment and support plan.
   values:
     request_types:
       - permanence_plan_tracking
@@ -115,11 +125,12 @@ clauses:
   at: "9. Meeting Frequency"
   topic: frequency
   kind: rule
-  says: A Thursday in every fortnight is the usual day.
+  says: >-
+    The panel usually sits every 14 days, on a Thursday.
   reading: >-
-    On which Thursday the fortnights begin is not said; it is a setting and has to be a Thursday. The pattern runs
-    from it in both directions. Another day is taken and marked, because the text only speaks of what is usual. A
-    sitting on a bank holiday stays where it is, marked; nothing is moved.
+    The policy gives no first date, so this is a setting, which must be a Thursday. Sittings are counted forwards and
+    backwards from it. Another day is accepted and flagged, because the policy only says what is usual. A sitting on a
+    bank holiday is marked, and is not moved.
   values:
     weekday: thursday
     every: 14
@@ -129,7 +140,8 @@ clauses:
   at: "9. Meeting Frequency"
   topic: meeting
   kind: data
-  says: The usual place is County Hall in Taunton.
+  says: >-
+    The panel usually sits at County Hall, Taunton.
   held_in:
   - operation: { operation: createSitting, member: /location }
   - values: { names: [venue, normally] }
@@ -142,9 +154,9 @@ clauses:
   topic: membership
   kind: data
   says: >-
-    Seven posts are at the core: two Operations Managers, for children looked after and for leaving care, the
-    managers of reviewing officers and of finance, the Virtual School Head, somebody from family finding, and
-    somebody who speaks for foster carers.
+    The core members are the Operations Managers for children looked after and for leaving care, the IRO Manager, the
+    Children's Finance Manager, the Virtual School Head, a family-finding social worker and a foster carers'
+    representative.
   held_in:
   - posts:
       panel: permanence_panel
@@ -166,8 +178,10 @@ clauses:
   at: "8. Core Membership, optional list"
   topic: membership
   kind: data
-  says: Three more may come, the manager of placements, the P2i Coordinator and any further Operations Manager.
-  reading: What P2i stands for is not said; it stays as it is.
+  says: >-
+    The optional members are the Placements Team Manager, the P2i Coordinator and any other Operations Manager.
+  reading: >-
+    The policy does not explain P2i, so the abbreviation is kept.
   held_in:
   - posts: { panel: permanence_panel, roles: [placements_team_manager, operations_manager_other, p2i_coordinator] }
   values:
@@ -177,10 +191,11 @@ clauses:
   at: "8. Core Membership"
   topic: quorum
   kind: rule
-  says: There is no number that makes a quorum. Each of the seven seats is to be taken by its member or a substitute.
+  says: >-
+    The policy sets no quorum. Each core member is expected to attend or to send a substitute.
   reading: >-
-    An empty core seat is named and the panel may still decide. Somebody who stands in for a seat fills that seat and
-    no other. Those who may come are never missed.
+    An empty core seat is flagged, but the panel may still decide. A substitute fills only the seat that they were sent
+    for. The absence of an optional member is never flagged.
   values:
     quorum_number: null
     core_roles: *the_core
@@ -189,11 +204,11 @@ clauses:
   at: "8. Core Membership, para after lists"
   topic: substitution
   kind: rule
-  says: Whoever holds a core seat and cannot come finds somebody to stand in whose grade is the same.
+  says: >-
+    A core member who is unable to attend arranges a substitute at their own grade.
   reading: >-
-    Grades are compared as they are written, apart from capitals and spaces. Another grade is refused and leaves the
-    seat empty; a grade that nobody recorded cannot be compared, which is flagged. Those who may come need nobody to
-    stand in for them.
+    Grades are compared as written, ignoring capitals and spaces. A substitute of another grade is refused, and the seat
+    stays empty. A grade that is not recorded cannot be compared, and is flagged. Optional members need no substitute.
   values:
     applies_to: *the_core
 
@@ -201,10 +216,10 @@ clauses:
   at: "10. Panel Records, para 3 (only mention)"
   topic: chair
   kind: data
-  says: There is somebody in the chair, who agrees the notes; who that is stays open.
+  says: >-
+    The panel has a Chair, who approves the notes. The policy does not say who chairs.
   reading: >-
-    The chair is named for each meeting and may be anybody of the core or of those who may come; nobody is taken for
-    it unasked.
+    The Chair is recorded for each meeting, and may be any core or optional member. There is no default.
   held_in:
   - operation: { operation: recordAttendance, member: /chair }
   - operation: { operation: updateSitting, member: /chairRole }

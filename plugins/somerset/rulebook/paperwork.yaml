@@ -6,11 +6,12 @@ clauses:
   topic: deadline
   kind: rule
   capability: paperwork # a due date of papers; questions on checkpoints are answered, too
-  says: Reports that a case rests on are with the Panel Administrator two weeks ahead of panel.
+  says: >-
+    The assessment reports for a case are due with the Panel Administrator 14 calendar days before the panel.
   reading: >-
-    Fourteen calendar days, and the last of them is in time even on a bank holiday. What happens to papers that come
-    later is not said; they are flagged and the case stays on the list. An emergency decision on its way back to panel
-    has no such limit.
+    Papers that arrive on the due date are in time, and that date does not move for a bank holiday. The policy does not
+    say what happens to late papers, so they are flagged and the case stays on the agenda. The limit does not apply when
+    an emergency decision is presented to the panel.
   values:
     deadline: { anchor: panel_date, offset: -14, unit: calendar_days }
     sent_to: [panel_administrator]
@@ -19,8 +20,10 @@ clauses:
   at: "7. Panel Administration, ALL cases list, item 1"
   topic: paperwork
   kind: data
-  says: A current Child and Family assessment goes with whatever is booked.
-  reading: All cases are all that are booked; for routine tracking no papers are asked.
+  says: >-
+    Every booked case needs a current Child and Family assessment.
+  reading: >-
+    The policy's "all cases" is read as all booked cases. Routine tracking needs no papers.
   held_in:
   - entries: { clause: SOM-PAPERWORK-13, entries: [child_and_family_assessment] }
   - operation: { operation: submitPaperwork, member: /document }
@@ -33,7 +36,8 @@ clauses:
   at: "7. Panel Administration, ALL cases list, item 2"
   topic: paperwork
   kind: data
-  says: The Care Plan goes with whatever is booked.
+  says: >-
+    Every booked case needs the Care Plan.
   held_in:
   - entries: { clause: SOM-PAPERWORK-13, entries: [care_plan] }
   - operation: { operation: submitPaperwork, member: /document }
@@ -46,7 +50,8 @@ clauses:
   at: "7. Panel Administration, ALL cases list, item 3"
   topic: paperwork
   kind: data
-  says: What the looked-after reviews came to goes with whatever is booked.
+  says: >-
+    Every booked case needs the outcomes of the looked-after reviews.
   held_in:
   - entries: { clause: SOM-PAPERWORK-13, entries: [statutory_review_outcomes] }
   - operation: { operation: submitPaperwork, member: /document }
@@ -59,7 +64,8 @@ clauses:
   at: "7. Panel Administration, additional paperwork"
   topic: paperwork
   kind: data
-  says: For a move the Placement Support Meeting's minutes are added.
+  says: >-
+    A placement move also needs the minutes of the Placement Support Meeting.
   held_in:
   - entries: { clause: SOM-PAPERWORK-13, entries: [placement_support_meeting_minutes] }
   - operation: { operation: submitPaperwork, member: /document }
@@ -73,7 +79,8 @@ clauses:
   at: "7. Panel Administration, additional paperwork"
   topic: paperwork
   kind: data
-  says: For a match the proposal for long-term fostering is added; LCS has it.
+  says: >-
+    A match also needs the long-term fostering matching proposal, which is on LCS.
   held_in:
   - entries: { clause: SOM-PAPERWORK-13, entries: [long_term_fostering_matching_report] }
   - operation: { operation: submitPaperwork, member: /document }
@@ -87,7 +94,8 @@ clauses:
   at: "7. Panel Administration, additional paperwork"
   topic: paperwork
   kind: data
-  says: For a match the last annual review of the carers is added.
+  says: >-
+    A match also needs the carers' last annual review.
   held_in:
   - entries: { clause: SOM-PAPERWORK-13, entries: [carer_annual_review] }
   - operation: { operation: submitPaperwork, member: /document }
@@ -101,7 +109,8 @@ clauses:
   at: "7. Panel Administration, additional paperwork"
   topic: paperwork
   kind: data
-  says: For a match a Form F that is not older than two years is added.
+  says: >-
+    A match also needs the carers' Form F, if it is no more than 24 calendar months old.
   held_in:
   - entries: { clause: SOM-PAPERWORK-13, entries: [form_f_assessment] }
   - operation: { operation: submitPaperwork, member: /document }
@@ -116,7 +125,8 @@ clauses:
   at: "7. Panel Administration, additional paperwork"
   topic: paperwork
   kind: data
-  says: For a match it is also put in writing whether these carers can offer permanence.
+  says: >-
+    A match also needs a written assessment of whether the carers can offer permanence.
   held_in:
   - entries: { clause: SOM-PAPERWORK-13, entries: [carer_capacity_to_offer_permanence] }
   - operation: { operation: submitPaperwork, member: /document }
@@ -130,7 +140,8 @@ clauses:
   at: "7. Panel Administration, additional paperwork"
   topic: paperwork
   kind: data
-  says: For Staying Put form L1001, the request for approval, is added.
+  says: >-
+    A Staying Put arrangement also needs form L1001, the request for approval.
   held_in:
   - entries: { clause: SOM-PAPERWORK-13, entries: [staying_put_request_form_l1001] }
   - operation: { operation: submitPaperwork, member: /document }
@@ -144,7 +155,8 @@ clauses:
   at: "7. Panel Administration, additional paperwork"
   topic: paperwork
   kind: data
-  says: For Special Guardianship its assessment is added.
+  says: >-
+    A Special Guardianship case also needs its assessment.
   held_in:
   - entries: { clause: SOM-PAPERWORK-13, entries: [sgo_assessment] }
   - operation: { operation: submitPaperwork, member: /document }
@@ -158,10 +170,11 @@ clauses:
   at: "7. Panel Administration, additional paperwork"
   topic: paperwork
   kind: data
-  says: For Special Guardianship the support plan is added.
+  says: >-
+    A Special Guardianship case also needs its support plan.
   reading: >-
-    The panel agrees to the finances, too, and yet the list has no paper on them: it is named where it is not there,
-    and not required.
+    The panel also agrees the financial assessment, but the policy does not list it as a paper. It is therefore
+    optional, and is named if it is missing.
   held_in:
   - entries: { clause: SOM-PAPERWORK-13, entries: [sgo_support_plan] }
   - operation: { operation: submitPaperwork, member: /document }
@@ -175,8 +188,11 @@ clauses:
   at: "7. Panel Administration, lists"
   topic: paperwork
   kind: rule
-  says: What a booked case still lacks is named, first of the three common papers, then of those of its kind.
-  reading: Kinds of case without papers of their own need the three common ones.
+  says: >-
+    The missing papers of a booked case are listed: first those that every case needs, then those for its type of
+    request.
+  reading: >-
+    A type of request without its own list needs only the papers that every case needs.
   values:
     required_documents:
       all: [child_and_family_assessment, care_plan, statutory_review_outcomes]
@@ -193,10 +209,11 @@ clauses:
   at: "7. Panel Administration, Matching, item 3"
   topic: paperwork
   kind: rule
-  says: Form F belongs to a match if the carers' assessment was finished in the two years before the panel.
+  says: >-
+    A match needs the carers' Form F if it was completed in the 24 calendar months before the panel.
   reading: >-
-    Counted back from the day of the panel; two years to the day is within. A Form F of which no day is recorded is
-    not asked for.
+    The period is counted back from the panel date, and a Form F that is exactly 24 calendar months old is required. A
+    Form F without a recorded date is not required.
   values:
     document: form_f_assessment
     request_type: permanent_fostering_match
@@ -207,8 +224,10 @@ clauses:
   topic: retrospective
   kind: rule
   capability: paperwork # a checklist of papers
-  says: An emergency decision comes back with the same papers that its kind of case always needs.
-  reading: Two weeks ahead is often impossible then, so that limit is not held against it.
+  says: >-
+    When an emergency decision is presented to the panel, it needs the usual papers for its type of request.
+  reading: >-
+    It is often impossible to send them 14 calendar days before that panel, so this limit does not apply.
   values:
     papers_as: SOM-PAPERWORK-13
 
@@ -312,7 +331,7 @@ rules:
             - { fact: documents, absent: false }
             - { fact: form_f_assessment, absent: false }
     responsible: social_worker
-    message: The carers' Form F is not older than two years and goes with the match, but is not there.
+    message: The carers' Form F is missing. The match needs it because it is no more than 24 calendar months old.
     rule:
       checklist:
         given: [documents]

@@ -6,16 +6,16 @@ clauses:
   topic: principle
   kind: text
   says: >-
-    A plan for permanence for each looked-after child, and no needless wait until it comes true: that is what the
-    chapter is for. It also says what is asked of staff.
+    The chapter aims to give every looked-after child a permanence plan, and to achieve it without needless delay. It
+    also sets out what staff must do.
 
 - id: SOM-PRINCIPLE-02
   at: "Related chapters and 1. Introduction"
   topic: principle
   kind: text
   says: >-
-    The panel works beside the Public Law Outline, the looked-after reviews and the legal tracking and Gateway
-    panels; the chapters on those belong with this one.
+    The panel works alongside the Public Law Outline, looked-after reviews, and the legal tracking and Gateway panels.
+    Read this chapter together with theirs.
   values:
     related:
       - permanence_planning_guidance
@@ -29,14 +29,15 @@ clauses:
   topic: principle
   kind: text
   says: >-
-    Being safe in law, in body and in feeling belongs together; it tells a child who they are, as a child and later
-    as an adult.
+    Permanence is legal, physical and emotional security together. It gives a child a sense of identity that lasts into
+    adulthood.
 
 - id: SOM-PRINCIPLE-04
   at: "2. What does Permanence mean?, bullet 1"
   topic: principle
   kind: data
-  says: "The legal side: where the child stands in law is settled, be it at home, by adoption or by an order."
+  says: >-
+    Legal permanence means that the child's legal status is settled, by a return home, adoption or a court order.
   held_in:
   - codes: { list: options, codes: [return_home, adoption] }
   - codes: { list: orders, codes: [child_arrangements_order, special_guardianship_order, care_order] }
@@ -50,7 +51,8 @@ clauses:
   at: "2. What does Permanence mean?, bullet 2"
   topic: principle
   kind: text
-  says: "The emotional side: one adult, steady and warm, to whom the child is close and with whom it belongs."
+  says: >-
+    Emotional permanence means that the child has a close bond with a reliable, caring adult, and a sense of belonging.
   values:
     dimension: emotional
 
@@ -58,7 +60,9 @@ clauses:
   at: "2. What does Permanence mean?, bullet 3"
   topic: principle
   kind: text
-  says: "The physical side: a home that lasts, in a place the child knows, among people with whom its identity is at home."
+  says: >-
+    Physical permanence means a lasting home in an area that the child knows, and in a community that supports their
+    identity.
   values:
     dimension: physical
 
@@ -66,10 +70,11 @@ clauses:
   at: "2. What does Permanence mean?, sentence before the missing list"
   topic: option
   kind: data
-  says: There are several options. Those served here are the ones that the chapter names somewhere.
+  says: >-
+    There are several permanence options. This clause lists those that the chapter mentions.
   reading: >-
-    The list that should follow is missing from the text as published. What the rest of the chapter names is listed,
-    and other options of the shared list are taken too, because the sentence before the gap says "including".
+    The published text omits its list of options, so they are collected from the rest of the chapter. Other options on
+    the shared list are accepted too, because the sentence before the gap says "including".
   held_in:
   - fact: { fact: option }
   - codes:
@@ -92,13 +97,13 @@ clauses:
   topic: option
   kind: text
   says: >-
-    Which option fits a child best is worked out in care planning, together with the child, the family and the
-    agencies; the Care Plan says how it is to be done. The Practice Framework Document shows the way there.
+    The best option for a child is chosen in care planning, with the child, the family and other agencies. The Care Plan
+    says how it will be achieved, and the Practice Framework Document describes the steps.
 
 - id: SOM-PRINCIPLE-07
   at: "3. The Purpose of the Permanence Panel, paras 1-3"
   topic: role
   kind: text
   says: >-
-    Beside the statutory reviews the panel keeps up the pace and the rigour. It wants a lasting home for each child
-    as early as parents' capacity to change can fairly be assessed, and placements that hold.
+    The panel adds scrutiny to the statutory reviews and prevents drift. It aims for stable placements, and for a
+    permanent home for each child as early as a fair assessment of the parents' capacity to change allows.

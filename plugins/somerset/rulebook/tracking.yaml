@@ -5,11 +5,12 @@ clauses:
   at: "Chapter purpose and 3. The Purpose of the Permanence Panel, item 1"
   topic: checkpoint
   kind: rule
-  says: Every looked-after child has a permanence plan; from the second looked-after review on the panel looks for it.
+  says: >-
+    Every looked-after child must have a permanence plan. The panel checks this from the second looked-after review.
   reading: >-
-    The chapter sets no day for the plan. The flag starts on the day of the second review, where tracking starts, and
-    goes once a plan is there. A child who has a plan by now, or is on remand, is not listed as overdue. If imported
-    records do not show the second review, the plan is due four months after the child came into care.
+    The chapter sets no date for the plan. The flag starts on the day of the second review, when tracking starts, and
+    ends once there is a plan. A child who now has a plan, or is on remand, is not listed as overdue. If imported
+    records do not show the second review, the plan is due 4 calendar months after the child came into care.
   values:
     review: second_statutory_review
 
@@ -17,10 +18,11 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 1"
   topic: tracker
   kind: rule
-  says: The panel follows every child's permanence plan, beginning with the second looked-after review.
+  says: >-
+    From the second looked-after review, the panel tracks each child's permanence plan.
   reading: >-
-    The day of the review is the first day. No end is given: it is taken to be the day on which the child is no
-    longer looked after.
+    Tracking starts on the day of the review. The policy gives no end, so it ends when the child is no longer looked
+    after.
   values:
     request_type: permanence_plan_tracking
 
@@ -28,7 +30,8 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 1, question 1"
   topic: tracker
   kind: data
-  says: "First question: did a permanence planning meeting take place?"
+  says: >-
+    The panel asks whether a permanence planning meeting has taken place.
   held_in:
   - form: { form: permanence_tracking, fields: [permanencePlanningMeetingHeld] }
   values:
@@ -40,7 +43,8 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 1, question 2"
   topic: tracker
   kind: data
-  says: "Second question: do those who have a part in it, family finders for instance, know of it and play it?"
+  says: >-
+    The panel asks whether the staff involved, such as family finders, know the plan and are acting on it.
   held_in:
   - form: { form: permanence_tracking, fields: [relevantPeopleAwareAndActing] }
   values:
@@ -52,7 +56,8 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 1, question 3"
   topic: tracker
   kind: data
-  says: "Third question: is everything being assessed, by clear dates, on which going home depends?"
+  says: >-
+    The panel asks whether all assessments for a return home are under way, with clear dates.
   held_in:
   - form: { form: permanence_tracking, fields: [returnHomeAssessmentsUnderWay] }
   values:
@@ -64,7 +69,8 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 1, question 4"
   topic: tracker
   kind: data
-  says: "Fourth question: are there relatives or friends who might care for the child, and is their viability being looked at?"
+  says: >-
+    The panel asks whether relatives or friends could care for the child, and their viability is being assessed.
   held_in:
   - form: { form: permanence_tracking, fields: [familyAndFriendsViabilityStarted] }
   values:
@@ -77,8 +83,8 @@ clauses:
   topic: tracker
   kind: data
   says: >-
-    Fifth question: could it be adoption, a private-law order or permanent fostering, and have the assessments for
-    that begun, with clear dates?
+    The panel asks whether adoption, a private-law order or permanent fostering is possible, and is being assessed with
+    clear dates.
   held_in:
   - form: { form: permanence_tracking, fields: [orderOptionsAssessed] }
   - codes: { list: options, codes: [adoption, special_guardianship, child_arrangements, permanent_fostering] }
@@ -92,7 +98,8 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 1, question 6"
   topic: tracker
   kind: data
-  says: "Sixth question: is an assessment of the siblings called for?"
+  says: >-
+    The panel asks whether a sibling assessment is needed.
   held_in:
   - form: { form: permanence_tracking, fields: [siblingAssessmentNeeded] }
   values:
@@ -104,7 +111,8 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 1, question 7"
   topic: tracker
   kind: data
-  says: "Seventh question: are lasting carers in sight who are not family?"
+  says: >-
+    The panel asks whether permanent carers outside the family have been identified.
   held_in:
   - form: { form: permanence_tracking, fields: [outsideCarersIdentified] }
   values:
@@ -116,7 +124,8 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 1, question 8"
   topic: tracker
   kind: data
-  says: "Eighth question: does the pace fit this child?"
+  says: >-
+    The panel asks whether the timescales meet the child's needs.
   held_in:
   - form: { form: permanence_tracking, fields: [timescalesMeetNeeds] }
   values:
@@ -128,8 +137,10 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 1, questions"
   topic: tracker
   kind: rule
-  says: None of the eight questions is left out when a child is tracked.
-  reading: "No is an answer, and so is not applicable."
+  says: >-
+    The panel answers every tracking question for each child that it tracks.
+  reading: >-
+    "No" and "not applicable" both count as answers.
   values:
     questions:
       - permanence_planning_meeting_held
@@ -146,12 +157,12 @@ clauses:
   topic: attendance
   kind: rule
   says: >-
-    Tracking goes on without the social worker. Once something is seen that could get in the way of permanence, the
-    social worker and the Team Manager are both asked to panel.
+    The social worker does not attend for routine tracking. If tracking raises a concern about permanence, the social
+    worker and the Team Manager are both invited to the panel.
   reading: >-
-    Section 7 wants social workers for all booked cases. Routine tracking is not taken for a booked case; with
-    concerns it is one. Concerns that nobody recorded are taken for none. Recorded concerns are flagged until the plan
-    is booked on a later sitting.
+    Section 7 expects the social worker at every booked case. Tracking counts as a booked case only if there are
+    concerns. If none are recorded, it is assumed that there are none. Recorded concerns are flagged until the plan is
+    booked for a later sitting.
   values:
     request_type: permanence_plan_tracking
     with_concerns: [social_worker, team_manager]
@@ -162,11 +173,11 @@ clauses:
   topic: tracker
   kind: rule
   says: >-
-    What the Legal Gateway panel decided stays in view: the Permanence Panel gives it a time for an update by managers
-    and social workers, so that what was agreed happens when it was agreed to.
+    The Permanence Panel schedules updates from managers and social workers on each Legal Gateway decision, so that the
+    decision is carried out by the agreed date.
   reading: >-
-    How often is left open. Each decision with an agreed day needs an update at panel by that day. It is flagged while
-    none has a time, and again when the day is over and the decision not carried out.
+    The policy does not say how often. A decision with an agreed date needs an update at panel by that date. It is
+    flagged while no update is scheduled, and again if the date passes before the decision is carried out.
   values:
     request_type: legal_gateway_decision_review
     deadline: { anchor: agreed_timescale_on, offset: 0, unit: calendar_days }
@@ -188,7 +199,7 @@ forms:
         type: object
         additionalProperties: false
         required: [answer]
-        description: Whether a permanence planning meeting took place
+        description: Whether a permanence planning meeting has taken place
         properties:
           answer: { enum: ['yes', 'no', not_applicable] }
           comment: { type: string, maxLength: 4000 }
@@ -196,7 +207,7 @@ forms:
         type: object
         additionalProperties: false
         required: [answer]
-        description: Whether those who have a part in it know of it and play it
+        description: Whether the staff involved, such as family finders, know the plan and are acting on it
         properties:
           answer: { enum: ['yes', 'no', not_applicable] }
           comment: { type: string, maxLength: 4000 }
@@ -204,7 +215,7 @@ forms:
         type: object
         additionalProperties: false
         required: [answer]
-        description: Whether everything on which going home depends is being assessed by clear dates
+        description: Whether all assessments for a return home are under way, with clear dates
         properties:
           answer: { enum: ['yes', 'no', not_applicable] }
           comment: { type: string, maxLength: 4000 }
@@ -212,7 +223,7 @@ forms:
         type: object
         additionalProperties: false
         required: [answer]
-        description: Whether relatives or friends were found and their viability is being looked at
+        description: Whether relatives or friends could care for the child, and their viability is being assessed
         properties:
           answer: { enum: ['yes', 'no', not_applicable] }
           comment: { type: string, maxLength: 4000 }
@@ -220,7 +231,7 @@ forms:
         type: object
         additionalProperties: false
         required: [answer]
-        description: Whether adoption, a private-law order or permanent fostering is possible and being assessed by clear dates
+        description: Whether adoption, a private-law order or permanent fostering is possible, and is being assessed with clear dates
         properties:
           answer: { enum: ['yes', 'no', not_applicable] }
           comment: { type: string, maxLength: 4000 }
@@ -228,7 +239,7 @@ forms:
         type: object
         additionalProperties: false
         required: [answer]
-        description: Whether an assessment of the siblings is called for
+        description: Whether a sibling assessment is needed
         properties:
           answer: { enum: ['yes', 'no', not_applicable] }
           comment: { type: string, maxLength: 4000 }
@@ -236,7 +247,7 @@ forms:
         type: object
         additionalProperties: false
         required: [answer]
-        description: Whether lasting carers outside the family are in sight
+        description: Whether permanent carers outside the family have been identified
         properties:
           answer: { enum: ['yes', 'no', not_applicable] }
           comment: { type: string, maxLength: 4000 }
@@ -244,11 +255,11 @@ forms:
         type: object
         additionalProperties: false
         required: [answer]
-        description: Whether the pace fits this child
+        description: Whether the timescales meet the child's needs
         properties:
           answer: { enum: ['yes', 'no', not_applicable] }
           comment: { type: string, maxLength: 4000 }
-      concernsIdentified: { type: boolean, description: Whether something was found that could get in the way of permanence }
+      concernsIdentified: { type: boolean, description: Whether tracking raised a concern about permanence }
       nextStep: { type: string, maxLength: 4000, description: What is to happen next }
 
 trackers:
@@ -261,8 +272,8 @@ trackers:
     properties:
       trackedOn: { type: string, format: date, description: Day from which the child is tracked }
       lastLookedAtOn: { type: string, format: date, description: Day on which the panel last looked at the plan }
-      concernsIdentified: { type: boolean, description: Whether something was found that could get in the way of permanence }
-      comment: { type: string, maxLength: 4000, description: What the panel wants to remember }
+      concernsIdentified: { type: boolean, description: Whether tracking raised a concern about permanence }
+      comment: { type: string, maxLength: 4000, description: The panel's notes }
 - code: legal_gateway_decisions
   title: Decisions of the Legal Gateway panel and their progress
   clauses: [SOM-TRACKER-11]
@@ -272,10 +283,10 @@ trackers:
     properties:
       gatewayDecisionOn: { type: string, format: date, description: Day of the decision }
       agreedTimescaleOn: { type: string, format: date, description: Day by which it is to be carried out }
-      updateTimetabledOn: { type: string, format: date, description: Sitting at which an update has a time }
-      updateFrom: { type: string, pattern: '^[a-z0-9_]{1,80}$', description: The role that gives it }
+      updateTimetabledOn: { type: string, format: date, description: Sitting for which an update is scheduled }
+      updateFrom: { type: string, pattern: '^[a-z0-9_]{1,80}$', description: The role that gives the update }
       progressedOn: { type: string, format: date, description: Day on which the decision was carried out }
-      comment: { type: string, maxLength: 4000, description: How far it is }
+      comment: { type: string, maxLength: 4000, description: Progress so far }
 
 rules:
   # A plan of the day itself, or a later one, ends the flag.
@@ -338,7 +349,7 @@ rules:
     settled_by: [permanence_plan_on]
     certain_when: { fact: has_permanence_plan, is: false }
     responsible: social_worker
-    message: The child has been in care for over four months and has no permanence plan.
+    message: The child has been in care for over 4 calendar months and has no permanence plan.
     matter: permanence_plan
     next_step: Agree a permanence plan and record it.
     rule:
@@ -435,7 +446,7 @@ rules:
         - { fact: concerns_raised_on, known: true }
         - not: *no_longer_looked_after
     responsible: panel_administrator
-    message: Tracking found concerns about the plan, and the social worker and Team Manager are not asked to panel.
+    message: Tracking found concerns about the plan, and the social worker and Team Manager have not been invited to the panel.
     matter: panel_tracking
     next_step: Book the plan onto the next panel, so that both are invited.
     book_as: [permanence_plan_tracking]
@@ -463,7 +474,7 @@ rules:
     states: { update_from: [operations_manager_other, team_manager, social_worker] }
     responsible: panel_administrator
     step: once
-    message: No sitting by the agreed day has an update on this Legal Gateway decision.
+    message: No update on this Legal Gateway decision is scheduled for a panel by the agreed date.
     matter: legal_gateway_decision
     next_step: Timetable an update at panel.
     book_as: [legal_gateway_decision_review]
@@ -496,7 +507,7 @@ rules:
     states: { update_from: [operations_manager_other, team_manager, social_worker] }
     responsible: panel_administrator
     step: once
-    message: No sitting by the agreed day has an update on this Legal Gateway decision.
+    message: No update on this Legal Gateway decision is scheduled for a panel by the agreed date.
     matter: legal_gateway_decision
     next_step: Timetable an update at panel.
     book_as: [legal_gateway_decision_review]
@@ -514,7 +525,7 @@ rules:
     certain_when: *stored
     step: once
     responsible: team_manager
-    message: The Legal Gateway decision was not carried out by the agreed day.
+    message: The Legal Gateway decision was not carried out by the agreed date.
     matter: legal_gateway_decision
     next_step: Carry out the decision and update the panel.
     book_as: [legal_gateway_decision_review]

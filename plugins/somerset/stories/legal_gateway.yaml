@@ -5,7 +5,7 @@ steps:
 - panel_administrator recordTrackerEntry:
     tracker: legal_gateway_decisions
     content: { gatewayDecisionOn: 2026-01-05, agreedTimescaleOn: 2026-01-30 }
-# A booking on another matter is no update.
+# A booking on another matter is not an update.
 - include: booked
   with: { type: placement_move, on: 2026-01-22 }
 - team_manager listExceptions:

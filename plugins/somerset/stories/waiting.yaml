@@ -1,4 +1,4 @@
-title: An item that waits stays on somebody's list
+title: An item that waits stays on a to-do list
 steps:
 - day: 2026-03-19
 - include: child_in_care
