@@ -1,4 +1,6 @@
-# Which council this is, which edition of its policy these files hold, and what that policy leaves open.
+# The council, the edition of its policy, and the points that the policy leaves open.
+
+format: 2
 
 council:
   code: somerset
@@ -11,7 +13,11 @@ edition:
   title: Permanence Panel - Local guidance (chapter 5.1.6)
   published: 2016-10
 
-# Nobody may take silence for consent: answers to these kinds of question name what the policy does not settle.
+# Users with these roles of the API also hold the post.
+holders:
+  deputy_director_children_and_families: [deputy_director]
+
+# Answers list these points, so that a gap in the policy is not read as permission.
 silent:
   - topic: How many members make a quorum (SOM-QUORUM-01).
     capabilities: [quorum, decision]

@@ -3,29 +3,23 @@
 
 codes:
   flags:
-    title: Flags
-    codes:
-      carers_approval_not_confirmed: {label: The carers' approval for a lasting placement is not confirmed}
-      concerns_not_booked: {label: Concerns about the plan are not booked for panel}
-      special_guardianship_not_booked: {label: Special guardianship is not booked for panel before the final court date}
+    carers_approval_not_confirmed: The carers' approval for a lasting placement is not confirmed
+    concerns_not_booked: Concerns about the plan are not booked for panel
+    special_guardianship_not_booked: Special guardianship is not booked for panel before the final court date
   actions:
-    title: Actions
-    codes:
-      provide_deferred_information: {label: Provide the information for which the panel deferred}
-      add_minutes_to_child_file: {label: Add the minutes to the child's file}
-      add_minutes_to_carer_file: {label: Add the minutes to the carers' file}
-      present_carers_to_fostering_panel: {label: Present the carers to the Fostering Panel}
-      refer_to_complex_cases_panel: {label: Refer the child to the Complex Cases Panel}
+    provide_deferred_information: Provide the information for which the panel deferred
+    add_minutes_to_child_file: Add the minutes to the child's file
+    add_minutes_to_carer_file: Add the minutes to the carers' file
+    present_carers_to_fostering_panel: Present the carers to the Fostering Panel
+    refer_to_complex_cases_panel: Refer the child to the Complex Cases Panel
   roles:
-    title: Roles
-    codes:
-      childrens_finance_manager: {label: Children's finance manager}
-      deputy_director_children_and_families: {label: Deputy Director for Children and Families}
-      operations_manager_cla: {label: Operations manager for children looked after}
-      operations_manager_leaving_care: {label: Operations manager for leaving care}
-      operations_manager_other: {label: Other operations manager}
-      p2i_coordinator: {label: P2i coordinator}
-      strategic_manager_resources: {label: Strategic Manager Resources}
+    childrens_finance_manager: Children's finance manager
+    deputy_director_children_and_families: Deputy Director for Children and Families
+    operations_manager_cla: Operations manager for children looked after
+    operations_manager_leaving_care: Operations manager for leaving care
+    operations_manager_other: Other operations manager
+    p2i_coordinator: P2i coordinator
+    strategic_manager_resources: Strategic Manager Resources
 
 facts:
   has_social_worker:
@@ -177,7 +171,9 @@ facts:
   carers_approval_confirmed:
     type: boolean
     means: Whether it is confirmed, for the current match, that the carers are approved for permanent placements.
-  carers_found_unapproved_on: { type: date, means: "Day on which it was recorded that the carers are not approved for permanent placements." }
+  carers_found_unapproved_on:
+    type: date
+    means: "Day on which it was recorded that the carers are not approved for permanent placements."
   carers_approved_long_term_on:
     type: date
     planned: true

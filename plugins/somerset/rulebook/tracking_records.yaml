@@ -1,0 +1,102 @@
+# The form and the trackers that staff fill in for tracking.yaml, and the facts that they give.
+
+forms:
+- code: permanence_tracking
+  title: Tracking of a permanence plan
+  about: case
+  clauses: [SOM-TRACKER-10, SOM-ATTENDANCE-01]
+  schema:
+    type: object
+    additionalProperties: false
+    required: [panelDate]
+    properties:
+      panelDate: { type: string, format: date, description: Day of the panel that looked at the plan }
+      permanencePlanningMeetingHeld: &question
+        type: object
+        additionalProperties: false
+        required: [answer]
+        description: Whether a permanence planning meeting has taken place
+        properties:
+          answer: { enum: ['yes', 'no', not_applicable] }
+          comment: { type: string, maxLength: 4000 }
+      relevantPeopleAwareAndActing:
+        <<: *question
+        description: Whether the staff involved, such as family finders, know the plan and are acting on it
+      returnHomeAssessmentsUnderWay:
+        <<: *question
+        description: Whether all assessments for a return home are under way, with clear dates
+      familyAndFriendsViabilityStarted:
+        <<: *question
+        description: Whether relatives or friends could care for the child, and their viability is being assessed
+      orderOptionsAssessed:
+        <<: *question
+        description: Whether adoption, a private-law order or permanent fostering is possible, and is being assessed with clear dates
+      siblingAssessmentNeeded:
+        <<: *question
+        description: Whether a sibling assessment is needed
+      outsideCarersIdentified:
+        <<: *question
+        description: Whether permanent carers outside the family have been identified
+      timescalesMeetNeeds:
+        <<: *question
+        description: Whether the timescales meet the child's needs
+      concernsIdentified: { type: boolean, description: Whether tracking raised a concern about permanence }
+      nextStep: { type: string, maxLength: 4000, description: What is to happen next }
+
+trackers:
+- code: permanence_panel_tracker
+  title: Children whose permanence plans the panel tracks
+  clauses: [SOM-TRACKER-01]
+  schema:
+    type: object
+    additionalProperties: false
+    properties:
+      trackedOn: { type: string, format: date, description: Day from which the child is tracked }
+      lastLookedAtOn: { type: string, format: date, description: Day on which the panel last looked at the plan }
+      concernsIdentified: { type: boolean, description: Whether tracking raised a concern about permanence }
+      comment: { type: string, maxLength: 4000, description: The panel's notes }
+- code: legal_gateway_decisions
+  title: Decisions of the Legal Gateway panel and their progress
+  clauses: [SOM-TRACKER-11]
+  schema:
+    type: object
+    additionalProperties: false
+    properties:
+      gatewayDecisionOn: { type: string, format: date, description: Day of the decision }
+      agreedTimescaleOn: { type: string, format: date, description: Day by which it is to be carried out }
+      updateTimetabledOn: { type: string, format: date, description: Sitting for which an update is scheduled }
+      updateFrom: { type: string, pattern: '^[a-z0-9_]{1,80}$', description: The role that gives the update }
+      progressedOn: { type: string, format: date, description: Day on which the decision was carried out }
+      comment: { type: string, maxLength: 4000, description: Progress so far }
+
+recorded:
+  - { fact: tracked, from: tracker_entry, where: &tracked { tracker: permanence_panel_tracker, left_on: null }, value: true }
+  - { fact: tracking_form_on, from: form, where: { form: permanence_tracking }, since: became_looked_after_on, member: date }
+  # The answers are the form's fields, so a question without one is known to be unanswered.
+  - { fact: tracking_answers, from: form, where: { form: permanence_tracking }, since: became_looked_after_on, value: [] }
+
+  - { fact: concerns_identified, from: tracker_entry, where: *tracked }
+  - { fact: concerns_identified, from: tracker_entry, where: *tracked, dated_by: last_looked_at_on }
+  - { fact: concerns_identified, from: form, where: { form: permanence_tracking } }
+  - { fact: concerns_raised_on, from: tracker_entry, where: &concerns { <<: *tracked, concerns_identified: true }, member: date }
+  - { fact: concerns_raised_on, from: tracker_entry, where: *concerns, dated_by: last_looked_at_on, member: last_looked_at_on }
+  - fact: concerns_raised_on
+    from: form
+    where: { form: permanence_tracking, concerns_identified: true }
+    since: became_looked_after_on
+    member: date
+  - { fact: tracking_panels, from: booking, where: { request_type: permanence_plan_tracking }, take: all, member: panel_date }
+
+  # A Gateway decision is followed until it is carried out.
+  - fact: gateway_decision_on
+    from: tracker_entry
+    where: &open_decision { tracker: legal_gateway_decisions, left_on: null, progressed_on: null }
+    take: first
+  - { fact: agreed_timescale_on, from: tracker_entry, where: *open_decision, take: first }
+  - { fact: update_timetabled_on, from: tracker_entry, where: *open_decision, take: all }
+  - fact: update_timetabled_on
+    from: booking
+    where: { request_type: legal_gateway_decision_review }
+    since: gateway_decision_on
+    take: all
+    member: panel_date
