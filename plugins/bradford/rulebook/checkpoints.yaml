@@ -24,6 +24,7 @@ clauses:
       before it is. Dates of reviews are entered, not computed. A child who has a plan by now, or is on remand, is not
       listed as overdue. If imported records do not show the second review, the plan is due four months after the child
       came into care.
+    values: {plan_due_after_start_of_care: &plan_due 4 calendar_months}
   - id: BRA-CHECKPOINT-04
     at: '7.2.2'
     topic: checkpoint
@@ -344,7 +345,7 @@ rules:
     rule:
       threshold:
         anchor: became_looked_after_on
-        limit: 4 calendar_months
+        limit: *plan_due
         comparison: more_than
         flag: plan_missing_at_second_review
 
@@ -361,7 +362,7 @@ rules:
         reads: [review_number, reviews, reviews_known_from, permanence_plan_on, has_permanence_plan]
         returns: []
 
-  # A need that stands from its trigger until the review is held: see src/rules/further_review.rs.
+  # A need that stands from its trigger until the review is held: see further_review.yaml.
   - clauses: [BRA-CHECKPOINT-04]
     concerns:
       any:
@@ -375,24 +376,27 @@ rules:
         - {fact: trigger, one_of: [assessments_incomplete_at_second_review, new_option_emerged]}
     responsible: independent_reviewing_officer
     rule:
-      coded:
-        name: further_review
-        reads: &further_review_reads [second_statutory_review_on, assessments_incomplete_at_second_review, assessments, assessment_completed_on,
-          new_option_emerged, new_option_emerged_on, outcome_known_on, further_review_held_on, trigger, triggers,
-          last_review_on]
-        returns: [further_review_required, convened_by, outcome_known_on]
+      lookup:
+        rows: [{when: {fact: further_review_is_needed, is: true}, gives: {convened_by: independent_reviewing_officer}}]
+        otherwise: {convened_by: null}
+        repeats: {further_review_required: further_review_is_needed, outcome_known_on: review_outcome_known_on}
 
-  # Discussion, Challenge Panel, Permanence Panel: see src/rules/residential_steps.rs.
+  # Discussion, Challenge Panel, Permanence Panel: see residential_steps.yaml.
   - clauses: [BRA-CHECKPOINT-05]
     concerns: {fact: placement_type, is: residential}
     also: [booking]
     responsible: social_worker
     rule:
-      coded:
-        name: residential_steps
-        reads: [placement_type, placement_started_on, placement_ended_on, permanence_discussion, challenge_panel_review, permanence_panel,
-          permanence_panel_on, permanence_panel_appropriate, steps, steps_done, request_type, facts_known_to, residential_match_heard_on]
-        returns: [due, discussion_due_from, next_step, reasons]
+      must_be_recorded:
+        requires:
+          any:
+            - {fact: residential_steps_are_due, is: false}
+            - not: {fact: request_type, is: residential_match}
+            - {fact: residential_is_challenged, is: true}
+        flag: challenge_panel_review_missing
+        effect: reason
+        returns: {reasons: reasons}
+    repeats: {due: residential_steps_are_due, discussion_due_from: residential_steps_due_from, next_step: next_residential_step}
 
   - clauses: [BRA-CHECKPOINT-06]
     concerns: {fact: placement_type, is: residential}
@@ -617,7 +621,10 @@ rules:
     next_step: Call a further review once the outcome is known, so that it can ratify the plan.
     when: {all: [*child, {any: [{fact: last_review_on, known: true}, {fact: second_statutory_review_on, on_or_before: as_of}]}]}
     rule:
-      coded: {name: further_review_due, reads: *further_review_reads, returns: []}
+      must_be_recorded:
+        requires: {fact: further_review_is_needed, is: false}
+        flag: further_review_required
+        since: further_review_due_from
 
   # One step at a time. A step before the placement began was about another one.
   - &residential_step

@@ -408,8 +408,9 @@ rules:
     when: {all: [*at_home_under_order, {fact: last_completed_on, after: placement_started_on}]}
     rule: *quarterly
 
-  # Signatures in their order, then the first sitting in time: see src/rules/report_sign_off.rs.
-  - clauses: [BRA-EXCEPTION-09]
+  # Signatures in their order, then the first sitting in time: see signatures.yaml.
+  - &sign_off
+    clauses: [BRA-EXCEPTION-09]
     concerns:
       any:
         - {fact: social_worker_signed_on, absent: false}
@@ -420,8 +421,14 @@ rules:
     also: [plan_check]
     responsible: team_manager
     rule:
-      coded:
-        name: report_sign_off
-        reads: [social_worker_signed_on, team_manager_signed_at, signatures, social_worker_signature, team_manager_signature,
-          panel_dates]
-        returns: [ready_for_panel, missing_signatures, target_panel_on]
+      checklist:
+        required:
+          - {item: social_worker, met_when: {fact: social_worker_has_signed, is: true}}
+          - {item: team_manager, met_when: {fact: team_manager_has_signed, is: true}}
+        returns: {complete: ready_for_panel, missing: missing_signatures}
+
+  - <<: *sign_off
+    rule:
+      target_sitting:
+        earliest: {papers_due_from: report_ready_at}
+        returns: {target: target_panel_on}

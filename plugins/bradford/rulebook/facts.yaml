@@ -266,7 +266,10 @@ facts:
   tracker_meeting:
     type: { one_of: [date, date_time, boolean, text] }
     means: Day of the tracker meeting, or whether there was one.
-  tracker_meeting_id: { type: { one_of: [text, integer] }, means: "The tracker meeting that decided the move." }
+  tracker_meeting_id:
+    type: { one_of: [date, text, integer] }
+    planned: true
+    means: The tracker meeting that decided the move.
   section: { type: text, means: "Section of the tracker, by letter or code; the one that a moving child is in." }
   to_section: { type: text, means: "Section that the child is to join." }
   outcome: { type: { code: null }, means: "The outcome of the panel, or of the tracker meeting." }

@@ -117,6 +117,30 @@ derived:
     means: The decisions that are not on the tracking sheet.
     entries: unmarked_decisions
     where: [{not: {member: entry, among: decisions_on_sheet}}]
+  children_with_summary_listed: {means: The children in the list of summaries., all: child, of: summaries, if_unknown: ignore}
+  children_without_own_summary:
+    means: The children whose own entry does not show a summary.
+    all: child
+    of: children
+    where: [{member: summary_recorded_on, yes: false}, {member: summary, yes: false}, {member: summary_recorded, yes: false}]
+    planned: true
+    if_unknown: ignore
+  children_with_summary_overdue:
+    means: The children who have no summary after the day of the sitting.
+    entries: children_without_own_summary
+    where: [&sitting_is_over {fact: panel_date, before: as_of}, {not: {member: entry, among: children_with_summary_listed}}]
+    if_unknown: ignore
+  one_summary_is_overdue:
+    means: Whether no summary is recorded after the day of the sitting.
+    holds: {all: [*sitting_is_over, {fact: summary_recorded_on, yes: false}, {fact: children_with_summary_listed, known: false}]}
+    if_unknown: ignore
+  overdue_summaries:
+    means: The children whose summary is overdue; yes or no if the question is about one child and does not name it.
+    first_of:
+      - when: {all: [{fact: children, absent: true}, {any: [{fact: summary_recorded_on, absent: false}, {fact: summaries, absent: false}]}]}
+        fact: one_summary_is_overdue
+      - {fact: children_with_summary_overdue}
+    if_unknown: ignore
 
 rules:
   - clauses: [BRA-RECORD-01]
@@ -126,7 +150,7 @@ rules:
         from: [{fact: panel_date, offset: 0 calendar_days}]
         returns: {due: summary_due_on}
 
-  # Whose file still lacks it: see src/rules/decision_summary.rs.
+  # Whose file still lacks it.
   - clauses: [BRA-RECORD-01]
     concerns:
       any:
@@ -134,11 +158,14 @@ rules:
         - {fact: summaries, absent: false}
         - {fact: summary_recorded_on, absent: false}
     responsible: court_consultant
+    message: Summary overdue.
     rule:
-      coded:
-        name: decision_summary
-        reads: [panel_date, children, summaries, summary_recorded_on]
-        returns: [summary_due_on, summary_overdue]
+      due_date:
+        from: [{fact: panel_date, offset: 0 calendar_days}]
+        met_when: {fact: overdue_summaries, yes: false}
+        flag: summary_overdue
+        returns: {due: summary_due_on}
+    repeats: {summary_overdue: overdue_summaries}
 
   - clauses: [BRA-RECORD-02]
     responsible: court_consultant

@@ -188,24 +188,83 @@ clauses:
     kind: rule
     says: Unfinished actions are carried to the next meeting, finished ones drop off.
 
+derived:
+  # A question has the table of possible carers, or the facts of one carer.
+  rows_not_contacted:
+    means: The rows of the possible carers who have not been contacted directly.
+    entries: potential_carers
+    where: [{member: contacted_directly, yes: false}, {member: contacted_directly_on, yes: false}]
+    if_unknown: ignore
+  names_not_contacted: {means: The names in those rows., all: [name, relationship, relation, role], of: rows_not_contacted, if_unknown: ignore}
+  is_about_one_carer:
+    means: Whether the question is about one possible carer and has no table.
+    holds:
+      all:
+        - {fact: potential_carers, known: false}
+        - any: [{fact: contacted_directly, absent: false}, {fact: wants_assessment, known: true}]
+    if_unknown: ignore
+  one_carer_not_contacted:
+    means: Whether that carer has not been contacted directly.
+    holds: {all: [{fact: is_about_one_carer, is: true}, {fact: contacted_directly, yes: false}]}
+    if_unknown: ignore
+  one_carer_name: {means: The name or relationship of that carer., first_of: [name, relationship], if_unknown: ignore}
+  one_carer_as_list: {means: That name as a list., entries: one_carer_name, if_unknown: ignore}
+  carers_not_contacted:
+    means: The possible carers who have not been contacted directly; yes or no for one carer without a name.
+    first_of:
+      - {when: {all: [{fact: is_about_one_carer, is: true}, {fact: one_carer_name, known: false}]}, fact: one_carer_not_contacted}
+      - {when: {fact: one_carer_not_contacted, is: true}, fact: one_carer_as_list}
+      - {fact: names_not_contacted}
+    if_unknown: ignore
+
+  negative_rows:
+    means: The rows of the possible carers with a completed, negative viability assessment.
+    entries: potential_carers
+    where: [{member: viability_outcome, is: negative}, {not: {member: viability_completed_on, after: as_of}}]
+    if_unknown: ignore
+  rows_without_view:
+    means: The number of those rows that do not say whether the carer opposes the decision.
+    count: negative_rows
+    where: [{member: opposes_decision, known: false}]
+    if_unknown: ignore
+  rows_without_letter:
+    means: The number of those carers who have not been informed in writing.
+    count: negative_rows
+    where: [{member: advised_in_writing, yes: false}, {member: advised_in_writing_on, yes: false}]
+    if_unknown: ignore
+  rows_without_copy:
+    means: The number of those carers who have not been sent a copy.
+    count: negative_rows
+    where: [{member: assessment_copy_sent, yes: false}, {member: assessment_copy_sent_on, yes: false}]
+    if_unknown: ignore
+
 rules:
   - clauses: [BRA-FORM-06]
     responsible: social_worker
     rule:
-      coded:
-        name: carers_contacted
-        reads: [potential_carers, contacted_directly, wants_assessment, name, relationship]
-        returns: [carer_not_contacted]
+      must_be_recorded:
+        requires: {all: [{fact: rows_not_contacted, known: false}, {fact: one_carer_not_contacted, is: false}]}
+        flag: carer_not_contacted
+    repeats: {carer_not_contacted: carers_not_contacted}
 
-  # Each row of the table, or the one carer that a question is about: see src/rules/negative_viability.rs.
+  # Each row of the table, or the one carer that a question is about.
   - clauses: [BRA-FORM-07]
     responsible: social_worker
     rule:
-      coded:
-        name: negative_viability
-        reads: [potential_carers, viability_outcome, assessment_completed_on, opposes_decision, advised_in_writing,
-          assessment_copy_sent]
-        returns: [missing_steps]
+      checklist:
+        required:
+          - item: opposes_decision
+            met_when:
+              all:
+                - {fact: rows_without_view, is: 0}
+                - any:
+                    - &not_negative {any: [{not: {fact: viability_outcome, is: negative}}, {fact: assessment_completed_on, after: as_of}]}
+                    - {fact: opposes_decision, known: true}
+          - item: advised_in_writing
+            met_when: {all: [{fact: rows_without_letter, is: 0}, {any: [*not_negative, {fact: advised_in_writing, yes: true}]}]}
+          - item: assessment_copy_sent
+            met_when: {all: [{fact: rows_without_copy, is: 0}, {any: [*not_negative, {fact: assessment_copy_sent, yes: true}]}]}
+        returns: {missing: missing_steps}
     unmet: [{result: missing_steps, flag: carer_not_told, when: {fact: facts_known_to, absent: false}}]
 
   - clauses: [BRA-FORM-12]

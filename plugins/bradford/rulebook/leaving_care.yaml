@@ -32,22 +32,65 @@ clauses:
     says: Group living for care leavers takes ages 16 to 19 for up to 18 months.
     reading: The age counts on moving in; turning 20 does not end the stay.
 
+derived:
+  day_after_foster_care: {means: The day after the last foster placement ended., date: foster_care_ended_on, offset: 1 calendar_days, planned: true}
+  is_fostered_adult:
+    means: Whether the young person is 18 or over and was fostered until then, as recorded or as the episodes show.
+    holds:
+      all:
+        - {fact: date_of_birth, on_or_before: {fact: as_of, offset: &adulthood -18 years}}
+        - any:
+            - {fact: in_foster_placement_before_18, yes: true}
+            - all:
+                - &stored {fact: facts_known_to, absent: false}
+                - {fact: in_foster_placement_before_18, absent: true}
+                - any:
+                    - {fact: date_of_birth, on_or_before: {fact: day_after_foster_care, offset: *adulthood}}
+                    - {fact: placement_type, one_of: [foster_placement, connected_person]}
+    if_unknown: ignore
+  start_in_course: {means: The first day that is given under course., first: [starts_on, date], of: course, if_unknown: ignore}
+  end_in_course: {means: The last day that is given under course., last: [ends_on, date], of: course, if_unknown: ignore}
+  course_first_day: {means: The first day of the course., first_of: [start_in_course, course_start_on], if_unknown: ignore}
+  course_last_day: {means: The last day of the course., first_of: [end_in_course, course_end_on], if_unknown: ignore}
+  lodger_until:
+    means: The last day of a course that a fostered young person began before 18 and has not finished.
+    first_of:
+      - fact: course_last_day
+        when:
+          all:
+            - {fact: is_fostered_adult, is: true}
+            - not: {fact: date_of_birth, on_or_before: {fact: course_first_day, offset: *adulthood}}
+            - {fact: course_last_day, on_or_after: as_of}
+    if_unknown: ignore
+  years_of_staying_put_end: {means: The date of birth plus the age limit for Staying Put., date: date_of_birth, offset: 21 years}
+  day_after_those_years: {means: The day after that., date: years_of_staying_put_end, offset: 1 calendar_days}
+  staying_put_ends_on:
+    means: The birthday on which Staying Put ends, if it is possible now.
+    first_of:
+      - when:
+          any:
+            - {fact: is_fostered_adult, is: false}
+            - {fact: lodger_until, known: true}
+            - {fact: date_of_birth, on_or_before: {fact: as_of, offset: &age_limit -21 years}}
+      # A birthday on 29 February is on 1 March in other years.
+      - {when: {fact: date_of_birth, after: {fact: years_of_staying_put_end, offset: *age_limit}}, fact: day_after_those_years}
+      - years_of_staying_put_end
+    if_unknown: ignore
+
 rules:
   - clauses: [BRA-OPTION-10]
     rule:
-      coded:
-        name: lodgings_after_fostering
-        reads: [date_of_birth, in_foster_placement_before_18, course, course_start_on, course_end_on, facts_known_to,
-          placement_type, foster_care_ended_on]
-        returns: [option, ends_on]
+      lookup:
+        rows: [{when: {fact: lodger_until, known: true}, gives: {option: post_fostering_lodgings}}]
+        otherwise: {option: null}
+        repeats: {ends_on: lodger_until}
 
   - clauses: [BRA-OPTION-11]
     rule:
-      coded:
-        name: staying_put
-        reads: [date_of_birth, in_foster_placement_before_18, course, course_start_on, course_end_on, facts_known_to,
-          placement_type, foster_care_ended_on]
-        returns: [option, ends_on, requires]
+      lookup:
+        rows: [{when: {fact: staying_put_ends_on, known: true}, gives: {option: staying_put, requires: living_together_agreement}}]
+        otherwise: {option: null, requires: null}
+        repeats: {ends_on: staying_put_ends_on}
 
   - clauses: [BRA-OPTION-12]
     rule:
@@ -65,7 +108,7 @@ rules:
         given: [documents, requirements_met]
         required: [host_match_assessment, living_together_agreement]
         returns: {missing: missing_requirements}
-    unmet: [{result: missing_requirements, flag: requirement_missing, when: &stored {fact: facts_known_to, absent: false}}]
+    unmet: [{result: missing_requirements, flag: requirement_missing, when: *stored}]
 
   - clauses: [BRA-OPTION-13]
     rule:

@@ -37,6 +37,34 @@ clauses:
     says: Papers show how the child took part, the danger statements and the safety statements.
     reading: Each paper by itself; where several are asked about, an element is missing if one of them lacks it.
 
+derived:
+  papers_received: {means: The papers that have been received., entries: documents, if_unknown: ignore}
+  latest_versions: {means: The last version of each paper., entries: documents, one_per: document, if_unknown: ignore}
+  current_papers:
+    means: The papers to check. For a stored booking only the last version of each counts.
+    first_of: [{when: &stored {fact: facts_known_to, absent: false}, fact: latest_versions}, {fact: papers_received}]
+    if_unknown: ignore
+  papers_with_contents: {means: The papers whose contents are recorded., entries: current_papers, where: [{member: contents, absent: false}], if_unknown: ignore}
+  only_papers_count:
+    means: Whether only the papers' own contents count. For a stored booking, contents joins all papers and would hide a gap in one.
+    holds: {all: [*stored, {fact: elements, absent: true}, {fact: papers_with_contents, known: true}]}
+    if_unknown: ignore
+  papers_without_involvement:
+    means: The number of papers with recorded contents but without the child's involvement.
+    count: papers_with_contents
+    where: [{not: {member: contents, contains: child_involvement}}]
+    if_unknown: ignore
+  papers_without_danger:
+    means: The number of papers with recorded contents but without danger statements.
+    count: papers_with_contents
+    where: [{not: {member: contents, contains: danger_statements}}]
+    if_unknown: ignore
+  papers_without_safety:
+    means: The number of papers with recorded contents but without safety statements.
+    count: papers_with_contents
+    where: [{not: {member: contents, contains: safety_statements}}]
+    if_unknown: ignore
+
 rules:
   - clauses: [BRA-DEADLINE-01]
     also: [paperwork, sittings]
@@ -139,9 +167,28 @@ rules:
         - {fact: safety_statements, absent: false}
     responsible: social_worker
     rule:
-      coded:
-        name: signs_of_safety
-        reads: [elements, contents, child_involvement, danger_statements, safety_statements, documents, facts_known_to]
-        returns: [signs_of_safety_complete, missing_elements]
-    complete: [signs_of_safety_complete]
+      checklist:
+        required:
+          - item: child_involvement
+            met_when:
+              any:
+                - all: [{fact: papers_with_contents, known: true}, {fact: papers_without_involvement, is: 0}]
+                - all:
+                    - {fact: only_papers_count, is: false}
+                    - any: [{fact: elements, contains: child_involvement}, {fact: contents, contains: child_involvement}, {fact: child_involvement, yes: true}]
+          - item: danger_statements
+            met_when:
+              any:
+                - all: [{fact: papers_with_contents, known: true}, {fact: papers_without_danger, is: 0}]
+                - all:
+                    - {fact: only_papers_count, is: false}
+                    - any: [{fact: elements, contains: danger_statements}, {fact: contents, contains: danger_statements}, {fact: danger_statements, yes: true}]
+          - item: safety_statements
+            met_when:
+              any:
+                - all: [{fact: papers_with_contents, known: true}, {fact: papers_without_safety, is: 0}]
+                - all:
+                    - {fact: only_papers_count, is: false}
+                    - any: [{fact: elements, contains: safety_statements}, {fact: contents, contains: safety_statements}, {fact: safety_statements, yes: true}]
+        returns: {complete: signs_of_safety_complete, missing: missing_elements}
     unmet: [{result: signs_of_safety_complete, flag: paper_incomplete, when: {any: [{fact: elements, absent: false}, {fact: contents, absent: false}]}}]

@@ -173,19 +173,14 @@ rules:
 
   - clauses: [BRA-ROUTE-03]
     rule:
-      coded:
-        name: permanent_match
-        reads: [panel_decisions, panel_hearings, request_type, outcome, decided_on, panel_date, panel, match_approved_on,
-          facts_known_to, placement_started_on, matched, last_match_approved_on]
-        returns: [permanent, permanent_from]
+      lookup:
+        rows: [{when: {fact: fostering_permanent_from, known: true}, gives: {permanent: true}}]
+        otherwise: {permanent: false}
+        repeats: {permanent_from: fostering_permanent_from}
 
   - clauses: [BRA-ROUTE-04]
     rule:
-      coded:
-        name: residential_approval
-        reads: [panel_decisions, panel_hearings, request_type, outcome, decided_on, panel_date, panel, long_term_residential,
-          placement_type, placement_started_on, planned_months, planned_end_on, facts_known_to, residential_match_approved_on]
-        returns: [panel_approval_required, panel_approved]
+      lookup: {rows: [], repeats: {panel_approval_required: residential_is_long_term, panel_approved: residential_is_approved}}
 
   - clauses: [BRA-ROUTE-05]
     when: {all: [{fact: placement_type, is: connected_person}, {fact: meets_long_term_needs, is: false}]}
@@ -207,11 +202,11 @@ rules:
             - any: [{fact: request_type, is: care_order_discharge}, {fact: panel_hearings, absent: false}]
     responsible: social_worker
     rule:
-      coded:
-        name: discharge_heard
-        reads: [discharge_application_issued_on, proceedings_issued_on, panel_hearings, panel_decisions, panel_date, request_type,
-          facts_known_to, discharge_heard_on]
-        returns: [discharge_without_panel]
+      must_be_recorded:
+        requires: {any: [{not: {fact: discharge_issued_on, on_or_before: as_of}}, {fact: discharge_heard_in_time, is: true}]}
+        flag: discharge_without_panel
+        since: discharge_issued_on
+        returns: {raised: discharge_without_panel}
 
   - clauses: [BRA-ROUTE-07]
     concerns: {not: &child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}}

@@ -261,7 +261,7 @@ rules:
         returns: {due: next_feedback_due_on, overdue: feedback_overdue, non_working_day: non_working_day}
     otherwise: {next_feedback_due_on: not_applicable, feedback_overdue: false}
 
-  # A move needs a tracker meeting: see src/rules/tracker_move.rs.
+  # A move needs a tracker meeting: see tracker_moves.yaml.
   - clauses: [BRA-TRACKER-05]
     concerns:
       any:
@@ -271,11 +271,17 @@ rules:
         - {fact: tracker_meeting, absent: false}
         - {fact: tracker_meeting_id, absent: false}
     rule:
-      coded:
-        name: tracker_move
-        reads: [section, from, to, to_section, outcome, tracker_meeting, tracker_meeting_id, meeting_on, meeting_date,
-          permanence_achieved]
-        returns: [accepted, outcome, from, to, date, error]
+      lookup:
+        rows:
+          - when: {fact: has_tracker_meeting, is: false}
+            gives: {accepted: false, error: tracker_meeting_required}
+            flag: tracker_meeting_required
+            effect: block
+          # BRA-TRACKER-08 raises the finding for this refusal.
+          - when: {fact: accepted_move, known: false}
+            gives: {accepted: false, error: permanence_not_achieved}
+        otherwise: {accepted: true, error: null}
+        repeats: {outcome: accepted_move, from: section_left, to: section_joined, date: accepted_move_on}
 
   - clauses: [BRA-TRACKER-08]
     concerns:
@@ -286,10 +292,16 @@ rules:
         - {fact: tracker_meeting, absent: false}
         - {fact: tracker_meeting_id, absent: false}
     rule:
-      coded:
-        name: tracker_archive
-        reads: [section, to, to_section, outcome, tracker_meeting, tracker_meeting_id, meeting_on, meeting_date, permanence_achieved]
-        returns: [accepted, outcome, date, error]
+      lookup:
+        rows:
+          - when: {fact: is_to_be_archived, is: false}
+            gives: {accepted: true, outcome: null, error: null}
+          - when: {fact: permanence_achieved, is: true}
+            gives: {accepted: true, outcome: archived, error: null}
+          - gives: {accepted: false, outcome: null, error: permanence_not_achieved}
+            flag: permanence_not_achieved
+            effect: block
+        repeats: {date: accepted_archive_on}
 
   # One of the section's leads (BRA-TRACKER-02) adds the child.
   - clauses: [BRA-TRACKER-06]
@@ -351,11 +363,10 @@ rules:
 
   - clauses: [BRA-TRACKER-07]
     rule:
-      coded:
-        name: fostering_section
-        reads: [option, date_of_birth, age, matched, matched_on, match_approved_on, permanence_panel_on, family_finding_referral_on,
-          facts_known_to]
-        returns: [section, joins_on]
+      lookup:
+        rows: [{when: {fact: joins_section_e_on, known: true}, gives: {section: E}}]
+        otherwise: {section: null}
+        repeats: {joins_on: joins_section_e_on}
 
   # What follows for stored records: see recorded.yaml. A question with a section is about an entry.
   - clauses: [BRA-TRACKER-06]

@@ -1,6 +1,6 @@
-//! Helpers to read facts and roles of entries, and to calculate birthdays.
+//! Helpers to read facts and roles of entries.
 
-use chrono::{Datelike, NaiveDate};
+use chrono::NaiveDate;
 use permanence_core::facts::FactValue;
 use permanence_plugin::Context;
 use permanence_plugin::reading::{day, member, text, value};
@@ -33,12 +33,6 @@ pub(crate) fn unknown(context: &Context<'_>, name: &str) -> bool {
 /// The role of an entry: the code itself, or the member `role`.
 pub(crate) fn role(entry: &FactValue) -> Option<&str> {
     text(entry).or_else(|| member(entry, &["role"]).and_then(text))
-}
-
-/// The birthday at an age. A birthday on 29 February is on 1 March in other years.
-pub(crate) fn birthday(born: NaiveDate, age: i32) -> Option<NaiveDate> {
-    let year = born.year() + age;
-    born.with_year(year).or_else(|| NaiveDate::from_ymd_opt(year, 3, 1))
 }
 
 /// Whether the facts are those of a stored child: the server then says how far its sources reach.

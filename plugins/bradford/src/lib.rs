@@ -26,8 +26,7 @@ impl CouncilPlugin for Bradford {
         context: &Context<'_>,
         rule: &Rule,
     ) -> Result<ClauseAnswer, CodedError> {
-        let answer = rules::of(name.as_str()).ok_or(CodedError::NotAnswered)?;
-        Ok(answer(context, rule))
+        rules::answer(name.as_str(), context, rule)
     }
 }
 

@@ -3,12 +3,13 @@
 //! Reviews on 12 February and 7 May 2025: a plan of 7 May was in time, a plan of 8 May was not.
 //! On 6 May the second review has not been held yet, so the first one counts.
 
-use chrono::{Months, NaiveDate};
+use chrono::NaiveDate;
+use permanence_core::calendar::Offset;
 use permanence_core::facts::FactValue;
 use permanence_core::{Certainty, FactName};
 use permanence_plugin::answering::{flag, give, raise};
-use permanence_plugin::reading::{day, entries, integer, member, value};
-use permanence_plugin::{ClauseAnswer, Context, Rule};
+use permanence_plugin::reading::{day, entries, integer, member, period, value};
+use permanence_plugin::{ClauseAnswer, CodedError, Context, Rule};
 
 use crate::ask::yes;
 
@@ -90,11 +91,11 @@ fn status(context: &Context<'_>) -> Status {
     }
 }
 
-/// The day of the second review. If the records begin late, it is taken to be within four months of the start of care.
-fn missing_from(context: &Context<'_>) -> Option<NaiveDate> {
+/// The day of the second review. If the records begin late, it is assumed to be within this period from the start of care.
+fn missing_from(context: &Context<'_>, within: Offset) -> Option<NaiveDate> {
     let begins_late = !context.facts().is_absent("reviews_known_from");
     let care = day(context, "became_looked_after_on").filter(|_| begins_late);
-    let latest = care.and_then(|care| care.checked_add_months(Months::new(4))?.succ_opt());
+    let latest = care.and_then(|care| within.from(care)?.succ_opt());
     let listed = judged(context)?.on?;
     Some(latest.map_or(listed, |latest| latest.min(listed)))
 }
@@ -110,11 +111,7 @@ fn no_plan(answer: &mut ClauseAnswer, context: &Context<'_>, rule: &Rule, code: 
         finding.missing.clear();
     }
     // If the records begin late, the only review in them may be a later one than the first.
-    let only_one = status(context) == Status::DueAtSecond;
-    if !only_one {
-        finding.ran_out_on = missing_from(context);
-    }
-    if only_one
+    if status(context) == Status::DueAtSecond
         && !context.facts().is_absent("reviews_known_from")
         && let Ok(second) = FactName::new("second_statutory_review_on")
     {
@@ -122,7 +119,7 @@ fn no_plan(answer: &mut ClauseAnswer, context: &Context<'_>, rule: &Rule, code: 
     }
 }
 
-pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
+pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> Result<ClauseAnswer, CodedError> {
     let mut answer = ClauseAnswer::default();
     let status = status(context);
     let name = match status {
@@ -134,8 +131,12 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     give(&mut answer, "plan_status", name);
     if status == Status::MissingAtSecond {
         no_plan(&mut answer, context, rule, "plan_missing_at_second_review");
+        let within = period(context, rule, "plan_due_after_start_of_care")?;
+        if let Some(finding) = answer.findings.last_mut() {
+            finding.ran_out_on = missing_from(context, within);
+        }
     }
-    answer
+    Ok(answer)
 }
 
 /// The warning at the first review, which is not drift yet.
