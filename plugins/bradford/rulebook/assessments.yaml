@@ -5,7 +5,7 @@ clauses:
     at: '6.1.2'
     topic: assessment
     kind: data
-    says: Assessment and plan look at stability, needs, contact and identity, and support.
+    says: The assessment and the plan cover stability, needs, contact and identity, and support.
     held_in:
       - form:
           form: permanence_plan
@@ -16,13 +16,13 @@ clauses:
     at: '6.1.1; 6.1.3'
     topic: assessment
     kind: text
-    says: Work to keep families together comes first, weighed against the risk; families and networks are brought in wherever
-      possible.
+    says: Work to keep a family together comes first and is balanced against the risk. Families and their networks are
+      involved wherever possible.
   - id: BRA-ASSESSMENT-03
     at: '6.1.4'
     topic: assessment
     kind: data
-    says: A family group conference or a Signs of Safety family meeting is held as early as possible.
+    says: A family group conference or a Signs of Safety family meeting should be held as early as possible.
     held_in:
       - form: {form: family_group_conference, fields: [referredOn, heldOn, childTookPart, potentialCarersIdentified]}
       - form: {form: signs_of_safety_family_meeting, fields: [referredOn, heldOn, childTookPart, potentialCarersIdentified]}
@@ -33,9 +33,9 @@ clauses:
     at: App. 2, opening
     topic: assessment
     kind: rule
-    says: In the PLO and under section 20 five early actions are expected.
-    reading: A sibling assessment is expected unless the child has no siblings; a risk assessment only where it is marked
-      as appropriate.
+    says: Five early actions are expected for a child in the Public Law Outline (PLO) process or under section 20.
+    reading: A sibling assessment is expected unless the child has no siblings. A risk assessment is expected only if it is
+      marked as appropriate.
 
 forms:
   - code: family_group_conference
@@ -52,7 +52,7 @@ forms:
         potentialCarersIdentified:
           type: array
           maxItems: 50
-          description: Possible carers who came up
+          description: Possible carers who were identified
           items: {type: string, minLength: 1, maxLength: 200}
 
   - code: signs_of_safety_family_meeting
@@ -95,7 +95,7 @@ rules:
         returns: {missing: missing_actions}
     otherwise: {missing_actions: []}
 
-  # Each action that no record shows is a task. The policy sets no day for them.
+  # Each action that no record shows is a task. The policy sets no due date for them.
   - clauses: [BRA-ASSESSMENT-04]
     responsible: social_worker
     when:

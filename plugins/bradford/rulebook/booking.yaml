@@ -1,18 +1,18 @@
-# Bringing a case to a sitting: who comes, and which sitting.
+# Bringing a case to a sitting: who attends, and which sitting.
 
 clauses:
   - id: BRA-ATTENDANCE-01
     at: Terms of Reference (App. 5), Attendance
     topic: attendance
     kind: rule
-    says: The case's team manager and its allocated social worker both come. Without one of them the case is not ready to
-      be heard.
-    reading: A flag for this case; the chair may defer it. It does not touch the quorum.
+    says: The allocated social worker and the team manager must both attend for their case. If either is missing, the case
+      is not ready to be heard.
+    reading: Only this case is flagged, and the chair may defer it. The quorum is not affected.
   - id: BRA-ATTENDANCE-02
     at: Terms of Reference (App. 5), Attendance
     topic: attendance
     kind: data
-    says: The team manager who comes knows the case well enough to present it; the record says yes or no.
+    says: The team manager who attends must know the case well enough to present it. This is recorded as yes or no.
     held_in:
       - fact: {fact: team_manager_has_sufficient_knowledge}
       - form: {form: case_update, fields: [teamManagerHasSufficientKnowledge]}
@@ -23,7 +23,7 @@ clauses:
     at: Terms of Reference (App. 5), Frequency
     topic: attendance
     kind: data
-    says: Social worker and team manager report on their cases in speech and in writing.
+    says: The social worker and the team manager give a verbal and a written update on their cases.
     held_in:
       - form: {form: case_update, fields: [presentedBy, verbalUpdate, writtenUpdate]}
       - entries: {clause: BRA-ATTENDANCE-01, entries: [social_worker, team_manager]}
@@ -34,8 +34,8 @@ clauses:
     at: Terms of Reference (App. 5), Documentation (derived)
     topic: booking
     kind: rule
-    says: A case is offered the first sitting whose papers are still in time when they are ready.
-    reading: Follows from the deadline; the policy only says that the administrator gives the dates.
+    says: A case is offered the first sitting for which its papers are ready by the deadline.
+    reading: This follows from the deadline for papers. The policy says only that the administrator provides the dates.
 
 forms:
   - code: case_update
@@ -48,8 +48,8 @@ forms:
       properties:
         panelDate: {type: string, format: date, description: Day of the sitting}
         presentedBy: {type: string, enum: [social_worker, team_manager], description: Who reports}
-        verbalUpdate: {type: string, maxLength: 20000, description: 'The update in speech, as noted'}
-        writtenUpdate: {type: string, maxLength: 20000, description: The update in writing}
+        verbalUpdate: {type: string, maxLength: 20000, description: 'The verbal update, as noted'}
+        writtenUpdate: {type: string, maxLength: 20000, description: The written update}
         teamManagerHasSufficientKnowledge:
           type: boolean
           description: Whether the team manager knows the case well enough to present it

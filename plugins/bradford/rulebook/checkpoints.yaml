@@ -1,63 +1,63 @@
-# The dates that a child's story implies: meetings, reviews, residential care.
+# The due dates that follow from a child's history: meetings, reviews, residential care.
 
 clauses:
   - id: BRA-CHECKPOINT-01
     at: App. 1 s4a; 6.4.3
     topic: checkpoint
     kind: rule
-    says: Long-term fostering gets a permanence meeting every year, before the statutory review, with carer and child asked
-      about adoption, special guardianship and child arrangements.
-    reading: Counts from the last such meeting, or from the approval of the match. The next one is held after it.
+    says: A child in long-term fostering has a permanence meeting every year, before the statutory review. Adoption, special
+      guardianship and child arrangements are discussed with the carer and the child.
+    reading: The year runs from the last of these meetings, or from the approval of the match. Only a later meeting counts
+      as the next one.
   - id: BRA-CHECKPOINT-02
     at: '6.4.3'
     topic: checkpoint
     kind: rule
-    says: Each statutory review of a child in long-term fostering asks whether permanence could come in one of five other
-      ways.
+    says: Each statutory review of a child in long-term fostering considers five other routes to permanence.
   - id: BRA-CHECKPOINT-03
     at: '7.2.1; 7.1.4'
     topic: checkpoint
     kind: rule
-    says: The permanence plan should be there at the first statutory review and must be there at the second.
-    reading: >-
-      A plan made after the review was not there at it. A review that is still to come is not judged; until then the one
-      before it is. Dates of reviews are entered, not computed. A child who has a plan by now, or is on remand, is not
-      listed as overdue. If imported records do not show the second review, the plan is due four months after the child
-      came into care.
+    says: A child should have a permanence plan at the first statutory review, and must have one at the second.
+    reading: A plan dated after a review does not count for that review. A future review is not checked; until it is held,
+      the previous review is. Review dates are entered, not calculated. A child who now has a plan, or is on remand, is not
+      listed as overdue. If imported records do not show the second review, the plan is due four months after the child came
+      into care.
     values: {plan_due_after_start_of_care: &plan_due 4 calendar_months}
   - id: BRA-CHECKPOINT-04
     at: '7.2.2'
     topic: checkpoint
     kind: rule
-    says: If assessments were unfinished at the second review, or a new option comes up later, the reviewing officer calls
-      a further review once the outcome is known.
-    reading: 'No time limit is given: the need stands from the trigger until that review is held. A new option is one that
-      comes up after the second review.'
+    says: If assessments were unfinished at the second review, or a new option arises later, the Independent Reviewing
+      Officer arranges a further review once the outcome is known.
+    reading: The policy sets no time limit, so the review is outstanding from the trigger until it is held. An option is new
+      if it arises after the second review.
   - id: BRA-CHECKPOINT-05
     at: App. 1 s4b
     topic: checkpoint
     kind: rule
-    says: After more than six months in residential care, permanence there is discussed, goes to the Challenge Panel and,
-      if that fits, to the Permanence Panel.
-    reading: Where nothing is recorded on whether it fits, the Permanence Panel remains the last step.
+    says: When a child has been in a residential placement for more than six months, making it permanent is discussed. The
+      case then goes to the Challenge Panel and, if appropriate, to the Permanence Panel.
+    reading: The Permanence Panel remains the last step unless it is recorded as not appropriate.
   - id: BRA-CHECKPOINT-06
     at: '6.5.1'
     topic: checkpoint
     kind: rule
-    says: A residential placement planned for, or lasting, 12 months or more is long-term.
-    reading: Six months start the discussion, 12 months make it long-term; the 12 months themselves are enough. One that
+    says: A residential placement is long-term if it has lasted, or is planned to last, 12 months or more.
+    reading: The discussion starts after six months, and the placement is long-term at exactly 12 months. A placement that
       ended sooner, and was not planned for longer, was not long-term.
   - id: BRA-CHECKPOINT-07
     at: '7.3.2'
     topic: checkpoint
     kind: rule
-    says: When a permanent placement breaks down, a disruption meeting is held.
-    reading: No time limit is given and none is enforced. An episode shows a breakdown by its reason for the change of placement.
+    says: A disruption meeting must be held when a permanent placement breaks down.
+    reading: The policy sets no time limit, and none is applied. In an episode of care, the reason for the change of
+      placement shows whether it broke down.
   - id: BRA-CHECKPOINT-08
     at: '7 (four key points)'
     topic: checkpoint
     kind: data
-    says: Permanence planning is looked at, with up-to-date assessments, at four points.
+    says: Permanence planning is reviewed at four points, using up-to-date assessments.
     held_in:
       - codes:
           list: panels_and_meetings
@@ -82,20 +82,22 @@ clauses:
     at: '7.1'
     topic: meeting
     kind: rule
-    says: The first permanence planning meeting is held within ten working days of the decision that the threshold for the
-      PLO is met.
-    reading: Only a decision by those who may take it starts the count (BRA-URGENT-DECISION-01), and not before its day.
+    says: The first permanence planning meeting must be held within ten working days of the decision that the PLO threshold
+      is met.
+    reading: The period starts on the day of the decision, and only if an authorised decision maker made it
+      (BRA-URGENT-DECISION-01).
   - id: BRA-MEETING-02
     at: '7.1'
     topic: meeting
     kind: rule
-    says: Later planning meetings follow at least every six weeks.
-    reading: Six weeks are 42 days, bank holidays or not. They count from a meeting that was held, be it the first.
+    says: Further planning meetings are held at least every six weeks.
+    reading: Six weeks is 42 days, including bank holidays. The period runs from the last meeting that was held, which may
+      be the first meeting.
   - id: BRA-MEETING-03
     at: App. 3 (achieved question); 7
     topic: meeting
     kind: rule
-    says: The meetings end when one of them records that permanence is achieved.
+    says: Planning meetings end when a meeting records that permanence has been achieved.
 
 forms:
   - code: annual_permanence_meeting
@@ -113,10 +115,10 @@ forms:
           uniqueItems: true
           description: 'With whom special guardianship, adoption and a child arrangements order were discussed'
           items: {type: string, enum: [foster_carer, child]}
-        summary: {type: string, maxLength: 20000, description: What came of it}
+        summary: {type: string, maxLength: 20000, description: The outcome}
 
   - code: review_of_permanence
-    title: Ways to permanence that the last statutory review considered
+    title: Routes to permanence that the last statutory review considered
     clauses: [BRA-CHECKPOINT-02]
     schema:
       type: object
@@ -126,9 +128,9 @@ forms:
         waysConsidered:
           type: array
           uniqueItems: true
-          description: The ways that it considered
+          description: The routes that it considered
           items: {type: string, enum: [return_home, family_and_friends, child_arrangements, special_guardianship, adoption]}
-        summary: {type: string, maxLength: 20000, description: What came of it}
+        summary: {type: string, maxLength: 20000, description: The outcome}
 
 rules:
   - clauses: [BRA-CHECKPOINT-01]
@@ -191,7 +193,7 @@ rules:
         returns: {complete: all_considered, missing: ways_outstanding}
 
   # The first review warns, the second and later ones are a breach. A return does not hold the day of the plan.
-  # A review that is still to come is not judged: what counts until then is the one before it.
+  # A future review is not checked: until it is held, the previous one counts.
   - clauses: [BRA-CHECKPOINT-03]
     also: [exceptions]
     responsible: social_worker
@@ -232,7 +234,7 @@ rules:
                     - not: {fact: review_number, is: 1}
                     - {fact: second_statutory_review_on, on_or_before: as_of}
                     - {fact: permanence_plan_on, on_or_before: second_statutory_review_on}
-                # Where the day of the review is not known, a plan that is there will do.
+                # Where the day of the review is not known, any existing plan counts.
                 - all:
                     - {fact: review_on, known: false}
                     - {fact: permanence_plan_on, known: true}
@@ -270,7 +272,7 @@ rules:
         otherwise: {plan_status: null}
         since: second_statutory_review_on
 
-  # Half of it is missing: a second review without its day, or a review without its number.
+  # Incomplete facts: a second review without its date, or a review without its number.
   - clauses: [BRA-CHECKPOINT-03]
     also: [exceptions]
     responsible: social_worker
@@ -293,7 +295,7 @@ rules:
         requires: {fact: permanence_plan_on, on_or_before: review_on}
         flag: plan_missing_at_second_review
 
-  # The warning at the first review is no delay yet: it is not among the exceptions.
+  # The warning at the first review is not a delay yet, so it is not listed among the exceptions.
   - clauses: [BRA-CHECKPOINT-03]
     responsible: social_worker
     severity: information
@@ -307,7 +309,7 @@ rules:
           - {when: *plan_was_missing, gives: {}}
           - {when: *plan_is_awaited, gives: {}, flag: due_at_second_review}
 
-  # Where only a list of reviews is known, its second review is judged: see src/rules/plan_at_review.rs.
+  # Where only a list of reviews is known, its second review is checked: see src/rules/plan_at_review.rs.
   - clauses: [BRA-CHECKPOINT-03]
     concerns: *a_list_alone
     also: [exceptions]
@@ -362,7 +364,7 @@ rules:
         reads: [review_number, reviews, reviews_known_from, permanence_plan_on, has_permanence_plan]
         returns: []
 
-  # A need that stands from its trigger until the review is held: see further_review.yaml.
+  # The review is outstanding from its trigger until it is held: see further_review.yaml.
   - clauses: [BRA-CHECKPOINT-04]
     concerns:
       any:
@@ -476,7 +478,7 @@ rules:
         since: placement_ended_on
         returns: {raised: disruption_meeting_required}
 
-  # Only those who may decide start the clock (BRA-URGENT-DECISION-01).
+  # Only an authorised decision maker starts the period (BRA-URGENT-DECISION-01).
   - clauses: [BRA-MEETING-01]
     responsible: team_manager
     when: &may_start_the_clock
@@ -515,7 +517,7 @@ rules:
             - not: {fact: meetings_ended_on, before: latest_meeting_on}
         returns: {due: next_planning_meeting_due_on, overdue: next_planning_meeting_overdue, non_working_day: non_working_day}
 
-  # What follows for stored records: see recorded.yaml.
+  # Rules for stored records: see recorded.yaml.
   - clauses: [BRA-MEETING-01]
     also: [exceptions]
     responsible: team_manager
@@ -589,9 +591,9 @@ rules:
     also: [exceptions, plan_check]
     responsible: independent_reviewing_officer
     step: once
-    message: The records do not show that the last review considered all five other ways to permanence.
+    message: The records do not show that the last review considered all five other routes to permanence.
     matter: review_of_permanence
-    next_step: Record which ways to permanence the review considered, and take up any that it left out.
+    next_step: Record which routes to permanence the review considered, and follow up any that it left out.
     when:
       all:
         - *fostered_for_good
@@ -666,11 +668,11 @@ rules:
 
   - <<: *residential_step
     message: The Challenge Panel has reviewed the residential placement, and the Permanence Panel has not.
-    next_step: Book the placement on the Permanence Panel, or record that this does not fit.
+    next_step: Book the placement on the Permanence Panel, or record that this is not appropriate.
     book_as: [residential_match]
     when: {all: [*in_residential_care, *discussed, *challenged, {not: {fact: permanence_panel_appropriate, is: false}}]}
 
-  # The placement was permanent by its code.
+  # The placement code shows that it was permanent.
   - &disruption
     clauses: [BRA-CHECKPOINT-07]
     also: [exceptions]

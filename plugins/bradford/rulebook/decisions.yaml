@@ -1,33 +1,35 @@
-# Which outcomes there are, who decides, and who may have the minutes.
+# The possible outcomes, who decides, and who may receive the minutes.
 
 clauses:
   - id: BRA-DECISION-01
     at: Terms of Reference (App. 5), Decision Making
     topic: decision
     kind: rule
-    says: A final care plan is decided within the social work service. The panel checks its quality and neither approves
-      nor refuses it.
-    reading: For every other request the outcomes are those of what the panel does with it (BRA-DECISION-04).
+    says: The social work service decides a final care plan. The panel checks its quality, and cannot approve or reject it.
+    reading: For every other request, the possible outcomes depend on the panel's function for that request
+      (BRA-DECISION-04).
   - id: BRA-DECISION-02
     at: Terms of Reference (App. 5), Decision Making
     topic: decision
     kind: rule
-    says: The members' views come first. Where they do not agree, the chair decides after hearing them.
-    reading: 'There is no vote: one dissent is no consensus. A delegated chair decides likewise. The refusal stands until
-      the views and the chair''s decision are both on record.'
+    says: The panel decides on the basis of its members' views. If they do not agree, the chair decides after hearing them.
+    reading: >-
+      There is no vote: if one member disagrees, there is no consensus. A delegated chair decides in the same way. The
+      decision cannot be recorded until both the members' views and the chair's decision are entered.
   - id: BRA-DECISION-03
     at: Terms of Reference (App. 5), Decision Making
     topic: decision
     kind: rule
-    says: Decisions are carried out save in exceptional circumstances. Before a plan changes or a decision is not followed,
-      the Service Manager talks to the Head of Service in the chair, and the administrator is told.
-    reading: After a delegated chair the talk is with the Head of Service whose seat it is.
+    says: Panel decisions must be followed except in exceptional circumstances. Before a plan changes or a decision is not
+      followed, the Service Manager discusses it with the Head of Service who chaired, and the panel administrator is
+      informed.
+    reading: If a delegated chair led the sitting, the discussion is with the Head of Service who normally chairs.
   - id: BRA-DECISION-04
     at: Terms of Reference (App. 5), Purpose; Decision Making (values not listed)
     topic: decision
     kind: data
-    says: Each case carries an outcome, who decided, why and what follows.
-    reading: The policy names no outcomes; these are set by what the panel does with the request.
+    says: The record of each case shows the outcome, who decided, the reasons and the follow-up.
+    reading: The policy does not list outcomes. The outcomes here follow from the panel's function for each type of request.
     held_in:
       - operation: {operation: recordDecision, member: /outcome}
       - operation: {operation: recordDecision, member: /decidedBy}
@@ -57,22 +59,22 @@ clauses:
     at: Terms of Reference (App. 5), Confidentiality
     topic: confidentiality
     kind: rule
-    says: Nobody outside gets the panel's minutes without legal advice on it and the chair's consent, both.
-    reading: Members, support and the three people who receive the minutes are not outside.
+    says: The panel's minutes may be shared with a third party only after legal advice and with the chair's consent.
+    reading: Panel members, support staff and the three people who receive the minutes are not third parties.
   - id: BRA-DECISION-05
     at: '6.3.8'
     topic: decision
     kind: rule
-    says: Only the fostering agency's decision maker endorses an early permanence placement.
-    reading: Where nobody is named as endorsing it, whoever decided it is taken to have done so. The endorsement is
-      recorded as a decision outside panel on early_permanence_consideration.
+    says: Only the fostering agency's decision maker may endorse an early permanence placement.
+    reading: If the record does not say who endorsed the placement, the person who decided is treated as having endorsed it.
+      The endorsement is recorded as a decision outside panel on early_permanence_consideration.
   - id: BRA-DECISION-06
     at: '6.3.9'
     topic: decision
     kind: rule
-    says: Approved adopters may foster one named child for the time being if that serves the child and both they and the
-      arrangement were assessed; the fostering decision maker decides.
-    reading: Where another decision maker is recorded, that requirement is missing too.
+    says: The fostering decision maker may allow approved adopters to foster one named child temporarily. This must be in
+      the child's interests, and both the carers and the arrangement must have been assessed.
+    reading: If a different decision maker is recorded, that is also listed as a missing requirement.
 
 forms:
   - code: departure_from_decision
@@ -87,10 +89,10 @@ forms:
         aroseOn: {type: string, format: date, description: Day on which it arose}
         exceptionalCircumstances: {type: string, minLength: 1, maxLength: 4000, description: Why the decision is not followed}
         discussedWithChairOn: {type: string, format: date, description: Day on which the Service Manager talked to the Head of Service who chaired}
-        administratorToldOn: {type: string, format: date, description: Day on which the panel administrator was told}
+        administratorToldOn: {type: string, format: date, description: Day on which the panel administrator was informed}
 
 rules:
-  # What the panel does with a request (BRA-ROUTE-02) sets the outcomes (BRA-DECISION-04).
+  # The panel's function for a request (BRA-ROUTE-02) sets the outcomes (BRA-DECISION-04).
   - clauses: [BRA-DECISION-01]
     when:
       fact: request_type
@@ -161,7 +163,7 @@ rules:
         error: decision_maker_not_authorised
         returns: {accepted: accepted, in_list: endorsed, error: error}
 
-  # Asked alone, this clause takes the one who decided for the one who endorsed; other decisions are not its business.
+  # In a question to this clause alone, the decision maker is treated as the endorser. Other decisions are not checked.
   - clauses: [BRA-DECISION-05]
     concerns:
       any:
@@ -206,7 +208,7 @@ rules:
           - in_childs_best_interests
           - suitability_assessed
           - arrangements_safeguard_and_meet_care_plan
-          # Only where somebody is recorded as having decided, and it was somebody else.
+          # Missing only if a different decision maker is recorded.
           - item: fostering_agency_decision_maker
             when: {fact: decided_by, known: true}
             met_when: {fact: decided_by, is: fostering_agency_decision_maker}
@@ -229,19 +231,19 @@ rules:
         returns: {met: disclosure_allowed, reasons: reasons}
     otherwise: {disclosure_allowed: true}
 
-  # What follows for stored records: see recorded.yaml.
+  # Rules for stored records: see recorded.yaml.
   - &departure
     clauses: [BRA-DECISION-03]
     also: [exceptions, plan_check]
     responsible: service_manager
-    message: A plan changes or a decision of the panel is not followed, and a step that this needs is missing.
+    message: A plan changes or a decision of the panel is not followed, and a required step is missing.
     matter: departure_from_decision
-    next_step: Talk to the Head of Service who chaired, tell the panel administrator, and record both and any exceptional reason.
+    next_step: Talk to the Head of Service who chaired, inform the panel administrator, and record both and any exceptional reason.
     when: {all: [&child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}, {fact: open_departure_on, known: true}]}
     rule:
       threshold: {anchor: open_departure_on, limit: 0 calendar_days, comparison: at_least, flag: variation_incomplete}
 
-  # The same where the facts are set by name.
+  # The same if the facts are entered directly.
   - <<: *departure
     also: [exceptions]
     when: {all: [*child, {any: [{fact: variation, known: true}, {fact: non_compliance, is: true}, {fact: change_of_plan, is: true}]}]}

@@ -1,4 +1,4 @@
-# What is done again and again, and the records that show it.
+# Recurring duties, and the records that complete them.
 
 duties:
   - code: report_to_performance_meeting
@@ -7,7 +7,7 @@ duties:
     responsible: court_consultant
     every: 1 calendar_months
     fact: reports
-  # The policy names nobody who calls the meeting.
+  # The policy does not say who calls the meeting.
   - code: hold_tracker_meeting
     clauses: [BRA-TRACKER-01]
     next_step: Hold this month's tracker meeting.

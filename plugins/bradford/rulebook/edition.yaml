@@ -5,7 +5,7 @@ edition:
   title: Permanence Policy and Procedures
   published: '2017-11'
 
-# Nobody should take silence for consent: answers name these points.
+# Answers list these points, so that silence is not mistaken for permission.
 silent:
   - {topic: decision letters, capabilities: [decision, follow_up]}
   - {topic: decisions approved after the event, capabilities: [decision, urgent_decision]}
@@ -25,9 +25,9 @@ clauses:
     at: Cover and document-control table
     topic: guidance
     kind: data
-    says: Which edition of the policy these rules carry out, so that an answer can be traced to it.
-    reading: The cover is dated November 2017, the control table July 2017. November 2017 counts; both are shown. The review
-      planned for December 2017 is shown as information and changes nothing.
+    says: The rules state which edition of the policy they apply, so that each answer can be traced to it.
+    reading: The cover is dated November 2017 and the control table July 2017. Both dates are shown, and November 2017 is
+      used. The review planned for December 2017 is shown for information only.
     held_in:
       - edition
       - values: {names: [title, owner, version, cover_date, issue_date, review_due, produced_by, reason_for_issue, held_in, contents]}
@@ -47,6 +47,6 @@ clauses:
     at: Whole document
     topic: guidance
     kind: text
-    says: Points on which the policy gives no rule; nothing is invented for them.
+    says: The policy has no rule on some points. No rule has been added for them.
     values:
       silent_on: [letters, retrospective_approval, urgent_panel_decision, appeal, substitutes, guests]

@@ -1,7 +1,7 @@
-# Children who wait too long: what asks for an exception report, how often it is written, and who signs it.
+# Delays: what triggers an exception report, how often it is written, and who signs it.
 #
-# Every clock runs strictly longer than its limit: 26 weeks are 182 days, so the flag is up from the 183rd day on.
-# The setting exception_threshold_source says which limit asks for the report: policy_body (26 weeks, the default) or
+# Each limit must be exceeded: 26 weeks is 182 days, so the flag is raised from the 183rd day.
+# The setting exception_threshold_source says which limit triggers the report: policy_body (26 weeks, the default) or
 # terms_of_reference (40 weeks). The 40-week flags are computed either way and only escalate.
 
 clauses:
@@ -9,73 +9,79 @@ clauses:
     at: '4.11; App. 1 s3 (1); App. 4; differs from Terms of Reference (App. 5), Purpose'
     topic: exception
     kind: rule
-    says: A child on a Placement Order with adoption as the plan and no adoptive placement needs an exception report after
-      more than 26 weeks.
-    reading: Three places say 26 weeks, the terms of reference 40. 26 weeks ask for the report; 40 weeks are a second flag
-      (BRA-EXCEPTION-02). The setting exception_threshold_source may switch to the terms of reference. Early permanence
-      is an adoption plan, because section 6.3.5 places it there. If the plan, the kind of placement or the day of the
-      order is missing, the finding is raised and says that it cannot be known. An adoptive placement that has ended leaves
-      the child not placed.
+    says: An exception report is needed if a child with an adoption plan has been on a Placement Order for more than 26
+      weeks and is not in an adoptive placement.
+    reading: The policy says 26 weeks in three places, and the terms of reference say 40. The report is needed after 26
+      weeks, and a second flag is raised after 40 (BRA-EXCEPTION-02). The setting exception_threshold_source can switch to
+      the terms of reference. Early permanence counts as an adoption plan, as in section 6.3.5. If the plan, the type of
+      placement or the date of the order is missing, the finding is raised and says that it cannot be known. A child whose
+      adoptive placement has ended counts as not placed.
   - id: BRA-EXCEPTION-02
     at: Terms of Reference (App. 5), Purpose
     topic: exception
     kind: rule
-    says: 'After more than 40 weeks the same child is flagged again: the panel should have looked at the case by now.'
-    reading: Both thresholds are computed; this one only escalates. Plans are read as for BRA-EXCEPTION-01.
+    says: After more than 40 weeks the same child is flagged again, because the panel should have considered the case by
+      then.
+    reading: Both limits are calculated, and this one only escalates the case. Plans are interpreted as in BRA-EXCEPTION-01.
   - id: BRA-EXCEPTION-03
     at: '4.11; Terms of Reference (App. 5), Purpose'
     topic: exception
     kind: rule
-    says: A child on a Placement Order whose plan is no longer adoption needs an exception report after more than 12 months.
-    reading: The form has no tick for it. While adoption is the plan, early permanence included, the shorter limit counts
-      instead. No plan is not adoption; a plan that is missing from the facts leaves the finding open.
+    says: An exception report is needed if a child has been on a Placement Order for more than 12 months and adoption is no
+      longer the plan.
+    reading: The form has no box for this circumstance. While the plan is adoption, including early permanence, the shorter
+      limit applies instead. A child who is known to have no plan counts as not having an adoption plan. If the plan is not
+      recorded, the finding cannot be known.
   - id: BRA-EXCEPTION-04
     at: '4.11; App. 1 s3 (1); App. 4; differs from Terms of Reference (App. 5), Purpose'
     topic: exception
     kind: rule
-    says: A child in an adoptive placement for more than 26 weeks without an application to court needs an exception report.
-    reading: The terms of reference say 40 weeks; read as for BRA-EXCEPTION-01. If the kind of placement or the day it
-      began is missing, the finding is raised and says that it cannot be known.
+    says: An exception report is needed if a child has been in an adoptive placement for more than 26 weeks and no
+      application has been made to court.
+    reading: The terms of reference say 40 weeks, which is handled as in BRA-EXCEPTION-01. If the type of placement or its
+      start date is missing, the finding is raised and says that it cannot be known.
   - id: BRA-EXCEPTION-05
     at: Terms of Reference (App. 5), Purpose
     topic: exception
     kind: rule
-    says: After more than 40 weeks in an adoptive placement without an application the child is flagged again.
-    reading: Both thresholds are computed; this one only escalates.
+    says: The child is flagged again after more than 40 weeks in an adoptive placement without an application.
+    reading: Both limits are calculated, and this one only escalates the case.
   - id: BRA-EXCEPTION-06
     at: App. 1 s3 (1c); App. 4
     topic: exception
     kind: rule
-    says: A child in pre-proceedings for more than four months after the letter on avoiding proceedings needs an exception
-      report.
-    reading: Two of four places name this trigger; it counts, and four whole months must have passed. For a child in
-      pre-proceedings whose letter has no recorded day the finding cannot be known.
+    says: An exception report is needed if a child is still in pre-proceedings more than four months after the letter on
+      avoiding proceedings.
+    reading: The policy names this trigger in two of four places, and it is applied. Four full months must have passed. If a
+      child is in pre-proceedings and the date of the letter is not recorded, the finding cannot be known.
   - id: BRA-EXCEPTION-07
     at: '4.11; App. 1 s3 (1d); App. 4; Terms of Reference (App. 5), Purpose'
     topic: exception
     kind: rule
-    says: A child at home with parents under a care order for more than 12 months needs an exception report.
-    reading: A new spell at home starts the count again; the end of the order ends it. If the kind of placement, its first
-      day or the order is missing, the finding is raised and says that it cannot be known.
+    says: An exception report is needed if a child has been placed with parents under a care order for more than 12 months.
+    reading: The period restarts with each new placement at home, and stops when the order ends. If the type of placement,
+      its start date or the order is missing, the finding is raised and says that it cannot be known.
   - id: BRA-EXCEPTION-08
     at: App. 4
     topic: exception
     kind: rule
-    says: While a trigger lasts the social worker writes the report every quarter.
-    reading: A quarter is three calendar months after the last report; the first is due on the day the trigger starts.
+    says: The social worker writes an exception report every quarter for as long as the trigger applies.
+    reading: The first report is due on the day the trigger starts to apply. Each further report is due three calendar
+      months after the last.
   - id: BRA-EXCEPTION-09
     at: App. 4
     topic: exception
     kind: rule
     says: The social worker signs the report, the team manager signs it off, and it goes to the next sitting.
-    reading: In that order. The next sitting is the first whose papers are still in time; without the day of the sign-off
-      it cannot be told. The policy gives no time for the booking; the social worker's task has five working days.
+    reading: The signatures must be in that order. The next sitting is the first whose deadline for papers has not passed;
+      it cannot be calculated without the date of the sign-off. The policy sets no time limit for the booking. The social
+      worker's task is due in five working days.
   - id: BRA-EXCEPTION-10
     at: App. 4
     topic: exception
     kind: text
-    says: The report does not stand in for talking about the child at reviews and planning meetings; it shows what holds
-      children up across the service.
+    says: The report does not replace discussion of the child at reviews and planning meetings. It shows the causes of delay
+      across the service.
     values:
       does_not_replace: [statutory_review, permanence_planning_meeting]
 
@@ -94,7 +100,7 @@ forms:
           type: array
           minItems: 1
           maxItems: 4
-          description: What asks for the report; the first two with their day
+          description: What triggers the report; the first two need a date
           items:
             type: object
             additionalProperties: false
@@ -124,7 +130,7 @@ forms:
           properties:
             name: {type: string, minLength: 1, maxLength: 200}
             signedOn: {type: string, format: date}
-            signedAt: {type: string, format: date-time, description: 'The hour, where the deadline for papers is near'}
+            signedAt: {type: string, format: date-time, description: 'The time, if the deadline for papers is close'}
         teamManagerSignature: *signature
 
 recorded:
@@ -146,7 +152,7 @@ rules:
     settled_by: [option, placement_type]
     when: &waits_for_adopters
       all:
-        # The order, or what else says that there is one.
+        # The date of the order, or another fact that shows that there is one.
         - &placement_order
           any:
             - {fact: placement_order_on, yes: true}
@@ -202,7 +208,7 @@ rules:
     states: {code: tor_placement_order_over_40_weeks}
     otherwise: {code: tor_placement_order_over_40_weeks}
 
-  # While the plan is missing, the shorter limits of the two rules before ask for the report in a list of all exceptions.
+  # While the plan is missing, the shorter limits of the two rules above trigger the report in a list of all exceptions.
   - clauses: [BRA-EXCEPTION-03]
     concerns: {fact: option, absent: false}
     responsible: social_worker
@@ -361,11 +367,11 @@ rules:
         ends_when: {fact: trigger_holds, is: false}
         returns: {due: next_report_due_on, overdue: report_overdue, non_working_day: non_working_day}
 
-  # Each further report, for as long as what asked for the last one goes on. It shares the matter of that finding, which
+  # Each further report, for as long as the trigger of the last one applies. It shares the matter of that finding, which
   # then no longer counts as reported.
   - clauses: [BRA-EXCEPTION-08]
     responsible: social_worker
-    message: &report_due The last exception report is more than a quarter old, and the delay goes on.
+    message: &report_due The last exception report is more than a quarter old, and the delay continues.
     matter: adoption_match
     next_step: &write_report Write the next quarterly exception report for the panel.
     concerns: &reported {fact: last_completed_on, known: true}

@@ -9,13 +9,13 @@ codes:
       child_social_work_service: {label: Child's social work service}
       legal_gateway_panel: {label: Legal Gateway Panel}
       head_of_service_urgent: {label: Head of Service in an urgent case}
-      presenter: {label: Somebody who presents a case}
-      observer: {label: Somebody who only watches}
+      presenter: {label: Person who presents a case}
+      observer: {label: Observer}
       guest: {label: Guest}
   flags:
     title: Flags
     codes:
-      required_attendee_missing: {label: Somebody who has to be there is missing}
+      required_attendee_missing: {label: A required attendee is missing}
       legal_advice_missing: {label: The legal advice that this request needs is not recorded}
       approval_missing: {label: A paper lacks an approval that it needs}
       paper_incomplete: {label: A paper lacks a part that it must contain}
@@ -38,7 +38,7 @@ codes:
       early_permanence_not_considered: {label: Early permanence has to be considered}
       early_permanence_not_permitted: {label: Early permanence is not for a child under section 20 who is likely to return}
       early_permanence_not_endorsed: {label: The early permanence placement is not endorsed}
-      outside_age_range: {label: The young person is outside the ages for this kind of home}
+      outside_age_range: {label: The young person is outside the age range for this type of accommodation}
       stay_exceeded: {label: The stay in group living has lasted over 18 months}
       decision_not_carried_out: {label: A decision of the panel was not carried out in time}
   actions:
@@ -71,11 +71,11 @@ facts:
       substitute_for: { code: null }, service: { code: null }, sent_on: date } } }, { list: { record: { name: text,
       relation: text, role: { code: roles }, attended: { one_of: [boolean, { code: null }] } } } }] }
     means: Who is at the sitting, by role.
-  attended: { type: *present, means: "Who came for the case or to the meeting, by role." }
-  substitutes: { type: *present, means: "Further people who came in place of a member." }
+  attended: { type: *present, means: "Who attended for the case or at the meeting, by role." }
+  substitutes: { type: *present, means: "People who attended in place of a member." }
   sent_to: { type: *present, means: "Who was sent the minutes." }
   minutes_sent_on: { type: date, means: "Day on which the minutes were sent to those named." }
-  invited: { type: *present, means: "Who was asked to come." }
+  invited: { type: *present, means: "Who was invited." }
   led_by: { type: { code: roles }, means: "Who led the meeting." }
   participants: { type: *present, means: "Who took part in the discussion of the carers' request to adopt." }
   discussed_on: { type: date, means: "Day on which the carers' request to adopt was discussed." }
@@ -86,7 +86,7 @@ facts:
     means: With whom special guardianship, adoption and a child arrangements order were discussed at the yearly meeting.
   team_manager_has_sufficient_knowledge:
     type: boolean
-    means: Whether the team manager who comes knows the case well enough to present it.
+    means: Whether the team manager who attends knows the case well enough to present it.
 
   # Papers.
   papers_ready_at: { type: { one_of: [date_time, date] }, planned: true, means: "When a case's papers are complete." }
@@ -109,7 +109,7 @@ facts:
   waived_documents:
     type: { entries: { key: document, list: documents, members: { reason: text, waived_by: { code: roles },
       waived_on: date } } }
-    means: Papers that the chair does without, each with a reason.
+    means: Papers that the chair has waived, each with a reason.
   contents: { type: { list: { code: null } }, means: "Which Signs of Safety elements the paper contains." }
   child_involvement: { type: answer, means: "How the child took part, as the paper shows it." }
   danger_statements: { type: answer, means: "Danger statements of the paper." }
@@ -178,7 +178,7 @@ facts:
     means: Whether, or when, the Service Manager discussed the exception with the Head of Service.
   panel_administrator_notified:
     type: answer
-    means: Whether, or when, the panel administrator was told of the exception.
+    means: Whether, or when, the panel administrator was informed of the exception.
   steps:
     type: { list: { code: null } }
     means: Steps that were taken before a plan changes, or after six months in residential care.
@@ -276,7 +276,7 @@ facts:
   last_feedback_on: { type: date, means: "Day of the last report on the section." }
   added_by: { type: { code: roles }, means: "Who adds the child to the section." }
   added_on: { type: date, means: "Day on which the child was added to the section." }
-  informed_by: { type: { code: null }, means: "The role that told the lead of the tracker section." }
+  informed_by: { type: { code: null }, means: "The role that informed the lead of the tracker section." }
   gateway_outcome: { type: { code: null }, means: "What the Legal Gateway Panel decided." }
   change_of_circumstances: { type: text, means: "What has changed for the child." }
   permanence_panel_on: { type: date, planned: true, means: "Day on which the Permanence Panel considered the child." }
@@ -296,10 +296,10 @@ facts:
   meeting_held_on: { type: date, means: "Day on which the yearly permanence meeting was held." }
   ways:
     type: &ways { entries: { key: option, list: options, members: { considered: boolean, status: { code: null } } } }
-    means: Ways to permanence that the review considered.
-  ways_considered: { type: *ways, means: "Ways to permanence that the review considered." }
+    means: Routes to permanence that the review considered.
+  ways_considered: { type: *ways, means: "Routes to permanence that the review considered." }
   considered: { type: *ways, means: "Ways to permanence, or routes, that were considered." }
-  option: { type: { code: options }, means: "The way to permanence that the plan has chosen." }
+  option: { type: { code: options }, means: "The permanence option in the plan." }
   options_considered:
     type: { entries: { key: option, list: options, members: { considered: boolean, comment: text } } }
     means: Options that are being considered for the child.
@@ -333,7 +333,7 @@ facts:
   permanence_panel:
     type: answer
     means: Whether, or when, the Permanence Panel considered the residential placement.
-  permanence_panel_appropriate: { type: boolean, means: "Whether the case fits the Permanence Panel." }
+  permanence_panel_appropriate: { type: boolean, means: "Whether it is appropriate to take the case to the Permanence Panel." }
   planned_months: { type: integer, means: "For how many months the placement is planned." }
   planned_end_on: { type: date, planned: true, means: "Day on which the placement is planned to end." }
   long_term_residential: { type: boolean, means: "Whether a residential placement counts as long-term." }
@@ -366,7 +366,7 @@ facts:
       done: boolean, done_on: date, status: { code: null }, completed_or_updated: answer } } },
       { record: { family_group_conference_referral: answer, parenting_assessment: answer, sibling_assessment: answer,
       connected_carer_viability: answer, risk_assessment: answer } }] }
-    means: Actions, with what became of them.
+    means: Actions, with their progress.
   actions_done:
     type: { entries: { key: action, members: { done: boolean, done_on: date } } }
     means: Early actions that were completed.
@@ -385,11 +385,11 @@ facts:
     type: { one_of: [integer, { keyed: { key: plan, type: answer, members: { option: { code: options },
       agreed_on: date } } }] }
     means: Contingency plans, or how many.
-  contingency_options: { type: { list: { code: options } }, means: "Options held in reserve." }
+  contingency_options: { type: { list: { code: options } }, means: "Contingency options." }
   contingency_plan: { type: answer, means: "The contingency plan, or whether there is one." }
   parents_informed_of_parallel_plans_on:
     type: { one_of: [date, boolean] }
-    means: Day on which the parents were told why plans run side by side, or whether they were.
+    means: Day on which the parents were informed of the reasons for parallel plans, or whether they were.
   most_likely_option: { type: { code: options }, means: "The option that the planning meeting finds most likely." }
   permanence_plan_updated_on: { type: date, means: "Day on which the permanence plan was last brought up to date." }
   care_plan_updated_on: { type: date, means: "Day on which the Care Plan was last brought up to date." }
@@ -408,7 +408,7 @@ facts:
   placement_order_on:
     type: { one_of: [date, boolean] }
     means: Day of the Placement Order, or whether there is one.
-  placement_order_in_force: { type: boolean, means: "Whether the Placement Order still stands." }
+  placement_order_in_force: { type: boolean, means: "Whether the Placement Order is still in force." }
   parental_consent_to_adoption: { type: answer, means: "Whether, or when, the parents consented to adoption." }
 
   # Forms.
@@ -422,7 +422,7 @@ facts:
     planned: true
     means: Possible carers from family and network.
   contacted_directly: { type: answer, means: "Whether, or when, the possible carer was contacted directly." }
-  advised_in_writing: { type: answer, means: "Whether, or when, the possible carer was told in writing." }
+  advised_in_writing: { type: answer, means: "Whether, or when, the possible carer was informed in writing." }
   assessment_copy_sent: { type: answer, means: "Whether, or when, the possible carer was sent the assessment." }
   name: { type: text, means: "Name of the possible carer." }
   relationship: { type: text, means: "How the possible carer is related to the child." }
@@ -478,5 +478,5 @@ facts:
   decided_parts: { type: { list: { code: null } }, means: "Parts of the request that were decided." }
   connected_people_available:
     type: boolean
-    means: Whether somebody of the family or its friends can care for the child.
+    means: Whether a relative or family friend can care for the child.
   scenario: { type: integer, means: "Number of the permanence scenario, from 1 to 4." }

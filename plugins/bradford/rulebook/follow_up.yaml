@@ -5,43 +5,44 @@ clauses:
     at: Terms of Reference (App. 5), Decision Making
     topic: record
     kind: rule
-    says: The Court Consultant puts a summary of the decision on each child's file straight after the sitting.
-    reading: Straight after means on the same day.
+    says: The Court Consultant adds a summary of the decision to each child's file immediately after the sitting.
+    reading: Immediately means on the same day.
     values: {by: court_consultant, one_per: child}
   - id: BRA-RECORD-02
     at: Terms of Reference (App. 5), Decision Making
     topic: record
     kind: rule
-    says: Every decision goes on the panel's tracking sheet.
+    says: Every decision is entered on the panel's tracking sheet.
     values: {by: court_consultant, target: panel_decision_tracker}
   - id: BRA-MINUTES-01
     at: Terms of Reference (App. 5), Frequency; Decision Making
     topic: minutes
     kind: rule
-    says: Minutes are on the child's file within three working days of the sitting.
-    reading: By the end of the third working day; the day of the sitting is not counted.
+    says: The minutes must be on the child's file within three working days of the sitting.
+    reading: They are due by the end of the third working day. The day of the sitting is not counted.
     values: {taken_by: panel_administrator, stored_on: child_electronic_file}
   - id: BRA-DISTRIBUTION-01
     at: Terms of Reference (App. 5), Decision Making
     topic: distribution
     kind: rule
-    says: The administrator sends minutes and any written advice to the child's social worker, the team manager and the
-      service manager within three working days.
-    reading: Any Service Manager counts as the one concerned.
+    says: Within three working days, the administrator sends the minutes and any written advice to the child's social
+      worker, the team manager and the service manager.
+    reading: Any Service Manager counts as the child's service manager.
     values: {by: panel_administrator, contents: [minutes, written_legal_advice]}
   - id: BRA-RECORD-03
     at: Terms of Reference (App. 5), Decision Making
     topic: record
     kind: rule
-    says: Privileged matter goes into the restricted part of the child's record and is hidden from all but a few.
-    reading: The policy does not say who may read it. Members, support and, for their own case only, the three people who
-      receive written advice may.
+    says: Legally privileged material is kept in the restricted part of the child's record, and only certain roles may read
+      it.
+    reading: The policy does not say who may read it. Panel members and support staff may, and so may the three people who
+      receive written advice, for their own cases only.
   - id: BRA-RECORD-04
     at: App. 3; App. 4; Terms of Reference (App. 5)
     topic: record
     kind: data
-    says: The child has one reference in each of the systems that the forms name.
-    reading: One form asks for an LCS number, another for a CASS number; both may be held.
+    says: The child has one reference number in each system that the forms name.
+    reading: One form asks for an LCS number and another for a CASS number. Both can be recorded.
     held_in:
       - fact: {fact: lcs_number}
       - fact: {fact: cass_number}
@@ -55,15 +56,16 @@ clauses:
     at: Terms of Reference (App. 5), Decision Making
     topic: action
     kind: rule
-    says: Actions belong to the team manager, who tells the Service Manager about them at performance meetings.
-    reading: Somebody else may carry an action out; the team manager stays responsible.
+    says: The team manager is responsible for the panel's actions, and reports on them to the Service Manager at performance
+      meetings.
+    reading: Another person may carry out an action, but the team manager remains responsible.
   - id: BRA-ACTION-02
     at: Terms of Reference (App. 5), Administrative Arrangements
     topic: action
     kind: rule
-    says: The tracker shows whether a decision is carried out in time.
-    reading: The days are those of the decision, which are its timescale and the due dates of its actions. A day on the
-      tracking sheet takes the place of the timescale.
+    says: The tracking sheet shows whether each decision is carried out on time.
+    reading: The due dates are the timescale of the decision and the due dates of its actions. A target date on the tracking
+      sheet replaces the timescale.
 
 forms:
   - code: decision_summary
@@ -89,12 +91,12 @@ trackers:
         decision: {type: string, minLength: 1, maxLength: 4000, description: 'A note on the decision, which the child''s record already holds'}
         decidedOn: {type: string, format: date, description: Day of the decision}
         requestType: {type: string, pattern: '^[a-z0-9_]{1,80}$', description: What the case brought to the panel}
-        outcome: {type: string, pattern: '^[a-z0-9_]{1,80}$', description: What came of it}
+        outcome: {type: string, pattern: '^[a-z0-9_]{1,80}$', description: The outcome}
         enteredOn: {type: string, format: date, description: Day on which it was entered here}
         assignedTo: {type: string, maxLength: 200, description: 'Who carries it out, where it is not the team manager'}
         targetDate: {type: string, format: date, description: 'Day by which it is to be carried out, if not the decision''s own'}
-        completedOn: {type: string, format: date, description: Day on which it was}
-        adherence: {type: string, maxLength: 4000, description: Whether it is kept to}
+        completedOn: {type: string, format: date, description: Day on which it was carried out}
+        adherence: {type: string, maxLength: 4000, description: Whether the decision is being followed}
 
 derived:
   decisions_listed: {means: The decisions in the question., entries: decisions, if_unknown: ignore}
@@ -150,7 +152,7 @@ rules:
         from: [{fact: panel_date, offset: 0 calendar_days}]
         returns: {due: summary_due_on}
 
-  # Whose file still lacks it.
+  # The children whose file does not have the summary yet.
   - clauses: [BRA-RECORD-01]
     concerns:
       any:
@@ -173,7 +175,7 @@ rules:
     rule:
       lookup: {rows: [], repeats: {decisions_not_tracked: untracked_decisions}}
 
-  # The working group of the panel reads it; the three who receive written advice only for a child of their own.
+  # Members and support staff may read it; the three who receive written advice may only for their own cases.
   - clauses: [BRA-RECORD-03]
     concerns: {any: [{fact: reader_role, absent: false}, {fact: privileged, absent: false}]}
     responsible: social_worker
@@ -214,7 +216,7 @@ rules:
         from: [{fact: panel_date, offset: 3 working_days}]
         returns: {due: distribution_due_on}
 
-  # A day of sending that is none, or lies ahead, has reached nobody.
+  # If the day of sending is none or in the future, no recipient has the minutes yet.
   - clauses: [BRA-DISTRIBUTION-01]
     responsible: panel_administrator
     when: {any: [{fact: minutes_sent_on, absent: true}, {fact: minutes_sent_on, known: true}]}
@@ -255,7 +257,7 @@ rules:
         met_by: [completed_on, decision_carried_out_on]
         returns: {status: status, due: due_date}
 
-  # What follows for stored records: see recorded.yaml. The summary is on a to-do list already, so it is not drift.
+  # Rules for stored records: see recorded.yaml. The summary is on a to-do list already, so it is not drift.
   - clauses: [BRA-RECORD-01]
     also: [checkpoints]
     responsible: court_consultant

@@ -1,12 +1,13 @@
-# The forms of the policy, and the rules that stand on them.
+# The forms of the policy, and the rules that check them.
 
 clauses:
   - id: BRA-FORM-01
     at: App. 4 (form)
     topic: form
     kind: data
-    says: Exception report form.
-    reading: All four ticks may carry a date; the first two must.
+    says: The exception report form records the child, the circumstances, the reasons for the lack of progress and two
+      signatures.
+    reading: Each of the four circumstances may have a date. The first two must have one.
     held_in:
       - form:
           form: exception_report_form
@@ -32,7 +33,7 @@ clauses:
     at: App. 3, Child Details
     topic: form
     kind: data
-    says: 'Planning meeting form: header.'
+    says: The planning meeting form starts with the child's details and the type and date of the meeting.
     held_in:
       - form: {form: permanence_planning_meeting_form, fields: [childName, lcsNumber, meetingKind, meetingDate, legalStatus]}
     values:
@@ -49,7 +50,7 @@ clauses:
     at: App. 3, Present
     topic: form
     kind: data
-    says: 'Planning meeting form: who was there.'
+    says: The planning meeting form records who attended and who sent apologies.
     held_in:
       - form: {form: permanence_planning_meeting_form, fields: [present]}
     values:
@@ -64,7 +65,7 @@ clauses:
     at: App. 3, Background
     topic: form
     kind: data
-    says: 'Planning meeting form: background.'
+    says: The planning meeting form records the child's background.
     held_in:
       - form: {form: permanence_planning_meeting_form, fields: [background]}
     values:
@@ -74,7 +75,7 @@ clauses:
     at: App. 3, extended family and connected carers
     topic: form
     kind: data
-    says: 'Planning meeting form: possible carers from family and network.'
+    says: The planning meeting form lists possible carers from the child's family and network.
     held_in:
       - form: {form: permanence_planning_meeting_form, fields: [potentialCarers]}
     values:
@@ -100,19 +101,19 @@ clauses:
     at: App. 3, extended family table (column 3)
     topic: form
     kind: rule
-    says: Every possible carer was contacted directly and could ask to be assessed.
-    reading: A row that does not say so is flagged.
+    says: Every possible carer must be contacted directly and given the chance to ask for an assessment.
+    reading: A carer's row that does not confirm this is flagged.
   - id: BRA-FORM-07
     at: App. 3, extended family table (column 5)
     topic: form
     kind: rule
-    says: After a negative viability assessment the carer is told in writing and sent a copy, and the form says whether
-      they oppose it.
+    says: After a negative viability assessment, the carer is informed in writing and sent a copy. The form records whether
+      the carer opposes the decision.
   - id: BRA-FORM-08
     at: App. 3, life story to siblings
     topic: form
     kind: data
-    says: 'Planning meeting form: life story, brothers and sisters, contact.'
+    says: The planning meeting form covers life-story work, siblings and contact.
     held_in:
       - form:
           form: permanence_planning_meeting_form
@@ -130,7 +131,7 @@ clauses:
     at: App. 3, wishes and views
     topic: form
     kind: data
-    says: 'Planning meeting form: wishes and views.'
+    says: The planning meeting form records the wishes and views of the child, the parents and the professionals.
     held_in:
       - form:
           form: permanence_planning_meeting_form
@@ -149,7 +150,7 @@ clauses:
     at: App. 3, legal planning and options
     topic: form
     kind: data
-    says: 'Planning meeting form: legal planning, referrals and options.'
+    says: The planning meeting form covers legal planning, referrals and the permanence options.
     held_in:
       - form:
           form: permanence_planning_meeting_form
@@ -172,7 +173,7 @@ clauses:
     at: App. 3, recommendations to next meeting
     topic: form
     kind: data
-    says: 'Planning meeting form: actions, contingency plan and next date.'
+    says: The planning meeting form records the actions, the contingency plan and the date of the next meeting.
     held_in:
       - form: {form: permanence_planning_meeting_form, fields: [recommendations, contingencyPlan, nextMeetingOn]}
     values:
@@ -186,7 +187,7 @@ clauses:
     at: App. 3, note under the action table
     topic: form
     kind: rule
-    says: Unfinished actions are carried to the next meeting, finished ones drop off.
+    says: Unfinished actions are carried forward to the next meeting. Completed actions are removed.
 
 derived:
   # A question has the table of possible carers, or the facts of one carer.

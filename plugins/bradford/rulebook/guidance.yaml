@@ -5,40 +5,40 @@ clauses:
     at: App. 2, opening
     topic: guidance
     kind: text
-    says: Going home is tried first; if it fails, permanence is found in time. Assessments belong early, mostly in the PLO,
-      so that plans can run side by side.
+    says: A return home is tried first. If that fails, another permanent home is found in good time. Assessments are done
+      early, mostly during the PLO, so that plans can run in parallel.
   - id: BRA-GUIDANCE-03
     at: App. 2, Clearly communicating the plan
     topic: guidance
     kind: text
-    says: The permanence plan in the Care Plan is clear and short, says what is to be reached and by when, and weighs stability
-      against the chance of change at home.
+    says: The permanence plan in the Care Plan should be short and clear, with its intended outcomes and timescales. It
+      balances the child's stability against the prospect of change at home.
   - id: BRA-GUIDANCE-04
     at: App. 2, Consultation
     topic: guidance
     kind: text
-    says: Consultation is part of planning and is evidenced throughout.
+    says: Consultation is part of planning and must be evidenced at every stage.
     values:
       consult: [professional, carer, parent, child]
   - id: BRA-GUIDANCE-05
     at: App. 2, Hearing the child
     topic: guidance
     kind: text
-    says: Listen to the child, help the bond with the carer, plan contact with care, be there in a crisis, and stay open
-      to carers who wish to adopt.
+    says: Workers should listen to the child, support the bond with the carer, plan contact carefully, give support in a
+      crisis, and be open to carers who wish to adopt.
   - id: BRA-GUIDANCE-06
     at: App. 2, Family finding
     topic: guidance
     kind: text
-    says: With age, and with the number of brothers and sisters, adoption gets harder to find.
+    says: Adopters are harder to find for older children and for larger sibling groups.
     values:
       factors: [age_of_child, sibling_group_size]
   - id: BRA-GUIDANCE-07
     at: App. 2, Contact
     topic: guidance
     kind: text
-    says: Contact serves the placement and the child's identity. Direct contact needs a good bond and a parent who backs
-      the plan; indirect contact keeps news flowing.
+    says: Contact should support the placement and the child's identity. Direct contact needs a good relationship and a
+      parent who supports the plan. Indirect contact allows information to be exchanged.
     values:
       consider: [impact_on_stability, sustainability, support_for_parties]
       kinds: [direct, indirect]
@@ -46,65 +46,68 @@ clauses:
     at: App. 2, Placement/contact with siblings
     topic: guidance
     kind: rule
-    says: Brothers and sisters live together unless an exceptional reason is recorded.
+    says: Siblings are placed together unless an exceptional reason is recorded.
   - id: BRA-GUIDANCE-09
     at: App. 2, Placement/contact with siblings
     topic: guidance
     kind: text
-    says: Assess the bonds between brothers and sisters early, search for a joint home for an agreed time, and plan contact
-      if they are parted.
+    says: Sibling relationships should be assessed early. The search for a joint placement runs for an agreed time, and
+      contact is planned if siblings are separated.
     values:
       search_period: agreed time, a recordable date
   - id: BRA-GUIDANCE-10
     at: App. 2, Geographical considerations
     topic: guidance
     kind: text
-    says: When carers might become permanent, ask whether birth family nearby would help or unsettle.
+    says: Before current carers become permanent, consider whether having the birth family nearby would help or unsettle the
+      placement.
   - id: BRA-GUIDANCE-11
     at: 'App. 2, Key points: adoption'
     topic: guidance
     kind: text
-    says: Adoption ends the legal ties to the birth family and gives a new certificate; support with money is possible.
+    says: Adoption ends the child's legal ties with the birth family, and a new certificate is issued. Financial support may
+      be available.
     values:
       order: adoption_order
   - id: BRA-GUIDANCE-12
     at: 'App. 2, Key points: special guardianship'
     topic: guidance
     kind: text
-    says: Under special guardianship parents keep responsibility, but the guardian may overrule them; name and kinship stay.
+    says: Under special guardianship, the parents keep parental responsibility but the guardian may overrule them. The
+      child's name and family relationships do not change.
     values:
       order: special_guardianship_order
   - id: BRA-GUIDANCE-13
     at: 'App. 2, Key points: supervision order'
     topic: guidance
     kind: text
-    says: Under a supervision order the council befriends the child for a time; it is hard to enforce.
+    says: Under a supervision order, the council befriends the child for a limited time. The order is difficult to enforce.
     values:
       order: supervision_order
   - id: BRA-GUIDANCE-14
     at: 'App. 2, Key points: child arrangements order'
     topic: guidance
     kind: text
-    says: A child arrangements order says where a child lives; the parties enforce it themselves.
+    says: A child arrangements order sets out where a child lives. The parties enforce it themselves.
     values:
       order: child_arrangements_order
   - id: BRA-GUIDANCE-15
     at: 'App. 2, Advantages/disadvantages: adoption'
     topic: guidance
     kind: text
-    says: What speaks for and against adoption.
+    says: The policy lists the advantages and disadvantages of adoption.
     values:
       option: adoption
       advantages: [full parental responsibility for the adopters, 'a new home, hoped to be for life', emotional security,
         distance from harmful influence, inheritance like a birth child, an end to uncertainty, fewer breakdowns than
           fostering, no social work unless asked for]
-      disadvantages: [a breakdown does harm, may be challenged as disproportionate, parents lose responsibility for
-          good, no childhood in the birth family, little contact]
+      disadvantages: [a breakdown does harm, may be challenged as disproportionate, parents lose responsibility
+          permanently, no childhood in the birth family, little contact]
   - id: BRA-GUIDANCE-16
     at: 'App. 2, Advantages/disadvantages: special guardianship order'
     topic: guidance
     kind: text
-    says: What speaks for and against special guardianship.
+    says: The policy lists the advantages and disadvantages of special guardianship.
     values:
       option: special_guardianship
       advantages: [the guardian can overrule harmful influence, a permanent home in a new family, contact can go on,
@@ -116,7 +119,7 @@ clauses:
     at: 'App. 2, Advantages/disadvantages: child arrangements order'
     topic: guidance
     kind: text
-    says: What speaks for and against a child arrangements order, which is private law.
+    says: The policy lists the advantages and disadvantages of a child arrangements order, which is a private law order.
     values:
       option: child_arrangements
       advantages: [parents keep responsibility, less intervention, contact goes on, shared care is possible, 'clear
@@ -126,21 +129,21 @@ clauses:
     at: 'App. 2, Advantages/disadvantages: supervision order'
     topic: guidance
     kind: text
-    says: What speaks for and against a supervision order.
+    says: The policy lists the advantages and disadvantages of a supervision order.
     values:
       order: supervision_order
       usual_length: {amount: 12, unit: calendar_months}
-      advantages: [the council keeps an eye on the child, a social worker stays in touch, support and services, a lesser
+      advantages: [the council monitors the child, a social worker stays in touch, support and services, a lesser
           order, an end in sight]
       disadvantages: [cannot be enforced]
   - id: BRA-GUIDANCE-19
     at: 'App. 2, Advantages/disadvantages: long-term fostering'
     topic: guidance
     kind: text
-    says: What speaks for and against long-term fostering.
+    says: The policy lists the advantages and disadvantages of long-term fostering.
     values:
       option: permanent_fostering
-      advantages: [the council stands between carers and birth family, support and regular reviews, legal ties to the
+      advantages: [the council mediates between carers and birth family, support and regular reviews, legal ties to the
           birth family stay]
       disadvantages: [carers have no parental responsibility, social work goes on, reviews ask again about going home,
         the label of being looked after, not family in law, more breakdowns than guardianship or adoption]
@@ -148,16 +151,16 @@ clauses:
     at: App. 2, Comparison table
     topic: guidance
     kind: text
-    says: Three kinds of placement beside five needs.
-    reading: Some cells fit their row badly in the policy; they are shown in its order.
+    says: A table compares how three types of placement meet five needs.
+    reading: Some cells in the policy's table do not match their row well. They are shown in the policy's order.
     values:
       columns: [child_arrangements_or_special_guardianship, adoption, permanent_fostering]
       rows:
         security_and_identity: [a home defined in law without a new identity, a family for life, a stable family with
             the birth family close]
-        parental_responsibility: ['used day by day by the carer, for good', not shared by the parents, the child belongs
+        parental_responsibility: ['exercised day to day by the carer, permanently', not shared by the parents, the child belongs
             to the family yet lives elsewhere]
-        contact: ['not monitored, perhaps supported', a new identity that knows the past, monitored and supported]
+        contact: ['not monitored, perhaps supported', a new identity with knowledge of the past, monitored and supported]
         support: [guardianship support or an allowance, adoption support, the council follows progress]
         attachment: ['a strong bond, helped by security in law', wanted by a child old enough to say, parents may keep
             part of their responsibility]

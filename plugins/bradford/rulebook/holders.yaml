@@ -1,4 +1,4 @@
-# Who holds a post beside the people who are recorded in it or appointed to it: roles of the API, and other posts.
+# Roles of the API, and other posts, that hold a post in addition to the people recorded in it or appointed to it.
 
 holders:
   head_of_service_urgent: [head_of_service]

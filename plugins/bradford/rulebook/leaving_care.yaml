@@ -1,36 +1,37 @@
-# Young people on their way to living on their own.
+# Options for young people who are moving towards independence.
 
 clauses:
   - id: BRA-OPTION-10
     at: '6.4.4'
     topic: option
     kind: rule
-    says: A young person fostered until 18 and still on a course may stay as a lodger until it ends.
-    reading: There is no upper age. The course must have begun before the 18th birthday.
+    says: A young person who was fostered until 18 and is still on a course may stay as a lodger until the course ends.
+    reading: There is no upper age limit. The course must have started before the 18th birthday.
   - id: BRA-OPTION-11
     at: '6.4.5'
     topic: option
     kind: rule
-    says: After the course, or without one, Staying Put is possible until 21.
-    reading: Somebody without a course at 18 may stay put from the 18th birthday.
+    says: Staying Put is available until the age of 21, after the course has ended or if there is no course.
+    reading: A young person who is not on a course at 18 may stay put from the 18th birthday.
   - id: BRA-OPTION-12
     at: '6.6.1'
     topic: option
     kind: rule
-    says: Supported lodgings take young people of 16 to 21 with low needs; the host is matched and the living together agreed.
-    reading: Until the day before the 22nd birthday.
+    says: Supported lodgings are for young people aged 16 to 21 with low needs. The match with the host is assessed, and a
+      living-together agreement is made.
+    reading: A young person is eligible until the day before the 22nd birthday.
   - id: BRA-OPTION-13
     at: '6.6.2'
     topic: option
     kind: rule
-    says: Supported tenancies are for ages 16 to 21, with support for up to three months after the move.
-    reading: The age counts on the day of moving in, where that is known.
+    says: Supported tenancies are for young people aged 16 to 21. Support continues for up to three months after the move.
+    reading: The age on the day of moving in is used, if that day is known.
   - id: BRA-OPTION-14
     at: '6.6.3'
     topic: option
     kind: rule
-    says: Group living for care leavers takes ages 16 to 19 for up to 18 months.
-    reading: The age counts on moving in; turning 20 does not end the stay.
+    says: Group living is for care leavers aged 16 to 19, who may stay for up to 18 months.
+    reading: The age on the day of moving in is used. The stay does not end when the young person turns 20.
 
 derived:
   day_after_foster_care: {means: The day after the last foster placement ended., date: foster_care_ended_on, offset: 1 calendar_days, planned: true}
@@ -131,7 +132,7 @@ rules:
         met_by: [moved_out_on]
         returns: {due: stay_ends_by, overdue: stay_exceeded}
 
-  # What follows for stored records: see recorded.yaml. A plan may be made early, so the day of moving in counts.
+  # Rules for stored records: see recorded.yaml. A plan may be made early, so the day of moving in counts.
   - clauses: [BRA-OPTION-12]
     responsible: social_worker
     when: {all: [*stored, {fact: option, is: supported_lodgings}]}

@@ -5,29 +5,30 @@ clauses:
     at: Terms of Reference (App. 5), Legal Advice; Role of the Lawyer
     topic: legal_advice
     kind: rule
-    says: A request to end a Care Order needs the lawyer's advice at the sitting. It is incomplete until that advice, or
-      the lawyer's word that none is needed, is recorded.
+    says: A request to discharge a Care Order needs the lawyer's advice at the sitting. The request is incomplete until the
+      advice, or the lawyer's statement that none is needed, is recorded.
   - id: BRA-LEGAL-ADVICE-02
     at: Terms of Reference (App. 5), Legal Advice
     topic: legal_advice
     kind: rule
-    says: Advice from afar counts only with an exceptional reason on record.
+    says: Remote legal advice counts only if an exceptional reason is recorded.
   - id: BRA-LEGAL-ADVICE-03
     at: Terms of Reference (App. 5), Role of the Lawyer
     topic: legal_advice
     kind: rule
-    says: Only the lawyer can say that no advice is needed.
+    says: Only the lawyer may decide that no legal advice is needed.
   - id: BRA-LEGAL-ADVICE-04
     at: Terms of Reference (App. 5), Decision Making
     topic: legal_advice
     kind: rule
-    says: At the end of the sitting the lawyer confirms to the administrator what was advised. Advice without that is flagged.
-    reading: The day of the sitting is in time; a later confirmation ends the flag.
+    says: At the end of the sitting, the lawyer confirms the advice to the panel administrator. Advice that is not confirmed
+      is flagged.
+    reading: A confirmation on the day of the sitting is in time. A later confirmation clears the flag.
   - id: BRA-LEGAL-ADVICE-05
     at: Terms of Reference (App. 5), Legal Advice
     topic: legal_advice
     kind: data
-    says: Other requests may need legal advice too; any of them can carry it.
+    says: Other requests may also need legal advice, and it can be recorded for any of them.
     held_in:
       - fact: {fact: legal_advice_requested}
       - fact: {fact: legal_advice_mode}
@@ -41,13 +42,13 @@ clauses:
     at: '4.10; Terms of Reference (App. 5), Purpose'
     topic: legal_advice
     kind: text
-    says: At the Legal Gateway Panel, advice on threshold is given when the lawyer finds it necessary; for ending a Care
-      Order the Permanence Panel offers it too.
+    says: The Legal Gateway Panel receives advice on threshold when the lawyer considers it necessary. The Permanence Panel
+      also offers this advice for the discharge of a Care Order.
     values:
       subject: threshold
 
 rules:
-  # Advice at the sitting, advice from afar, or the lawyer's word that none is needed: see src/rules/legal_advice.rs.
+  # Advice at the sitting, remote advice, or the lawyer's statement that none is needed: see src/rules/legal_advice.rs.
   - clauses: [BRA-LEGAL-ADVICE-01, BRA-LEGAL-ADVICE-02, BRA-LEGAL-ADVICE-03]
     responsible: local_authority_lawyer
     rule:

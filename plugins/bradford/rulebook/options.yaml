@@ -1,11 +1,11 @@
-# The ways to permanence, the orders beside them, and early permanence.
+# The permanence options, the related orders, and early permanence.
 
 clauses:
   - id: BRA-OPTION-01
     at: '6 (first list)'
     topic: option
     kind: data
-    says: There are six ways to permanence.
+    says: There are six permanence options.
     held_in:
       - fact: {fact: option}
       - codes:
@@ -18,7 +18,7 @@ clauses:
     at: '6 (second list); App. 2'
     topic: order
     kind: data
-    says: Five outcomes in law stand beside the options; two more orders appear elsewhere.
+    says: The policy lists five legal outcomes with the options, and mentions two further orders elsewhere.
     held_in:
       - fact:
           fact: legal_orders
@@ -32,45 +32,47 @@ clauses:
     at: '6.2.3; 6.2.1'
     topic: option
     kind: rule
-    says: Family or friends who care for good are expected to hold parental responsibility by order. A Care Order alone
-      is flagged.
+    says: Family or friends who care for a child permanently are expected to obtain parental responsibility through a court
+      order. A placement under a Care Order alone is flagged.
   - id: BRA-OPTION-03
     at: '6.2.1-6.2.2'
     topic: option
     kind: text
-    says: Look hard for relatives and friends. They need to understand the task, parental responsibility included, and contact
-      must support the placement. Special guardians of children who were in care may ask for support.
+    says: Relatives and friends should be sought actively. They need to understand the role, including parental
+      responsibility, and contact must support the placement. Special guardians of previously looked-after children may ask
+      for support.
   - id: BRA-OPTION-04
     at: '6.3.1-6.3.3'
     topic: option
     kind: text
-    says: Adoption passes parental responsibility to the adopters for good; support, with money too, may be assessed after
-      the order.
+    says: Adoption transfers parental responsibility permanently to the adopters. Support, including financial support, may
+      be assessed after the order.
   - id: BRA-OPTION-05
     at: '6.3.5'
     topic: option
     kind: rule
-    says: Early permanence is considered whenever adoption is in question and the council may not yet place the child.
-    reading: A Placement Order in force, or the consent of the parents, is that authority. Adoption is in question too where
-      early permanence is the plan or is being considered.
+    says: Early permanence must be considered whenever adoption is being considered and the council does not yet have
+      authority to place the child.
+    reading: Authority to place is a Placement Order in force or the parents' consent. Adoption also counts as being
+      considered if early permanence is the plan or one of the options under discussion.
   - id: BRA-OPTION-06
     at: '6.3.5'
     topic: option
     kind: data
-    says: There are two kinds of early permanence carers.
+    says: There are two types of early permanence carer.
     held_in:
       - fact: {fact: early_permanence_carer_kind, codes: [concurrent_carers, foster_to_adopt_carers]}
       - form: {form: permanence_plan, fields: [earlyPermanenceCarerKind]}
     values:
       kinds:
         - {code: concurrent_carers, meaning: approved to foster and to adopt}
-        - {code: foster_to_adopt_carers, meaning: 'approved to adopt, allowed to foster for the time being'}
+        - {code: foster_to_adopt_carers, meaning: 'approved to adopt, and temporarily approved to foster'}
       option: early_permanence
   - id: BRA-OPTION-07
     at: '6.3.6'
     topic: option
     kind: data
-    says: Four situations point to early permanence.
+    says: Four situations suggest that early permanence may be suitable.
     held_in:
       - fact:
           fact: early_permanence_situations
@@ -84,19 +86,20 @@ clauses:
     at: '6.3.7'
     topic: option
     kind: rule
-    says: Early permanence is not considered for a child under section 20 who is likely to go home or to family or friends.
+    says: Early permanence is not considered for a child under section 20 who is likely to return to parents, family or
+      friends.
   - id: BRA-OPTION-09
     at: '6.4.1'
     topic: option
     kind: text
-    says: Fostering offers family life into adulthood and suits older children with close family ties.
+    says: Fostering offers family life into adulthood. It suits older children who have close ties with their birth family.
     values:
       option: permanent_fostering
   - id: BRA-OPTION-15
     at: '6.7'
     topic: option
     kind: text
-    says: Private fostering has its own procedure and does not come to this panel.
+    says: Private fostering has a separate procedure and does not come to this panel.
     values:
       see: separate procedure
 
@@ -105,8 +108,8 @@ codes:
     title: Situations that point to early permanence
     codes:
       earlier_children_placed_and_circumstances_unchanged: {label: Earlier children were placed and nothing has changed}
-      no_proactive_rehabilitation_plan_serious_ongoing_risk: {label: 'No active plan to go home, and a serious risk that lasts'}
-      first_child_no_proactive_return_plan: {label: First child and no active plan to go home}
+      no_proactive_rehabilitation_plan_serious_ongoing_risk: {label: 'No active plan to return home, and a serious ongoing risk'}
+      first_child_no_proactive_return_plan: {label: First child and no active plan to return home}
       parents_may_want_adoption_without_formal_consent: {label: The parents may want adoption but have not consented}
 
 rules:
@@ -171,7 +174,7 @@ rules:
                   - {fact: reasonable_likelihood_of_return, is: true}
         returns: {met: early_permanence_permitted, reasons: reasons}
 
-  # What follows for stored records: see recorded.yaml.
+  # Rules for stored records: see recorded.yaml.
   - clauses: [BRA-OPTION-05]
     responsible: social_worker
     when:

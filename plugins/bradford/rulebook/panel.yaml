@@ -5,7 +5,7 @@ clauses:
     at: Terms of Reference (App. 5), Membership
     topic: membership
     kind: data
-    says: The panel has seven seats.
+    says: The panel has seven seats for members.
     held_in:
       - posts:
           panel: permanence_panel
@@ -26,7 +26,7 @@ clauses:
     at: Terms of Reference (App. 5), Panel Support
     topic: membership
     kind: data
-    says: A lawyer and an administrator support the panel and hold no seat.
+    says: A lawyer and an administrator support the panel. They are not members.
     held_in:
       - posts: {panel: permanence_panel, roles: [local_authority_lawyer, panel_administrator]}
     values:
@@ -35,20 +35,20 @@ clauses:
     at: Terms of Reference (App. 5), Frequency; Administrative Arrangements
     topic: frequency
     kind: rule
-    says: The panel sits every week, on a Tuesday.
+    says: The panel sits every Tuesday.
   - id: BRA-SLOT-01
     at: Terms of Reference (App. 5), Administrative Arrangements; Documentation
     topic: slot
     kind: rule
-    says: Sittings are on Tuesday afternoons. Another day or hour is taken and flagged.
-    reading: An afternoon start is any from 12:00 to before 18:00. How often the panel sits is under review, so sittings
-      off the pattern are allowed.
+    says: The panel sits on Tuesday afternoons. A sitting on another day or at another time is accepted and flagged.
+    reading: An afternoon sitting starts at 12:00 or later, and before 18:00. The frequency of the panel is under review, so
+      sittings outside the usual pattern are allowed.
   - id: BRA-SLOT-02
     at: Terms of Reference (App. 5), Administrative Arrangements (silent)
     topic: slot
     kind: rule
-    says: A Tuesday that is a bank holiday has no sitting; it is shown as left out and not moved.
-    reading: The policy is silent. The chair may add a sitting on another day.
+    says: The panel does not sit on a Tuesday that is a bank holiday. The sitting is shown as skipped and is not moved.
+    reading: The policy does not cover bank holidays. The chair may add a sitting on another day.
 
 panels:
   - code: permanence_panel
@@ -88,7 +88,7 @@ rules:
       sitting_calendar:
         returns: {dates: panel_dates, skipped: skipped_dates, status: status}
 
-  # Off the pattern is information, not a fault.
+  # A sitting outside the usual pattern is reported as information only.
   - clauses: [BRA-SLOT-01]
     severity: information
     rule:

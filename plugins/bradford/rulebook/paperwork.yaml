@@ -5,37 +5,39 @@ clauses:
     at: Terms of Reference (App. 5), Documentation
     topic: deadline
     kind: rule
-    says: Papers for a Tuesday sitting are due at 13:00 on the Thursday before. That minute is in time.
-    reading: On a bank holiday the deadline stays and an earlier time is advised. For a sitting off the pattern the Thursday
-      of the calendar week before its own week counts.
+    says: Papers for a Tuesday sitting are due by 13:00 on the Thursday before. Papers that arrive at 13:00 are in time.
+    reading: If the Thursday is a bank holiday, the deadline does not move and an earlier time is advised. For a sitting
+      outside the usual pattern, papers are due on the Thursday of the previous calendar week.
   - id: BRA-DEADLINE-02
     at: Terms of Reference (App. 5), Documentation
     topic: deadline
     kind: rule
-    says: Late or missing papers may lead to a deferral. That is a choice and never happens by itself.
-    reading: The chair chooses; the administrator may propose. Where the papers are told one by one, those count that the
-      request needs (BRA-PAPERWORK-01); papers that come after the day asked about have not come yet.
+    says: A case may be deferred if its papers are late or missing. It is never deferred automatically.
+    reading: The chair decides on a deferral, and the administrator may propose one. If papers are listed individually, only
+      those that the request needs count (BRA-PAPERWORK-01). Papers dated after the day in question count as not yet
+      received.
   - id: BRA-PAPERWORK-01
     at: Terms of Reference (App. 5), Documentation
     topic: paperwork
     kind: rule
-    says: Each kind of request has its own set of papers, written by the social worker.
-    reading: Papers that "may be required" are required unless the chair waives one with a reason; a waiver that names nobody
-      is taken for the chair's. Support plan and contact plan are two papers. Requests for which none are named need none.
+    says: Each type of request needs its own set of papers, which the social worker writes.
+    reading: Papers that "may be required" are required unless the chair waives one and gives a reason. A waiver without a
+      name is treated as the chair's. The support plan and the contact plan are separate papers. If the policy names no
+      papers for a request, none are needed.
   - id: BRA-PAPERWORK-02
     at: Terms of Reference (App. 5), Documentation
     topic: paperwork
     kind: rule
-    says: The team manager approves the papers; the referral to end a Care Order and the final care plan need a Service
-      Manager as well.
-    reading: The Service Manager's approval is added to the team manager's and does not replace it. Any Service Manager
-      will do.
+    says: The team manager approves all papers. A Service Manager must also approve the referral to discharge a Care Order
+      and the final care plan.
+    reading: The Service Manager's approval does not replace the team manager's. Any Service Manager may give it.
   - id: BRA-PAPERWORK-03
     at: Terms of Reference (App. 5), Documentation
     topic: paperwork
     kind: rule
-    says: Papers show how the child took part, the danger statements and the safety statements.
-    reading: Each paper by itself; where several are asked about, an element is missing if one of them lacks it.
+    says: Papers must show how the child was involved, the danger statements and the safety statements.
+    reading: Each paper is checked separately. If a question has several papers, an element is missing if any of them lacks
+      it.
 
 derived:
   papers_received: {means: The papers that have been received., entries: documents, if_unknown: ignore}
@@ -95,7 +97,7 @@ rules:
         consequence: deferral_possible
         returns: {late: paperwork_late, consequence: deferral_possible}
 
-  # The case stays on the list until the chair puts it off; the administrator can only propose it.
+  # The case stays on the list until the chair defers it; the administrator can only propose it.
   - clauses: [BRA-DEADLINE-02]
     also: [paperwork]
     rule:
@@ -146,7 +148,7 @@ rules:
         reads: [document, documents, request_type, approved_by, approved_on, team_manager_approved_on, service_manager_approved_on,
           facts_known_to]
         returns: [missing_approvals]
-    # Before any paper is there, only the two that need a Service Manager are known to come.
+    # Before any paper arrives, only the two requests that need a Service Manager's approval are flagged.
     unmet:
       - result: missing_approvals
         flag: approval_missing

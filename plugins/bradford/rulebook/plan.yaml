@@ -5,7 +5,7 @@ clauses:
     at: '7.1 (list)'
     topic: meeting
     kind: data
-    says: A planning meeting considers nine matters.
+    says: Each planning meeting considers nine matters.
     capability: plan_check
     held_in:
       - form:
@@ -19,16 +19,17 @@ clauses:
     at: '4.13; 7.1.1-7.1.2'
     topic: meeting
     kind: rule
-    says: 'Planning meetings are for professionals: social worker, team manager and somebody from fostering or adoption.
-      Others come as needed.'
-    reading: One list leaves the team manager out; the one who leads the meeting belongs to it. Staff for connected carers
-      stand for fostering.
+    says: Planning meetings are for professionals. The social worker, the team manager and a representative of fostering or
+      adoption attend, and others are invited as needed.
+    reading: One list in the policy omits the team manager, who is included because they lead the meeting. Staff who work
+      with connected carers count as fostering.
     capability: plan_check
   - id: BRA-MEETING-06
     at: '7.1.1'
     topic: meeting
     kind: text
-    says: The meeting is there to plan in time, keep contingencies moving, check what was agreed and see needs early.
+    says: The purpose of the meeting is to plan in good time, progress contingency plans, check agreed actions and identify
+      needs early.
     capability: plan_check
     values:
       purposes: [timely_planning, contingencies_pursued, previous_actions_checked, realistic_placement_planning, early_placement_needs,
@@ -37,7 +38,7 @@ clauses:
     at: '7.1.3; 6.2.3'
     topic: meeting
     kind: text
-    says: Under section 20, permanence is planned together with those who hold parental responsibility.
+    says: For a child under section 20, permanence is planned with the people who have parental responsibility.
     capability: plan_check
     values:
       legal_status: section_20
@@ -45,37 +46,37 @@ clauses:
     at: '7.1.4'
     topic: meeting
     kind: rule
-    says: The permanence plan is part of the Care Plan; for a child who is not looked after, of the Child Protection Plan,
-      which core groups review.
+    says: The permanence plan is part of the Care Plan. For a child who is not looked after, it is part of the Child
+      Protection Plan, which the core group reviews.
     capability: plan_check
   - id: BRA-MEETING-09
     at: '7.1.4; 5.3'
     topic: meeting
     kind: rule
-    says: A permanence plan has at least one contingency plan.
-    reading: Where there is no permanence plan yet, none is missing in it.
+    says: A permanence plan must include at least one contingency plan.
+    reading: A child who has no permanence plan yet is not flagged for a missing contingency plan.
     capability: plan_check
   - id: BRA-MEETING-10
     at: '7.1.4'
     topic: meeting
     kind: rule
-    says: The social worker tells the parents why plans run side by side.
-    reading: Plans run side by side once there is a plan and something in reserve.
+    says: The social worker explains to the parents why there are parallel plans.
+    reading: There are parallel plans as soon as the child has both a plan and a contingency plan.
     capability: plan_check
   - id: BRA-MEETING-11
     at: '7.1.4'
     topic: meeting
     kind: rule
-    says: When a meeting settles on the likeliest option, permanence plan and Care Plan are brought up to date.
-    reading: 'No limit is given: the flag stands until both are.'
+    says: When a planning meeting identifies the most likely option, the permanence plan and the Care Plan must be updated.
+    reading: The policy sets no time limit. The flag remains until both plans are updated.
     capability: plan_check
   - id: BRA-MEETING-12
     at: App. 2, Clearly communicating the plan
     topic: meeting
     kind: rule
-    says: Changes to the permanence plan are ratified by a planning meeting.
-    reading: By one held on the day of the change or later, and not before it is held. A stored plan that follows a
-      meeting which settled on the option carries that meeting out, and needs no other.
+    says: A planning meeting must ratify any change to the permanence plan.
+    reading: The meeting must have been held on or after the day of the change. A stored plan that follows a meeting which
+      chose the option puts that choice into effect, and needs no further meeting.
     capability: plan_check
 
 forms:
@@ -92,12 +93,12 @@ forms:
         permanencePlanOn: {type: string, format: date, description: Day of the plan}
         lookedAfter: {type: boolean, description: Whether the child is looked after}
         option: &option
-          description: The way to permanence
+          description: The permanence option
           type: string
           enum: [return_home, family_and_friends, adoption, permanent_fostering, residential, supported_independent_living,
             early_permanence, fostering_for_adoption, special_guardianship, child_arrangements, staying_put, supported_lodgings,
             supported_tenancy, leaving_care_group_living, post_fostering_lodgings, care_order_with_move_to_sgo_or_cao]
-        contingencyOptions: {type: array, maxItems: 10, items: *option, description: Options held in reserve}
+        contingencyOptions: {type: array, maxItems: 10, items: *option, description: Contingency options}
         contingencyPlan: {type: string, maxLength: 4000, description: The contingency plan}
         ordersSought:
           type: array
@@ -107,7 +108,7 @@ forms:
             type: string
             enum: [child_arrangements_order, special_guardianship_order, care_order, adoption_order, no_order,
               supervision_order, placement_order, interim_care_order]
-        # How each side of permanence is met.
+        # How each aspect of permanence is met.
         legal: {type: string, maxLength: 20000, description: How permanence in law is secured}
         psychological: {type: string, maxLength: 20000, description: How the attachment is secured}
         physical: {type: string, maxLength: 20000, description: How home and surroundings are secured}
@@ -123,14 +124,14 @@ forms:
           type: string
           enum: [foster_placement, connected_person, with_parents, adoptive_placement, residential, supported_lodgings,
             supported_accommodation, independent_living, residential_school, care_establishment, custody, other]
-        placementIntendedAsPermanent: {type: boolean, description: Whether it is meant for good}
+        placementIntendedAsPermanent: {type: boolean, description: Whether it is intended to be permanent}
         needIdentifiedInCarePlan: {type: boolean, description: Whether the Care Plan records a need for residential care or lodgings}
         substituteFamilyCareAppropriate: {type: boolean, description: Whether a substitute family would suit the child}
         siblingsPlacedApart: {type: integer, minimum: 0, maximum: 50, description: How many brothers and sisters live elsewhere}
         exceptionalReason: {type: string, maxLength: 4000, description: Why they live apart}
         moveInOn: {type: string, format: date, description: 'Day of moving into lodgings, a tenancy or group living'}
         # Early permanence.
-        adoptionUnderConsideration: {type: boolean, description: Whether adoption is in question}
+        adoptionUnderConsideration: {type: boolean, description: Whether adoption is being considered}
         parentalConsentToAdoption: {type: boolean, description: Whether the parents consent to it}
         reasonableLikelihoodOfReturn: {type: boolean, description: 'Whether the child is likely to go home, or to family or friends'}
         earlyPermanenceSituations:
@@ -142,8 +143,8 @@ forms:
             enum: [earlier_children_placed_and_circumstances_unchanged, no_proactive_rehabilitation_plan_serious_ongoing_risk,
               first_child_no_proactive_return_plan, parents_may_want_adoption_without_formal_consent]
         earlyPermanenceCarerKind: {type: string, enum: [concurrent_carers, foster_to_adopt_carers], description: Kind of early permanence carer}
-        # Telling the parents, and changes.
-        parentsInformedOfParallelPlansOn: {type: string, format: date, description: Day on which the parents were told why plans run side by side}
+        # Informing the parents, and changes.
+        parentsInformedOfParallelPlansOn: {type: string, format: date, description: Day on which the parents were informed of the reasons for parallel plans}
         changeOn: {type: string, format: date, description: Day of a change to the plan}
         ratifiedAtMeetingOn: {type: string, format: date, description: Planning meeting that ratified the change}
 
@@ -239,7 +240,7 @@ rules:
     when:
       all:
         - {fact: most_likely_option, known: true}
-        # A meeting of a later day has settled nothing yet.
+        # A future meeting has not chosen an option yet.
         - any: [{fact: meeting_on, absent: true}, {fact: meeting_on, known: true}]
         - any: [{fact: meeting_date, absent: true}, {fact: meeting_date, known: true}]
     rule:
@@ -308,12 +309,12 @@ rules:
             gives: {ratified: true}
         otherwise: {ratified: false}
 
-  # What follows for stored records: see recorded.yaml.
+  # Rules for stored records: see recorded.yaml.
   - clauses: [BRA-MEETING-11]
     also: [exceptions]
     responsible: social_worker
     step: once
-    message: A planning meeting settled on the likeliest option, and the permanence plan or the Care Plan does not show it yet.
+    message: A planning meeting identified the most likely option, and the permanence plan or the Care Plan does not show it yet.
     matter: plan_update
     next_step: Bring the permanence plan and the Care Plan up to date.
     when: {all: [&child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}, {fact: option_settled_on, known: true}]}

@@ -1,6 +1,6 @@
 # The record of a permanence planning meeting (appendix 3), with a place for each matter that a meeting considers.
 #
-# Fields that are called like a fact are judged by the rules that read the fact, as soon as the form is submitted.
+# Fields that have the name of a fact are checked by the rules that read the fact, as soon as the form is submitted.
 
 forms:
   - code: permanence_planning_meeting_form
@@ -27,18 +27,18 @@ forms:
         present:
           type: array
           maxItems: 50
-          description: Who was there and who sent apologies
+          description: Who attended and who sent apologies
           items:
             type: object
             additionalProperties: false
             required: [name]
             properties:
               name: {type: string, minLength: 1, maxLength: 200}
-              relation: {type: string, maxLength: 200, description: What they are to the child or to the case}
-              role: {type: string, pattern: '^[a-z0-9_]{1,80}$', description: 'The same as a code of the list roles, for the check on who has to be there'}
+              relation: {type: string, maxLength: 200, description: Their relationship to the child or role in the case}
+              role: {type: string, pattern: '^[a-z0-9_]{1,80}$', description: 'The same as a code of the list roles, for the check on who must attend'}
               attended: {type: string, enum: [attended, apologies]}
         # Background.
-        background: {type: string, maxLength: 20000, description: Why the child came into care and what worried people before}
+        background: {type: string, maxLength: 20000, description: Why the child came into care and the earlier concerns}
         # Extended family and connected carers.
         potentialCarers:
           type: array
@@ -65,7 +65,7 @@ forms:
               comments: {type: string, maxLength: 4000}
         # What the meeting considers.
         currentAndFutureNeeds: {type: string, maxLength: 20000, description: 'What the child needs, now and later'}
-        returnHomeOrAlternative: {type: string, maxLength: 20000, description: 'Going home, or what else'}
+        returnHomeOrAlternative: {type: string, maxLength: 20000, description: 'A return home, or the alternative'}
         alternativeToReturnConsidered: {type: string, maxLength: 20000, description: What was considered instead of going home}
         viabilityOfConnectedCarers: {type: string, maxLength: 20000, description: Whether family or friends could care for the child}
         placementType:
@@ -73,12 +73,12 @@ forms:
           type: string
           enum: [foster_placement, connected_person, with_parents, adoptive_placement, residential, supported_lodgings,
             supported_accommodation, independent_living, residential_school, care_establishment, custody, other]
-        placementTypeComment: {type: string, maxLength: 20000, description: The thoughts behind it}
-        legalOutcome: {type: string, maxLength: 20000, description: The outcome in law that is aimed at}
+        placementTypeComment: {type: string, maxLength: 20000, description: The reasons for it}
+        legalOutcome: {type: string, maxLength: 20000, description: The intended legal outcome}
         contingencyPlans: &contingency
           type: array
           maxItems: 10
-          description: Plans held in reserve
+          description: Contingency plans
           items:
             type: object
             additionalProperties: false
@@ -127,7 +127,7 @@ forms:
           uniqueItems: true
           description: Routes to permanence that do not apply to the child
           items: {type: string, enum: [return_home, adoption, special_guardianship, family_and_friends, child_arrangements, permanent_fostering]}
-        shobpaTargetDate: {type: string, format: date, description: Day aimed at for the decision on placing for adoption}
+        shobpaTargetDate: {type: string, format: date, description: Target date for the decision on placing for adoption}
         shobpaBookedDate: {type: string, format: date, description: Day booked for it}
         mostLikelyOption: *option
         selectedPlan: *option
@@ -146,6 +146,6 @@ forms:
               action: {type: string, minLength: 1, maxLength: 4000}
               byWhom: {type: string, maxLength: 200}
               targetDate: {type: string, format: date}
-              completedOrUpdated: {type: [string, boolean], maxLength: 4000, description: 'Yes or "completed" where it is finished; else how it stands'}
+              completedOrUpdated: {type: [string, boolean], maxLength: 4000, description: 'Yes or "completed" where it is finished; otherwise its progress'}
         contingencyPlan: {type: string, maxLength: 4000, description: The contingency plan}
         nextMeetingOn: {type: string, format: date, description: Day of the next meeting}

@@ -5,7 +5,8 @@ clauses:
     at: '1.1'
     topic: principle
     kind: text
-    says: Planning for permanence begins when social care first meets a child and ends when permanence is reached.
+    says: Permanence planning starts when social care first becomes involved with a child, and ends when permanence is
+      achieved.
     values:
       starts: first_involvement
       ends: permanence_established
@@ -13,9 +14,10 @@ clauses:
     at: '2.1-2.7 (Vision)'
     topic: principle
     kind: text
-    says: 'Each child is owed a loving home that lasts, without avoidable delay. Work follows Signs of Safety: people who
-      already belong to the child come first, then carers who understand trauma and can stay the course. Children are helped
-      to know their own story.'
+    says: >-
+      Every child should have a loving, lasting home without avoidable delay. Practice follows Signs of Safety: people
+      already connected to the child are considered first, then carers who understand trauma and can make a long-term
+      commitment. Children are helped to understand their life story.
     values:
       practice_model: signs_of_safety
       first_choice: naturally_connected_people
@@ -25,20 +27,20 @@ clauses:
     at: '3.1-3.2; Terms of Reference (App. 5), Overview'
     topic: principle
     kind: data
-    says: Permanence has three sides, and the record must be able to say how each of them is met.
+    says: Permanence has legal, psychological and physical aspects. The record must be able to show how each is met.
     held_in:
       - form: {form: permanence_plan, fields: [legal, psychological, physical]}
     values:
       aspects:
-        - {code: legal, meaning: 'the carer has parental responsibility, or somebody is in place to use it well'}
-        - {code: psychological, meaning: the child is attached to an adult who is there for good}
-        - {code: physical, meaning: a stable home in surroundings that suit who the child is}
+        - {code: legal, meaning: 'the carer has parental responsibility, or another person is in place to exercise it well'}
+        - {code: psychological, meaning: the child is attached to an adult who will stay permanently}
+        - {code: physical, meaning: a stable home in surroundings that suit the child's identity}
   - id: BRA-PRINCIPLE-04
     at: Terms of Reference (App. 5), Overview
     topic: principle
     kind: text
-    says: The aim of permanence guides all services for looked-after children and care leavers. The panel lets senior managers
-      test whether plans are sound, looked at closely, in time and right for the child.
+    says: Permanence is the aim of all services for looked-after children and care leavers. Senior managers use the panel to
+      check that plans are sound, properly scrutinised, timely and right for the child.
     values:
       applies_to: [looked_after_child, care_leaver]
       oversight_tests: [robust, scrutinised, timely, meets_needs]
@@ -46,19 +48,19 @@ clauses:
     at: '5.1'
     topic: principle
     kind: text
-    says: A home within the wider family comes first unless plainly unsafe; ties with family are kept up unless that would
-      hurt the child.
+    says: A home within the wider family is the first choice unless it is clearly unsafe. Contact with the family continues
+      unless it would harm the child.
   - id: BRA-PRINCIPLE-06
     at: '5.2'
     topic: principle
     kind: text
-    says: Care is given close to home wherever that serves the child.
+    says: Children are cared for close to home wherever this is in their interests.
   - id: BRA-PRINCIPLE-07
     at: '5.3'
     topic: principle
     kind: text
-    says: A placement lasts until the child can safely go home. If that fails, the family and its network come next, and
-      only then homes outside the family. Several contingency plans usually run side by side.
+    says: A placement lasts until the child can return home safely. If a return is not possible, the family and its network
+      are considered next, and only then homes outside the family. Several contingency plans usually run in parallel.
     values:
       order_of_preference: [return_home, family_and_friends, outside_family]
       outside_family_includes: [adoption, permanent_fostering]
@@ -67,29 +69,30 @@ clauses:
     at: '5.4'
     topic: principle
     kind: rule
-    says: A children's home or supported lodgings fit the policy only if the Care Plan records the need and a substitute
-      family would not suit the child. Otherwise the plan is flagged.
-    reading: Where nothing is recorded about one of the two points, it counts as not shown.
+    says: A children's home or supported lodgings may be used only if the Care Plan records the need and a substitute family
+      would not suit the child. Otherwise the plan is flagged.
+    reading: If nothing is recorded on one of the two conditions, it counts as not met.
   - id: BRA-PRINCIPLE-09
     at: '5.5; 6.1.4'
     topic: principle
     kind: text
-    says: Families are partners in the work. The child's wishes are asked for and count the more, the older and more mature
-      the child is.
+    says: Professionals work in partnership with families. The child is asked for their wishes, which carry more weight with
+      age and maturity.
     values:
       weight: grows with age and maturity
   - id: BRA-PRINCIPLE-10
     at: '5.6-5.7'
     topic: principle
     kind: text
-    says: A placement of the same heritage comes first; failing that, one that can keep the links to it alive.
+    says: A placement that shares the child's heritage is the first choice. The second choice is one that can maintain the
+      child's links with that heritage.
     values:
       order: [placement_of_same_heritage, placement_able_to_promote_heritage_links]
   - id: BRA-PRINCIPLE-11
     at: '5.8; 2.7'
     topic: principle
     kind: text
-    says: Life-story work helps children to understand where they come from and how they came into care.
+    says: Life-story work helps children to understand their background and how they came into care.
 
 rules:
   # Both conditions must be on record; each that is not gives its reason.

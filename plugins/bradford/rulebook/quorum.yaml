@@ -5,46 +5,48 @@ clauses:
     at: Terms of Reference (App. 5), Attendance
     topic: quorum
     kind: rule
-    says: Three members must be present, each in a different one of the seven seats. Two people in one seat count as one
-      member, and so does one person in two seats. Without a quorum no decision can be recorded.
-    reading: The policy does not say what follows. Decisions are refused and the case may be deferred. Entries with the same
-      name are one person, who is counted in the seat that fills most seats. A question that does not say who is present is
-      counted by who attended; without either there is no quorum, and the answer says that this cannot be known.
+    says: At least three members must attend, each in a different one of the seven seats. Two people in one seat count as
+      one member, and so does one person in two seats. No decision can be recorded without a quorum.
+    reading: The policy does not say what happens without a quorum. Decisions are refused, and the case may be deferred.
+      Entries with the same name are one person, who is counted so that as many seats as possible are filled. If a question
+      does not list who is present, the list of those who attended is used. If it has neither list, there is no quorum, and
+      the answer says that this cannot be known.
   - id: BRA-QUORUM-02
     at: Terms of Reference (App. 5), Attendance
     topic: quorum
     kind: rule
-    says: With a Head of Service in the room, that post and at least one Service Manager must be among the three.
-    reading: Any Head of Service fills the seat and chairs. Team managers are no Service Managers.
+    says: If a Head of Service attends, the three members must include the Head of Service and at least one Service Manager.
+    reading: Any Head of Service can fill the seat and chair. A team manager does not count as a Service Manager.
   - id: BRA-QUORUM-03
     at: Terms of Reference (App. 5), Membership; Panel Support; Attendance
     topic: quorum
     kind: rule
-    says: Lawyer, administrator, presenters, observers and guests never count, however many come.
-    reading: Somebody of a member role who comes as presenter, observer or in support fills no seat.
+    says: The lawyer, the administrator, presenters, observers and guests never count towards the quorum.
+    reading: A person with a member's role does not fill a seat when attending as a presenter, an observer or support.
   - id: BRA-CHAIR-01
     at: Terms of Reference (App. 5), Membership; Attendance
     topic: chair
     kind: rule
-    says: The Head of Service chairs. If none is there, only the Through Care Service Manager may; with neither there is
-      no chair and no quorum.
-    reading: One sentence could let either Service Manager chair. The bracket behind it and the line on the deputy name
-      one post, and that one counts.
+    says: The Head of Service chairs. If no Head of Service attends, only the Through Care Service Manager may chair. If
+      neither attends, there is no chair and no quorum.
+    reading: One sentence of the policy could allow either Service Manager to chair. The words in brackets after it and the
+      line on the deputy both name one post, so only that post may chair.
   - id: BRA-CHAIR-02
     at: Terms of Reference (App. 5), Attendance
     topic: chair
     kind: rule
-    says: With a delegated chair two Service Managers must be there, the one in the chair included, and still three members.
+    says: If the chair is delegated, two Service Managers must attend, including the one who chairs. Three members are still
+      needed.
   - id: BRA-SUBSTITUTION-01
     at: Terms of Reference (App. 5), Membership (silent)
     topic: substitution
     kind: rule
-    says: A person sent for a member is recorded as attending and fills no seat.
-    reading: The policy is silent on substitutes. They are not counted, even if the role that came has a seat of its own.
+    says: A substitute for a member is recorded as attending, but does not fill the seat.
+    reading: The policy does not mention substitutes. They are not counted, even if their own role has a seat.
 
 rules:
   # One count answers all six clauses. An outcome other than a deferral is refused without a quorum.
-  # A question about a decision that does not say who was there is not judged here.
+  # A question about a decision that does not say who attended is not checked here.
   - clauses: [BRA-QUORUM-01, BRA-QUORUM-02, BRA-QUORUM-03, BRA-CHAIR-01, BRA-CHAIR-02, BRA-SUBSTITUTION-01]
     also: [decision]
     concerns: {any: [{fact: present, absent: false}, {fact: outcome, absent: true}]}
@@ -73,7 +75,7 @@ rules:
         substitutes: substitutes
         blocks: {fact: outcome, unless: [deferred]}
 
-  # The same where the question tells who attended and nothing else: a quorum is counted, a decision is not judged by it.
+  # The same if the question lists only who attended: the quorum is counted, but no decision is refused.
   - clauses: [BRA-QUORUM-01, BRA-QUORUM-02, BRA-QUORUM-03, BRA-CHAIR-01, BRA-CHAIR-02, BRA-SUBSTITUTION-01]
     when: {all: [{fact: present, absent: true}, {fact: attended, absent: false}]}
     rule:

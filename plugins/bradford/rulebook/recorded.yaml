@@ -1,4 +1,4 @@
-# Which record gives which fact. An entry with `since` stands after the one that gives its date.
+# Which record gives which fact. An entry with `since` comes after the one that gives its date.
 #
 # Three conditions recur in the rules that read these facts:
 # - `facts_known_to` is there only for a stored child, so a rule that needs it adds nothing to a question with its own facts.
@@ -20,10 +20,10 @@ facts:
   meeting_options:
     type: {entries: {key: option, members: {considered: boolean, comment: text}}}
     means: The table of options of the last planning meeting.
-  option_settled_on: {type: date, means: Day of the last planning meeting that named the likeliest option.}
+  option_settled_on: {type: date, means: Day of the last planning meeting that named the most likely option.}
   plan_written_on: {type: date, means: Day on which the permanence plan was last written or changed.}
   reason_siblings_apart: {type: text, means: Why brothers and sisters live apart.}
-  ways_recorded_on: {type: date, means: Day on which it was recorded which ways to permanence a review considered.}
+  ways_recorded_on: {type: date, means: Day on which it was recorded which routes to permanence a review considered.}
   review_after_annual_meeting_on: {type: date, planned: true, means: The statutory review that the last yearly meeting prepared.}
   last_match_approved_on: {type: date, means: 'Day on which the panel last approved a fostering match, in this period of care.'}
   match_broke_on: {type: date, means: Day on which a foster placement first broke down after that approval.}
@@ -44,7 +44,7 @@ facts:
   open_departure_on: {type: date, means: Day of the first departure from a decision that still lacks a step.}
   tracked_target_on: {type: date, planned: true, means: Day by which the decision on the tracking sheet is still to be carried out.}
   open_action_due_on: {type: date, planned: true, means: Day on which the next open action that a decision set is due.}
-  last_decided_on: {type: date, means: Day of the last decision on the child that did not put the case off.}
+  last_decided_on: {type: date, means: Day of the last decision on the child that did not defer the case.}
   decision_target_on: {type: date, planned: true, means: 'The timescale of that decision, if it is a day.'}
   decision_carried_out_on: {type: date, means: Day on which the tracking sheet says that it was carried out.}
   on_tracker_from: {type: date, means: Day on which the child joined the permanence tracker; only while the child is on it.}

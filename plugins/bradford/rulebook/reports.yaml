@@ -5,7 +5,7 @@ clauses:
     at: Terms of Reference (App. 5), Decision Making
     topic: kpi
     kind: rule
-    says: Each month the Court Consultant reports to the performance meeting. A calendar month without a report is flagged.
+    says: The Court Consultant reports to the performance meeting every month. A calendar month without a report is flagged.
 
 forms:
   - code: performance_report
@@ -18,8 +18,8 @@ forms:
       required: [reportOn]
       properties:
         reportOn: {type: string, format: date, description: Day of the report}
-        issues: {type: string, maxLength: 20000, description: What stands in the way}
-        progress: {type: string, maxLength: 20000, description: What has moved}
+        issues: {type: string, maxLength: 20000, description: The obstacles}
+        progress: {type: string, maxLength: 20000, description: The progress made}
         developments: {type: string, maxLength: 20000, description: What is new}
 
 reports:
@@ -27,7 +27,7 @@ reports:
     title: Report to the performance meeting
     clauses: [BRA-KPI-01]
     every: 1 calendar_months
-    indicators: {issues: What stands in the way, progress: What has moved, developments: What is new}
+    indicators: {issues: The obstacles, progress: The progress made, developments: What is new}
     labels: {issues: Issues, progress: Progress, developments: Developments, months_without_report: Months that ended without a report}
     written_by: [court_consultant]
     recipients: [performance_meeting]
@@ -36,7 +36,7 @@ reports:
     title: Feedback on tracker sections D to J
     clauses: [BRA-TRACKER-04]
     every: 2 calendar_months
-    indicators: {analysis: What the section shows, concerns: What worries its lead}
+    indicators: {analysis: What the section shows, concerns: The concerns of its lead}
     labels: {analysis: Analysis, concerns: Concerns}
     names_children: true
     written_by: [social_work_service_manager, through_care_service_manager, resources_service_manager, care_proceedings_case_manager]

@@ -1,35 +1,35 @@
-# Who answers for what.
+# Roles and responsibilities.
 
 clauses:
   - id: BRA-ROLE-01
     at: '4.1'
     topic: role
     kind: text
-    says: The Lead Member answers to the public for how children's services are led and how well they work.
+    says: The Lead Member is accountable to the public for the leadership and effectiveness of children's services.
     values:
       role: lead_member
   - id: BRA-ROLE-02
     at: '4.2'
     topic: role
     kind: text
-    says: The Strategic Director answers as the responsible professional for leading children's services and securing them
-      for children, carers and families.
+    says: The Strategic Director is professionally accountable for leading children's services and for providing them to
+      children, carers and families.
     values:
       role: director_of_childrens_services
   - id: BRA-ROLE-03
     at: '4.3'
     topic: role
     kind: text
-    says: The Deputy Director sees that social care, targeted services and partners put the policy into practice.
+    says: The Deputy Director makes sure that social care, targeted services and partners apply the policy.
     values:
       role: deputy_director
   - id: BRA-ROLE-04
     at: '4.4'
     topic: role
     kind: text
-    says: Heads of Service watch over permanence planning and make it work.
-    reading: Several Heads of Service are named in different places. There is one role, head_of_service, and the service
-      is an attribute of it.
+    says: Heads of Service monitor permanence planning and are responsible for its effectiveness.
+    reading: The policy names several Heads of Service. They share one role, head_of_service, and the service is recorded
+      with the role.
     values:
       role: head_of_service
       services: [social_work, targeted_early_help, through_care]
@@ -37,42 +37,43 @@ clauses:
     at: '4.5'
     topic: role
     kind: text
-    says: Service Managers answer for the standard and the timing with which the policy is applied.
+    says: Service Managers are accountable for applying the policy to a good standard and on time.
     values:
       role: service_manager
   - id: BRA-ROLE-06
     at: '4.6'
     topic: role
     kind: text
-    says: Team Managers oversee each child's care planning and see that it keeps to time.
+    says: Team Managers oversee each child's care planning and make sure that it meets its timescales.
     values:
       role: team_manager
   - id: BRA-ROLE-07
     at: '4.7'
     topic: role
     kind: text
-    says: Social workers lead the planning, gather what child and family think, and carry the plan forward.
+    says: Social workers lead the planning, obtain the views of the child and family, and carry out the plan.
     values:
       role: social_worker
   - id: BRA-ROLE-08
     at: '4.8'
     topic: role
     kind: text
-    says: The Independent Reviewing Officer reviews the plan, advises on it, challenges it and speaks for the child.
+    says: The Independent Reviewing Officer reviews the plan, gives advice, challenges it and represents the child's
+      interests.
     values:
       role: independent_reviewing_officer
   - id: BRA-ROLE-09
     at: '4.9'
     topic: role
     kind: text
-    says: 'The Permanence Improvement Board watches over the policy as a whole: performance, practice, learning and tools.'
+    says: The Permanence Improvement Board oversees the whole policy, including performance, practice, learning and tools.
     values:
       forum: permanence_improvement_board
   - id: BRA-ROLE-10
     at: Terms of Reference (App. 5), Administrative Arrangements
     topic: role
     kind: data
-    says: 'One administration officer serves the panel: list, room, timing of cases, papers and minutes.'
+    says: One administration officer supports the panel and manages the agenda, venue, case times, papers and minutes.
     held_in:
       - posts: {panel: permanence_panel, roles: [panel_administrator]}
       - codes:
@@ -89,7 +90,8 @@ clauses:
     at: Terms of Reference (App. 5), Administrative Arrangements / Decision Making
     topic: role
     kind: data
-    says: The Court Consultant keeps the panel's tracking up to date, writes the summaries of decisions and reports on progress.
+    says: The Court Consultant maintains the panel's tracking sheet, writes the summaries of decisions and reports on
+      progress.
     held_in:
       - posts: {panel: permanence_panel, roles: [court_consultant]}
       - codes:
@@ -108,7 +110,8 @@ clauses:
     at: Terms of Reference (App. 5), Role of the Lawyer
     topic: role
     kind: text
-    says: A lawyer advises the panel on every request to end a Care Order, unless the lawyer sees no need.
+    says: A lawyer advises the panel on every request to discharge a Care Order, unless the lawyer decides that no advice is
+      needed.
     values:
       role: local_authority_lawyer
 
@@ -117,16 +120,16 @@ codes:
     title: What the panel's administrator does
     codes:
       draw_up_agenda: {label: Draw up the agenda}
-      arrange_venue: {label: Find the room}
-      schedule_cases: {label: Give each case its time}
+      arrange_venue: {label: Arrange the venue}
+      schedule_cases: {label: Schedule the cases}
       collate_paperwork: {label: Gather the papers}
       circulate_paperwork: {label: Send the papers out}
       take_minutes: {label: Take the minutes}
   court_consultant_duties:
     title: What the Court Consultant does for the panel
     codes:
-      maintain_decision_tracking: {label: Keep the tracking of decisions}
-      monitor_adherence_to_decisions: {label: See whether decisions are kept to}
+      maintain_decision_tracking: {label: Maintain the tracking of decisions}
+      monitor_adherence_to_decisions: {label: Monitor whether decisions are followed}
       record_decision_summary_on_child_file: {label: Put a summary on each child's file}
       record_all_decisions_on_tracker: {label: Enter every decision on the tracking sheet}
       report_to_monthly_performance_meeting: {label: Report to the monthly performance meeting}

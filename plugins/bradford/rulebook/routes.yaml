@@ -5,71 +5,78 @@ clauses:
     at: '4.10'
     topic: route
     kind: rule
-    says: Starting the PLO, starting care proceedings, a request for section 20 accommodation and any child under police
-      protection go to the Legal Gateway Panel. The Permanence Panel does not take them.
-    reading: A child under police protection is listed until a decision of that panel is recorded.
+    says: The Legal Gateway Panel, not the Permanence Panel, deals with starting the PLO, starting care proceedings,
+      requests for section 20 accommodation and every child under police protection.
+    reading: A child under police protection is listed until a decision of the Legal Gateway Panel is recorded.
   - id: BRA-ROUTE-02
     at: '4.11; Terms of Reference (App. 5), Purpose'
     topic: route
     kind: rule
-    says: The panel takes a closed list of requests and does one thing with each. Anything else may still come for advice
-      on care planning.
-    reading: The policy and the terms of reference give two lists that differ; both count. Ending a Care Order is approved,
-      not agreed.
+    says: The panel hears a fixed list of request types and has one function for each. Any other case may be brought for
+      advice on care planning.
+    reading: The policy and the terms of reference have different lists, and both apply. The panel's function for the
+      discharge of a Care Order is to approve, not to agree.
   - id: BRA-ROUTE-03
     at: '6.4.2; 4.11; Terms of Reference (App. 5), Purpose'
     topic: route
     kind: rule
     says: A foster placement is permanent only from the day on which the Permanence Panel approved the match.
-    reading: The fostering panel approves carers; the long-term match is for the Permanence Panel alone. A decision that
-      names no panel is taken for one of the Permanence Panel. The first approval counts. For a stored child it counts for the
-      placement in which the child lives, or for a long-term one that begins within three months.
+    reading: The fostering panel approves carers, but only the Permanence Panel approves a long-term match. A decision that
+      does not name a panel is treated as the Permanence Panel's. The first approval counts. For a stored child, it applies
+      to the current placement, or to a long-term placement that starts within three months.
   - id: BRA-ROUTE-04
     at: '6.5.2; 4.11'
     topic: route
     kind: rule
-    says: A residential placement that counts as long-term needs the approval of the Permanence Panel.
-    reading: An approval counts whenever it was given up to the day asked about. For a stored child it counts from
-      three months before the present placement.
+    says: The Permanence Panel must approve a long-term residential placement.
+    reading: Any approval up to the day in question counts. For a stored child, it counts only if it was given no earlier
+      than three months before the current placement started.
   - id: BRA-ROUTE-05
     at: '6.2.4'
     topic: route
     kind: rule
-    says: If a placement with a connected person cannot give the child a home for good, it can be brought to the panel.
-    reading: 'A way that is open, not a duty: the referral is offered, never forced.'
+    says: If a placement with a connected person cannot give the child a permanent home, the case may be referred to the
+      panel.
+    reading: >-
+      The referral is optional: it is offered, but never required.
   - id: BRA-ROUTE-06
     at: Terms of Reference (App. 5), Decision Making
     topic: route
     kind: rule
-    says: No application to end a Care Order goes to court before the panel has heard the case.
-    reading: Heard on the day of issue is in time, also when the decision was deferred. Other requests than the one to end a
-      Care Order are not judged.
+    says: The panel must hear a case before an application to discharge the Care Order goes to court.
+    reading: A hearing on the day of issue is in time, even if the decision was deferred. Other types of request are not
+      checked.
   - id: BRA-ROUTE-07
     at: Terms of Reference (App. 5), Purpose
     topic: route
     kind: rule
-    says: A final care plan comes to the panel before the review that decides on it.
-    reading: 'Before means an earlier day: a panel on the day of the review is too late. Other requests are not judged.'
+    says: A final care plan must come to the panel before the review that decides on it.
+    reading: >-
+      The panel must sit on an earlier day: a sitting on the day of the review is too late. Other types of request are not
+      checked.
   - id: BRA-ROUTE-08
     at: Terms of Reference (App. 5), Purpose; Documentation
     topic: route
     kind: rule
-    says: A special guardianship request has two parts, the support plan and the financial package. It is complete when
-      both are decided.
-    reading: A part that was deferred is not decided; one that was not agreed is. Other requests have no such parts. A stored
-      decision on support decides the plan, one on the financial assessment the package, unless it lists its parts.
+    says: >-
+      A special guardianship request has two parts: the support plan and the financial package. It is complete when the
+      panel has decided both.
+    reading: A deferred part counts as undecided, and a part that was not agreed counts as decided. Other requests do not
+      have parts. Unless it lists its parts, a stored decision on support covers the plan, and one on the financial
+      assessment covers the package.
   - id: BRA-ROUTE-09
     at: Terms of Reference (App. 5), Purpose
     topic: route
     kind: rule
-    says: Each route to permanence is shown in the child's record as considered or as not applicable.
-    reading: Residential care and independent living may be recorded; only the six routes that the panel lists are checked.
+    says: The child's record must show each route to permanence as considered or as not applicable.
+    reading: Only the six routes on the panel's list are checked. Residential care and independent living may also be
+      recorded.
   - id: BRA-ROUTE-10
     at: Terms of Reference (App. 5), Purpose
     topic: route
     kind: data
-    says: The panel clears obstacles, asks senior managers where needed and takes drift further up. Each such step can be
-      recorded.
+    says: The panel resolves obstacles, consults senior managers where needed and escalates drift. Each of these steps can
+      be recorded.
     held_in:
       - form: {form: obstacle, fields: [description, resolution, seniorViewSought, seniorView]}
       - form: {form: escalation, fields: [concern, escalatedTo, escalatedOn, response]}
@@ -104,13 +111,13 @@ forms:
       additionalProperties: false
       required: [description]
       properties:
-        description: {type: string, minLength: 1, maxLength: 20000, description: What stands in the way}
-        resolution: {type: string, maxLength: 20000, description: How it was cleared}
+        description: {type: string, minLength: 1, maxLength: 20000, description: The obstacles}
+        resolution: {type: string, maxLength: 20000, description: How it was resolved}
         seniorViewSought: {type: boolean, description: Whether a senior manager was asked}
         seniorView: {type: string, maxLength: 20000, description: What the senior manager thinks}
 
   - code: escalation
-    title: Case of drift or difficulty taken further up
+    title: Case of drift or difficulty that was escalated
     clauses: [BRA-ROUTE-10]
     schema:
       type: object
@@ -120,7 +127,7 @@ forms:
         concern: {type: string, enum: [drift, difficulty], description: 'Drift, or difficulty in carrying out what was agreed'}
         escalatedTo: {type: string, minLength: 1, maxLength: 200, description: To whom}
         escalatedOn: {type: string, format: date, description: On which day}
-        response: {type: string, maxLength: 20000, description: What came back}
+        response: {type: string, maxLength: 20000, description: The response}
 
 rules:
   # The agenda that is asked about is the Permanence Panel's unless the question names the other panel.
@@ -262,7 +269,7 @@ rules:
     rule:
       checklist:
         given: [routes, routes_considered, routes_not_applicable, considered, meeting_options]
-        # One row of the planning meeting's form stands for three routes.
+        # One row of the planning meeting form covers three routes.
         required:
           - return_home
           - adoption
@@ -273,7 +280,7 @@ rules:
         returns: {complete: all_considered, missing: routes_outstanding}
     unmet: [{result: all_considered, flag: routes_not_considered, when: &stored {fact: facts_known_to, absent: false}}]
 
-  # What follows for stored records: see recorded.yaml.
+  # Rules for stored records: see recorded.yaml.
   - clauses: [BRA-ROUTE-01]
     responsible: social_worker
     message: This matter is for the Legal Gateway Panel.
@@ -345,7 +352,7 @@ rules:
     rule:
       threshold: {anchor: placement_started_on, limit: 0 calendar_days, comparison: at_least, flag: match_not_approved}
 
-  # A late hearing ends this finding; the booking keeps the one that the application came first.
+  # A late hearing clears this finding. The booking keeps the finding that the application came first.
   - clauses: [BRA-ROUTE-06]
     also: [exceptions]
     responsible: social_worker

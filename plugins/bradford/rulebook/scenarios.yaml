@@ -1,32 +1,33 @@
-# The likeliest routes by age and by whether family or friends can help.
+# The most likely routes by age and by whether family or friends can help.
 
 clauses:
   - id: BRA-GUIDANCE-21
     at: App. 2, Key features
     topic: guidance
     kind: text
-    says: 'Three things shape the route: age and wishes, whether relatives or friends can help, and what the child needs.'
+    says: The route depends on the child's age and wishes, on whether relatives or friends can help, and on the child's
+      needs.
     values:
       features: [age_and_view, relative_or_friend_available, needs_attachment_and_family_functioning]
   - id: BRA-ROUTE-11
     at: App. 2, Scenarios
     topic: route
     kind: rule
-    says: The child's age and whether connected people are available point to one of four scenarios, each with those to
-      invite, what is considered and the likeliest outcomes in order.
-    reading: The likeliest routes, not the only ones.
+    says: One of four scenarios applies, depending on the child's age and on whether connected people are available. Each
+      scenario lists who to invite, what to consider and the most likely outcomes in order.
+    reading: These are the most likely routes, and others remain possible.
   - id: BRA-ROUTE-12
     at: App. 2, Scenarios (headings)
     topic: route
     kind: rule
-    says: The age bands leave out the age of seven and end at 16. Seven goes with the younger band, with a warning; from
-      17 on no scenario fits.
-    reading: The older band begins at eight in so many words.
+    says: The age bands omit the age of seven and end at 16. A child aged seven is put in the younger band, with a warning.
+      No scenario applies from the age of 17.
+    reading: The policy states that the older band starts at eight.
   - id: BRA-ROUTE-13
     at: App. 2, sentence before the scenarios
     topic: route
     kind: rule
-    says: Adoption stays possible at any age, also where a scenario does not name it.
+    says: Adoption is possible at any age, even if the scenario does not list it.
 
 rules:
   - clauses: [BRA-ROUTE-11, BRA-ROUTE-12]
@@ -134,7 +135,7 @@ rules:
         - {fact: scenario, absent: false}
         - all:
             - any: [{fact: date_of_birth, absent: false}, {fact: age, absent: false}]
-            # Every stored child has an age: the reminder waits until a scenario can be told.
+            # Every stored child has an age: the reminder waits until a scenario can be chosen.
             - any: [{fact: facts_known_to, absent: true}, {fact: connected_people_available, known: true}]
     severity: information
     rule:

@@ -5,14 +5,14 @@ clauses:
     at: App. 1 (opening); 4.12; 7.3.1
     topic: tracker
     kind: rule
-    says: The tracker meeting is held every month. A calendar month without one is flagged.
+    says: A tracker meeting is held every month. A calendar month without one is flagged.
   - id: BRA-TRACKER-02
     at: App. 1 (list A-J)
     topic: tracker
     kind: data
-    says: The tracker has ten sections, each with its lead.
-    reading: Three names for the through-care manager mean one role. The case manager for care proceedings and the Court
-      Consultant are two.
+    says: The permanence tracker has ten sections, each with a lead.
+    reading: The policy's three titles for the through-care manager are read as one role. The case manager for care
+      proceedings and the Court Consultant are separate roles.
     held_in:
       - tracker:
           tracker: permanence_tracker
@@ -66,49 +66,52 @@ clauses:
     at: App. 1 (list A-J)
     topic: tracker
     kind: rule
-    says: The software proposes every section that fits; the tracker meeting chooses one.
-    reading: Sections overlap and the policy does not rank them. The legal status plo means pre-proceedings; an approved
-      match counts as matched; the end of a Care Order ends section J. Early permanence is an adoption plan (6.3.5).
+    says: The software proposes every section that applies to the child, and the tracker meeting chooses one.
+    reading: The sections overlap, and the policy does not rank them. The legal status plo means pre-proceedings. A child
+      with an approved match counts as matched. Section J no longer applies once the Care Order ends. Early permanence
+      counts as an adoption plan (6.3.5).
   - id: BRA-TRACKER-04
     at: App. 1 (after list J)
     topic: tracker
     kind: rule
     says: The leads of sections D to J report to the Senior Leadership Group every two months.
-    reading: Bi-monthly is read as every two calendar months since the last report on that section.
+    reading: Bi-monthly is read as two calendar months after the last report on that section.
   - id: BRA-TRACKER-05
     at: App. 1 (after list J); s2.3
     topic: tracker
     kind: rule
-    says: A child is moved to another section, or off the tracker, at a tracker meeting and not otherwise.
-    reading: A meeting that is still to come is none yet. The move is dated by the meeting; where only its number is known,
-      by the day asked about.
+    says: A child may be moved to another section, or taken off the tracker, only at a tracker meeting.
+    reading: A future meeting does not count. The move has the date of the meeting. If only the meeting's reference is
+      known, the day in question is used.
   - id: BRA-TRACKER-06
     at: App. 1 s2.1
     topic: tracker
     kind: rule
-    says: When the Legal Gateway Panel decides that a child will become looked after, the section's lead adds the child.
-    reading: Where a section has several leads, any of them may. Where no section is named, the lead of any that fits the
-      facts may.
+    says: When the Legal Gateway Panel decides that a child will become looked after, the section's lead adds the child to
+      the tracker.
+    reading: If a section has several leads, any of them may add the child. If no section is named, the lead of any section
+      that applies may do so.
   - id: BRA-TRACKER-07
     at: App. 1 s2.2; list E
     topic: tracker
     kind: rule
-    says: A child with a fostering plan joins section E after the panel or the family-finding referral, while under 16 and
-      unmatched.
-    reading: The earlier of the two counts, and the age on that day. A child who has been matched since is no longer in the
-      section.
+    says: An unmatched child under 16 with a fostering plan joins section E after the panel or after the referral for family
+      finding.
+    reading: The earlier of the two days is used, with the child's age on that day. A child who has since been matched is no
+      longer in the section.
   - id: BRA-TRACKER-08
     at: App. 1 s2.3
     topic: tracker
     kind: rule
-    says: A child leaves the tracker only when permanence has been achieved.
-    reading: Care that ends with a planned return home, adoption, special guardianship or a child arrangements order shows it.
-      After any other end, such as an unplanned return or independence, a planning meeting or the entry has to say so.
+    says: A child is taken off the tracker only when permanence has been achieved.
+    reading: Permanence is achieved if care ends with a planned return home, adoption, special guardianship or a child
+      arrangements order. If care ends in another way, such as an unplanned return or independence, a planning meeting or
+      the tracker entry must record it.
   - id: BRA-TRACKER-09
     at: App. 1 s2.4
     topic: tracker
     kind: data
-    says: The lists are checked against each other; each such check can be held.
+    says: The lists are checked against each other, and each check can be recorded.
     held_in:
       - form: {form: data_cross_check, fields: [doneOn, doneBy, sectionsCompared, discrepancies, correctedOn]}
     values:
@@ -133,8 +136,8 @@ forms:
           uniqueItems: true
           description: 'The sections that were compared, by letter'
           items: {type: string, enum: [A, B, C, D, E, F, G, H, I, J]}
-        discrepancies: {type: string, maxLength: 20000, description: What did not agree}
-        correctedOn: {type: string, format: date, description: Day on which it was put right}
+        discrepancies: {type: string, maxLength: 20000, description: The discrepancies found}
+        correctedOn: {type: string, format: date, description: Day on which they were corrected}
 
 trackers:
   - code: permanence_tracker
@@ -158,7 +161,7 @@ trackers:
         gatewayDecisionOn: {type: string, format: date, description: Day on which the Legal Gateway Panel decided that the child will become looked after}
         addedOn: {type: string, format: date, description: Day on which the child joined the section}
         addedBy: {type: string, enum: [social_work_service_manager, through_care_service_manager, resources_service_manager, care_proceedings_case_manager], description: The lead who added the child}
-        informedBy: {type: string, pattern: '^[a-z0-9_]{1,80}$', description: The role that told the section's lead}
+        informedBy: {type: string, pattern: '^[a-z0-9_]{1,80}$', description: The role that informed the section's lead}
         permanencePanelOn: {type: string, format: date, description: Day on which the panel considered the child}
         familyFindingReferralOn: {type: string, format: date, description: Day of the referral for family finding}
         matchedOn: {type: string, format: date, description: Day on which a match was made}
@@ -168,7 +171,7 @@ trackers:
         permanenceAchieved: {type: boolean, description: Whether permanence is achieved}
         lastFeedbackOn: {type: string, format: date, description: Day of the last report to the Senior Leadership Group}
         analysis: {type: string, maxLength: 20000, description: What the case shows}
-        concerns: {type: string, maxLength: 20000, description: What worries the lead}
+        concerns: {type: string, maxLength: 20000, description: The concerns of the lead}
 
 rules:
   - clauses: [BRA-TRACKER-01]
@@ -368,14 +371,14 @@ rules:
         otherwise: {section: null}
         repeats: {joins_on: joins_section_e_on}
 
-  # What follows for stored records: see recorded.yaml. A question with a section is about an entry.
+  # Rules for stored records: see recorded.yaml. A question with a section is about an entry.
   - clauses: [BRA-TRACKER-06]
     also: [exceptions]
     responsible: care_proceedings_case_manager
     step: once
     message: It was decided that the child will become looked after, and the child is not on the permanence tracker.
     matter: permanence_tracker
-    next_step: Ask the lead of the section that fits to add the child to the tracker.
+    next_step: Ask the lead of the relevant section to add the child to the tracker.
     when:
       all:
         - &not_an_entry {all: [{all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}, {fact: section, absent: true}]}
@@ -387,7 +390,7 @@ rules:
         flag: not_on_tracker
         since: gateway_agreed_care_on
 
-  # Any section will do, because the tracker meeting chooses among those that fit.
+  # Any section counts, because the tracker meeting chooses among those that apply.
   - clauses: [BRA-TRACKER-07]
     also: [exceptions]
     responsible: through_care_service_manager

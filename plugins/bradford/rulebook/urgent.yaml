@@ -1,21 +1,22 @@
-# What may be decided urgently, and what must be talked over at once. The panel itself decides nothing outside its sittings.
+# Urgent decisions and urgent discussions. The panel itself decides nothing outside its sittings.
 
 clauses:
   - id: BRA-URGENT-DECISION-01
     at: '7.1'
     topic: urgent_decision
     kind: rule
-    says: The Legal Gateway Panel decides that the threshold is met, or in an urgent case the Head of Service. Either starts
-      the ten days; nobody else does.
-    reading: An urgent decision needs no ratification. A Head of Service counts unless the decision is recorded as not urgent.
-      The clock starts on the day of the decision; the day of the Legal Gateway Panel's decision is taken where no other is known.
+    says: The Legal Gateway Panel decides that the threshold is met; in an urgent case the Head of Service may decide. Only
+      a decision by one of these starts the ten working days.
+    reading: An urgent decision does not need ratification. A decision by a Head of Service counts unless it is recorded as
+      not urgent. The period starts on the day of the decision. If no other day is known, the day of the Legal Gateway
+      Panel's decision is used.
   - id: BRA-URGENT-DECISION-02
     at: '6.3.4'
     topic: urgent_decision
     kind: rule
-    says: When a child's foster carer asks to adopt the child, three parties talk it over urgently.
-    reading: 'No time limit is given: it is open until all three have talked. The abbreviation beside the fostering team
-      manager is read as the carer''s supervising social worker, who may stand in.'
+    says: When a foster carer asks to adopt the child in their care, three parties discuss the request urgently.
+    reading: The policy sets no time limit, so the step is outstanding until all three have discussed it. The abbreviation
+      next to the fostering team manager is read as the carer's supervising social worker, who may attend instead.
 
 rules:
   - clauses: [BRA-URGENT-DECISION-01]
@@ -27,7 +28,7 @@ rules:
     also: [checkpoints]
     when:
       all:
-        # A decision of a later day, or one that is known not to be taken, starts nothing.
+        # A future decision, or one that is known not to have been made, does not start the period.
         - any: [{fact: plo_threshold_decision_on, absent: true}, {fact: plo_threshold_decision_on, known: true}]
         - any:
             - {fact: decision_source, one_of: [legal_gateway_panel, head_of_service_urgent]}
@@ -46,12 +47,12 @@ rules:
     states: {clock_started: true}
     otherwise: {clock_started: false}
 
-  # The supervising social worker may stand in for the fostering team manager.
+  # The supervising social worker may attend instead of the fostering team manager.
   - clauses: [BRA-URGENT-DECISION-02]
     concerns: {fact: participants, absent: false}
     also: [checkpoints]
     responsible: social_worker
-    # A discussion of a later day is not held yet.
+    # A future discussion has not been held yet.
     when: {any: [{fact: discussed_on, absent: true}, {fact: discussed_on, known: true}]}
     rule:
       checklist:
@@ -65,7 +66,7 @@ rules:
       discussion_complete: false
       missing_participants: [child_social_work_service, one_adoption_family_finding_team_manager, fostering_team_manager|supervising_social_worker]
 
-  # A discussion before the request was about an earlier one.
+  # A discussion before the request was about an earlier request.
   - clauses: [BRA-URGENT-DECISION-02]
     also: [exceptions]
     responsible: social_worker

@@ -140,7 +140,7 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     give(&mut answer, "legal_advice_required", required);
     give(&mut answer, "legal_advice_satisfied", satisfied);
     give(&mut answer, "reasons", reasons.clone());
-    // A reason alone is no problem that a decision keeps.
+    // A stored decision keeps flags but not reasons, so the flag is raised too.
     if is_stored(context) && !reasons.is_empty() {
         raise(&mut answer, labelled(context, rule, "legal_advice_missing", Effect::Flag));
     }
