@@ -76,13 +76,20 @@ impl<'c, 'a> Subject<'c, 'a> {
                 FactValue::List(_) => i64::try_from(self.entries().len()).ok()?,
                 _ => return None,
             };
-            Some((size, size))
+            Some((size, if self.lacks_earlier() { i64::MAX } else { size }))
         })
+    }
+
+    /// Whether it is a list that the server works out, and that may lack earlier entries.
+    fn lacks_earlier(self) -> bool {
+        self.entry.is_none()
+            && self.context.policy().dictionary().wants(self.name.as_str())
+            && self.context.date(&crate::derived::known_from(self.name)).is_some()
     }
 
     /// Adds the facts that a user can enter, if it is unknown or in doubt.
     pub(super) fn missing(self, into: &mut BTreeSet<FactName>) {
-        if self.is_unknown() || self.range().is_some() {
+        if self.is_unknown() || self.range().is_some() || self.lacks_earlier() {
             into.extend(self.context.would_settle(self.entry.map_or(self.name, |(list, _)| list)));
         }
     }

@@ -54,6 +54,22 @@ fn a_fact_is_wanted_only_if_a_rule_reads_it_and_the_council_does_not_define_it()
 }
 
 #[test]
+fn the_length_of_a_list_that_may_lack_earlier_entries_is_a_lower_bound() {
+    let rule =
+        with(needs("option", "flag"), "when", json!({ "fact": "placements", "at_least": 2 }));
+    let policy = policy("exception", with(rule, "if_unknown", json!("report")));
+    let missing = |placements: Value, from: Value| {
+        let facts =
+            json!({ "option": null, "placements": placements, "placementsKnownFrom": from });
+        ask(&policy, "2026-03-02", facts).findings.first().map(|it| it.missing.join(" "))
+    };
+    let (one, two) = (json!(["2025-10-01"]), json!(["2025-10-01", "2025-12-01"]));
+    assert_eq!(missing(one.clone(), Value::Null), None);
+    assert_eq!(missing(one, json!("2025-10-01")).as_deref(), Some("placements"));
+    assert_eq!(missing(two, json!("2025-10-01")).as_deref(), Some(""));
+}
+
+#[test]
 fn each_fact_has_its_origin() {
     for (topic, fact, expected) in [
         ("exception", "age", "derived from date_of_birth"),
