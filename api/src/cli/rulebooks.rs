@@ -72,6 +72,8 @@ pub(super) fn rulebook(text: &str) -> Result<PathBuf, String> {
         FileKind::Yaml => Ok(path.to_owned()),
         // The loader follows no symbolic links.
         FileKind::Built => Ok(real),
-        FileKind::Library => Err("expected a file that ends in .yaml or .json, or a folder".into()),
+        FileKind::Library => {
+            Err("expected a file that ends in .yaml or .json, or a folder with YAML files".into())
+        }
     }
 }

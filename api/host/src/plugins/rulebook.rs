@@ -34,14 +34,22 @@ pub enum FileKind {
     Library,
     /// A rulebook as `permanence rulebook build` writes it.
     Built,
-    /// A rulebook in YAML: one file, or a folder.
+    /// A rulebook in YAML: one file, or a folder with such files.
     Yaml,
 }
 
 impl FileKind {
     pub fn of(path: &Path) -> Self {
+        let Ok(entries) = path.read_dir() else { return Self::by_name(path) };
+        // Any other folder was listed in place of a library, which the loader says.
+        match entries.flatten().any(|entry| Self::by_name(&entry.path()) == Self::Yaml) {
+            true => Self::Yaml,
+            false => Self::Library,
+        }
+    }
+
+    fn by_name(path: &Path) -> Self {
         match path.extension().unwrap_or_default().to_ascii_lowercase().to_str() {
-            _ if path.is_dir() => Self::Yaml,
             Some("yaml" | "yml") => Self::Yaml,
             Some("json") => Self::Built,
             _ => Self::Library,
