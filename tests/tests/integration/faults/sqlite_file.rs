@@ -75,7 +75,8 @@ async fn a_refused_change_undoes_none_of_those_that_wait_with_it() {
     let server = disk.serve();
     let chain = server.ask(Role::Auditor, Method::GET, "/audit-chain").send().await;
     let chain = chain.expect(200).json();
-    assert!(chain["intact"] == true && chain["goodCount"] == 16, "{chain}");
+    // The rulebook, and the cases.
+    assert!(chain["intact"] == true && chain["goodCount"] == 17, "{chain}");
     assert_eq!(references(&server).await.len(), 16);
 }
 

@@ -55,7 +55,7 @@ fn only_development_mode_reads_yaml_and_folders() {
         let build = format!("run `permanence rulebook build {file}`");
         assert!(councils(&home, &[]).contains(&build), "{file}");
     }
-    home.write("long/wrong.yaml", "pannels: []\n");
+    home.write("long/wrong.yaml", "pannels: [permanence_panel]\n");
     home.fails("plugin check long", &[], "wrong.yaml");
 
     home.write("built/anytown.rulebook.json", rulebook(10));

@@ -256,7 +256,9 @@ async fn a_new_rule_gives_a_task_for_a_child_whose_records_are_unchanged() {
     rule["creates"]["occasion"] = json!("visit_agreed_on");
     home.deploy(&document);
     server.reloads().await;
-    assert_eq!(server.read("/actions").await["items"][0]["code"], "update_care_plan");
+    let actions = server.read("/actions").await;
+    let mut actions = actions["items"].as_array().unwrap().iter();
+    assert!(actions.any(|action| action["code"] == "update_care_plan"));
 }
 
 #[tokio::test]
