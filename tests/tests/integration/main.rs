@@ -28,6 +28,7 @@ mod several_panels;
 mod store;
 mod stories;
 mod structure;
+mod supplied;
 mod support;
 mod systems;
 mod weekly;
