@@ -3,6 +3,8 @@ steps:
 - day: 2026-03-02
 - panel_administrator appointMember: { panel: fostering_panel, role: social_worker, name: Sam Invented }
   name: worker
+- panel_administrator appointMember: { panel: fostering_panel, role: chair, name: Ada Invented, independent: false }
+  name: chair
 - panel_administrator createSitting: { panel: fostering_panel, heldOn: 2026-04-08 }
 - include: child
   with: { reference: CH-1 }
@@ -16,12 +18,14 @@ steps:
 # Example 21
 - panel_administrator recordAttendance:
     present: &five
-      - &chair { role: chair, capacity: member }
+      - &chair { role: chair, capacity: member, memberId: $chair }
       - &worker { role: social_worker, capacity: member, memberId: $worker }
       - &independent { role: independent_member, capacity: member }
       - *independent
       - *independent
   has: { quorum: [{ findings: [{ certainty: cannot_be_known, missing: [qualifiedOn] }] }] }
+  finds: { FEL-FOSTERING-CHAIR: chair_not_independent }
+- panel_administrator updateMember: { memberId: $chair, independent: true }
 - panel_administrator updateMember: { memberId: $worker, qualifiedOn: 2022-03-01 }
 # Example 19
 - panel_administrator recordAttendance:
@@ -32,6 +36,7 @@ steps:
 # Example 18
 - panel_administrator recordAttendance: { present: *five }
   has: { quorum: [{ state: quorate }] }
+  clears: [FEL-FOSTERING-CHAIR]
 # Example 20
 - panel_administrator recordAttendance:
     present:

@@ -26,7 +26,7 @@ pub(super) struct Due {
     before: Option<Offset>,
     /// The date to count from, such as `became_looked_after_on`. Nothing is due while there is none.
     of: Option<FactName>,
-    /// It is due on this date, such as `second_statutory_review_on`.
+    /// It is due on this date, such as `second_statutory_review_on`. Until that review is held, its last lawful day counts.
     by: Option<FactName>,
     /// Each time that it is met, it is due again after this period.
     then_every: Option<Offset>,
@@ -112,8 +112,10 @@ impl Expansion<'_> {
         // What happens again and again was about something else if it came earlier.
         let recurs = is_hearing || met_by.iter().any(|fact| self.is_list(fact));
         let then_every = self.positive(due.then_every, source);
+        let mut from = vec![json!({ "fact": anchor, "offset": offset })];
+        from.extend(due.by.as_ref().and_then(england::at_the_latest));
         let parameters = json!({
-            "from": [{ "fact": anchor, "offset": offset }],
+            "from": from,
             "started_when": due.started_when.clone().or_else(|| england::started_when(anchor)),
             "met_by": met_by,
             "since_start": !due.earlier_counts.unwrap_or(!recurs || within.is_none()),

@@ -6,6 +6,7 @@ use std::sync::LazyLock;
 
 use permanence_core::FactName;
 use permanence_core::condition::Condition;
+use serde_json::Value;
 
 use crate::build::yaml::{At, Content, Node};
 
@@ -51,6 +52,11 @@ pub(super) fn merge(own: &mut Node, template: &Node) {
 /// The condition under which this date must exist.
 pub(super) fn started_when(date: &FactName) -> Option<Condition> {
     entry("started_when")?.get(date.as_str())?.typed().ok()
+}
+
+/// The anchor that gives the last lawful day for this date.
+pub(super) fn at_the_latest(date: &FactName) -> Option<Value> {
+    entry("at_the_latest")?.get(date.as_str())?.typed().ok()
 }
 
 /// The condition that ends a clause which reads these facts.

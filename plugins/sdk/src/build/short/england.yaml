@@ -4,6 +4,7 @@
 panels:
   england.fostering_panel:
     chair: [chair, deputy_chair]
+    independent_chair: true
     members: [social_worker, independent_member, member]
     quorum:
       - { at_least: 5, substitutes: none }
@@ -13,6 +14,7 @@ panels:
     recommends: { to: fostering_agency_decision_maker, within: 7 working_days, notice_orally: 2 working_days, notice_in_writing: 5 working_days }
     clauses:
       members: { at: "Fostering Services (England) Regulations 2011, reg. 23" }
+      chair: { at: "Fostering Services (England) Regulations 2011, reg. 23(4)" }
       quorum: { at: "Fostering Services (England) Regulations 2011, reg. 24(1)" }
       distribution: { at: National minimum standard for fostering 14.3 }
       recommendation:
@@ -23,6 +25,7 @@ panels:
 
   england.adoption_panel:
     chair: [chair, deputy_chair]
+    independent_chair: true
     members: [social_worker, medical_adviser, independent_member, member]
     quorum:
       - { at_least: 5, substitutes: none }
@@ -32,6 +35,7 @@ panels:
     recommends: { to: adoption_agency_decision_maker }
     clauses:
       members: { at: "Adoption Agencies Regulations 2005, regs 3 and 4" }
+      chair: { at: "Adoption Agencies Regulations 2005, reg. 4(1)" }
       quorum: { at: "Adoption Agencies Regulations 2005, reg. 6(1)" }
       recommendation: { at: "Adoption Agencies Regulations 2005, regs 18, 19, 32 and 33" }
 
@@ -49,6 +53,10 @@ started_when:
     all:
       - { fact: second_statutory_review_on, absent: true }
       - { fact: as_of, after: { fact: became_looked_after_on, offset: 4 calendar_months } }
+
+# Until a review is held, a deadline that is due by it has the last day that the law allows for the review.
+at_the_latest:
+  second_statutory_review_on: { fact: first_statutory_review_on, offset: 3 calendar_months }
 
 # A clause about a child ends with the child's time in care, unless it reads one of these facts.
 left_care: { fact: looked_after, is: false }

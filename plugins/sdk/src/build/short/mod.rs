@@ -15,7 +15,7 @@ use chrono::NaiveDate;
 use permanence_core::facts::FactDefinition;
 use permanence_core::rulebook::{Council, Derived, Edition, Panel, Recorded, Rule, Rulebook};
 use permanence_core::vocabulary::{CodeEntry, CodeList, Vocabulary};
-use permanence_core::{Code, FactName, rulebook};
+use permanence_core::{ClauseId, Code, FactName, rulebook};
 use schemars::JsonSchema;
 use serde_json::{Value, json};
 
@@ -157,11 +157,20 @@ struct Expansion<'a> {
     new_codes: Vec<(&'static str, Code)>,
     /// Facts that an entry introduces by using them.
     new_facts: BTreeMap<String, Node>,
+    /// The ids that panels gave to their clauses, each with the entry that it is about.
+    of_panels: BTreeSet<(ClauseId, String)>,
 }
 
 impl<'a> Expansion<'a> {
     fn new(draft: Draft<'a>, files: &'a [Node], examples: &'a mut Vec<Example>) -> Self {
-        Self { draft, files, examples, new_codes: Vec::new(), new_facts: BTreeMap::new() }
+        Self {
+            draft,
+            files,
+            examples,
+            new_codes: Vec::new(),
+            new_facts: BTreeMap::new(),
+            of_panels: BTreeSet::new(),
+        }
     }
 
     fn add(&mut self, key: &Node, content: &Node) {

@@ -1,6 +1,7 @@
 //! A panel in a few lines. Each of its entries becomes a clause with its rules.
 
 mod decisions;
+mod members;
 mod papers;
 mod sits;
 
@@ -47,6 +48,8 @@ pub(super) struct ShortPanel {
     venue: Option<String>,
     /// The roles that may chair, in order of precedence. To refuse decisions without them, name them under `quorum` too.
     chair: Many<Code>,
+    /// The first of these roles must be independent. Otherwise the attendance has a finding, and the panel can still decide.
+    independent_chair: bool,
     /// The roles of its other members; list a role twice if it has two seats. Only members count for the quorum.
     members: Many<Code>,
     /// Who must be present. Without them the panel can only postpone an item.
@@ -67,7 +70,7 @@ pub(super) struct ShortPanel {
     effective_from: Option<NaiveDate>,
     /// Its last day.
     effective_to: Option<NaiveDate>,
-    /// The policy's own ids and words for the clauses that these entries become.
+    /// The policy's own ids and words for the clauses that these entries become. Panels can share a clause by giving it the same id.
     clauses: BTreeMap<Part, Wording>,
 }
 
@@ -80,6 +83,8 @@ enum Part {
     Sits,
     /// From `chair` and `members`.
     Members,
+    /// From `independent_chair`.
+    Chair,
     /// From `quorum`.
     Quorum,
     /// From the types under `hears`.
@@ -174,6 +179,7 @@ impl Expansion<'_> {
         };
         writer.sits();
         writer.members();
+        writer.chair();
         writer.quorum();
         writer.hears();
         writer.papers();
@@ -213,6 +219,9 @@ impl ShortPanel {
         let is_longer = |one: Offset, other: Offset| one.from(day) > other.from(day);
         let name = self.extends.as_deref().unwrap_or_default();
         let mut laxer = Vec::new();
+        if base.independent_chair && !self.independent_chair {
+            laxer.push(("independent_chair", format!("under {name} the chair is independent.")));
+        }
         if let Some((own, base)) = self.papers.to_members.zip(base.papers.to_members)
             && is_longer(base, own)
         {
@@ -286,7 +295,16 @@ impl<'a> Writer<'a, '_> {
             return stand_in;
         };
         let wording = self.node.get("clauses").and_then(|clauses| clauses.get(&part.word()));
-        self.to.push("clauses", long, self.node);
+        let is_shared =
+            own.id.is_some() && !self.to.of_panels.insert((checked.clone(), part.word()));
+        let first = self.to.draft.rulebook.clauses.iter_mut().find(|it| it.id == checked);
+        match (first.filter(|_| is_shared), long.get("says").and_then(Value::as_str)) {
+            (None, _) => self.to.push("clauses", long, self.node),
+            (Some(first), Some(says)) if !first.says.contains(says) => {
+                first.says = format!("{} {says}", first.says);
+            }
+            _ => {}
+        }
         wording.into_iter().for_each(|it| self.to.examples(it, &checked, Some(&self.code)));
         id
     }
@@ -298,51 +316,6 @@ impl<'a> Writer<'a, '_> {
         let when = all_of(when);
         extend(&mut rule, json!({ "clauses": [clause], "concerns": when, "when": when }));
         self.to.push("rules", rule, self.source(key));
-    }
-
-    fn members(&mut self) {
-        let panel = self.panel;
-        // A role that is listed twice under `members` has two seats.
-        let mut roles: Vec<&Code> = panel.chair.iter().collect();
-        roles.retain(|role| !panel.members.contains(role));
-        roles.extend(panel.members.iter());
-        for role in panel.quorum.iter().flat_map(|need| need.of.iter().chain(&need.each_of)) {
-            if !roles.is_empty() && !roles.contains(&role) {
-                roles.push(role);
-            }
-        }
-        if roles.is_empty() {
-            return;
-        }
-        let mut says = format!(
-            "{} has these members: {}.",
-            self.the_panel,
-            self.words(roles.iter().copied(), "and")
-        );
-        if !panel.chair.is_empty() {
-            says = format!(
-                "{says} It is chaired by the {}.",
-                self.words(panel.chair.iter(), "or the")
-            );
-        }
-        let held_in = json!([{ "posts": { "panel": self.code, "roles": roles } }]);
-        let long =
-            json!({ "topic": "membership", "kind": "data", "says": says, "held_in": held_in });
-        let id = self.clause_with(Part::Members, long);
-        let posts: Vec<Value> =
-            roles.iter().map(|role| json!({ "role": role, "clauses": [id] })).collect();
-        extend(&mut self.long, json!({ "chair": *panel.chair, "members": posts }));
-    }
-
-    fn quorum(&mut self) {
-        let needs = &*self.panel.quorum;
-        if !needs.is_empty() {
-            let words: Vec<String> =
-                needs.iter().map(|need| need.words(&self.vocabulary)).collect();
-            let says = format!("{} decides only with {}.", self.the_panel, words.join("; "));
-            let id = self.clause(Part::Quorum, "quorum", says);
-            self.rule("quorum", &id, json!({ "rule": { "quorum": { "needs": needs } } }));
-        }
     }
 }
 

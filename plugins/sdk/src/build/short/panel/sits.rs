@@ -25,7 +25,7 @@ pub(super) struct Sits {
     /// The time at which a sitting starts, such as `09:30`.
     #[schemars(with = "Option<String>")]
     from: Option<NaiveTime>,
-    /// The time at which it ends. A later slot is refused.
+    /// The time at which it ends. A slot outside the hours of its sitting is refused.
     #[schemars(with = "Option<String>")]
     to: Option<NaiveTime>,
     /// Default: `skip`.
