@@ -8,10 +8,10 @@ use std::sync::Arc;
 use clap::Args;
 use permanence_core::contract::{effects, fact, origin};
 use permanence_core::facts::FactType;
-use permanence_core::mechanism::Context;
-use permanence_core::rulebook::{Clause, Policy, Step};
+use permanence_core::mechanism::{Context, Mechanism};
+use permanence_core::rulebook::{Clause, Policy, Rule, Step};
 use permanence_core::story::Standing;
-use permanence_core::{Capability, FactName};
+use permanence_core::{Capability, Code, FactName};
 use permanence_host::plugins::from_document;
 use permanence_panel::letters::sample::rulebook_errors;
 use permanence_plugin::build::Compiled;
@@ -43,14 +43,14 @@ pub struct Options {
     /// Show every request of the stories with its response
     #[arg(long)]
     verbose: bool,
-    /// Leave out the list of clauses
-    #[arg(long, conflicts_with = "verbose")]
+    /// Leave out the lists of clauses
+    #[arg(long)]
     quiet: bool,
 }
 
 impl Options {
     pub(super) fn of(file: &Path) -> Self {
-        Self { file: file.to_owned(), ..Self::default() }
+        Self { file: file.to_owned(), quiet: true, ..Self::default() }
     }
 }
 
@@ -58,9 +58,11 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure
     let compiled = read(&options.file)?;
     let (council, editions) = (&compiled.policy.council, compiled.policy.editions());
     writeln!(out, "{} ({}). The law of England always applies.", council.name, council.code)?;
-    for policy in editions {
+    for (index, policy) in editions.iter().enumerate() {
         let (book, edition) = (&policy.rulebook, &policy.rulebook.edition);
-        let from = edition.effective_from.map(|day| format!(" from {day}")).unwrap_or_default();
+        // The first edition also applies to all earlier days.
+        let from = edition.effective_from.filter(|_| index > 0);
+        let from = from.map(|day| format!(" from {day}")).unwrap_or_default();
         let to = edition.effective_to.map(|day| format!(" to {day}")).unwrap_or_default();
         let (panels, clauses) =
             (counted(book.panels.len(), "panel"), counted(book.clauses.len(), "clause"));
@@ -79,6 +81,11 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure
 fn describe(policy: &Policy, clause: &Clause, out: &mut impl Write) -> Result<(), Failure> {
     let acts: Vec<String> = effects(policy, &clause.id).iter().map(ToString::to_string).collect();
     writeln!(out, "\n{}: {}\n  acts: {}", clause.id, clause.says.trim(), acts.join("; "))?;
+    let flags: BTreeSet<&str> =
+        policy.rules_of(&clause.id).filter_map(flag).map(Code::as_str).collect();
+    if !flags.is_empty() {
+        writeln!(out, "  finding: {}", Vec::from_iter(flags).join(", "))?;
+    }
     let mut facts: BTreeSet<FactName> = BTreeSet::new();
     policy.rules_of(&clause.id).for_each(|rule| rule.named_facts(&mut facts));
     facts.extend(policy.facts_of(&clause.id));
@@ -101,6 +108,17 @@ fn describe(policy: &Policy, clause: &Clause, out: &mut impl Write) -> Result<()
         writeln!(out, "  {origin}: {}", names.join(", "))?;
     }
     Ok(())
+}
+
+/// The code of the finding of a deadline or a requirement.
+fn flag(rule: &Rule) -> Option<&Code> {
+    match &rule.rule {
+        Mechanism::DueDate(it) => it.flag.as_ref(),
+        Mechanism::MustBeRecorded(it) => it.flag.as_ref(),
+        Mechanism::ClosedList(it) => Some(&it.error),
+        Mechanism::LatePapers(it) => Some(&it.flag),
+        _ => None,
+    }
 }
 
 pub(super) fn needs_code(compiled: &Compiled) -> bool {
@@ -144,7 +162,7 @@ pub(super) fn prove(
             .map_err(|cause| format!("--stories {}: {cause}", path.display()))?,
         None => Book::of(&council),
     };
-    let passed = run_stories(book, options.verbose, out)?;
+    let passed = run_stories(book, options, out)?;
     Ok(writeln!(
         out,
         "No mistakes. {} and {} passed.",
@@ -154,15 +172,15 @@ pub(super) fn prove(
 }
 
 /// Returns the number of stories, if all of them pass.
-fn run_stories(book: Book, verbose: bool, out: &mut impl Write) -> Result<usize, Failure> {
+fn run_stories(book: Book, options: &Options, out: &mut impl Write) -> Result<usize, Failure> {
     if book.files.is_empty() {
         return Ok(0);
     }
     // The cause of a response with status 500 is only in the server's log. Setting this fails if a log is set up already.
     let log = tracing_subscriber::fmt().with_max_level(tracing::Level::ERROR).with_writer(stderr);
     let _ = log.try_init();
-    let is_whole = book.only.is_none();
-    let Some(report) = stories::run(&[book], verbose)?.pop() else { return Ok(0) };
+    let lists_unproved = book.only.is_none() && !options.quiet;
+    let Some(report) = stories::run(&[book], options.verbose)?.pop() else { return Ok(0) };
     for outcome in &report.outcomes {
         write!(out, "{}", outcome.transcript)?;
     }
@@ -176,13 +194,10 @@ fn run_stories(book: Book, verbose: bool, out: &mut impl Write) -> Result<usize,
         )
         .into());
     }
-    let open = report
-        .standings
-        .iter()
-        .filter(|(_, it)| is_whole && matches!(it, Standing::NotProved { .. }));
-    let open: Vec<&str> = open.map(|(clause, _)| clause.as_str()).collect();
-    if !open.is_empty() {
-        writeln!(out, "No story proves {}.", open.join(", "))?;
+    for (clause, standing) in report.standings.iter().filter(|_| lists_unproved) {
+        if let Standing::NotProved { reason } = standing {
+            writeln!(out, "not proved: {clause}: {reason}")?;
+        }
     }
     Ok(report.outcomes.len())
 }
