@@ -65,6 +65,68 @@ clauses:
   values:
     deadline: { anchor: endorsing_review_on, offset: 2, unit: calendar_months }
 
+derived:
+  adoption_plan_recipient_names:
+    means: Who was sent the adoption plan, by name or else by role.
+    all: [name, role, entry]
+    of: [sent_to, adoption_plan_sent_to]
+    where: &sent [ { any: [ { member: sent_on, absent: true }, { member: sent_on, known: true } ] } ]
+    if_unknown: ignore
+  adoption_plan_recipient_roles:
+    means: Who was sent the adoption plan, by role.
+    all: [role, entry]
+    of: [sent_to, adoption_plan_sent_to]
+    where: *sent
+    if_unknown: ignore
+  sent_to_whole_core_group:
+    means: Whether the adoption plan was sent to the core group as a whole.
+    holds:
+      any:
+        - { fact: adoption_plan_recipient_roles, contains: adoption_core_group_members }
+        - { fact: adoption_plan_recipient_roles, contains: adoption_core_group }
+        - { fact: adoption_plan_recipient_roles, contains: core_group }
+        - { fact: adoption_plan_recipient_roles, contains: core_group_members }
+    if_unknown: ignore
+  core_group_without_plan:
+    means: The core group, if it was not sent the adoption plan and its members are unknown.
+    first_of:
+      - when: { all: [ &not_to_whole_group { fact: sent_to_whole_core_group, is: false }, { not: { fact: core_group_members, at_least: 1 } } ] }
+        value: adoption_core_group_members
+    if_unknown: ignore
+  core_group_members_without_plan:
+    means: The members of the core group who were not sent the adoption plan. Names are compared if both entries have one.
+    all: [name, role, entry]
+    of: core_group_members
+    where:
+      - *not_to_whole_group
+      - not:
+          any:
+            - { member: name, among: adoption_plan_recipient_names }
+            - { member: role, among: adoption_plan_recipient_names }
+            - { member: entry, among: adoption_plan_recipient_names }
+            - { member: entry, among: adoption_plan_recipient_roles }
+            - all: [ { member: name, known: false }, { member: role, among: adoption_plan_recipient_roles } ]
+    if_unknown: ignore
+  reviewing_officer_short_name:
+    means: The council's short name for the reviewing officer.
+    first_of: [ { value: cisro } ]
+    if_unknown: ignore
+  reviewing_officer_without_plan:
+    means: The reviewing officer, if not sent the adoption plan and not already listed with the core group.
+    first_of:
+      - when:
+          not:
+            any:
+              - { fact: adoption_plan_recipient_roles, contains: independent_reviewing_officer }
+              - { fact: adoption_plan_recipient_roles, among: reviewing_officer_short_name }
+              - { fact: core_group_members_without_plan, contains: independent_reviewing_officer }
+        value: independent_reviewing_officer
+    if_unknown: ignore
+  people_without_adoption_plan:
+    means: Everyone who still has to be sent the adoption plan.
+    entries: [core_group_without_plan, core_group_members_without_plan, reviewing_officer_without_plan]
+    if_unknown: ignore
+
 rules:
   - clauses: [ERY-ROLE-01]
     also: [exceptions]
@@ -182,7 +244,6 @@ rules:
         flag: adoption_plan_overdue
         returns: { due: due_date, status: status, non_working_day: non_working_day }
 
-  # Member by member where they are known: src/rules/adoption_plan_sent.rs.
   - clauses: [ERY-DISTRIBUTION-02]
     also: [exceptions]
     concerns: { any: [ { fact: adoption_plan_on, known: true }, { fact: adoption_plan, yes: true } ] }
@@ -199,11 +260,11 @@ rules:
     responsible: social_worker
     message: The adoption plan has not gone to everybody who is to have it.
     creates: { kind: distribution, code: adoption_plan, if_given: missing_recipients, occasion: adoption_plan_on }
+    repeats: { missing_recipients: people_without_adoption_plan }
     rule:
-      coded:
-        name: adoption_plan_sent
-        reads: [adoption_plan_on, sent_to, adoption_plan_sent_to, core_group_members]
-        returns: [missing_recipients]
+      must_be_recorded:
+        requires: { fact: people_without_adoption_plan, known: false }
+        flag: adoption_plan_not_circulated
     otherwise: { missing_recipients: [] }
 
   - clauses: [ERY-DEADLINE-04]

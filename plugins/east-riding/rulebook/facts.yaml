@@ -204,7 +204,7 @@ facts:
   adoption_panel_deputy_chairs:
     type: { list: text }
     means: Vice Chairs of the Adoption Panel, by name or reference.
-  chair: { type: { one_of: [{ code: null }, text] }, means: "Who led the meeting, by post, name or reference." }
+  chair: { type: { one_of: [{ code: roles }, text] }, means: "Who led the meeting, by post, name or reference." }
   appointments:
     type: { list: { record: { name: text, panel_role: { code: null }, role: { code: null }, appointed_on: date,
       employed_by: { code: null }, employment_started_on: date, employment_ended_on: date } } }

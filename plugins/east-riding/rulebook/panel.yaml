@@ -173,8 +173,113 @@ panels:
       - child_arrangements_support
       - permanence_option_advice
 
+derived:
+  permanence_panel_meeting_members:
+    means: The members named with the meeting of the Permanency Panel, if there is no separate list.
+    all: members
+    of: permanence_panel
+    where: [ { fact: permanence_panel_members, absent: true } ]
+    planned: true
+    if_unknown: ignore
+  permanence_panel_meetings_with_members:
+    means: The number of meetings of the Permanency Panel that have a list of members, even an empty one.
+    count: permanence_panel
+    where: [ { member: members, absent: false } ]
+    planned: true
+    if_unknown: ignore
+  permanence_panel_names:
+    means: The members of the Permanency Panel, by name or else by role.
+    all: [name, role, entry]
+    of: [permanence_panel_members, permanence_panel_meeting_members]
+    if_unknown: ignore
+  adoption_panel_meeting_members:
+    means: The members named with the meeting of the Adoption Panel, if there is no separate list.
+    all: members
+    of: adoption_panel
+    where: [ { fact: adoption_panel_members, absent: true } ]
+    planned: true
+    if_unknown: ignore
+  adoption_panel_meetings_with_members:
+    means: The number of meetings of the Adoption Panel that have a list of members, even an empty one.
+    count: adoption_panel
+    where: [ { member: members, absent: false } ]
+    planned: true
+    if_unknown: ignore
+  adoption_panel_names:
+    means: The members of the Adoption Panel, by name or else by role.
+    all: [name, role, entry]
+    of: [adoption_panel_members, adoption_panel_meeting_members]
+    if_unknown: ignore
+  names_only_on_permanence_panel:
+    means: The members of the Permanency Panel who are not on the Adoption Panel.
+    entries: permanence_panel_names
+    where: [ { not: { member: entry, among: adoption_panel_names } } ]
+    if_unknown: ignore
+  names_only_on_adoption_panel:
+    means: The members of the Adoption Panel who are not on the Permanency Panel.
+    entries: adoption_panel_names
+    where: [ { not: { member: entry, among: permanence_panel_names } } ]
+    if_unknown: ignore
+
+  listed_adoption_chairs:
+    means: The Chair in the Adoption Panel's list of members.
+    all: name
+    of: adoption_panel_members
+    where: [ { member: role, is: chair } ]
+    if_unknown: ignore
+  listed_adoption_deputy_chairs:
+    means: The Vice Chairs in the Adoption Panel's list of members.
+    all: name
+    of: adoption_panel_members
+    where: [ { member: role, is: deputy_chair } ]
+    if_unknown: ignore
+  other_chairs_appointed:
+    means: The number of people appointed as Chair or Vice Chair who do not have that post on the Adoption Panel.
+    count: appointments
+    where:
+      # A list without posts does not show who chairs.
+      - { fact: adoption_panel_members, has_member: [role] }
+      - any:
+          - all:
+              - { member: role, is: chair }
+              - not: { member: name, among: listed_adoption_chairs }
+              - any: [ { member: name, known: true }, { fact: listed_adoption_chairs, known: false } ]
+          - all:
+              - { member: role, is: deputy_chair }
+              - not: { member: name, among: listed_adoption_deputy_chairs }
+              - any: [ { member: name, known: true }, { fact: listed_adoption_deputy_chairs, known: false } ]
+    planned: true
+    if_unknown: ignore
+  adoption_meeting_deputy_chairs:
+    means: The Vice Chairs named with the meeting of the Adoption Panel.
+    all: deputy_chairs
+    of: adoption_panel
+    planned: true
+    if_unknown: ignore
+  adoption_chair_names:
+    means: The Chair and the Vice Chairs of the Adoption Panel.
+    all: [chair, entry]
+    of: [adoption_panel_chair, adoption_panel_deputy_chairs, adoption_panel, adoption_meeting_deputy_chairs]
+    planned: true
+    if_unknown: ignore
+  chair_named_with_meeting:
+    means: The chair named with the meeting of the Permanency Panel.
+    first: chair
+    of: permanence_panel
+    planned: true
+    if_unknown: ignore
+  person_in_chair:
+    means: Who chaired the meeting, by post or by name.
+    first_of: [ { when: { fact: chair, absent: false }, fact: chair }, chair_named_with_meeting ]
+    if_unknown: ignore
+  role_in_chair:
+    means: The role that chaired the meeting, if a role is given instead of a name.
+    first: code
+    of: chair
+    if_unknown: ignore
+
 rules:
-  # Name by name: src/rules/same_members.rs.
+  # The panels can only be compared if both lists are known.
   - clauses: [ERY-MEMBERSHIP-01]
     concerns:
       any:
@@ -182,20 +287,32 @@ rules:
         - { fact: permanence_panel_members, absent: false }
         - all: [ { fact: adoption_panel, absent: false }, { fact: permanence_panel, absent: false } ]
     message: The Permanency Panel and the Adoption Panel do not have the same members.
+    when:
+      all:
+        - any: [ { fact: permanence_panel_members, absent: false }, { fact: permanence_panel_meetings_with_members, at_least: 1 } ]
+        - any: [ { fact: adoption_panel_members, absent: false }, { fact: adoption_panel_meetings_with_members, at_least: 1 } ]
+    repeats: { only_on_permanence_panel: names_only_on_permanence_panel, only_on_adoption_panel: names_only_on_adoption_panel }
     rule:
-      coded:
-        name: same_members
-        reads: [adoption_panel_members, permanence_panel_members, adoption_panel, permanence_panel]
-        returns: [only_on_permanence_panel, only_on_adoption_panel]
+      must_be_recorded:
+        requires: { all: [ { fact: names_only_on_permanence_panel, known: false }, { fact: names_only_on_adoption_panel, known: false } ] }
+        flag: membership_differs_from_adoption_panel
 
-  # By name where names are known, else by post: src/rules/chair.rs.
   - clauses: [ERY-CHAIR-01]
     message: The person in the chair is not the Chair or a Vice Chair of the Adoption Panel.
     rule:
-      coded:
-        name: chair
-        reads: [chair, adoption_panel_chair, adoption_panel_deputy_chairs, adoption_panel, permanence_panel, appointments,
-          adoption_panel_members]
+      must_be_recorded:
+        requires:
+          all:
+            - { fact: other_chairs_appointed, at_most: 0 }
+            - any:
+                - { fact: person_in_chair, known: false }
+                - { fact: person_in_chair, among: adoption_chair_names }
+                - fact: person_in_chair
+                  one_of: [adoption_panel_chair, adoption_panel_deputy_chair, adoption_panel_vice_chair, chair, deputy_chair,
+                    panel_chair, vice_chair]
+                # A name can only be checked if the Adoption Panel's chairs are known. A role can always be checked.
+                - all: [ { fact: adoption_chair_names, known: false }, { fact: role_in_chair, known: false } ]
+        flag: chair_not_as_policy
 
   # Person by person: src/rules/independence.rs.
   - clauses: [ERY-CHAIR-02]

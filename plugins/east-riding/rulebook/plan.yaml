@@ -116,15 +116,6 @@ clauses:
   values:
     elements: [rehabilitation_plan_with_timescales, alternative_plan_elements, parents_informed_of_parallel_plans_on]
 
-- id: ERY-DECISION-01
-  at: "List D (procedure), step 11"
-  topic: decision
-  kind: rule
-  says: Another plan takes the place of the present one only when a statutory review has talked about it and endorsed it.
-  reading: >-
-    Until then the change is kept as proposed and the earlier plan stays the current one. A review before the day of the
-    proposal cannot have endorsed it.
-
 rules:
   - &single_assessment
     clauses: [ERY-DEADLINE-02]
@@ -348,26 +339,3 @@ rules:
         flag: twin_track_incomplete
         returns: { missing: missing_elements }
     otherwise: { missing_elements: [] }
-
-  # Which plan is the current one: src/rules/plan_change.rs.
-  - clauses: [ERY-DECISION-01]
-    also: [plan_check, exceptions]
-    responsible: independent_reviewing_officer
-    drift_ends_when: *no_plan_on_record
-    matter: plan_change
-    next_step: Bring the changed plan to a statutory review.
-    concerns:
-      any:
-        - { fact: proposed_option, known: true }
-        - { fact: previous_option, known: true }
-        - { fact: change_on, known: true }
-        - { fact: option_endorsed, known: true }
-    settled_by: [endorsing_review_on]
-    certain_when: { fact: plan_endorsed, is: false }
-    message: A change of the permanence plan is proposed, and no statutory review has endorsed it yet.
-    rule:
-      coded:
-        name: plan_change
-        reads: [option, previous_option, proposed_option, change_on, endorsing_review_on, plan_endorsed, option_endorsed,
-          latest_plan_on]
-        returns: [current_option, proposed_option, status]

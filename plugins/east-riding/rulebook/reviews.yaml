@@ -1,4 +1,4 @@
-# Statutory reviews: when they are due, what they do with the plan, and what their record holds.
+# The second statutory review: when it is due, what it does with the plan, and what its record contains.
 
 clauses:
 - id: ERY-DEADLINE-01
@@ -95,66 +95,62 @@ clauses:
     required_fields:
       [attendees, consulted_not_present, options_considered, reasons_for_option, weight_given_to_views, disagreements]
 
-- id: ERY-FREQUENCY-01
-  at: "List C, item 2"
-  topic: frequency
-  kind: rule
-  says: From the second review on, statutory reviews usually come every six months.
-  reading: >-
-    The text says "interviews" and means intervals. Because of "usually" the flag is a warning. An early review starts
-    the count again, so the last review known counts. Only where the review before is named (previous_review_on) is the
-    one asked about (review_on) judged against it, and for as long as its own six months run.
-  capability: checkpoints
-  values:
-    deadline: { anchor: previous_review_on, offset: 6, unit: calendar_months }
-
-- id: ERY-CHECKPOINT-03
-  at: "List C, item 2 and List D (procedure), step 11"
-  topic: checkpoint
-  kind: rule
-  says: Every later statutory review looks at the permanence plan again, and at the adoption plan if there is one.
-  reading: Later is any review from the third on. An adoption plan dated after the review was not there to be looked at.
-
-- id: ERY-MEETING-02
-  at: "List C, item 2"
-  topic: meeting
-  kind: rule
-  says: Once it turns out that the plan cannot be reached and new aims are needed, a review is held early.
-  reading: >-
-    No number of days is given. The flag stays until a review is held on a later day than the finding; a review that is
-    only planned does not clear it. Who calls it is not said; the reviewing officer is assumed.
-  values:
-    trigger: plan_not_achievable_on
-    action: hold_early_review
-    responsible: independent_reviewing_officer
-    responsible_assumed: true
-
-- id: ERY-ROLE-02
-  at: "List D (procedure), step 11"
-  topic: role
-  kind: data
-  says: The reviewing officer, here called CISRO, keeps an eye on how the child comes to permanence.
-  reading: The text writes the name out in two ways; it is one role.
-  values: { role: independent_reviewing_officer, called: CISRO }
-  held_in:
-    - codes: { list: roles, codes: [independent_reviewing_officer] }
-
-- id: ERY-ACTION-04
-  at: "List D (procedure), step 11"
-  topic: action
-  kind: rule
-  says: >-
-    The social worker lets the reviewing officer know of anything that matters much to the plan, or sets it back, so
-    that an early review can be thought of.
-  reading: >-
-    No number of days is given. The flag is up from the day of the event until the reviewing officer is told. What was
-    told before the event was about something else.
-  values:
-    events: [significant_event, setback]
-    responsible: social_worker
+derived:
+  second_review_last_day:
+    means: The last day for the second statutory review.
+    date: became_looked_after_on
+    offset: &second_review_period 4 calendar_months
+    if_unknown: ignore
+  first_listed_review_on:
+    means: The date of the earliest review in the list.
+    first: review_on
+    of: reviews
+    if_unknown: ignore
+  second_listed_review_on:
+    means: The date of the second review in the list, counted by position.
+    nth: review_on
+    position: 2
+    of: reviews
+    if_unknown: ignore
+  last_listed_review_on:
+    means: The date of the latest review in the list.
+    last: review_on
+    of: reviews
+    if_unknown: ignore
+  last_numbered_review_on:
+    means: The date of the latest review in the list that has a number.
+    last: review_on
+    of: reviews
+    where: [ { member: review_number, known: true } ]
+    if_unknown: ignore
+  review_numbered_two_on:
+    means: The date of the review in the list that has the number 2.
+    first: review_on
+    of: reviews
+    where: [ { member: review_number, is: 2 } ]
+    if_unknown: ignore
+  second_review_held_on:
+    means: The date of the second review, from its own fact, from the review in the question, or from the list.
+    first_of:
+      - { when: { fact: second_statutory_review_on, absent: false }, fact: second_statutory_review_on }
+      - { when: { all: [ { fact: review_number, is: 2 }, { fact: review_on, known: true } ] }, fact: review_on }
+      - { when: { fact: last_numbered_review_on, known: true }, fact: review_numbered_two_on }
+      # Records that begin after the second review was due do not show which review was the first.
+      - when: { any: [ { fact: reviews_known_from, absent: true }, { fact: first_listed_review_on, on_or_before: second_review_last_day } ] }
+        fact: second_listed_review_on
+    if_unknown: ignore
+  second_review_undated:
+    means: Whether the list of reviews has a gap, so that the second review was held on an unknown date.
+    holds:
+      all:
+        - { fact: second_statutory_review_on, absent: true }
+        - { fact: second_review_held_on, known: false }
+        - any:
+            - { fact: last_listed_review_on, after: last_numbered_review_on }
+            - all: [ { fact: last_numbered_review_on, known: false }, { fact: second_listed_review_on, known: true } ]
+    if_unknown: ignore
 
 rules:
-  # The second review by its own day, by its number, or in a list: src/rules/second_review.rs.
   - clauses: [ERY-DEADLINE-01]
     also: [exceptions]
     settled_by: [second_statutory_review_on]
@@ -167,12 +163,23 @@ rules:
     message: The child has been in care for over four months without a second statutory review.
     matter: statutory_review
     next_step: Hold the second statutory review.
+    when: { fact: second_review_undated, is: false }
     rule:
-      coded:
-        name: second_review
-        reads: [became_looked_after_on, looked_after, second_statutory_review_on, review_number, review_on, reviews,
-          reviews_known_from]
-        returns: [due_date, status, non_working_day]
+      due_date:
+        from: &from_start_of_care [{ fact: became_looked_after_on, offset: *second_review_period }]
+        started_when: { fact: looked_after, is: true }
+        met_by: [second_review_held_on]
+        flag: second_review_overdue
+        returns: { due: due_date, status: status, non_working_day: non_working_day }
+    otherwise: { status: not_known }
+  # If the date of the second review is unknown, the due date is still returned.
+  - clauses: [ERY-DEADLINE-01]
+    concerns: &undated { fact: second_review_undated, is: true }
+    when: *undated
+    rule:
+      due_date:
+        from: *from_start_of_care
+        returns: { due: due_date, non_working_day: non_working_day }
 
   - clauses: [ERY-PAPERWORK-02]
     also: [checkpoints, exceptions]
@@ -341,143 +348,3 @@ rules:
           - { item: disagreements, none_will_do: true }
         flag: review_record_incomplete
         returns: { missing: missing_fields }
-
-  # From the last review that counts: src/rules/next_review.rs.
-  - clauses: [ERY-FREQUENCY-01]
-    also: [exceptions]
-    when: { not: { fact: looked_after, is: false } }
-    responsible: independent_reviewing_officer
-    message: The last statutory review was over six months ago.
-    matter: statutory_review
-    next_step: Hold the statutory review.
-    rule:
-      coded:
-        name: next_review
-        reads:
-          - previous_review_on
-          - second_statutory_review_on
-          - review_on
-          - next_review_on
-          - early_review_on
-          - last_review_on
-          - review_number
-          - reviews
-          - reviews_known_from
-          - became_looked_after_on
-        returns: [next_review_due_on, status, non_working_day]
-    otherwise: { next_review_due_on: null, status: not_applicable }
-
-  - clauses: [ERY-CHECKPOINT-03]
-    also: [plan_check]
-    when: &a_later_review
-      all:
-        - any:
-            - { fact: review_number, at_least: 3 }
-            - all:
-                - { fact: review_number, absent: true }
-                - any: [ { fact: permanence_plan_reviewed, absent: false }, { fact: adoption_plan_reviewed, absent: false } ]
-                - not: { fact: review_on, on_or_before: second_statutory_review_on }
-        - any: [ { fact: review_on, absent: true }, { fact: review_on, known: true } ]
-    settled_by: [permanence_plan_reviewed]
-    message: The review did not look at the permanence plan again.
-    rule:
-      must_be_recorded:
-        requires: { fact: permanence_plan_reviewed, yes: true }
-        flag: permanence_plan_not_reviewed
-        since: review_on
-  - clauses: [ERY-CHECKPOINT-03]
-    also: [plan_check]
-    when:
-      all:
-        - *a_later_review
-        - any: [ { fact: adoption_plan_on, known: true }, { fact: adoption_plan, yes: true } ]
-        - not: { fact: adoption_plan_on, after: review_on }
-    settled_by: [adoption_plan_reviewed]
-    message: The review did not look at the adoption plan again.
-    rule:
-      must_be_recorded:
-        requires: { fact: adoption_plan_reviewed, yes: true }
-        flag: adoption_plan_not_reviewed
-        since: review_on
-
-  # The same for the latest review among a child's records, once there is a plan to look at.
-  - &latest_review
-    clauses: [ERY-CHECKPOINT-03]
-    also: [plan_check, exceptions]
-    when: &a_later_review_on_record
-      all:
-        - *plan_on_record
-        - { fact: latest_review_on, on_or_after: permanence_plan_on }
-        - any: [ { fact: second_statutory_review_on, absent: true }, { fact: latest_review_on, after: second_statutory_review_on } ]
-        - { fact: permanence_plan_reviewed, absent: true }
-    step: once
-    responsible: independent_reviewing_officer
-    message: No record of the latest review says that it looked at the permanence plan again.
-    matter: review_record
-    next_step: Review the plan, and enter the record of the review.
-    rule:
-      must_be_recorded:
-        requires: { fact: plan_reviewed_on, on_or_after: latest_review_on }
-        flag: permanence_plan_not_reviewed
-        since: latest_review_on
-  - <<: *latest_review
-    when: { all: [ *a_later_review_on_record, { fact: adoption_plan_on, on_or_before: latest_review_on } ] }
-    message: No record of the latest review says that it looked at the adoption plan again.
-    rule:
-      must_be_recorded:
-        requires: { fact: adoption_plan_reviewed_on, on_or_after: latest_review_on }
-        flag: adoption_plan_not_reviewed
-        since: latest_review_on
-
-  - clauses: [ERY-MEETING-02]
-    also: [exceptions]
-    when: { fact: plan_not_achievable_on, known: true }
-    settled_by: [review_on]
-    certain_when:
-      any:
-        - { fact: last_review_on, absent: false }
-        - { fact: previous_review_on, absent: false }
-        - { fact: early_review_on, absent: false }
-        - { fact: reviews, absent: false }
-    responsible: independent_reviewing_officer
-    message: The plan was found not to be achievable, and no review has been held since.
-    matter: statutory_review
-    next_step: Hold an early review to set new objectives.
-    rule:
-      must_be_recorded:
-        requires: &held_since
-          any:
-            - { fact: review_on, after: plan_not_achievable_on }
-            - { fact: next_review_on, after: plan_not_achievable_on }
-            - { fact: early_review_on, after: plan_not_achievable_on }
-            - { fact: last_review_on, after: plan_not_achievable_on }
-            - { fact: previous_review_on, after: plan_not_achievable_on }
-            - { fact: endorsing_review_on, after: plan_not_achievable_on }
-            - { fact: second_statutory_review_on, after: plan_not_achievable_on }
-            - { fact: reviews, after: plan_not_achievable_on }
-        flag: early_review_required
-        since: plan_not_achievable_on
-  - clauses: [ERY-MEETING-02]
-    also: [follow_up]
-    when: { all: [ { fact: plan_not_achievable_on, known: true }, { not: *held_since } ] }
-    message: Hold a statutory review early.
-    rule:
-      create_actions:
-        actions:
-          - { action: hold_early_review, responsible: independent_reviewing_officer, responsible_assumed: true }
-        returns: actions
-
-  # Event by event: src/rules/reviewing_officer_told.rs.
-  - clauses: [ERY-ACTION-04]
-    also: [exceptions]
-    responsible: social_worker
-    step: once
-    message: The reviewing officer has not been told of something that matters to the plan.
-    matter: reviewing_officer_informed
-    next_step: Tell the reviewing officer what has happened.
-    rule:
-      coded:
-        name: reviewing_officer_told
-        reads: [events, trigger, event_on, significant_event_on, setback_on, independent_reviewing_officer_informed_on,
-          has_social_worker]
-        returns: [events]

@@ -40,6 +40,22 @@ clauses:
   held_in:
     - values: { names: [options, required_forum] }
 
+derived:
+  orders_sought_by_carer:
+    means: The number of Child Arrangements or Special Guardianship Orders in the plan for which the carer applies.
+    count: legal_orders
+    where:
+      - any:
+          - { member: order, one_of: &carers_orders [child_arrangements_order, special_guardianship_order] }
+          - { member: entry, one_of: *carers_orders }
+      - any:
+          - member: applicant
+            one_of: &carers [aunt, carer, current_carer, extended_family_member, family_friend, foster_carer, grandfather,
+              grandmother, grandparent, other_significant_person, previous_carer, sibling, uncle]
+          - all: [ { member: applicant, known: false }, { fact: applicant, one_of: *carers } ]
+          - all: [ { member: applicant, known: false }, { fact: applicant, known: false }, { not: { fact: carer_applies, is: false } } ]
+    if_unknown: ignore
+
 rules:
   - clauses: [ERY-ROUTE-01]
     also: [booking]
@@ -61,13 +77,13 @@ rules:
         otherwise: { required_forum: [adoption_panel, adoption_agency_decision_maker] }
     otherwise: { required_forum: [] }
 
-  # Order by order, each with who applies for it: src/rules/carers_order.rs.
   - clauses: [ERY-ROUTE-02]
     rule:
-      coded:
-        name: carers_order
-        reads: [legal_orders, applicant, carer_applies]
-        returns: [required_forum]
+      lookup:
+        rows:
+          - when: { fact: orders_sought_by_carer, at_least: 1 }
+            gives: { required_forum: [permanence_panel] }
+        otherwise: { required_forum: [] }
   - clauses: [ERY-ROUTE-02]
     also: [exceptions]
     when:
@@ -84,14 +100,14 @@ rules:
     next_step: Present the plan to the Permanency Panel.
     book_as: [special_guardianship_application, child_arrangements_application]
     rule:
-      coded:
-        name: carers_order_presented
-        reads:
-          - legal_orders
-          - applicant
-          - carer_applies
-          - endorsing_review_on
-          - presented_to_permanence_panel_on
-          - presented_at_panel_on
-          - applications_heard
-          - last_heard_on
+      must_be_recorded:
+        requires:
+          any:
+            - { fact: orders_sought_by_carer, at_most: 0 }
+            # The server gives the date of the last hearing under these two names, even if it was about another request.
+            - all: [ { fact: presented_to_permanence_panel_on, known: true }, { not: { fact: presented_to_permanence_panel_on, among: last_heard_on } } ]
+            - all: [ { fact: presented_at_panel_on, known: true }, { not: { fact: presented_at_panel_on, among: last_heard_on } } ]
+            - all: [ { fact: legal_orders, contains: child_arrangements_order }, { fact: applications_heard, contains: child_arrangements_application } ]
+            - all: [ { fact: legal_orders, contains: special_guardianship_order }, { fact: applications_heard, contains: special_guardianship_application } ]
+        flag: permanence_panel_presentation_missing
+        since: endorsing_review_on

@@ -1,6 +1,5 @@
-//! Helpers to read members of records and words, and the status of something with a due date.
+//! Helpers to read members of records and words.
 
-use chrono::NaiveDate;
 use permanence_core::facts::FactValue;
 use permanence_plugin::Context;
 use permanence_plugin::reading::text;
@@ -23,19 +22,4 @@ pub(crate) fn is_stored(context: &Context<'_>) -> bool {
 /// A code or a text, without spaces around it.
 pub(crate) fn word(value: &FactValue) -> Option<&str> {
     text(value).map(str::trim)
-}
-
-/// The status of something with a due date.
-pub(crate) fn status(
-    due: Option<NaiveDate>,
-    done: Option<NaiveDate>,
-    as_of: NaiveDate,
-) -> &'static str {
-    match (due, done) {
-        (None, _) => "not_known",
-        (Some(due), Some(done)) if done <= due => "completed_on_time",
-        (Some(_), Some(_)) => "completed_late",
-        (Some(due), None) if as_of <= due => "open",
-        (Some(_), None) => "overdue",
-    }
 }

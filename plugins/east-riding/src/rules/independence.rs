@@ -1,14 +1,16 @@
-//! ERY-CHAIR-02: the chair does not work for the council and did not in the twelve months before the appointment. For an
-//! independent member this applies only to the service for children.
+//! ERY-CHAIR-02: the chair does not work for the council and did not in the clause's `window` before the appointment. For
+//! an independent member this applies only to the service for children.
 //!
-//! Passes: appointed on 1 September 2025; the work for the council ended on 31 August 2024.
+//! Passes, with twelve months: appointed on 1 September 2025; the work for the council ended on 31 August 2024.
 //! Fails: it ended on 1 September 2024, the first day of the twelve months; or it continues.
 
-use chrono::{Months, NaiveDate};
+use chrono::NaiveDate;
 use permanence_core::FactName;
+use permanence_core::calendar::Offset;
 use permanence_core::facts::FactValue;
 use permanence_plugin::answering::flag;
-use permanence_plugin::{ClauseAnswer, Context, Rule};
+use permanence_plugin::reading::period;
+use permanence_plugin::{ClauseAnswer, CodedError, Context, Rule};
 
 use crate::people::same;
 
@@ -32,19 +34,21 @@ enum Ended {
     NotKnown,
 }
 
-pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
+pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> Result<ClauseAnswer, CodedError> {
+    let window = period(context, rule, "window")?;
     let mut answer = ClauseAnswer::default();
     let facts = context.facts();
     let one = appointment(|name| facts.get(name));
     let several = facts.list("appointments").iter();
     let all = several.map(|entry| with_declaration(context, entry)).chain([one]);
-    let mut failing: Vec<Appointment<'_>> = all.filter(|it| fails(it, context.as_of())).collect();
+    let mut failing: Vec<Appointment<'_>> =
+        all.filter(|it| fails(it, window, context.as_of())).collect();
     // Report an appointment that certainly fails before one that may fail.
     failing.sort_by_key(|it| matches!(it.ended, Ended::NotKnown));
     if let Some(first) = failing.first()
         && let Some(mut finding) = flag(context, rule, "independence_condition_not_met")
     {
-        if let Some(start) = window_start(first) {
+        if let Some(start) = window_start(first, window) {
             finding.evidence.insert("windowStartsOn".into(), start.to_string().into());
         }
         if matches!(first.ended, Ended::NotKnown)
@@ -54,7 +58,7 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
         }
         answer.findings.push(finding);
     }
-    answer
+    Ok(answer)
 }
 
 /// An appointment with the latest declaration of that person, in which work without a last day goes on.
@@ -89,11 +93,11 @@ fn appointment<'a>(of: impl Fn(&str) -> Option<&'a FactValue>) -> Appointment<'a
     }
 }
 
-fn window_start(appointment: &Appointment<'_>) -> Option<NaiveDate> {
-    appointment.appointed_on?.checked_sub_months(Months::new(12))
+fn window_start(appointment: &Appointment<'_>, window: Offset) -> Option<NaiveDate> {
+    window.from(appointment.appointed_on?)
 }
 
-fn fails(appointment: &Appointment<'_>, as_of: NaiveDate) -> bool {
+fn fails(appointment: &Appointment<'_>, window: Offset, as_of: NaiveDate) -> bool {
     // The service for children is part of the council. For an independent member, only this service counts.
     let ruled_out = matches!(
         (appointment.post, appointment.employer),
@@ -105,7 +109,7 @@ fn fails(appointment: &Appointment<'_>, as_of: NaiveDate) -> bool {
         return false;
     }
     match appointment.ended {
-        Ended::On(day) => window_start(appointment).is_some_and(|start| day >= start),
+        Ended::On(day) => window_start(appointment, window).is_some_and(|start| day >= start),
         // A missing end date only means something if the work itself is recorded.
         Ended::GoesOn | Ended::NotKnown => appointment.employer.is_some(),
     }

@@ -1,0 +1,110 @@
+# A change of the permanence plan, and which plan is current until a review endorses it.
+
+clauses:
+- id: ERY-DECISION-01
+  at: "List D (procedure), step 11"
+  topic: decision
+  kind: rule
+  says: Another plan takes the place of the present one only when a statutory review has talked about it and endorsed it.
+  reading: >-
+    Until then the change is kept as proposed and the earlier plan stays the current one. A review before the day of the
+    proposal cannot have endorsed it.
+
+derived:
+  later_plan_on:
+    means: The date of a recorded plan that was made after the endorsing review and has another option.
+    first_of:
+      - when:
+          all:
+            - { fact: option_endorsed, known: true }
+            - not: { fact: option_endorsed, among: option }
+            - { fact: endorsing_review_on, before: latest_plan_on }
+        fact: latest_plan_on
+    if_unknown: ignore
+  replaced_option:
+    means: The earlier option, if the plan already names the new one.
+    first_of: [ previous_option, { when: { fact: later_plan_on, known: true }, fact: option_endorsed } ]
+    if_unknown: ignore
+  option_before_change:
+    means: The option that applies until the change is endorsed.
+    first_of:
+      - when: &already_in_plan { all: [ { fact: replaced_option, known: true }, { fact: proposed_option, known: false } ] }
+        fact: replaced_option
+      - option
+      - replaced_option
+    if_unknown: ignore
+  option_named_in_change:
+    means: The option that the change names.
+    first_of: [ { when: *already_in_plan, fact: option }, proposed_option ]
+    if_unknown: ignore
+  plan_change_on:
+    means: The date on which the change was proposed.
+    first_of: [change_on, later_plan_on]
+    if_unknown: ignore
+  planned_change_on:
+    means: The date given for the change, even if it is in the future.
+    date: change_on
+    planned: true
+    if_unknown: ignore
+  option_after_change:
+    means: The new option, once the change has been proposed and if it differs from the current one.
+    first_of:
+      - when:
+          all:
+            - any: [ { fact: plan_change_on, known: true }, { fact: planned_change_on, known: false } ]
+            - not: { fact: option_named_in_change, among: option_before_change }
+        fact: option_named_in_change
+    if_unknown: ignore
+  plan_change_proposed:
+    means: Whether a change has been proposed. A change with a date counts even if its option is unknown.
+    holds:
+      any:
+        - { fact: option_after_change, known: true }
+        - all: [ { fact: plan_change_on, known: true }, { fact: proposed_option, absent: true }, { fact: option_named_in_change, known: false } ]
+    if_unknown: ignore
+  plan_change_endorsed:
+    means: Whether a review endorsed the change on or after the day on which it was proposed.
+    holds:
+      all:
+        - { fact: plan_change_proposed, is: true }
+        - { fact: endorsing_review_on, known: true }
+        - not: { fact: endorsing_review_on, before: plan_change_on }
+        - not: { fact: plan_endorsed, is: false }
+    if_unknown: ignore
+  option_in_force:
+    means: The option of the current plan.
+    first_of: [ { when: { fact: plan_change_endorsed, is: true }, fact: option_after_change }, option_before_change ]
+    if_unknown: ignore
+
+rules:
+  - clauses: [ERY-DECISION-01]
+    also: [plan_check, exceptions]
+    responsible: independent_reviewing_officer
+    drift_ends_when: { not: { fact: has_recorded_plan, is: true } }
+    matter: plan_change
+    next_step: Bring the changed plan to a statutory review.
+    concerns: &a_change
+      any:
+        - { fact: proposed_option, known: true }
+        - { fact: previous_option, known: true }
+        - { fact: change_on, known: true }
+        - { fact: option_endorsed, known: true }
+    settled_by: [endorsing_review_on]
+    certain_when: { fact: plan_endorsed, is: false }
+    message: A change of the permanence plan is proposed, and no statutory review has endorsed it yet.
+    repeats: { current_option: option_in_force }
+    rule:
+      lookup:
+        rows:
+          - when: { fact: plan_change_endorsed, is: true }
+            gives: { status: ratified }
+          - when: { fact: plan_change_proposed, is: true }
+            gives: { status: proposed }
+            flag: plan_change_not_endorsed
+        since: plan_change_on
+  - clauses: [ERY-DECISION-01]
+    also: [plan_check]
+    concerns: *a_change
+    when: { fact: option_after_change, known: true }
+    repeats: { proposed_option: option_after_change }
+    rule: { lookup: { rows: [] } }

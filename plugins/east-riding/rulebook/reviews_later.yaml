@@ -1,0 +1,275 @@
+# Statutory reviews after the second, and the events that can bring one forward.
+
+clauses:
+- id: ERY-FREQUENCY-01
+  at: "List C, item 2"
+  topic: frequency
+  kind: rule
+  says: From the second review on, statutory reviews usually come every six months.
+  reading: >-
+    The text says "interviews" and means intervals. Because of "usually" the flag is a warning. An early review starts
+    the count again, so the last review known counts. Only where the review before is named (previous_review_on) is the
+    one asked about (review_on) judged against it, and for as long as its own six months run.
+  capability: checkpoints
+  values:
+    deadline: { anchor: previous_review_on, offset: 6, unit: calendar_months }
+
+- id: ERY-CHECKPOINT-03
+  at: "List C, item 2 and List D (procedure), step 11"
+  topic: checkpoint
+  kind: rule
+  says: Every later statutory review looks at the permanence plan again, and at the adoption plan if there is one.
+  reading: Later is any review from the third on. An adoption plan dated after the review was not there to be looked at.
+
+- id: ERY-MEETING-02
+  at: "List C, item 2"
+  topic: meeting
+  kind: rule
+  says: Once it turns out that the plan cannot be reached and new aims are needed, a review is held early.
+  reading: >-
+    No number of days is given. The flag stays until a review is held on a later day than the finding; a review that is
+    only planned does not clear it. Who calls it is not said; the reviewing officer is assumed.
+  values:
+    trigger: plan_not_achievable_on
+    action: hold_early_review
+    responsible: independent_reviewing_officer
+    responsible_assumed: true
+
+- id: ERY-ROLE-02
+  at: "List D (procedure), step 11"
+  topic: role
+  kind: data
+  says: The reviewing officer, here called CISRO, keeps an eye on how the child comes to permanence.
+  reading: The text writes the name out in two ways; it is one role.
+  values: { role: independent_reviewing_officer, called: CISRO }
+  held_in:
+    - codes: { list: roles, codes: [independent_reviewing_officer] }
+
+- id: ERY-ACTION-04
+  at: "List D (procedure), step 11"
+  topic: action
+  kind: rule
+  says: >-
+    The social worker lets the reviewing officer know of anything that matters much to the plan, or sets it back, so
+    that an early review can be thought of.
+  reading: >-
+    No number of days is given. The flag is up from the day of the event until the reviewing officer is told. What was
+    told before the event was about something else.
+  values:
+    events: [significant_event, setback]
+    responsible: social_worker
+
+derived:
+  # The six months apply from the second review on. review_number is the number of the review under review_on or, if there
+  # is none, of the previous review. Without a number, both reviews count.
+  previous_review_counts:
+    means: Whether the previous review is the second or a later one.
+    holds:
+      any:
+        - { fact: review_number, known: false }
+        - { fact: review_number, at_least: 3 }
+        - all: [ { fact: review_number, is: 2 }, { fact: review_on, absent: true } ]
+    if_unknown: ignore
+  counted_previous_review_on:
+    means: The date of the previous review, if it is the second or a later one.
+    first_of: [ { when: { fact: previous_review_counts, is: true }, fact: previous_review_on } ]
+    if_unknown: ignore
+  counted_review_on:
+    means: The date of the review in the question, if it is the second or a later one.
+    first_of: [ { when: { not: { fact: review_number, at_most: 1 } }, fact: review_on } ]
+    if_unknown: ignore
+  last_numbered_later_review_on:
+    means: The date of the latest review in the list with a number of 2 or more.
+    last: review_on
+    of: reviews
+    where: [ { member: review_number, at_least: 2 } ]
+    if_unknown: ignore
+  counted_listed_review_on:
+    means: The date of the latest review in the list, if it is the second or a later one.
+    first_of:
+      - when:
+          any:
+            # Another source may add a later review without its number.
+            - { fact: last_listed_review_on, after: last_numbered_review_on }
+            - all:
+                - { fact: last_numbered_review_on, known: false }
+                - any: [ { fact: second_listed_review_on, known: true }, { fact: last_listed_review_on, after: second_review_last_day } ]
+        fact: last_listed_review_on
+      - last_numbered_later_review_on
+    if_unknown: ignore
+  earlier_review_on:
+    means: The date of the latest review that counts, apart from the one in the question.
+    latest: [counted_previous_review_on, second_statutory_review_on, early_review_on, last_review_on, counted_listed_review_on]
+    if_unknown: ignore
+  review_in_question_on:
+    means: The date of the review in the question, or of the next one if that has been held.
+    latest: [counted_review_on, next_review_on]
+    if_unknown: ignore
+  review_meeting_due_date_on:
+    means: The date of the review in the question, while it is checked against the previous review.
+    first_of:
+      - when:
+          all:
+            - { fact: counted_previous_review_on, known: true }
+            - { fact: review_in_question_on, after: earlier_review_on }
+            - { fact: as_of, on_or_before: { fact: review_in_question_on, offset: &review_period 6 calendar_months } }
+        fact: review_in_question_on
+    if_unknown: ignore
+  review_interval_starts_on:
+    means: The date of the review from which the next one is counted.
+    first_of:
+      - { when: { fact: review_meeting_due_date_on, known: true }, fact: earlier_review_on }
+      - { when: { fact: review_in_question_on, after: earlier_review_on }, fact: review_in_question_on }
+      - earlier_review_on
+      - review_in_question_on
+    if_unknown: ignore
+
+rules:
+  - clauses: [ERY-FREQUENCY-01]
+    also: [exceptions]
+    when: { not: { fact: looked_after, is: false } }
+    responsible: independent_reviewing_officer
+    message: The last statutory review was over six months ago.
+    matter: statutory_review
+    next_step: Hold the statutory review.
+    settled_by: [review_on]
+    # It is certain if the question covers later reviews, without a gap after the last one that counts.
+    certain_when:
+      all:
+        - any: [ { fact: reviews_known_from, known: false }, { fact: review_interval_starts_on, on_or_after: reviews_known_from } ]
+        - any:
+            - { fact: next_review_on, absent: false }
+            - { fact: previous_review_on, absent: false }
+            - { fact: last_review_on, absent: false }
+            - { fact: reviews, absent: false }
+    rule:
+      due_date:
+        # The latest of these is always review_interval_starts_on. The others give the evidence their own names.
+        from:
+          - { fact: review_interval_starts_on, offset: *review_period }
+          - { fact: previous_review_on, offset: *review_period }
+          - { fact: second_statutory_review_on, offset: *review_period }
+          - { fact: early_review_on, offset: *review_period }
+          - { fact: last_review_on, offset: *review_period }
+        latest: true
+        met_by: [review_meeting_due_date_on]
+        # Only the first review has been held.
+        ends_when: { all: [ { fact: review_interval_starts_on, known: false }, { fact: previous_review_counts, is: false } ] }
+        flag: next_review_overdue
+        returns: { due: next_review_due_on, status: status, non_working_day: non_working_day }
+    otherwise: { next_review_due_on: null, status: not_applicable }
+
+  - clauses: [ERY-CHECKPOINT-03]
+    also: [plan_check]
+    when: &a_later_review
+      all:
+        - any:
+            - { fact: review_number, at_least: 3 }
+            - all:
+                - { fact: review_number, absent: true }
+                - any: [ { fact: permanence_plan_reviewed, absent: false }, { fact: adoption_plan_reviewed, absent: false } ]
+                - not: { fact: review_on, on_or_before: second_statutory_review_on }
+        - any: [ { fact: review_on, absent: true }, { fact: review_on, known: true } ]
+    settled_by: [permanence_plan_reviewed]
+    message: The review did not look at the permanence plan again.
+    rule:
+      must_be_recorded:
+        requires: { fact: permanence_plan_reviewed, yes: true }
+        flag: permanence_plan_not_reviewed
+        since: review_on
+  - clauses: [ERY-CHECKPOINT-03]
+    also: [plan_check]
+    when:
+      all:
+        - *a_later_review
+        - any: [ { fact: adoption_plan_on, known: true }, { fact: adoption_plan, yes: true } ]
+        - not: { fact: adoption_plan_on, after: review_on }
+    settled_by: [adoption_plan_reviewed]
+    message: The review did not look at the adoption plan again.
+    rule:
+      must_be_recorded:
+        requires: { fact: adoption_plan_reviewed, yes: true }
+        flag: adoption_plan_not_reviewed
+        since: review_on
+
+  # The same for the latest review among a child's records, once there is a plan to look at.
+  - &latest_review
+    clauses: [ERY-CHECKPOINT-03]
+    also: [plan_check, exceptions]
+    when: &a_later_review_on_record
+      all:
+        - { fact: has_recorded_plan, is: true }
+        - { fact: latest_review_on, on_or_after: permanence_plan_on }
+        - any: [ { fact: second_statutory_review_on, absent: true }, { fact: latest_review_on, after: second_statutory_review_on } ]
+        - { fact: permanence_plan_reviewed, absent: true }
+    step: once
+    responsible: independent_reviewing_officer
+    message: No record of the latest review says that it looked at the permanence plan again.
+    matter: review_record
+    next_step: Review the plan, and enter the record of the review.
+    rule:
+      must_be_recorded:
+        requires: { fact: plan_reviewed_on, on_or_after: latest_review_on }
+        flag: permanence_plan_not_reviewed
+        since: latest_review_on
+  - <<: *latest_review
+    when: { all: [ *a_later_review_on_record, { fact: adoption_plan_on, on_or_before: latest_review_on } ] }
+    message: No record of the latest review says that it looked at the adoption plan again.
+    rule:
+      must_be_recorded:
+        requires: { fact: adoption_plan_reviewed_on, on_or_after: latest_review_on }
+        flag: adoption_plan_not_reviewed
+        since: latest_review_on
+
+  - clauses: [ERY-MEETING-02]
+    also: [exceptions]
+    when: { fact: plan_not_achievable_on, known: true }
+    settled_by: [review_on]
+    certain_when:
+      any:
+        - { fact: last_review_on, absent: false }
+        - { fact: previous_review_on, absent: false }
+        - { fact: early_review_on, absent: false }
+        - { fact: reviews, absent: false }
+    responsible: independent_reviewing_officer
+    message: The plan was found not to be achievable, and no review has been held since.
+    matter: statutory_review
+    next_step: Hold an early review to set new objectives.
+    rule:
+      must_be_recorded:
+        requires: &held_since
+          any:
+            - { fact: review_on, after: plan_not_achievable_on }
+            - { fact: next_review_on, after: plan_not_achievable_on }
+            - { fact: early_review_on, after: plan_not_achievable_on }
+            - { fact: last_review_on, after: plan_not_achievable_on }
+            - { fact: previous_review_on, after: plan_not_achievable_on }
+            - { fact: endorsing_review_on, after: plan_not_achievable_on }
+            - { fact: second_statutory_review_on, after: plan_not_achievable_on }
+            - { fact: reviews, after: plan_not_achievable_on }
+        flag: early_review_required
+        since: plan_not_achievable_on
+  - clauses: [ERY-MEETING-02]
+    also: [follow_up]
+    when: { all: [ { fact: plan_not_achievable_on, known: true }, { not: *held_since } ] }
+    message: Hold a statutory review early.
+    rule:
+      create_actions:
+        actions:
+          - { action: hold_early_review, responsible: independent_reviewing_officer, responsible_assumed: true }
+        returns: actions
+
+  # Event by event: src/rules/reviewing_officer_told.rs.
+  - clauses: [ERY-ACTION-04]
+    also: [exceptions]
+    responsible: social_worker
+    step: once
+    message: The reviewing officer has not been told of something that matters to the plan.
+    matter: reviewing_officer_informed
+    next_step: Tell the reviewing officer what has happened.
+    rule:
+      coded:
+        name: reviewing_officer_told
+        reads: [events, trigger, event_on, significant_event_on, setback_on, independent_reviewing_officer_informed_on,
+          has_social_worker]
+        returns: [events]
