@@ -45,6 +45,13 @@ clauses:
       channel: email
       to: Achieving.Permanency@dudley.gov.uk
 
+derived:
+  early_panel_last_day:
+    means: The last day on which the early permanence panel can hear the child in time.
+    date: became_looked_after_on
+    offset: &panel_period 2 weeks
+    if_unknown: ignore
+
 rules:
   - clauses: [DUD-DEADLINE-01]
     also: [booking, exceptions]
@@ -66,7 +73,7 @@ rules:
         - {all: [*stored, {any: [{fact: notified_at, known: true}, {fact: gateway_panel_date, known: true}]}]}
     rule:
       due_date:
-        from: [{fact: became_looked_after_on, offset: 2 weeks}]
+        from: [{fact: became_looked_after_on, offset: *panel_period}]
         started_when: {fact: looked_after, is: true}
         met_by: [early_permanence_panel_on, panel_date]
         until_held: true
@@ -86,7 +93,7 @@ rules:
     book_as: [early_permanence_consideration]
     rule:
       due_date:
-        from: [{fact: became_looked_after_on, offset: 2 weeks}]
+        from: [{fact: became_looked_after_on, offset: *panel_period}]
         met_by: [panel_date]
         until_held: true
         flag: early_permanence_panel_overdue
@@ -98,7 +105,7 @@ rules:
     rule:
       coded:
         name: first_open_monday
-        reads: [became_looked_after_on, notified_at, has_social_worker, booked_on, panel_date]
+        reads: [became_looked_after_on, early_panel_last_day, notified_at, has_social_worker, booked_on, panel_date]
         returns: [target_panel_on, panel_due_on, flag, ruled_out]
 
   # The overview of a new child shows the Monday before anybody books it.
@@ -107,7 +114,7 @@ rules:
     concerns: &to_be_booked
       all:
         - *stored
-        - {fact: became_looked_after_on, on_or_after: {fact: as_of, offset: -2 weeks}}
+        - {fact: early_panel_last_day, on_or_after: as_of}
         - {fact: panel_date, absent: true}
         - {any: [{fact: early_permanence_panel_on, known: false}, *heard_in_earlier_care]}
     when: *to_be_booked
@@ -115,7 +122,7 @@ rules:
     rule:
       coded:
         name: monday_to_offer
-        reads: [became_looked_after_on, notified_at]
+        reads: [became_looked_after_on, early_panel_last_day, notified_at]
         returns: [target_panel_on, panel_due_on, flag, ruled_out]
 
   - clauses: [DUD-PAPERWORK-01, DUD-DEADLINE-02]

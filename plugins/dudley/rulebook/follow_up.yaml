@@ -33,6 +33,12 @@ clauses:
       option: special_guardianship
       strategy_page: 17
 
+derived:
+  any_planning_meeting_on:
+    means: The earliest date given for the planning meeting; none if there is no date.
+    earliest: [planning_meeting_on, first_planning_meeting_on, meeting_date, meeting_on]
+    if_unknown: ignore
+
 rules:
   - clauses: [DUD-ACTION-01]
     concerns: &of_a_plan {any: [{fact: option, absent: false}, {fact: plan_determined, absent: false}]}
@@ -52,10 +58,10 @@ rules:
             responsible: social_worker
             due:
               first_of:
-                - {fact: planning_meeting_on, offset: -1 calendar_days}
-                - {fact: first_planning_meeting_on, offset: -1 calendar_days}
-                - {fact: meeting_date, offset: -1 calendar_days}
-                - {fact: meeting_on, offset: -1 calendar_days}
+                - {fact: planning_meeting_on, offset: &day_before -1 calendar_days}
+                - {fact: first_planning_meeting_on, offset: *day_before}
+                - {fact: meeting_date, offset: *day_before}
+                - {fact: meeting_on, offset: *day_before}
             with: {document: fostering_permanency_assessment_report}
         returns: actions
     states: {family_finder_role: fostering_family_finder}
@@ -75,11 +81,24 @@ rules:
     next_step: Complete the first parts of the report.
     when: *fostering
     rule:
-      coded:
-        name: initial_sections
-        reads: [planning_meeting_on, first_planning_meeting_on, meeting_date, meeting_on, initial_sections_completed_on,
-          complete_initial_sections, actions_done, steps_done]
-        returns: [initial_sections_due_on, initial_sections_late]
+      due_date:
+        from:
+          - {fact: planning_meeting_on, offset: *day_before}
+          - {fact: first_planning_meeting_on, offset: *day_before}
+          - {fact: meeting_date, offset: *day_before}
+          - {fact: meeting_on, offset: *day_before}
+        # Nothing is due until the meeting has a date.
+        ends_when: {fact: any_planning_meeting_on, known: false}
+        met_by: [initial_sections_completed_on, complete_initial_sections]
+        met_in: [{list: actions_done, any_of: [complete_initial_sections]}, {list: steps_done, any_of: [complete_initial_sections]}]
+        met_when:
+          any:
+            - {fact: initial_sections_completed_on, yes: true}
+            - {fact: complete_initial_sections, yes: true}
+            - {fact: actions_done, contains: complete_initial_sections}
+            - {fact: steps_done, contains: complete_initial_sections}
+        flag: initial_sections_overdue
+        returns: {due: initial_sections_due_on, late: initial_sections_late}
     otherwise: {initial_sections_due_on: null, initial_sections_late: false}
 
   # Nothing says what the plan is.
@@ -100,10 +119,10 @@ rules:
     rule:
       due_date:
         from:
-          - {fact: planning_meeting_on, offset: -1 calendar_days}
-          - {fact: first_planning_meeting_on, offset: -1 calendar_days}
-          - {fact: meeting_date, offset: -1 calendar_days}
-          - {fact: meeting_on, offset: -1 calendar_days}
+          - {fact: planning_meeting_on, offset: *day_before}
+          - {fact: first_planning_meeting_on, offset: *day_before}
+          - {fact: meeting_date, offset: *day_before}
+          - {fact: meeting_on, offset: *day_before}
         met_by: [initial_sections_completed_on]
         met_when: {fact: actions_done, contains: complete_initial_sections}
         flag: initial_sections_overdue

@@ -100,6 +100,103 @@ clauses:
       by: placements_team
       to_all: [fostering_permanency_worker, social_worker]
 
+derived:
+  carer_talk_route:
+    means: The route that decides what the discussion with the carer must cover; none if there is no carer.
+    first_of:
+      - when: {fact: route, contains: family_finding}
+      - {when: {fact: route, contains: ifa_match}, value: ifa_match}
+      - {when: {fact: route, contains: internal_match}, value: internal_match}
+      - {when: {fact: provider_type, is: ifa}, value: ifa_match}
+      - when: {any: [{fact: provider_type, is: in_house}, {fact: explored_by, absent: false}, {fact: by, absent: false}, {fact: topics, absent: false}]}
+        value: internal_match
+    if_unknown: ignore
+  carer_talk_planned_on:
+    means: The date of the discussion with the carer, even if it is in the future.
+    latest: [explored_on, discussed_on]
+    planned: true
+    if_unknown: ignore
+  carer_talk_held_on:
+    means: The date on which the discussion with the carer was held.
+    latest: [explored_on, discussed_on]
+    if_unknown: ignore
+  match_first_agreed_on:
+    means: The earliest date on which the match was recommended, made or ratified.
+    earliest: [recommended_on, matched_on, ratified_on]
+    if_unknown: ignore
+  carer_topics_covered:
+    means: The listed topics that were discussed with the carer.
+    all: topic
+    of: topics
+    where:
+      - {member: not_applicable, yes: false}
+      - &not_denied
+        all:
+          - any: [{member: discussed, absent: true}, {member: discussed, yes: true}]
+          - any: [{member: discussed_on, absent: true}, {member: discussed_on, yes: true}]
+      - not: {member: status, one_of: &not_yet [open, outstanding, not_done, not_discussed, planned, 'no']}
+      - not: {member: status, is: not_applicable}
+    if_unknown: ignore
+  carer_topics_ruled_out:
+    means: The listed topics that are marked as not applicable.
+    all: topic
+    of: topics
+    where: [{any: [{member: not_applicable, yes: true}, {all: [*not_denied, {member: status, is: not_applicable}]}]}]
+    if_unknown: ignore
+  carer_talk_had_social_worker:
+    means: Whether the social worker took part in the discussion.
+    holds:
+      all:
+        - &not_in_future {not: {fact: carer_talk_planned_on, after: as_of}}
+        - any: [{fact: explored_by, contains: social_worker}, {fact: by, contains: social_worker}]
+    if_unknown: ignore
+  carer_talk_had_permanency_worker:
+    means: Whether the permanency worker took part in the discussion.
+    holds:
+      all:
+        - *not_in_future
+        - any: [{fact: explored_by, contains: fostering_permanency_worker}, {fact: by, contains: fostering_permanency_worker}]
+    if_unknown: ignore
+  carer_talk_covered_guardianship:
+    means: Whether special guardianship was discussed.
+    holds:
+      all:
+        - *not_in_future
+        - any:
+            - {fact: carer_topics_covered, contains: special_guardianship}
+            - all:
+                - {fact: special_guardianship, yes: true}
+                - not: {any: [{fact: special_guardianship, one_of: *not_yet}, {fact: special_guardianship, is: not_applicable}]}
+    if_unknown: ignore
+  carer_talk_covered_transfer:
+    means: Whether a transfer to the council was discussed or marked as not applicable.
+    holds:
+      all:
+        - *not_in_future
+        - any:
+            - {fact: carer_topics_covered, contains: transfer_to_council}
+            - {fact: carer_topics_ruled_out, contains: transfer_to_council}
+            - {fact: topics_not_applicable, contains: transfer_to_council}
+            - all: [{fact: transfer_to_council, yes: true}, {not: {fact: transfer_to_council, one_of: *not_yet}}]
+    if_unknown: ignore
+  carer_talk_as_required:
+    means: Whether the discussion was held before the match, with the required workers and topics; none if there is no carer.
+    first_of:
+      - when: {fact: carer_talk_route, known: false}
+      - when:
+          all:
+            - &social_worker_there {fact: carer_talk_had_social_worker, is: true}
+            - &guardianship_covered {fact: carer_talk_covered_guardianship, is: true}
+            - any:
+                - not: &agency_carer {fact: carer_talk_route, is: ifa_match}
+                - all:
+                    - &permanency_worker_there {fact: carer_talk_had_permanency_worker, is: true}
+                    - &transfer_covered {fact: carer_talk_covered_transfer, is: true}
+            - not: {fact: carer_talk_held_on, on_or_after: match_first_agreed_on}
+        value: true
+      - value: false
+    if_unknown: ignore
+
 rules:
   - clauses: [DUD-ACTION-04]
     also: [plan_check, routing, exceptions]
@@ -108,19 +205,29 @@ rules:
     matter: carer_talk
     next_step: Talk with the carer, and record who took part and what was discussed.
     unmet: [{result: exploration_complete, flag: carer_talk_incomplete, when: &stored {fact: has_social_worker, absent: false}}]
-    concerns:
+    concerns: &about_the_talk
       any:
         - &match_booked {all: [*stored, {any: [{fact: match_booked_on, known: true}, {fact: request_type, is: permanent_fostering_match}]}]}
         - {fact: explored_by, absent: false}
         - {fact: topics, absent: false}
         - {fact: explored_on, absent: false}
+    repeats: {exploration_complete: carer_talk_as_required}
     rule:
-      coded:
-        name: carer_talk
-        reads: [route, provider_type, explored_by, by, topics, topics_not_applicable, special_guardianship, transfer_to_council,
-          explored_on, discussed_on, recommended_on, matched_on, ratified_on]
-        returns: [exploration_complete, missing_roles, missing_topics]
+      checklist:
+        required:
+          - {item: fostering_permanency_worker, when: *agency_carer, met_when: *permanency_worker_there}
+          - {item: social_worker, when: &any_carer {fact: carer_talk_route, known: true}, met_when: *social_worker_there}
+        returns: {missing: missing_roles}
     complete: [exploration_complete]
+  - clauses: [DUD-ACTION-04]
+    also: [plan_check, routing]
+    concerns: *about_the_talk
+    rule:
+      checklist:
+        required:
+          - {item: special_guardianship, when: *any_carer, met_when: *guardianship_covered}
+          - {item: transfer_to_council, when: *agency_carer, met_when: *transfer_covered}
+        returns: {missing: missing_topics}
 
   - clauses: [DUD-MEETING-01]
     concerns:

@@ -1,13 +1,9 @@
-//! Finds what was done by a date, in facts and in lists of completed actions, and compares it with its due date.
+//! Finds what was done by a date, in facts and in lists of completed actions.
 
 use chrono::NaiveDate;
-use permanence_core::FactName;
 use permanence_core::facts::FactValue;
-use permanence_plugin::answering::{give, json_day, overdue};
+use permanence_plugin::Context;
 use permanence_plugin::reading::{entries, member, text, value};
-use permanence_plugin::{ClauseAnswer, Context, Rule};
-
-use crate::ask::flag;
 
 /// Something that was done, with its date if known.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -51,47 +47,4 @@ pub(crate) fn done(
         lists.iter().flat_map(|name| entries(context, name)).filter_map(|item| entry(item, code));
     // A date is more precise than a yes.
     by_fact.chain(by_list).min_by_key(|done| (done.0.is_none(), done.0))
-}
-
-/// A time limit: what it counts from, its last day, and the names of its results.
-pub(crate) struct Limit<'a> {
-    pub(crate) anchor: Option<(&'a str, NaiveDate)>,
-    pub(crate) due: Option<NaiveDate>,
-    pub(crate) due_name: &'a str,
-    pub(crate) late_name: &'a str,
-    pub(crate) overdue: &'a str,
-}
-
-impl Limit<'_> {
-    /// Sets the last day and whether the action was late, and flags the action while it is overdue.
-    pub(crate) fn judge(
-        &self,
-        context: &Context<'_>,
-        rule: &Rule,
-        done: Option<Done>,
-    ) -> ClauseAnswer {
-        let mut answer = ClauseAnswer::default();
-        let day = done.and_then(|done| done.0);
-        let late = self.due.zip(day).is_some_and(|(due, day)| day > due);
-        give(&mut answer, self.due_name, json_day(self.due));
-        give(&mut answer, self.late_name, late);
-        let (Some(due), None) = (self.due, done) else {
-            return answer;
-        };
-        if context.as_of() <= due {
-            return answer;
-        }
-        let raised = flag(&mut answer, context, rule, self.overdue, |label| {
-            format!("{label}: due by {due}.")
-        });
-        if let Some(finding) = raised {
-            overdue(finding, due);
-            if let Some((name, since)) = self.anchor
-                && let Ok(name) = FactName::new(name)
-            {
-                context.anchor(finding, &name, since);
-            }
-        }
-        answer
-    }
 }

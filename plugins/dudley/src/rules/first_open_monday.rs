@@ -1,10 +1,10 @@
-//! The Monday that a child is offered (DUD-BOOKING-01): the first within two weeks of becoming looked after that is not a bank
+//! The Monday that a child is offered (DUD-BOOKING-01): the first up to `early_panel_last_day` that is not a bank
 //! holiday and whose deadline for papers has not passed when notice is given.
 //!
 //! Looked after from Thursday 11 September 2025, notice the next morning: the 15th is ruled out, because its papers were due on
 //! the 10th; the 22nd is offered. With notice on the evening of Wednesday the 17th no Monday is left, which is flagged.
 
-use chrono::{Days, NaiveDate};
+use chrono::NaiveDate;
 use permanence_core::calendar::bank_holidays::is_bank_holiday;
 use permanence_core::calendar::{CutOff, OnBankHoliday, Period};
 use permanence_core::facts::FactValue;
@@ -16,8 +16,8 @@ use serde_json::{Value, json};
 
 use crate::ask::flag;
 
-/// The length of the two weeks; their last day is included.
-const LIMIT: Days = Days::new(14);
+/// The derived fact with the last day on which the panel can hear the child in time.
+const LAST_DAY: &str = "early_panel_last_day";
 
 /// A day of the stored booking that the question is about.
 fn of_booking(context: &Context<'_>, name: &str) -> Option<NaiveDate> {
@@ -50,13 +50,13 @@ fn reason(context: &Context<'_>, panel: &Panel, monday: NaiveDate) -> Option<&'s
     }
 }
 
-/// Every Monday of the two weeks, with the reason if it is ruled out.
+/// Every Monday up to the last day for the panel, with the reason if it is ruled out.
 fn mondays(
     context: &Context<'_>,
     panel: &Panel,
     since: NaiveDate,
 ) -> Option<Vec<(NaiveDate, Option<&'static str>)>> {
-    let period = Period::new(since, since.checked_add_days(LIMIT)?)?;
+    let period = Period::new(since, day(context, LAST_DAY)?)?;
     let all = panel.sits.dates(period, None, OnBankHoliday::Keep).sittings;
     Some(all.into_iter().map(|monday| (monday, reason(context, panel, monday))).collect())
 }
@@ -83,7 +83,7 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
             Some(json!({ "date": monday.to_string(), "reason": reason }))
         })
         .collect();
-    let due = since.checked_add_days(LIMIT);
+    let due = day(context, LAST_DAY);
     give(&mut answer, "target_panel_on", json_day(target));
     give(&mut answer, "panel_due_on", json_day(due));
     give(&mut answer, "ruled_out", ruled_out.clone());
