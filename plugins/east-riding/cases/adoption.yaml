@@ -52,7 +52,7 @@
 # ERY-FORM-01: the referral form and the invitation
 - clause: ERY-FORM-01
   as_of: 2025-04-20
-  about: the form was sent, nobody invited
+  about: the form was sent, no one invited
   facts:
     adoption_being_considered: true
     adoption_referral_form_sent_on: 2025-04-10
@@ -196,7 +196,7 @@
   findings: []
 - clause: ERY-DISTRIBUTION-02
   as_of: 2025-06-17
-  about: nobody, from the day of the plan
+  about: no one, from the day of the plan
   facts: { adoption_plan_on: 2025-06-17, sent_to: [] }
   results: { missing_recipients: [adoption_core_group_members, independent_reviewing_officer] }
   findings: [adoption_plan_not_circulated]

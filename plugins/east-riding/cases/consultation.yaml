@@ -1,4 +1,4 @@
-# Who is heard, and who is told.
+# Who is consulted, and who is informed.
 
 # ERY-MEETING-01: whom to consult
 - clause: ERY-MEETING-01
@@ -16,7 +16,7 @@
   findings: []
 - clause: ERY-MEETING-01
   as_of: 2025-05-10
-  about: nobody of a kind
+  about: no one in a category
   facts:
     reunification_clearly_achievable: false
     consulted:
@@ -29,7 +29,7 @@
   findings: []
 - clause: ERY-MEETING-01
   as_of: 2025-05-10
-  about: nobody of a kind, in a list of its own
+  about: no one in a category, in a list of its own
   facts:
     reunification_clearly_achievable: false
     consulted: [child, mother, aunt, carer]
@@ -58,7 +58,7 @@
   certainty: certain
 - clause: ERY-MEETING-01
   as_of: 2025-05-10
-  about: nobody was consulted
+  about: no one was consulted
   facts: { reunification_clearly_achievable: true, consulted: [] }
   results: { missing_consultees: [child, parent_or_guardian] }
   findings: [consultation_incomplete]
@@ -98,7 +98,7 @@
   certainty: certain
 - clause: ERY-MEETING-01
   as_of: 2025-05-10
-  about: an entry without its day is none, unless there is nobody of the kind
+  about: an entry without its day is none, unless there is no one in the category
   facts:
     reunification_clearly_achievable: false
     consulted:
@@ -111,7 +111,7 @@
   findings: [consultation_incomplete]
 - clause: ERY-MEETING-01
   as_of: 2025-05-10
-  about: nobody of a kind, said by a yes
+  about: no one in a category, said by a yes
   facts:
     reunification_clearly_achievable: false
     consulted:
@@ -155,7 +155,7 @@
   findings: [parent_view_missing]
 - clause: ERY-ACTION-01
   as_of: 2025-04-01
-  about: told apart by what they are to the child
+  about: distinguished by their relationship to the child
   facts:
     persons:
       - { relationship: father, parental_responsibility: true }
@@ -229,7 +229,7 @@
   results: { missing_fields: [consulted_on] }
   findings: [child_views_missing]
 
-# ERY-DISTRIBUTION-01: everybody who was consulted is told
+# ERY-DISTRIBUTION-01: everyone who was consulted is informed
 - clause: ERY-DISTRIBUTION-01
   as_of: 2025-05-15
   about: the aunt was forgotten
@@ -239,7 +239,7 @@
   certainty: certain
 - clause: ERY-DISTRIBUTION-01
   as_of: 2025-05-15
-  about: everybody
+  about: everyone
   facts: { consulted: [mother, aunt, carer], notified: [carer, mother, aunt] }
   results: { missing_recipients: [] }
   findings: []
@@ -260,20 +260,20 @@
   findings: [consultee_not_notified]
 - clause: ERY-DISTRIBUTION-01
   as_of: 2025-05-15
-  about: a kind of which there is nobody is not told
+  about: an empty category needs no notification
   facts: { consulted: [mother, { role: extended_family_member, status: not_applicable }], notified: [mother] }
   results: { missing_recipients: [] }
   findings: []
 - clause: ERY-DISTRIBUTION-01
   as_of: 2025-05-15
-  about: nothing known of anybody told
+  about: it is unknown who was informed
   facts: { consulted: [mother] }
   results: { missing_recipients: [mother] }
   findings: [consultee_not_notified]
   certainty: cannot_be_known
 - clause: ERY-DISTRIBUTION-01
   as_of: 2025-06-01
-  about: told as recipients, by name
+  about: given as recipients, by name
   facts: { consulted: [Ada Invented, Bo Invented], sent_to: [Bo Invented] }
   results: { missing_recipients: [Ada Invented] }
   findings: [consultee_not_notified]
@@ -291,7 +291,7 @@
   certainty: certain
 - clause: ERY-DISTRIBUTION-01
   as_of: 2025-05-15
-  about: who is consulted next week is told afterwards
+  about: who is consulted next week is informed afterwards
   facts: { consulted: [mother, { role: aunt, consulted_on: 2025-05-22 }], notified: [Mother] }
   results: { missing_recipients: [] }
   findings: []

@@ -86,7 +86,7 @@
   certainty: cannot_be_known
 - clause: ERY-DECISION-02
   as_of: 2025-09-09
-  about: the recommendation alone, before anybody has decided
+  about: the recommendation alone, before anyone has decided
   facts: { request_type: child_arrangements_application, outcome: recommend_not_support }
   results: { accepted: true, error: null }
   findings: []

@@ -9,13 +9,13 @@
   findings: [option_not_in_policy]
 - clause: ERY-OPTION-07
   as_of: 2025-05-20
-  about: it stands with a plan for family and friends
+  about: it goes with a plan for family and friends
   facts: { option: family_and_friends, legal_orders: [special_guardianship_order] }
   results: { accepted: true, error: null }
   findings: []
 - clause: ERY-OPTION-07
   as_of: 2025-05-20
-  about: Staying Put is no option here
+  about: Staying Put is not an option here
   facts: { option: staying_put }
   results: { accepted: false, error: option_not_in_policy }
 - clause: ERY-OPTION-07

@@ -27,7 +27,7 @@
   findings: []
 - clause: ERY-MEMBERSHIP-01
   as_of: 2025-02-11
-  about: one panel has nobody
+  about: one panel has no members
   facts: { adoption_panel_members: [A, B], permanence_panel_members: null }
   results: { only_on_adoption_panel: [A, B] }
   findings: [membership_differs_from_adoption_panel]
@@ -74,7 +74,7 @@
   findings: [chair_not_as_policy]
 - clause: ERY-CHAIR-01
   as_of: 2025-02-11
-  about: a name, and nobody knows the Chair's
+  about: a name, and the Chair's name is unknown
   facts: { chair: C }
   findings: []
 - clause: ERY-CHAIR-01
@@ -176,7 +176,7 @@
   findings: []
 - clause: ERY-CHAIR-02
   as_of: 2025-10-01
-  about: works for the council, and nobody says until when
+  about: works for the council, and no end date is given
   facts: { panel_role: chair, appointed_on: 2025-09-01, employed_by: council }
   findings: [independence_condition_not_met]
   certainty: cannot_be_known

@@ -96,7 +96,7 @@
   certainty: certain
 - clause: ERY-CHECKPOINT-01
   as_of: 2025-05-21
-  about: the second review told by its number
+  about: the second review identified by its number
   facts: { review_number: 2, review_on: 2025-05-20, permanence_plan_on: 2025-05-21 }
   findings: [plan_missing_at_second_review]
 
@@ -232,7 +232,7 @@
   findings: []
 - clause: ERY-CHECKPOINT-07
   as_of: 2025-05-12
-  about: by nobody
+  about: by no one
   facts: { permanence_plan_on: 2025-05-12, endorsed_by_role: null }
   findings: [plan_not_endorsed_by_team_manager]
 - clause: ERY-CHECKPOINT-07
@@ -248,12 +248,12 @@
   certainty: cannot_be_known
 - clause: ERY-CHECKPOINT-07
   as_of: 2025-05-11
-  about: there is no plan yet, whoever endorses it
+  about: there is no plan yet, even with an endorsement
   facts: { permanence_plan_on: 2025-05-12, endorsed_by_role: social_worker }
   findings: []
 - clause: ERY-CHECKPOINT-07
   as_of: 2025-05-12
-  about: a plan that nobody endorsed, of whatever day
+  about: a plan that no one endorsed, of any date
   facts: { endorsed_by_role: null }
   findings: [plan_not_endorsed_by_team_manager]
 - clause: ERY-CHECKPOINT-07
@@ -320,7 +320,7 @@
   findings: []
 - clause: ERY-CHECKPOINT-05
   as_of: 2025-03-09
-  about: the parents are told tomorrow
+  about: the parents are informed tomorrow
   facts:
     twin_track: true
     rehabilitation_plan_with_timescales: true
@@ -384,7 +384,7 @@
   findings: []
 - clause: ERY-DECISION-01
   as_of: 2025-07-10
-  about: the same option is no change
+  about: the same option is not a change
   facts: { option: return_home, proposed_option: return_home, change_on: 2025-07-01 }
   results: { current_option: return_home }
   findings: []
@@ -397,7 +397,7 @@
   certainty: cannot_be_known
 - clause: ERY-DECISION-01
   as_of: 2025-07-10
-  about: a change of which only the day is told
+  about: a change of which only the day is given
   facts: { change_on: 2025-07-01, endorsing_review_on: null }
   results: { status: proposed }
   findings: [plan_change_not_endorsed]
@@ -432,7 +432,7 @@
   findings: []
 - clause: ERY-CHECKPOINT-06
   as_of: 2025-05-20
-  about: none is needed, and nobody says why
+  about: none is needed, and no reason is given
   facts:
     option: residential
     contingency_plan: true

@@ -55,7 +55,7 @@
   results: { due_date: 2025-05-30, non_working_day: false }
 - clause: ERY-DEADLINE-01
   as_of: 2025-06-01
-  about: the second review told by its number
+  about: the second review identified by its number
   facts: { became_looked_after_on: 2025-01-31, review_number: 2, review_on: 2025-05-31 }
   results: { due_date: 2025-05-31, status: completed_on_time }
   findings: []
@@ -122,7 +122,7 @@
   certainty: cannot_be_known
 - clause: ERY-PAPERWORK-02
   as_of: 2025-05-22
-  about: the second review told by its number
+  about: the second review identified by its number
   facts: { review_number: 2, review_on: 2025-05-20, amended_on: 2025-05-22 }
   findings: [amended_care_plan_missing]
 
@@ -156,7 +156,7 @@
   certainty: cannot_be_known
 - clause: ERY-CHECKPOINT-02
   as_of: 2025-05-20
-  about: not endorsed is certain although nobody says whether it was discussed
+  about: not endorsed is certain although it is unknown whether it was discussed
   facts: { second_statutory_review_on: 2025-05-20, plan_endorsed: false }
   findings: [plan_not_endorsed_at_second_review]
   certainty: certain
@@ -192,13 +192,13 @@
   findings: []
 - clause: ERY-CHECKPOINT-02
   as_of: 2025-05-20
-  about: the second review told by its number
+  about: the second review identified by its number
   facts: { review_number: 2, review_on: 2025-05-20, plan_discussed: true, plan_endorsed: false }
   findings: [plan_not_endorsed_at_second_review]
   certainty: certain
 - clause: ERY-CHECKPOINT-02
   as_of: 2025-05-20
-  about: only what the review did is told
+  about: only what the review did is given
   facts: { plan_discussed: true, plan_endorsed: false }
   findings: [plan_not_endorsed_at_second_review]
 - clause: ERY-CHECKPOINT-02
@@ -253,7 +253,7 @@
   findings: []
 - clause: ERY-RECORD-02
   as_of: 2025-05-21
-  about: an empty list is no entry for the others, and left blank is left out
+  about: an empty list is not an entry for the others, and left blank is left out
   facts:
     attendees: []
     consulted_not_present: [aunt]
@@ -567,7 +567,7 @@
   certainty: cannot_be_known
 - clause: ERY-MEETING-02
   as_of: 2025-12-19
-  about: the next review stands in the calendar, and clears nothing before it is held
+  about: the next review is in the calendar, and clears nothing before it is held
   facts: { plan_not_achievable_on: 2025-09-01, last_review_on: 2025-06-20, next_review_on: 2025-12-20 }
   findings: [early_review_required, hold_early_review]
   certainty: certain
@@ -577,7 +577,7 @@
   facts: { plan_not_achievable_on: 2025-09-01, last_review_on: 2025-06-20, next_review_on: 2025-12-20 }
   findings: []
 
-# ERY-ACTION-04: the reviewing officer is told
+# ERY-ACTION-04: the reviewing officer is informed
 - clause: ERY-ACTION-04
   as_of: 2025-08-12
   about: a setback and nothing sent
@@ -594,13 +594,13 @@
   certainty: cannot_be_known
 - clause: ERY-ACTION-04
   as_of: 2025-08-12
-  about: told on the day
+  about: informed on the day
   facts: { setback_on: 2025-08-12, independent_reviewing_officer_informed_on: 2025-08-12 }
   results: { events: [] }
   findings: []
 - clause: ERY-ACTION-04
   as_of: 2025-08-12
-  about: what was told the day before was something else
+  about: a notification on the day before was about something else
   facts: { setback_on: 2025-08-12, independent_reviewing_officer_informed_on: 2025-08-11 }
   findings: [independent_reviewing_officer_not_informed]
 - clause: ERY-ACTION-04
@@ -611,7 +611,7 @@
   findings: []
 - clause: ERY-ACTION-04
   as_of: 2025-08-20
-  about: two events and one told
+  about: two events and one notification
   facts:
     events:
       - { event: setback, occurred_on: 2025-08-12, independent_reviewing_officer_informed_on: 2025-08-13 }
@@ -620,19 +620,19 @@
   findings: [independent_reviewing_officer_not_informed]
 - clause: ERY-ACTION-04
   as_of: 2025-08-20
-  about: to be told tomorrow
+  about: to be informed tomorrow
   facts: { trigger: setback, event_on: 2025-08-12, independent_reviewing_officer_informed_on: 2025-08-21 }
   results: { events: [{ event: setback, occurred_on: 2025-08-12 }] }
   findings: [independent_reviewing_officer_not_informed]
 - clause: ERY-ACTION-04
   as_of: 2025-08-12
-  about: an event of which only the day is told
+  about: an event of which only the day is given
   facts: { event_on: 2025-08-12, independent_reviewing_officer_informed_on: null }
   results: { events: [{ event: significant_event, occurred_on: 2025-08-12 }] }
   findings: [independent_reviewing_officer_not_informed]
 - clause: ERY-ACTION-04
   as_of: 2025-08-12
-  about: a setback of which the day is not told
+  about: a setback of which the day is not given
   facts: { setback: true, significant_event: false, independent_reviewing_officer_informed_on: null }
   results: { events: [{ event: setback, occurred_on: null }] }
   findings: [independent_reviewing_officer_not_informed]

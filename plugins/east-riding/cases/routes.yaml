@@ -47,7 +47,7 @@
   findings: []
 - clause: ERY-ROUTE-01
   as_of: 2025-06-01
-  about: somebody who is neither
+  about: a person who is neither
   facts: { option: adoption, forum: [head_of_childrens_social_care] }
   findings: [wrong_forum]
 
@@ -110,7 +110,7 @@
   findings: [permanence_panel_presentation_missing]
 - clause: ERY-ROUTE-02
   as_of: 2025-06-19
-  about: for the one order somebody else applies
+  about: for the one order another person applies
   facts:
     legal_orders: [{ order: child_arrangements_order, applicant: parent }, care_order]
     endorsing_review_on: 2025-05-20

@@ -1,4 +1,4 @@
-# What a plan for adoption wants beside the rest: the adoption team, its own plan, its own forum and its own dates.
+# Further requirements if the plan is adoption: the adoption team, the adoption plan and the deadlines.
 
 clauses:
 - id: ERY-ROLE-01
@@ -6,9 +6,11 @@ clauses:
   topic: role
   kind: rule
   says: >-
-    For adoption, the adoption team is consulted from the first steps of the plan, and somebody from it is invited to
-    the review that endorses the plan.
-  reading: The first steps have no number. By the date of the plan is in time; so is an invitation by the day of the review.
+    If the plan is adoption, the adoption team is consulted from the early stages of planning, and a member of the team is
+    invited to the review that endorses the plan.
+  reading: >-
+    The procedure sets no date for the early stages. Consultation by the date of the plan is in time, and so is an
+    invitation by the day of the review.
   capability: checkpoints
 
 - id: ERY-FORM-01
@@ -16,11 +18,11 @@ clauses:
   topic: form
   kind: rule
   says: >-
-    When adoption is thought of, the adoption team gets the adoption referral form, and the Adoption Team Manager is
-    invited to send somebody to the review that will endorse the plan.
+    When adoption is being considered, the adoption referral form is sent to the adoption team. The Adoption Team Manager is
+    invited to send a representative to the review that will endorse the plan.
   reading: >-
-    It applies as soon as adoption is thought of, whether or not it becomes the plan. No number of days is given, so the
-    flags are up from that moment.
+    This applies as soon as adoption is considered, whether or not it becomes the plan. The procedure sets no time limit, so
+    the flags are raised immediately.
   values:
     form_from: adoption_panel_clerk
     sent_to: [adoption_team_manager]
@@ -29,18 +31,18 @@ clauses:
   at: "List B, item 3"
   topic: paperwork
   kind: rule
-  says: A plan for adoption has an adoption plan of its own, added to the Care Plan.
+  says: If the plan is adoption, a separate adoption plan is attached to the Care Plan.
   reading: >-
-    Its time is that of ERY-DEADLINE-03. While the core group is not known to have met, the flag is up from the day
-    after the review that endorsed adoption.
+    The deadline is in ERY-DEADLINE-03. If no core group meeting is recorded, the flag is raised from the day after the
+    review that endorsed adoption.
 
 - id: ERY-DEADLINE-03
   at: "List D (procedure), step 9"
   topic: deadline
   kind: rule
   says: >-
-    The social worker, with the adoption link worker's help, has the adoption plan written within two weeks of the
-    core group's first meeting.
+    The social worker writes the adoption plan, with help from the adoption link worker, within two weeks of the core
+    group's first meeting.
   values:
     deadline: { anchor: first_core_group_meeting_on, offset: 14, unit: calendar_days }
     responsible: social_worker
@@ -50,8 +52,9 @@ clauses:
   at: "List D (procedure), step 9"
   topic: distribution
   kind: rule
-  says: The adoption plan goes to everybody in the core group and to the reviewing officer.
-  reading: No day is given. The flag is up as soon as there is a plan that somebody has not been sent.
+  says: The adoption plan is sent to every member of the core group and to the reviewing officer.
+  reading: >-
+    The procedure sets no time limit. The flag is raised as soon as there is a plan that has not been sent to all of them.
   values:
     document: adoption_plan
     recipients: [adoption_core_group_members, independent_reviewing_officer]
@@ -60,8 +63,8 @@ clauses:
   at: "List D (procedure), step 9, second para"
   topic: deadline
   kind: rule
-  says: Within two months of the review, an adoption case is before the Adoption Panel or its decision maker.
-  reading: The review meant is the one that endorsed adoption, as a rule the second.
+  says: An adoption case is presented to the Adoption Panel or the Agency Decision Maker within two months of the review.
+  reading: This is the review that endorsed adoption, normally the second.
   values:
     deadline: { anchor: endorsing_review_on, offset: 2, unit: calendar_months }
 
@@ -155,7 +158,7 @@ rules:
     certain_when: *plan_on_record
     settled_by: [adoption_representative_invited_on]
     responsible: social_worker
-    message: Nobody from the adoption team was invited to the review that endorsed the plan.
+    message: No one from the adoption team was invited to the review that endorsed the plan.
     rule:
       must_be_recorded:
         requires: { fact: adoption_representative_invited_on, on_or_before: endorsing_review_on }
@@ -186,9 +189,9 @@ rules:
     certain_when: *considered_on_record
     drift_ends_when: *not_on_record
     matter: adoption_team
-    next_step: Invite the Adoption Team Manager to send somebody to the review.
+    next_step: Invite the Adoption Team Manager to send a representative to the review.
     responsible: social_worker
-    message: Adoption is being considered, and the Adoption Team Manager has not been asked to send somebody to the review.
+    message: Adoption is being considered, and the Adoption Team Manager has not been asked to send a representative to the review.
     rule:
       must_be_recorded:
         requires: { fact: adoption_team_manager_invited_on, known: true }
@@ -227,7 +230,7 @@ rules:
             - not: { all: [ { fact: adoption_plan_attached, absent: false }, { fact: adoption_plan_attached, yes: false } ] }
         flag: adoption_plan_missing
 
-  # That the core group has met says that the plan is adoption, unless another is named.
+  # A core group meeting implies that the plan is adoption, unless another option is named.
   - clauses: [ERY-DEADLINE-03]
     also: [exceptions]
     when: { not: { fact: option, is_not: adoption } }
@@ -258,7 +261,7 @@ rules:
     matter: adoption_plan
     next_step: Send the adoption plan to the core group and the reviewing officer.
     responsible: social_worker
-    message: The adoption plan has not gone to everybody who is to have it.
+    message: The adoption plan has not been sent to everyone who must receive it.
     creates: { kind: distribution, code: adoption_plan, if_given: missing_recipients, occasion: adoption_plan_on }
     repeats: { missing_recipients: people_without_adoption_plan }
     rule:
@@ -276,7 +279,7 @@ rules:
     drift_ends_when: { fact: shobpa_decision, is: true }
     step: once
     responsible: social_worker
-    message: Neither the Adoption Panel nor its decision maker has had the case, over two months after the review.
+    message: The case has not been presented to the Adoption Panel or the Agency Decision Maker, over two months after the review.
     matter: adoption_decision
     next_step: Present the case to the Adoption Panel or the Agency Decision Maker.
     rule:

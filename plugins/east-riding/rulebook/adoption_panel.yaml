@@ -13,7 +13,7 @@ forms:
       adoptionPanelMembers:
         type: array
         maxItems: 200
-        description: Everybody who is a member now; the latest list counts
+        description: All current members; the latest list counts
         items:
           type: object
           additionalProperties: false
@@ -49,7 +49,7 @@ forms:
         enum: [council, children_families_and_schools_service, neither]
         description: For whom the person works, or last worked
       employmentStartedOn: { type: string, format: date, description: First day of that work }
-      employmentEndedOn: { type: string, format: date, description: Its last day; empty while it goes on }
+      employmentEndedOn: { type: string, format: date, description: Its last day; empty while it continues }
 
 facts:
   adoption_panel_meeting_forms:

@@ -1,4 +1,4 @@
-# Who is heard while the plan is made, and who is told of it.
+# Who is consulted about the plan, and who is informed of it.
 
 clauses:
 - id: ERY-MEETING-01
@@ -6,11 +6,11 @@ clauses:
   topic: checkpoint
   kind: rule
   says: >-
-    The child and the parents or guardian are consulted about the plan. Unless the child is plainly going home, so are
-    the wider family, the present carers and whoever else matters to the child, an earlier carer for instance.
+    The child and the parents or guardian are consulted about the plan. Unless a return home is clearly achievable, so are
+    the extended family, the current carers and other people who are important to the child, such as a previous carer.
   reading: >-
-    Where there is nobody of a kind, that is recorded as not_applicable and counts. An earlier carer or a family friend
-    is somebody else who matters.
+    If the child has no one in a category, record it as not_applicable, which meets the requirement. A previous carer or a
+    family friend counts as another important person.
   values:
     always: [child, parent_or_guardian]
     unless_reunification_clearly_achievable: [extended_family_member, current_carer, other_significant_person]
@@ -20,11 +20,11 @@ clauses:
   topic: action
   kind: rule
   says: >-
-    With each parent, and with anybody else who holds parental responsibility, the social worker talks about
-    permanence, explains the options, asks for a view and records it.
+    The social worker discusses permanence with each parent and each other person with parental responsibility, explains the
+    options, and asks for and records their views.
   reading: >-
-    A view that could not be had counts when the reason is recorded. Somebody said to hold no parental responsibility is
-    only meant where it is a parent.
+    If a view could not be obtained, a recorded reason is enough. A person recorded as having no parental responsibility is
+    included only if they are a parent.
   values:
     for_each: [parent, person_with_parental_responsibility]
     requires: [discussed_on, options_explained, view_recorded]
@@ -35,8 +35,8 @@ clauses:
   topic: action
   kind: rule
   says: >-
-    The social worker asks the child, in a way and at a time that suit age and development, and puts the child's wishes
-    and feelings clearly on the case file.
+    The social worker consults the child in a way and at a time that suit the child's age and development, and clearly
+    records the child's wishes and feelings on the case file.
   values:
     requires: [consulted_on, method, views_recorded]
     responsible: social_worker
@@ -46,9 +46,9 @@ clauses:
   topic: action
   kind: data
   says: >-
-    Where the child cannot go home, or hardly can, others are consulted as it fits, above all people who might offer
-    a home for good.
-  reading: These people are a choice; those who must be consulted stand in ERY-MEETING-01.
+    If a return home is impossible or unlikely, other people are consulted as appropriate, especially anyone who might offer
+    a permanent home.
+  reading: Consulting these people is optional. ERY-MEETING-01 lists who must be consulted.
   values:
     consultee_roles: [extended_family_member, family_friend, current_carer, previous_carer]
   held_in:
@@ -58,7 +58,7 @@ clauses:
   at: "List D (procedure), step 7"
   topic: distribution
   kind: rule
-  says: Whoever was consulted hears of the plan that is proposed and is asked for comments.
+  says: Everyone who was consulted is informed of the proposed plan and asked for comments.
   values:
     responsible: social_worker
 
@@ -86,9 +86,9 @@ rules:
         - { fact: reunification_clearly_achievable, absent: false }
     drift_ends_when: &no_plan_on_record { not: *plan_on_record }
     matter: consultation
-    next_step: Consult everybody who is missing, and record it.
+    next_step: Consult everyone who is missing, and record it.
     settled_by: [consulted, reunification_clearly_achievable]
-    # Without the child or the parents it is incomplete whatever else is known.
+    # Without the child or the parents it is always incomplete.
     certain_when:
       any:
         - *plan_on_record
@@ -133,7 +133,7 @@ rules:
         - { fact: options_explained, absent: false }
         - { fact: view_recorded, absent: false }
     responsible: social_worker
-    message: A parent, or somebody with parental responsibility, has no recorded view on the plan.
+    message: A parent, or another person with parental responsibility, has no recorded view on the plan.
     rule:
       coded:
         name: parents_views
@@ -165,11 +165,11 @@ rules:
     concerns: *consultation_begun
     drift_ends_when: { any: [ *no_plan_on_record, { fact: latest_plan_on, known: false } ] }
     matter: proposed_plan
-    next_step: Tell everybody who was consulted of the plan, and ask for comments.
+    next_step: Inform everyone who was consulted of the plan, and ask for comments.
     responsible: social_worker
     settled_by: [notified]
     certain_when: { fact: sent_to, absent: false }
-    message: Not everybody who was consulted has been told of the proposed plan.
+    message: Not everyone who was consulted has been informed of the proposed plan.
     creates:
       kind: distribution
       code: proposed_plan

@@ -1,4 +1,4 @@
-# Whose rules these are, which edition of the policy they carry out, and what that policy leaves open.
+# The council, the edition of its policy, and the points that the policy does not cover.
 
 council:
   code: east-riding
@@ -11,21 +11,21 @@ edition:
   title: Permanency Planning for Children in Care - Procedure
   published: '2023-12-01'
 
-# Nobody may take silence for consent: answers to these kinds of question name what the policy does not settle.
+# Answers list these points, so that silence is not mistaken for approval.
 silent:
   - topic: How many members make a quorum of the Permanency Panel.
     capabilities: [quorum, decision]
-  - topic: Which papers the Permanency Panel wants, and by when.
+  - topic: Which papers the Permanency Panel requires, and by when.
     capabilities: [paperwork, booking, sittings]
-  - topic: What becomes of an item whose papers are late or missing.
+  - topic: What happens to an item whose papers are late or missing.
     capabilities: [paperwork, booking]
   - topic: Who attends the Permanency Panel for an item, the social worker included.
     capabilities: [booking, quorum]
-  - topic: Minutes of the Permanency Panel, who makes them and who receives them.
+  - topic: Minutes of the Permanency Panel, who writes them and who receives them.
     capabilities: [follow_up, decision]
   - topic: Letters and actions after a decision.
     capabilities: [follow_up]
-  - topic: Decisions outside the Permanency Panel, and their way back to it.
+  - topic: Decisions outside the Permanency Panel, and how they are reported to it.
     capabilities: [urgent_decision, decision]
   - topic: Appeals against a recommendation or a decision.
     capabilities: [decision]
@@ -39,9 +39,9 @@ silent:
     capabilities: [routing, checkpoints, exceptions]
   - topic: How soon an early review follows once a plan has failed, and who convenes it (ERY-MEETING-02).
     capabilities: [checkpoints, exceptions]
-  - topic: How soon the reviewing officer is told of an event or setback (ERY-ACTION-04).
+  - topic: How soon the reviewing officer is informed of an event or setback (ERY-ACTION-04).
     capabilities: [follow_up, exceptions]
-  - topic: How soon the adoption plan is sent round (ERY-DISTRIBUTION-02).
+  - topic: How soon the adoption plan is circulated (ERY-DISTRIBUTION-02).
     capabilities: [follow_up]
   - topic: Tracker sections.
     capabilities: [tracking]
@@ -53,7 +53,7 @@ clauses:
   at: "Document foot"
   topic: record
   kind: data
-  says: Which edition of the procedure these rules carry out, so that an answer can be traced to it.
+  says: The rules name the edition of the procedure that they implement, so that each answer can be traced to it.
   values:
     version: v8
     last_updated: '2023-12-01'

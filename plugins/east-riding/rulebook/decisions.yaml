@@ -1,4 +1,4 @@
-# What the panel may say, and who decides after it.
+# The panel's possible outcomes, and who makes the decision.
 
 clauses:
 - id: ERY-DECISION-02
@@ -6,12 +6,13 @@ clauses:
   topic: decision
   kind: rule
   says: >-
-    The panel recommends or advises. Whether the council backs an application is for the Head of Children's Social Care.
+    The panel makes recommendations or gives advice. The Head of Children's Social Care decides whether the council supports
+    an application.
   reading: >-
-    The codes of outcomes are ours; the page only says "recommend" and "advise". That the Head decides follows from the
-    recommendations being addressed to that post. The Head may decide otherwise than the panel recommends, and the
-    decision may be recorded with the recommendation or alone. Until then the Head has the task to decide.
-    If it is missing who made a decision, it is not accepted, and the answer says that this cannot be known.
+    The source only says "recommend" and "advise", so the outcome codes are defined by this rulebook. The Head is treated as
+    the decision maker because recommendations are addressed to that post. The Head may depart from the recommendation, and
+    has an open task until the decision is recorded, with the recommendation or separately. A decision that does not name
+    its decision maker is refused, and the answer says that this cannot be known.
   values:
     panel_outcomes:
       special_guardianship_application: [recommend_support, recommend_not_support]
@@ -24,7 +25,7 @@ clauses:
     error: [outcome_not_allowed, decision_maker_not_authorised]
 
 rules:
-  # What the panel says ...
+  # The panel's recommendation or advice.
   - clauses: [ERY-DECISION-02]
     when:
       not: &the_heads_own
@@ -47,7 +48,7 @@ rules:
             permanence_option_advice: [advice_given]
         error: outcome_not_allowed
         returns: { accepted: accepted, error: error }
-  # ... and what the Head decides, with the recommendation or alone.
+  # The Head's decision, recorded with the recommendation or separately.
   - clauses: [ERY-DECISION-02]
     when: *the_heads_own
     rule:

@@ -1,4 +1,4 @@
-# The facts that a question to this council may carry beside the shared ones, and the codes that only its clauses name.
+# The facts that a question to this council may contain in addition to the shared ones, and the codes that only its clauses name.
 # Each fact has one name and one type; older names and forms are in older_names.yaml.
 
 codes:
@@ -6,7 +6,7 @@ codes:
     title: Actions
     codes:
       endorse_permanence_plan: { label: Discuss and endorse the permanence plan }
-      proposed_plan: { label: Tell everybody who was consulted of the proposed plan }
+      proposed_plan: { label: Inform everyone who was consulted of the proposed plan }
   roles:
     title: Roles
     codes:
@@ -22,7 +22,7 @@ codes:
       permanence_panel: { label: Permanency Panel }
 
 facts:
-  # Reviews: a day to come is a plan and no review yet.
+  # Reviews. A review with a future date is only planned.
   second_statutory_review_on: { type: date, means: "The day on which the second statutory review was held." }
   review_on: { type: date, means: "The day of the statutory review asked about." }
   next_review_on:
@@ -35,10 +35,10 @@ facts:
     means: Statutory reviews that were held.
   different_plan_endorsed:
     type: boolean
-    means: Whether the review endorsed another plan than the one brought to it.
-  care_plan_amended_to_match: { type: answer, means: "Whether the Care Plan says by now what the review endorsed." }
+    means: Whether the review endorsed a different plan from the one presented.
+  care_plan_amended_to_match: { type: answer, means: "Whether the Care Plan now matches the plan that the review endorsed." }
 
-  # The Care Plan and what stands in it.
+  # The Care Plan and its contents.
   care_plan:
     type: { record: { how_achieved: answer, legal_orders: { one_of: [{ list: { code: orders } }, answer] },
       timescale: answer, responsible_people_and_roles: &care_plan { one_of: [answer, { list: { record: { name: text,
@@ -51,18 +51,18 @@ facts:
       reason: text } }] }
     means: Orders that the plan needs, or no_order.
   timescale: { type: answer, planned: true, means: "By when permanence is to be reached." }
-  responsible_people_and_roles: { type: *care_plan, means: "Who carries the plan out, and the part of each." }
+  responsible_people_and_roles: { type: *care_plan, means: "Who is responsible for carrying out the plan, and their roles." }
   amended_on: { type: date, means: "The day on which the Care Plan was last amended." }
   care_plan_includes_permanence_plan:
     type: answer
-    means: Whether the Care Plan as amended holds the permanence plan.
+    means: Whether the Care Plan as amended includes the permanence plan.
   alternative_placement:
     type: boolean
     means: Whether the plan is for a home other than with the parents; if absent, option decides.
   contingency_plan:
     type: &contingency_plan { one_of: [answer, *legal_orders] }
     means: What happens if the plan fails; none, with the reason, is an answer.
-  parallel_options: { type: *contingency_plan, means: "Options that are followed beside the plan." }
+  parallel_options: { type: *contingency_plan, means: "Options that are pursued in parallel with the plan." }
   contact_arrangements: { type: *contingency_plan, means: "How the child stays in touch with the people who matter." }
   detailed_plan:
     type: { record: { contingency_plan: *contingency_plan, parallel_options: *contingency_plan,
@@ -97,26 +97,26 @@ facts:
   applicant: { type: { code: null }, means: "Who applies for the order." }
   carer_applies: { type: boolean, means: "Whether it is the carer who applies for the order." }
 
-  # Who was heard, and who was told.
+  # Who was consulted, and who was informed.
   consulted:
     type: &consulted { one_of: [{ entries: { key: role, members: { name: { one_of: [{ code: null }, text] },
       status: { code: null }, not_applicable: boolean, consulted: boolean, consulted_on: date, notified: boolean,
       notified_on: date } } }, { keyed: { key: name, type: { one_of: [{ code: null }, text] },
       members: { role: { code: null }, status: { code: null }, not_applicable: boolean, consulted: boolean,
       consulted_on: date, notified: boolean, notified_on: date } } }] }
-    means: Who was consulted about the plan; not_applicable as the status where there is nobody of a kind.
+    means: Who was consulted about the plan; not_applicable as the status if the child has no one in a category.
   not_applicable_consultees:
     type: { list: { code: null } }
     means: Kinds of people to consult that the child does not have.
   reunification_clearly_achievable:
     type: boolean
-    means: Whether there is a plan for going home that can clearly be reached.
-  notified: { type: *consulted, means: "Who was told of the proposed plan and asked for comments." }
+    means: Whether there is a clearly achievable plan for a return home.
+  notified: { type: *consulted, means: "Who was informed of the proposed plan and asked for comments." }
   persons:
     type: { keyed: { key: person, type: { one_of: [{ code: null }, text] }, members: { name: text,
       role: { code: null }, relationship: { code: null }, has_parental_responsibility: boolean, discussed_on: date,
       options_explained: boolean, view_recorded: answer, view_not_obtained_reason: text } } }
-    means: Parents and others with parental responsibility, each with what was talked over and recorded.
+    means: Parents and others with parental responsibility, each with what was discussed and recorded.
   person:
     type: { one_of: [{ code: null }, text] }
     means: The one parent, or person with parental responsibility, that is asked about.
@@ -139,19 +139,19 @@ facts:
       options_considered: &review_record_2 { one_of: [answer, { entries: { key: option, members: { reason: text,
       outcome: text } } }] }, reasons_for_option: answer, weight_given_to_views: answer,
       disagreements: *review_record } }
-    means: What the record of the review holds.
+    means: What the record of the review contains.
   attendees: { type: *review_record, means: "Who attended the review and took part." }
   consulted_not_present: { type: *review_record, means: "Who was consulted and not there, with what they had said." }
-  options_considered: { type: *review_record_2, means: "The options that were weighed." }
+  options_considered: { type: *review_record_2, means: "The options that were considered." }
   reasons_for_option: { type: answer, means: "Why the review chose the option." }
   weight_given_to_views: { type: answer, means: "What weight the review gave to the views of the child and others." }
-  disagreements: { type: *review_record, means: "Who disagreed, and with what; none where nobody did." }
+  disagreements: { type: *review_record, means: "Who disagreed, and with what; none if no one did." }
 
-  # Events that the reviewing officer is told of.
+  # Events that the reviewing officer must be informed of.
   events:
     type: { keyed: { key: event, type: { code: null }, members: { occurred_on: date, description: text,
       independent_reviewing_officer_informed_on: date } } }
-    means: Significant events and setbacks, each with its day and the day on which the reviewing officer was told.
+    means: Significant events and setbacks, each with its day and the day on which the reviewing officer was informed.
   trigger: { type: { code: triggers }, means: "The significant event or setback asked about." }
   event_on: { type: date, means: "The day of the event under trigger." }
   significant_event_on:
@@ -188,7 +188,7 @@ facts:
     planned: true
     means: When the Adoption Panel of the same day ends.
 
-  # Either panel in one, or by the facts after it.
+  # Each panel can be given as one record, or as the separate facts below.
   adoption_panel:
     type: &adoption_panel { record: { date: { one_of: [date, date_time] }, starts_at: { one_of: [time, date_time] },
       ends_at: { one_of: [time, date_time] }, chair: text, deputy_chairs: { list: text }, members: { list: text } } }
@@ -204,11 +204,11 @@ facts:
   adoption_panel_deputy_chairs:
     type: { list: text }
     means: Vice Chairs of the Adoption Panel, by name or reference.
-  chair: { type: { one_of: [{ code: roles }, text] }, means: "Who led the meeting, by post, name or reference." }
+  chair: { type: { one_of: [{ code: roles }, text] }, means: "Who chaired the meeting, by post, name or reference." }
   appointments:
     type: { list: { record: { name: text, panel_role: { code: null }, role: { code: null }, appointed_on: date,
       employed_by: { code: null }, employment_started_on: date, employment_ended_on: date } } }
-    means: Chair and independent members, each with the day of the appointment and what work there is or was.
+    means: Chair and independent members, each with the day of the appointment and any current or past employment.
   panel_role: { type: { code: null }, means: "The post that is asked about, chair or independent_member." }
   appointed_on: { type: date, planned: true, means: "The day on which the person was appointed to the panel." }
   employed_by:
@@ -227,4 +227,4 @@ facts:
 
   # What is decided.
   outcome: { type: { code: outcomes }, means: "What the panel recommends or advises." }
-  decision: { type: { code: outcomes }, means: "What the decision maker says after the panel has recommended." }
+  decision: { type: { code: outcomes }, means: "The decision that follows the panel's recommendation." }

@@ -1,5 +1,5 @@
-# What people write down: the plan in the Care Plan, the record of a review, comments on a plan.
-# Nothing is compulsory in them: what is left out is taken and flagged by the clause that asks for it.
+# Forms for the permanence plan in the Care Plan, the record of a review, comments on a plan.
+# An incomplete form is accepted, and is flagged by the clause that requires the missing field.
 
 forms:
 - code: care_plan
@@ -10,17 +10,17 @@ forms:
     type: object
     additionalProperties: false
     properties:
-      howAchieved: { type: string, maxLength: 4000, description: By what way permanence comes about }
+      howAchieved: { type: string, maxLength: 4000, description: How permanence will be achieved }
       legalOrders:
         type: array
         maxItems: 20
         description: Orders that the plan needs, or no_order
         items: { type: string, pattern: '^[a-z0-9_]{1,80}$' }
-      timescale: { type: string, maxLength: 4000, description: By when }
+      timescale: { type: string, maxLength: 4000, description: When permanence is to be achieved }
       responsiblePeopleAndRoles:
         type: array
         maxItems: 100
-        description: Who carries the plan out, and the part of each
+        description: Who is responsible for carrying out the plan, and their roles
         items:
           type: object
           additionalProperties: false
@@ -29,7 +29,7 @@ forms:
             role: { type: string, pattern: '^[a-z0-9_]{1,80}$' }
             responsibility: { type: string, maxLength: 4000 }
       contingencyPlan: { type: string, maxLength: 4000, description: What happens if the plan fails }
-      parallelOptions: { type: string, maxLength: 4000, description: What runs beside the plan }
+      parallelOptions: { type: string, maxLength: 4000, description: Options that are pursued in parallel }
       contactArrangements: { type: string, maxLength: 4000, description: How the child stays in touch with the people who matter }
       amendedOn: { type: string, format: date, description: When the Care Plan was amended }
 
@@ -68,7 +68,7 @@ forms:
       optionsConsidered:
         type: array
         maxItems: 20
-        description: The options that were weighed
+        description: The options that were considered
         items:
           type: object
           additionalProperties: false
@@ -77,8 +77,8 @@ forms:
             option: { type: string, pattern: '^[a-z0-9_]{1,80}$' }
             reason: { type: string, maxLength: 4000 }
             outcome: { type: string, maxLength: 4000 }
-      reasonsForOption: { type: string, maxLength: 4000, description: Why it came to this option }
-      weightGivenToViews: { type: string, maxLength: 4000, description: What the views of the child and of others counted for }
+      reasonsForOption: { type: string, maxLength: 4000, description: The reasons for the chosen option }
+      weightGivenToViews: { type: string, maxLength: 4000, description: The weight given to the views of the child and of others }
       disagreements: *people
 
 - code: plan_feedback
@@ -90,6 +90,6 @@ forms:
     additionalProperties: false
     required: [from, comment]
     properties:
-      from: { type: string, maxLength: 200, description: Whose comment it is }
-      receivedOn: { type: string, format: date, description: When it came }
+      from: { type: string, maxLength: 200, description: Who made the comment }
+      receivedOn: { type: string, format: date, description: When it was received }
       comment: { type: string, maxLength: 4000, description: What it says }

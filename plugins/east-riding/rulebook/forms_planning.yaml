@@ -1,4 +1,4 @@
-# What the social worker writes down on the way to a plan. recorded.yaml says which fact each field gives.
+# Forms that the social worker completes while planning. recorded.yaml says which fact each field gives.
 
 forms:
 - code: plan_consultation
@@ -20,16 +20,16 @@ forms:
         minLength: 1
         maxLength: 100
         description: The council's id for the person, as among the connected persons; needed if there are two of a kind
-      nobody: { type: boolean, description: The child has nobody of this kind }
+      nobody: { type: boolean, description: The child has no one in this category }
       holdsParentalResponsibility: { type: boolean, description: Whether the person holds parental responsibility }
       talkedOn: { type: string, format: date, description: Day of the consultation }
-      how: &text { type: string, minLength: 1, maxLength: 4000, description: In what way the person was asked }
+      how: &text { type: string, minLength: 1, maxLength: 4000, description: How the person was consulted }
       explainedOptions: { type: boolean, description: Whether the options for permanence were explained }
       theirViews: { <<: *text, description: "The person's views, wishes and feelings" }
-      whyNoViews: { <<: *text, description: Why a parent's view could not be had }
+      whyNoViews: { <<: *text, description: Why a parent's view could not be obtained }
 
 - code: plan_event
-  title: Event or finding that bears on the plan
+  title: Event or finding that affects the plan
   about: case
   clauses: [ERY-ACTION-04, ERY-CHECKPOINT-04, ERY-MEETING-02]
   schema:
@@ -43,10 +43,10 @@ forms:
         description: What kind of event or finding it is
       happenedOn: { type: string, format: date, description: Its day }
       whatHappened: { <<: *text, description: What happened or was found }
-      officerToldOn: { type: string, format: date, description: When the reviewing officer was told }
+      officerToldOn: { type: string, format: date, description: When the reviewing officer was informed }
 
 - code: parallel_plan
-  title: Two plans side by side
+  title: Parallel plans
   about: case
   clauses: [ERY-CHECKPOINT-05]
   schema:
@@ -55,11 +55,11 @@ forms:
     properties:
       rehabilitationPlan: { <<: *text, description: "The plan for going home, with its dates" }
       alternativePlan: { <<: *text, description: What is in place for a permanent home elsewhere }
-      parentsToldOn: { type: string, format: date, description: When the birth parents were told of both plans }
+      parentsToldOn: { type: string, format: date, description: When the birth parents were informed of both plans }
       endedOn: { type: string, format: date, description: When one of the two plans was given up }
 
 - code: carers_order_consideration
-  title: Whether to back the carer's application for Special Guardianship or Child Arrangements
+  title: Whether to support the carer's application for Special Guardianship or Child Arrangements
   about: case
   clauses: [ERY-ORDER-01]
   schema:
@@ -67,7 +67,7 @@ forms:
     additionalProperties: false
     required: [supportsApplication, why]
     properties:
-      supportsApplication: { type: boolean, description: Whether the council would back it }
+      supportsApplication: { type: boolean, description: Whether the council would support it }
       why: { <<: *text, description: The reasons }
 
 - code: adoption_referral
@@ -80,7 +80,7 @@ forms:
     properties:
       teamConsultedOn: { type: string, format: date, description: When the adoption team was first consulted }
       referredOn: { type: string, format: date, description: When the referral form was sent to it }
-      managerInvitedOn: { type: string, format: date, description: When its manager was invited to send somebody to the review }
+      managerInvitedOn: { type: string, format: date, description: When its manager was invited to send a representative to the review }
 
 - code: adoption_core_group_meeting
   title: Meeting of the adoption core group
@@ -115,4 +115,4 @@ forms:
     required: [heldOn, heardBy]
     properties:
       heldOn: { type: string, format: date, description: Day of the presentation }
-      heardBy: { type: string, enum: [adoption_panel, adoption_agency_decision_maker], description: Who had the case }
+      heardBy: { type: string, enum: [adoption_panel, adoption_agency_decision_maker], description: Who considered the case }

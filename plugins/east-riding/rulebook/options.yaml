@@ -5,7 +5,7 @@ clauses:
   at: "List A, item 1, bullet 1"
   topic: option
   kind: data
-  says: Home, with the birth parents.
+  says: The child returns home to the birth parents.
   values: { option: return_home, order_in_list: 1 }
   held_in:
     - fact: { fact: option, codes: [return_home] }
@@ -14,7 +14,7 @@ clauses:
   at: "List A, item 1, bullet 2"
   topic: option
   kind: data
-  says: With relatives or friends of the family.
+  says: The child lives with relatives or family friends.
   values: { option: family_and_friends, order_in_list: 2 }
   held_in:
     - fact: { fact: option, codes: [family_and_friends] }
@@ -23,7 +23,7 @@ clauses:
   at: "List A, item 1, bullet 3"
   topic: option
   kind: data
-  says: With adopters.
+  says: The child is adopted.
   values: { option: adoption, order_in_list: 3 }
   held_in:
     - fact: { fact: option, codes: [adoption] }
@@ -32,7 +32,7 @@ clauses:
   at: "List A, item 1, bullet 4"
   topic: option
   kind: data
-  says: With the same foster carers for the long term.
+  says: The child lives with the same foster carers for the long term.
   values: { option: permanent_fostering, order_in_list: 4 }
   held_in:
     - fact: { fact: option, codes: [permanent_fostering] }
@@ -41,7 +41,7 @@ clauses:
   at: "List A, item 1, bullet 5"
   topic: option
   kind: data
-  says: In residential care until the young person lives independently.
+  says: The young person lives in residential care until independence.
   values: { option: residential, order_in_list: 5 }
   held_in:
     - fact: { fact: option, codes: [residential] }
@@ -50,7 +50,7 @@ clauses:
   at: "List A, item 1, bullet 6"
   topic: option
   kind: data
-  says: With carers who foster first and may adopt, or in another early permanence placement.
+  says: The child lives with foster carers who may go on to adopt, or in another early permanence placement.
   values: { option: early_permanence, order_in_list: 6 }
   held_in:
     - fact: { fact: option, codes: [early_permanence] }
@@ -60,11 +60,11 @@ clauses:
   topic: option
   kind: rule
   says: >-
-    A plan chooses one of the six options. Special Guardianship and Child Arrangements are not among them: they are
-    orders that make a plan secure.
+    A plan chooses one of the six options. Special Guardianship and Child Arrangements are not options but legal orders that
+    secure a plan.
   reading: >-
-    The wording leaves the list open in theory; the six are taken and nothing else. Either order stands with a plan for
-    family and friends or for long-term fostering. Staying Put is no option here. The list of orders stays open.
+    The wording could allow other options, but only these six are accepted. Either order can go with a plan for family and
+    friends or for long-term fostering. Staying Put is not an option here. Other orders are accepted.
   values:
     options: [return_home, family_and_friends, adoption, permanent_fostering, residential, early_permanence]
     orders: [care_order, adoption_order, child_arrangements_order, special_guardianship_order]
@@ -76,9 +76,9 @@ clauses:
   topic: order
   kind: rule
   says: >-
-    Where a child is to live in another family and adoption does not suit, the council weighs whether to back the
-    carer's application for Special Guardianship or Child Arrangements, and records the outcome and why.
-  reading: Any family but the birth parents' is another family.
+    If a child is to live with another family and adoption is not appropriate, the council considers whether to support the
+    carer's application for Special Guardianship or Child Arrangements. It records the outcome and the reasons.
+  reading: Another family means anyone other than the birth parents.
   values:
     options: [family_and_friends, permanent_fostering]
     orders: [child_arrangements_order, special_guardianship_order]
@@ -88,8 +88,8 @@ clauses:
   topic: order
   kind: data
   says: >-
-    With either order the carer holds parental responsibility, the home has some security in law, and the child is no
-    longer looked after.
+    Either order gives the carer parental responsibility and the placement some legal security. The child is then no longer
+    looked after.
   values:
     orders:
       child_arrangements_order: { parental_responsibility: true, ends_looked_after: true }
@@ -107,7 +107,7 @@ rules:
         error: option_not_in_policy
         returns: { accepted: accepted, error: error }
 
-  # A yes is enough; where the outcome or the reasons are known to be lacking, it is not.
+  # A yes is enough, unless the outcome or the reasons are known to be missing.
   - clauses: [ERY-ORDER-01]
     also: [checkpoints, exceptions]
     when:
@@ -119,10 +119,10 @@ rules:
     responsible: social_worker
     drift_ends_when: { not: { fact: has_recorded_plan, is: true } }
     matter: carers_order
-    next_step: Consider whether to back an application by the carer, and record why.
+    next_step: Consider whether to support an application by the carer, and record why.
     message: >-
-      Adoption does not suit this child, and it is not on record whether the council would back the carer in seeking
-      Special Guardianship or Child Arrangements.
+      Adoption is not appropriate for this child, and there is no record of whether the council would support the carer's
+      application for Special Guardianship or Child Arrangements.
     rule:
       must_be_recorded:
         requires:

@@ -6,14 +6,15 @@ clauses:
   topic: role
   kind: text
   says: >-
-    The panel looks at a case from outside and from many sides. It tests the quality of what social workers put to a
-    court about Special Guardianship or Child Arrangements for a looked-after child.
+    The panel gives an independent view from a range of perspectives. It checks the quality of social workers'
+    recommendations to court on Special Guardianship or Child Arrangements for a looked-after child.
 
 - id: ERY-MEMBERSHIP-01
   at: 'Public page "Permanency Panel", para 2'
   topic: membership
   kind: rule
-  says: The members of the Adoption Panel are those of the Permanency Panel too, appointed together and on equal terms.
+  says: >-
+    The Permanency Panel has the same members as the Adoption Panel. They are appointed to both together, on the same terms.
   values: { members: adoption_panel }
 
 - id: ERY-MEMBERSHIP-02
@@ -21,11 +22,11 @@ clauses:
   topic: membership
   kind: data
   says: >-
-    Members are not fixed. They come from one list: adoption social workers with three years in the work after
-    qualifying, medical advisers, specialists in such fields as schooling, culture or the mental health of children, and
-    people who know adoption from their own lives. There may be two vice-chairs, independent ones by preference, and
-    another meeting may have other people.
-  reading: It holds for the Permanency Panel by ERY-MEMBERSHIP-01. How many make a quorum could not be read.
+    Membership is not fixed and can differ between meetings. Members come from a central list: adoption social workers with
+    three years' post-qualifying experience, medical advisers, specialists in fields such as education, culture or
+    children's mental health, and people with personal experience of adoption. There may be two Vice Chairs, preferably
+    independent.
+  reading: This applies to the Permanency Panel through ERY-MEMBERSHIP-01. The quorum could not be read in the source.
   values:
     central_list: [adoption_social_worker, medical_adviser, specialist_member, adoption_experience_member]
     adoption_social_worker_min_years: 3
@@ -39,8 +40,8 @@ clauses:
   at: 'Public page "Permanency Panel", para 3'
   topic: chair
   kind: rule
-  says: Whoever is Chair or Vice Chair of the Adoption Panel is so of the Permanency Panel.
-  reading: The Adoption Panel's Chair leads the meeting or, failing that, one of its Vice Chairs; anybody else is flagged.
+  says: The Chair and Vice Chairs of the Adoption Panel hold the same posts on the Permanency Panel.
+  reading: The Adoption Panel's Chair, or otherwise one of its Vice Chairs, chairs the meeting. Any other chair is flagged.
   values: { chair: chair, deputy_chair: deputy_chair }
 
 - id: ERY-CHAIR-02
@@ -48,12 +49,12 @@ clauses:
   topic: chair
   kind: rule
   says: >-
-    The chair does not work for the council while in the chair, and did not in the twelve months before. The same holds
-    for an independent member and the service for children.
+    The chair must not be employed by the council while in post or in the twelve months before. An independent member must
+    not be employed by the children's service in the same period.
   reading: >-
-    The page breaks off in the list of who is shut out, relatives among them; only the employment is checked. One that
-    ended on the first day of the twelve months, or later, is too recent. One whose end nobody knows is taken to go on,
-    and the flag says that it cannot be certain.
+    The source's list of excluded people, which includes relatives, is cut off, so only employment is checked. Employment
+    that ended on or after the first day of the twelve months is too recent. If its end date is unknown, it is assumed to
+    continue and the flag is marked as uncertain.
   values:
     chair_not_employed_by: council
     independent_member_not_employed_by: children_families_and_schools_service
@@ -64,8 +65,8 @@ clauses:
   topic: role
   kind: data
   says: >-
-    It reads the summary of what was found for the court about a Special Guardianship application for a looked-after
-    child, and recommends whether to back it.
+    The panel considers the summary of findings for the court on a Special Guardianship application for a looked-after
+    child, and recommends whether to support the application.
   values: { request_type: special_guardianship_application, function: recommend }
   held_in:
     - requests: { panel: permanence_panel, types: [special_guardianship_application] }
@@ -74,7 +75,7 @@ clauses:
   at: 'Public page "Permanency Panel", business list, item 2'
   topic: role
   kind: data
-  says: It advises on support that comes with Special Guardianship, a regular allowance included.
+  says: The panel advises on Special Guardianship support, including a regular allowance.
   values: { request_type: special_guardianship_support, function: advise }
   held_in:
     - requests: { panel: permanence_panel, types: [special_guardianship_support] }
@@ -84,8 +85,8 @@ clauses:
   topic: role
   kind: data
   says: >-
-    Where a statutory review wants a Child Arrangements application backed, it reads the report and recommends whether
-    to back it.
+    If a statutory review is in favour of a Child Arrangements application, the panel considers the report and recommends
+    whether to support the application.
   values: { request_type: child_arrangements_application, function: recommend, requires_review_endorsement: true }
   held_in:
     - requests: { panel: permanence_panel, types: [child_arrangements_application] }
@@ -94,7 +95,7 @@ clauses:
   at: 'Public page "Permanency Panel", business list, item 4'
   topic: role
   kind: data
-  says: It advises on allowances with a Child Arrangements Order.
+  says: The panel advises on allowances for a Child Arrangements Order.
   values: { request_type: child_arrangements_support, function: advise }
   held_in:
     - requests: { panel: permanence_panel, types: [child_arrangements_support] }
@@ -103,7 +104,7 @@ clauses:
   at: 'Public page "Permanency Panel", business list, item 5'
   topic: role
   kind: data
-  says: For any looked-after child who is referred, it advises which option fits.
+  says: The panel advises on the most suitable permanence option for any looked-after child who is referred to it.
   values: { request_type: permanence_option_advice, function: advise }
   held_in:
     - requests: { panel: permanence_panel, types: [permanence_option_advice] }
@@ -112,10 +113,12 @@ clauses:
   at: 'Public page "Permanency Panel", business list'
   topic: role
   kind: rule
-  says: The panel takes these five kinds of business and no other.
+  says: >-
+    The panel hears only five types of request: applications for Special Guardianship and for Child Arrangements, support
+    for each of them, and advice on the permanence option.
   reading: >-
-    Staying Put, moves of placement and foster matches are not for it. Advice on the option is open to every looked-after
-    child.
+    It does not hear Staying Put, placement moves or fostering matches. Advice on the option is available for every
+    looked-after child.
   values:
     request_types:
       - special_guardianship_application
@@ -128,7 +131,8 @@ clauses:
   at: 'Public page "Permanency Panel", business list, item 3'
   topic: checkpoint
   kind: rule
-  says: A Child Arrangements application comes to panel after a statutory review has endorsed a Care Plan that backs it.
+  says: >-
+    A Child Arrangements application comes to panel only after a statutory review has endorsed a Care Plan that supports it.
   reading: A review on the day of the panel is in time.
   values: { request_type: child_arrangements_application }
 
@@ -143,21 +147,21 @@ clauses:
   at: 'Public page "Permanency Panel", last sentence visible'
   topic: meeting
   kind: rule
-  says: As a rule it meets as soon as a meeting of the Adoption Panel is over, and apart from it.
+  says: The panel normally meets straight after the Adoption Panel, as a separate meeting.
   reading: >-
-    On the same day, from the end of the Adoption Panel on. Anything else is taken, and shown as information, because the
-    text says "normally". Where an hour is not known, the day alone counts.
+    This means on the same day, once the Adoption Panel has ended. Any other date or time is accepted and shown as
+    information, because the source says "normally". If a time is unknown, only the date is checked.
   capability: sittings
 
 panels:
-  # The days are called, not computed; no day for papers is given.
+  # Meetings have no fixed dates, and there is no deadline for papers.
   - code: permanence_panel
     clauses: [ERY-FREQUENCY-02, ERY-FREQUENCY-03, ERY-ROLE-04]
     sits: as_called
     on_bank_holiday: keep
     papers: not_said
     chair: [chair, deputy_chair]
-    # Nobody is fixed: each meeting draws on the central list.
+    # Membership is not fixed: each meeting draws on the central list.
     members:
       - { role: chair, part: core, clauses: [ERY-CHAIR-01, ERY-CHAIR-02] }
       - { role: deputy_chair, part: core, clauses: [ERY-CHAIR-01, ERY-MEMBERSHIP-02] }
@@ -316,7 +320,7 @@ rules:
 
   # Person by person: src/rules/independence.rs.
   - clauses: [ERY-CHAIR-02]
-    message: The chair or an independent member works, or worked in the twelve months before, where that is ruled out.
+    message: The chair or an independent member has current or recent employment that rules out the appointment.
     rule:
       coded:
         name: independence
@@ -350,7 +354,7 @@ rules:
     settled_by: [endorsing_review_on]
     certain_when: { fact: has_recorded_plan, is: true }
     responsible: social_worker
-    message: No statutory review has endorsed a Care Plan that backs the Child Arrangements application.
+    message: No statutory review has endorsed a Care Plan that supports the Child Arrangements application.
     rule:
       must_be_recorded:
         requires:
@@ -358,7 +362,7 @@ rules:
             - any:
                 - { fact: endorsing_review_on, on_or_before: panel_date }
                 - all: [ { fact: panel_date, known: false }, { fact: endorsing_review_on, known: true } ]
-            # A review that endorsed some other plan has not backed the application.
+            # A review that endorsed another plan does not support the application.
             - any:
                 - { fact: option_endorsed, absent: true }
                 - all:
@@ -372,7 +376,7 @@ rules:
     rule:
       every_month: { events: panel_dates, flag: no_panel_in_month, returns: months_without_panel }
 
-  # Day and hour against the Adoption Panel's: src/rules/after_adoption_panel.rs.
+  # Compares the date and time with the Adoption Panel's: src/rules/after_adoption_panel.rs.
   - clauses: [ERY-FREQUENCY-03]
     severity: information
     message: The meeting does not come straight after one of the Adoption Panel.

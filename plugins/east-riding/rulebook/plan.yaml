@@ -1,13 +1,11 @@
-# The permanence plan: when it is there, what it holds, who endorses it, and what changes it.
+# The permanence plan: when it is due, what it contains, and who endorses it.
 
 clauses:
 - id: ERY-DEADLINE-02
   at: "List D (procedure), step 1"
   topic: deadline
   kind: rule
-  says: >-
-    Within 35 working days of the child coming into care the social worker has the Single Assessment finished, or
-    brought up to date.
+  says: The social worker completes or updates the Single Assessment within 35 working days of the child coming into care.
   values:
     deadline: { anchor: became_looked_after_on, offset: 35, unit: working_days }
     responsible: social_worker
@@ -16,10 +14,10 @@ clauses:
   at: "List B, item 1"
   topic: checkpoint
   kind: rule
-  says: There is a clear plan for permanence by the second statutory review.
+  says: The child has a clear permanence plan by the second statutory review.
   reading: >-
-    The day of the review is in time. A later plan misses the checkpoint. A child who has a plan by now, or is on
-    remand, is not listed as overdue. If imported records do not show the second review, the plan is due four months
+    A plan dated on the day of the review is in time; a later plan misses the checkpoint. A child who now has a plan, or is
+    on remand, is not listed as overdue. If imported records do not show the second review, the plan is due four months
     after the child came into care.
   values:
     trigger: second_statutory_review_on
@@ -28,7 +26,7 @@ clauses:
   at: "List B, item 1, bullet 1"
   topic: record
   kind: data
-  says: The Care Plan says by what way permanence comes about.
+  says: The Care Plan states how permanence will be achieved.
   values: { record: care_plan, field: how_achieved }
   held_in:
     - form: { form: care_plan, fields: [howAchieved] }
@@ -37,7 +35,7 @@ clauses:
   at: "List B, item 1, bullet 2"
   topic: record
   kind: data
-  says: The Care Plan names the orders that the plan needs, or says that it needs none.
+  says: The Care Plan names the legal orders that are needed, or states that none is needed.
   values: { record: care_plan, field: legal_orders }
   held_in:
     - form: { form: care_plan, fields: [legalOrders] }
@@ -46,7 +44,7 @@ clauses:
   at: "List B, item 1, bullet 3"
   topic: record
   kind: data
-  says: The Care Plan says by when.
+  says: The Care Plan gives the timescale for achieving permanence.
   values: { record: care_plan, field: timescale }
   held_in:
     - form: { form: care_plan, fields: [timescale] }
@@ -55,7 +53,7 @@ clauses:
   at: "List B, item 1, bullet 4"
   topic: record
   kind: data
-  says: The Care Plan names the people who carry the plan out, and the part of each.
+  says: The Care Plan names the people responsible for carrying out the plan, and their roles.
   values: { record: care_plan, field: responsible_people_and_roles }
   held_in:
     - form: { form: care_plan, fields: [responsiblePeopleAndRoles] }
@@ -64,8 +62,10 @@ clauses:
   at: "List B, item 1"
   topic: record
   kind: rule
-  says: The permanence plan belongs to the Care Plan and is whole only when those four details are in it.
-  reading: Where no order is needed, that is written down as no_order; an empty list is a gap.
+  says: >-
+    The permanence plan is part of the Care Plan. It is complete only if it states how permanence will be achieved, the
+    legal orders, the timescale and the people responsible.
+  reading: If no order is needed, record no_order. An empty list counts as missing.
   capability: plan_check
   values:
     record: care_plan
@@ -76,11 +76,11 @@ clauses:
   topic: checkpoint
   kind: rule
   says: >-
-    The social worker's plan goes into detail: what happens if it fails, what runs beside it and, for a home other than
-    with the parents, contact with the people who matter and the orders that are needed.
+    The social worker's detailed plan covers the contingency plan and any parallel options. If the child will not live with
+    the parents, it also covers contact with important people and the legal orders needed.
   reading: >-
-    "None" or "not needed", with the reason, is an answer. Every option but a return home is a home other than with the
-    parents.
+    "None" or "not needed" is accepted if a reason is given. Contact and orders are required for every option except a
+    return home.
   capability: plan_check
   values:
     required_fields: [contingency_plan, parallel_options]
@@ -91,8 +91,9 @@ clauses:
   at: "List D (procedure), step 6"
   topic: checkpoint
   kind: rule
-  says: The Team Manager talks the plan over and endorses it.
-  reading: It is wanted before the plan goes to the second review, so the flag is up as soon as there is a plan.
+  says: The Team Manager discusses and endorses the plan.
+  reading: >-
+    The endorsement is needed before the plan goes to the second review, so the flag is raised as soon as there is a plan.
   values: { endorsed_by_role: team_manager }
 
 - id: ERY-CHECKPOINT-04
@@ -100,9 +101,10 @@ clauses:
   topic: checkpoint
   kind: rule
   says: >-
-    Once it shows, in the assessment or after it, that the parents will hardly make the changes that are needed and
-    keep to them, a contingency plan is made so that the child does not wait for a family.
-  reading: The text gives no day. The flag is up from the day of that finding until there is a contingency plan.
+    If it becomes clear, during or after the assessment, that the parents are unlikely to make and sustain the necessary
+    changes, a contingency plan is made so that permanence is not delayed.
+  reading: >-
+    The procedure sets no time limit. The flag is raised from the day of that finding until there is a contingency plan.
   values: { trigger: parents_unlikely_to_change_on }
 
 - id: ERY-CHECKPOINT-05
@@ -110,9 +112,9 @@ clauses:
   topic: checkpoint
   kind: rule
   says: >-
-    Where two plans run side by side, there is a plan with dates for bringing the child home, a beginning of the other
-    plan, and birth parents who know of both.
-  reading: Whether to plan twice is a judgement; only a case that is marked so is checked.
+    Parallel planning needs a plan with timescales for the child's return home and the first elements of the alternative
+    plan. The birth parents must be informed of both plans.
+  reading: Whether to use parallel planning is a professional judgement, so only cases marked as twin track are checked.
   values:
     elements: [rehabilitation_plan_with_timescales, alternative_plan_elements, parents_informed_of_parallel_plans_on]
 
@@ -120,7 +122,7 @@ rules:
   - &single_assessment
     clauses: [ERY-DEADLINE-02]
     also: [exceptions]
-    # Without an import, the records of a stored child are all that there is.
+    # Without an import, the records of a stored child are complete.
     certain_when: &only_own_records { all: [ &stored { fact: has_social_worker, absent: false }, { fact: records_known_to, absent: true } ] }
     settled_by: [single_assessment_completed_on]
     responsible: social_worker
@@ -164,7 +166,7 @@ rules:
         flag: plan_missing_at_second_review
         since: second_statutory_review_on
 
-  # The same where the second review is told by its number.
+  # The same if the second review is identified by its number.
   - clauses: [ERY-CHECKPOINT-01]
     also: [exceptions]
     when:
@@ -185,7 +187,7 @@ rules:
         flag: plan_missing_at_second_review
         since: review_on
 
-  # Half of it is missing: a second review without its day, or a review without its number.
+  # The facts are incomplete: a second review without its date, or a review without its number.
   - clauses: [ERY-CHECKPOINT-01]
     also: [exceptions]
     when:
@@ -311,7 +313,7 @@ rules:
     settled_by: [contingency_plan_on]
     certain_when: { any: [ { fact: contingency_plan, is: false }, *stored ] }
     responsible: social_worker
-    message: The parents were found unlikely to make and keep the changes needed, and there is no contingency plan.
+    message: The parents were found unlikely to make and sustain the changes needed, and there is no contingency plan.
     matter: contingency_plan
     next_step: Make a contingency plan and record it.
     rule:
@@ -327,7 +329,7 @@ rules:
     also: [plan_check, exceptions]
     drift_ends_when: { any: [ { not: *stored }, { fact: has_recorded_plan, is: false } ] }
     matter: parallel_plan
-    next_step: Complete both plans, and tell the birth parents of them.
+    next_step: Complete both plans, and inform the birth parents of them.
     when: { fact: twin_track, is: true }
     responsible: social_worker
     rule:

@@ -5,10 +5,10 @@ clauses:
   at: "List D (procedure), step 11"
   topic: decision
   kind: rule
-  says: Another plan takes the place of the present one only when a statutory review has talked about it and endorsed it.
+  says: A new plan replaces the current one only after a statutory review has discussed and endorsed it.
   reading: >-
-    Until then the change is kept as proposed and the earlier plan stays the current one. A review before the day of the
-    proposal cannot have endorsed it.
+    Until then the change is recorded as proposed and the earlier plan remains current. A review held before the change was
+    proposed cannot endorse it.
 
 derived:
   later_plan_on:

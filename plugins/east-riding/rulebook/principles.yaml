@@ -6,67 +6,67 @@ clauses:
   topic: principle
   kind: text
   says: >-
-    A child is secure when feelings, home and law all hold: security, continuity, commitment and identity come from the
-    three together. Steady care is where growing up starts.
+    Permanence has emotional, physical and legal aspects. Together they give a child security, continuity, commitment and
+    identity. Consistent care is the basis for a child's development.
 
 - id: ERY-PRINCIPLE-02
   at: "List A, item 1"
   topic: principle
   kind: text
   says: >-
-    What serves a child best is a safe, stable and loving family for childhood and after it. Plans aim at that for
-    every child in care, and early.
+    A child's needs are best met in a safe, stable and loving family, through childhood and afterwards. Planning aims to
+    achieve this early for every looked-after child.
 
 - id: ERY-PRINCIPLE-03
   at: "List A, item 2"
   topic: principle
   kind: text
-  says: Choose the option that is likeliest to fit this one child, and hear what the child wants and feels about it.
+  says: Choose the option most likely to suit the individual child, and take account of the child's wishes and feelings.
 
 - id: ERY-PRINCIPLE-04
   at: "List A, item 3"
   topic: principle
   kind: text
   says: >-
-    For most children home is the first choice. The council does all it reasonably can to bring it about, looks to
-    support for the family before anything else, and counts that support as part of the plan.
+    For most children, a return home is the first choice. The council does all that it reasonably can to achieve this. It
+    considers family support first, and treats that support as part of the plan.
 
 - id: ERY-PRINCIPLE-05
   at: "List A, item 4"
   topic: principle
   kind: text
   says: >-
-    Work towards home is weighed against the time that a child of this age can wait. Where home is ruled out, and
-    trying again would put the child at risk or lead nowhere, settling on another lasting home comes first.
+    Work towards a return home is weighed against how long a child of that age can wait. If a return is ruled out and
+    further attempts would be unsafe or pointless, choosing another permanent home takes priority.
 
 - id: ERY-PRINCIPLE-06
   at: "List B, item 1"
   topic: principle
   kind: text
   says: >-
-    Planning early and well for the long term keeps a child from drifting through care, from one broken placement to
-    the next, with the harm to the child's feelings that this does.
+    Good long-term planning at an early stage prevents drift in care, repeated placement breakdowns and the emotional harm
+    that they cause.
 
 - id: ERY-GUIDANCE-01
   at: "List B, item 2"
   topic: guidance
   kind: text
   says: >-
-    Find out about all options at the start, a lasting home with family or friends among them: the first plan is then
-    a good one, and no time is lost later.
+    Explore all options at the start, including a permanent home with family or friends. This makes the first plan a sound
+    one and avoids delay later.
 
 - id: ERY-GUIDANCE-02
   at: "List C, item 2"
   topic: guidance
   kind: text
   says: >-
-    At each review hold progress against the agreed dates. Take up a difficulty as soon as it shows, if need be by
-    moving the review forward.
+    At each review, check progress against the agreed dates. Deal with any difficulty as soon as it appears, if necessary by
+    bringing the review forward.
 
 - id: ERY-GUIDANCE-03
   at: "Paragraph on parallel planning"
   topic: guidance
   kind: text
   says: >-
-    Explain to birth parents why two plans run side by side, so that no time is lost, and make plain that bringing the
-    child home is the first of the two.
+    Explain to birth parents that two plans run in parallel to avoid delay, and make clear that the child's return home is
+    the first choice.

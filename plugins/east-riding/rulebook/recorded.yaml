@@ -10,7 +10,7 @@ facts:
   plan_orders: { type: { list: { code: null } }, means: "The orders that the recorded permanence plan names." }
   plan_timescale: { type: text, means: "By when the recorded permanence plan is to be reached." }
   care_plan_is_current: { type: boolean, means: "Whether the latest Care Plan belongs to the present time in care." }
-  first_amended_on: { type: date, means: "The day on which the Care Plan first held the permanence plan." }
+  first_amended_on: { type: date, means: "The day on which the Care Plan first included the permanence plan." }
   latest_review_on: { type: date, means: "The day of the latest statutory review among the care events." }
   plan_reviewed_on: { type: date, means: "The day of the latest review whose record says that it looked at the plan." }
   adoption_plan_reviewed_on: { type: date, means: "The day of the latest review that looked at the adoption plan." }
@@ -19,7 +19,7 @@ facts:
   option_endorsed: { type: { code: options }, means: "The option that a statutory review endorsed last." }
   adoption_counts_from:
     type: date
-    means: The start of the time in care, or the latest review that endorsed another option than adoption.
+    means: The start of the time in care, or the latest review that endorsed an option other than adoption.
   adoption_chosen_on: { type: date, means: "The day of the first plan for adoption since then." }
   adoption_endorsed_on: { type: date, means: "The day of the first review since then that endorsed adoption." }
   adoption_plan_sent_to: { type: { list: { code: null } }, means: "Who was sent the latest adoption plan, by role." }
@@ -53,14 +53,14 @@ recorded:
 - { fact: alternative_plan_elements, member: alternative_plan, <<: *form, where: { form: parallel_plan } }
 - { fact: parents_informed_of_parallel_plans_on, member: parents_told_on, <<: *form, where: { form: parallel_plan } }
 
-# A plan for another family that is not adoption says that adoption does not suit. One that names a carer's order has weighed it.
+# A plan for another family that is not adoption implies that adoption is not appropriate. Naming a carer's order shows that it was considered.
 - { fact: adoption_considered_appropriate, value: false, <<: *plan,
     where: { kind: permanence_plan, option: [family_and_friends, permanent_fostering] } }
 - { fact: cao_sgo_support_considered, value: true, <<: *form, where: { form: carers_order_consideration } }
 - { fact: cao_sgo_support_considered, value: true, <<: *plan,
     where: { kind: permanence_plan, orders: [child_arrangements_order, special_guardianship_order] } }
 
-# Events that bear on the plan
+# Events that affect the plan
 - { fact: parents_unlikely_to_change_on, member: happened_on, dated_by: happened_on, <<: *form,
     where: { form: plan_event, event_kind: parents_unlikely_to_change } }
 - { fact: plan_not_achievable_on, member: happened_on, dated_by: happened_on, <<: *form,

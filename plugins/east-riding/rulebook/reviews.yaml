@@ -13,7 +13,7 @@ clauses:
   at: "List D (procedure), step 8"
   topic: paperwork
   kind: rule
-  says: To the second review the social worker brings the Care Plan as amended, with the permanence plan in it.
+  says: The social worker brings the amended Care Plan, which includes the permanence plan, to the second review.
   values:
     document: care_plan
     responsible: social_worker
@@ -22,16 +22,16 @@ clauses:
   at: "List C, item 1 and List D (procedure), step 8"
   topic: checkpoint
   kind: rule
-  says: The second statutory review talks about the permanence plan and endorses it.
+  says: The second statutory review discusses and endorses the permanence plan.
   reading: >-
-    Where it endorses another plan than the one brought, that counts once the Care Plan is amended to say so: on the day
-    of the review or later.
+    If the review endorses a different plan, this counts once the Care Plan is amended to match, on or after the day of the
+    review.
 
 - id: ERY-RECORD-07
   at: "List C, item 1, bullet 1"
   topic: record
   kind: data
-  says: "In the review's record: who was there and took part."
+  says: The review record lists who attended and took part.
   values: { record: review_record, field: attendees }
   held_in:
     - form: { form: review_record, fields: [attendees] }
@@ -40,7 +40,7 @@ clauses:
   at: "List C, item 1, bullet 2"
   topic: record
   kind: data
-  says: "In the review's record: who was asked beforehand and stayed away, and in short what they had said."
+  says: The review record lists who was consulted but did not attend, with a summary of their views.
   values: { record: review_record, field: consulted_not_present }
   held_in:
     - form: { form: review_record, fields: [consultedNotPresent] }
@@ -49,7 +49,7 @@ clauses:
   at: "List C, item 1, bullet 3"
   topic: record
   kind: data
-  says: "In the review's record: the options that were weighed."
+  says: The review record lists the options that were considered.
   values: { record: review_record, field: options_considered }
   held_in:
     - form: { form: review_record, fields: [optionsConsidered] }
@@ -58,7 +58,7 @@ clauses:
   at: "List C, item 1, bullet 4"
   topic: record
   kind: data
-  says: "In the review's record: why it came to this option."
+  says: The review record gives the reasons for the chosen option.
   values: { record: review_record, field: reasons_for_option }
   held_in:
     - form: { form: review_record, fields: [reasonsForOption] }
@@ -67,7 +67,7 @@ clauses:
   at: "List C, item 1, bullet 5"
   topic: record
   kind: data
-  says: "In the review's record: what the views of the child and of others counted for."
+  says: The review record states what weight was given to the views of the child and of others.
   values: { record: review_record, field: weight_given_to_views }
   held_in:
     - form: { form: review_record, fields: [weightGivenToViews] }
@@ -76,7 +76,7 @@ clauses:
   at: "List C, item 1, bullet 6"
   topic: record
   kind: data
-  says: "In the review's record: who disagreed, and with what."
+  says: The review record states who disagreed, and with what.
   values: { record: review_record, field: disagreements }
   held_in:
     - form: { form: review_record, fields: [disagreements] }
@@ -85,10 +85,10 @@ clauses:
   at: "List C, item 1 and List D (procedure), step 8"
   topic: record
   kind: rule
-  says: The record of the review that endorses the plan has all six entries.
+  says: The record of the review that endorses the plan must contain all six entries.
   reading: >-
-    Step 8 points at a numbered point that the text no longer has; this list is taken for it. That nobody was consulted
-    in absence, and that nobody disagreed, are entries too: "none", no, or an empty list.
+    Step 8 refers to a numbered point that is no longer in the procedure, so this list is used. For absent consultees and
+    for disagreements, "none", no or an empty list counts as an entry.
   capability: plan_check
   values:
     record: review_record
@@ -154,7 +154,7 @@ rules:
   - clauses: [ERY-DEADLINE-01]
     also: [exceptions]
     settled_by: [second_statutory_review_on]
-    # A list from the first day in care has no review left out.
+    # A list that starts on the first day in care is complete.
     certain_when:
       all:
         - { fact: reviews, absent: false }
@@ -192,9 +192,9 @@ rules:
     step: once
     drift_ends_when: { any: [ &no_plan_on_record { not: *plan_on_record }, { fact: first_amended_on, known: true } ] }
     matter: care_plan
-    next_step: Amend the Care Plan so that it holds the permanence plan.
+    next_step: Amend the Care Plan so that it includes the permanence plan.
     responsible: social_worker
-    message: The Care Plan was not amended by the second review to hold the permanence plan.
+    message: The Care Plan was not amended by the second review to include the permanence plan.
     rule:
       must_be_recorded:
         requires:
@@ -206,7 +206,7 @@ rules:
         flag: amended_care_plan_missing
         since: second_statutory_review_on
 
-  # The same where the second review is told by its number.
+  # The same if the second review is identified by its number.
   - clauses: [ERY-PAPERWORK-02]
     also: [checkpoints]
     when:
@@ -217,7 +217,7 @@ rules:
     settled_by: [amended_on]
     certain_when: { all: [ { fact: care_plan_includes_permanence_plan, absent: false }, { fact: care_plan_includes_permanence_plan, yes: false } ] }
     responsible: social_worker
-    message: The Care Plan was not amended by the second review to hold the permanence plan.
+    message: The Care Plan was not amended by the second review to include the permanence plan.
     rule:
       must_be_recorded:
         requires:
@@ -242,7 +242,7 @@ rules:
         - all: [ { fact: plan_discussed, absent: false }, { fact: plan_discussed, yes: false } ]
         - all: [ { fact: plan_endorsed, absent: false }, { fact: plan_endorsed, yes: false } ]
         - { fact: endorsing_review_on, after: second_statutory_review_on }
-    message: The second statutory review did not both talk about the permanence plan and endorse it.
+    message: The second statutory review did not both discuss and endorse the permanence plan.
     rule:
       must_be_recorded:
         requires:
@@ -250,13 +250,13 @@ rules:
             - any:
                 - all: [ { fact: plan_discussed, yes: true }, { fact: plan_endorsed, yes: true } ]
                 - { fact: first_endorsed_on, on_or_before: second_statutory_review_on }
-                # Endorsed at that review, and nobody says otherwise.
+                # It was endorsed at that review, and no fact contradicts this.
                 - all:
                     - { fact: endorsing_review_on, on_or_before: second_statutory_review_on }
                     - { fact: endorsing_review_on, on_or_after: second_statutory_review_on }
                     - not: { fact: plan_discussed, is: false }
                     - not: { fact: plan_endorsed, is: false }
-                # Not this plan, but another one.
+                # The review endorsed a different plan.
                 - all: [ { fact: plan_discussed, yes: true }, { fact: different_plan_endorsed, is: true } ]
             - any:
                 - not: { fact: different_plan_endorsed, is: true }
@@ -265,7 +265,7 @@ rules:
         flag: plan_not_endorsed_at_second_review
         since: second_statutory_review_on
 
-  # By its record, the second review endorsed another option than the recorded plan has.
+  # The record of the second review endorses an option that differs from the recorded plan.
   - clauses: [ERY-CHECKPOINT-02]
     also: [exceptions]
     when:
@@ -275,7 +275,7 @@ rules:
         - { fact: endorsing_review_on, on_or_after: second_statutory_review_on, on_or_before: second_statutory_review_on }
         - { fact: latest_plan_on, on_or_before: endorsing_review_on }
     responsible: social_worker
-    message: The second statutory review endorsed another plan than the one on record.
+    message: The second statutory review endorsed a plan that differs from the one on record.
     matter: plan_endorsement
     next_step: Record the plan that the review endorsed.
     rule:
@@ -290,7 +290,7 @@ rules:
         flag: plan_not_endorsed_at_second_review
         since: endorsing_review_on
 
-  # The same where the second review is told by its number, or where only what it did is told.
+  # The same if the second review is identified by its number, or only its outcome is given.
   - clauses: [ERY-CHECKPOINT-02]
     concerns: { fact: review_number, is: 2 }
     when:
@@ -306,7 +306,7 @@ rules:
       any:
         - all: [ { fact: plan_discussed, absent: false }, { fact: plan_discussed, yes: false } ]
         - all: [ { fact: plan_endorsed, absent: false }, { fact: plan_endorsed, yes: false } ]
-    message: The second statutory review did not both talk about the permanence plan and endorse it.
+    message: The second statutory review did not both discuss and endorse the permanence plan.
     rule:
       must_be_recorded:
         requires:

@@ -5,11 +5,11 @@ clauses:
   at: "List C, item 2"
   topic: frequency
   kind: rule
-  says: From the second review on, statutory reviews usually come every six months.
+  says: After the second review, statutory reviews are usually held every six months.
   reading: >-
-    The text says "interviews" and means intervals. Because of "usually" the flag is a warning. An early review starts
-    the count again, so the last review known counts. Only where the review before is named (previous_review_on) is the
-    one asked about (review_on) judged against it, and for as long as its own six months run.
+    The procedure says "interviews" but means intervals. The flag is a warning because it says "usually". The six months run
+    from the latest known review, including an early one. A review (review_on) is checked against the previous one only if
+    that date is given (previous_review_on), and only for six months after the review.
   capability: checkpoints
   values:
     deadline: { anchor: previous_review_on, offset: 6, unit: calendar_months }
@@ -18,17 +18,17 @@ clauses:
   at: "List C, item 2 and List D (procedure), step 11"
   topic: checkpoint
   kind: rule
-  says: Every later statutory review looks at the permanence plan again, and at the adoption plan if there is one.
-  reading: Later is any review from the third on. An adoption plan dated after the review was not there to be looked at.
+  says: Each later statutory review reconsiders the permanence plan, and the adoption plan if there is one.
+  reading: This applies from the third review. An adoption plan dated after the review is ignored.
 
 - id: ERY-MEETING-02
   at: "List C, item 2"
   topic: meeting
   kind: rule
-  says: Once it turns out that the plan cannot be reached and new aims are needed, a review is held early.
+  says: If the plan turns out not to be achievable and new objectives are needed, a review is held early.
   reading: >-
-    No number of days is given. The flag stays until a review is held on a later day than the finding; a review that is
-    only planned does not clear it. Who calls it is not said; the reviewing officer is assumed.
+    The procedure sets no time limit. The flag stays until a review is held after the day of that finding; a planned review
+    does not clear it. The procedure does not say who calls the review, so the reviewing officer is assumed.
   values:
     trigger: plan_not_achievable_on
     action: hold_early_review
@@ -39,8 +39,8 @@ clauses:
   at: "List D (procedure), step 11"
   topic: role
   kind: data
-  says: The reviewing officer, here called CISRO, keeps an eye on how the child comes to permanence.
-  reading: The text writes the name out in two ways; it is one role.
+  says: The reviewing officer (CISRO) monitors the child's progress towards permanence.
+  reading: The procedure spells out the title in two ways. Both mean the same role.
   values: { role: independent_reviewing_officer, called: CISRO }
   held_in:
     - codes: { list: roles, codes: [independent_reviewing_officer] }
@@ -50,11 +50,11 @@ clauses:
   topic: action
   kind: rule
   says: >-
-    The social worker lets the reviewing officer know of anything that matters much to the plan, or sets it back, so
-    that an early review can be thought of.
+    The social worker informs the reviewing officer of any significant event or setback affecting the plan, so that an early
+    review can be considered.
   reading: >-
-    No number of days is given. The flag is up from the day of the event until the reviewing officer is told. What was
-    told before the event was about something else.
+    The procedure sets no time limit. The flag is raised from the day of the event until the reviewing officer is informed.
+    A notification dated before the event does not count.
   values:
     events: [significant_event, setback]
     responsible: social_worker
@@ -264,9 +264,9 @@ rules:
     also: [exceptions]
     responsible: social_worker
     step: once
-    message: The reviewing officer has not been told of something that matters to the plan.
+    message: The reviewing officer has not been informed of a significant event or setback.
     matter: reviewing_officer_informed
-    next_step: Tell the reviewing officer what has happened.
+    next_step: Inform the reviewing officer of what has happened.
     rule:
       coded:
         name: reviewing_officer_told

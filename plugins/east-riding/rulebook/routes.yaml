@@ -7,8 +7,8 @@ clauses:
   kind: rule
   says: A plan for adoption goes to the Adoption Panel or to the Agency Decision Maker.
   reading: >-
-    Which of the two is for other procedures; either will do. A child with such a plan who comes to the Permanency Panel
-    for advice on the option is not in the wrong place.
+    Other procedures decide which of the two, so either is accepted. A child with a plan for adoption may still come to the
+    Permanency Panel for advice on the option.
   values:
     forum: [adoption_panel, adoption_agency_decision_maker]
 
@@ -17,11 +17,11 @@ clauses:
   topic: route
   kind: rule
   says: >-
-    A plan that rests on the carer asking for a Child Arrangements or a Special Guardianship Order goes to the
+    A plan that depends on the carer applying for a Child Arrangements Order or a Special Guardianship Order goes to the
     Permanency Panel.
   reading: >-
-    No day is given. The flag is up once a review has endorsed the plan and until the panel has had it. Who applies is
-    taken to be the carer unless somebody else is named.
+    The procedure sets no time limit. The flag is raised from when a review endorses the plan until the panel has considered
+    it. The carer is assumed to be the applicant unless another applicant is named.
   values:
     orders: [child_arrangements_order, special_guardianship_order]
     required_forum: [permanence_panel]
@@ -31,9 +31,10 @@ clauses:
   topic: route
   kind: data
   says: >-
-    No panel is named for a return home, for residential care, or for long-term fostering without a carer's order: the
-    statutory review endorses them.
-  reading: The policy is silent. No forum is asked for; the Permanency Panel may advise on any looked-after child.
+    The procedure names no panel for a return home, residential care, or long-term fostering without an order for the carer.
+    The statutory review endorses these plans.
+  reading: >-
+    The procedure is silent, so no panel is required. The Permanency Panel may still advise on any looked-after child.
   values:
     options: [return_home, residential, permanent_fostering]
     required_forum: []
@@ -95,7 +96,7 @@ rules:
     settled_by: [presented_to_permanence_panel_on]
     responsible: social_worker
     step: once
-    message: The plan rests on an order that the carer applies for, and the Permanency Panel has not had it.
+    message: The plan depends on an order that the carer applies for, and the Permanency Panel has not considered it.
     matter: carers_order_panel
     next_step: Present the plan to the Permanency Panel.
     book_as: [special_guardianship_application, child_arrangements_application]

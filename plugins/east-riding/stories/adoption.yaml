@@ -33,7 +33,7 @@ steps:
 - team_manager listExceptions:
   clears: [ERY-DISTRIBUTION-02]
 
-# Neither another review nor the Permanency Panel stands in for the Adoption Panel.
+# Neither another review nor the Permanency Panel replaces the Adoption Panel.
 - day: 2026-06-21
 - include: endorsed
   with: { on: 2026-06-15, option: adoption }

@@ -1,4 +1,4 @@
-title: The child, each parent and the wider circle are heard, and are told of the plan
+title: The child, each parent and the wider circle are consulted and informed of the plan
 steps:
 - day: 2026-03-02
 - include: in_care
@@ -32,7 +32,7 @@ steps:
 - team_manager listExceptions:
   clears: [ERY-DISTRIBUTION-01]
 
-# Somebody who is consulted later is told too.
+# A person who is consulted later is informed too.
 - day: 2026-03-16
 - social_worker submitForm: { form: plan_consultation, content: { consultee: previous_carer, talkedOn: 2026-03-16 } }
 - team_manager listExceptions:

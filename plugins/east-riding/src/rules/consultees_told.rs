@@ -63,10 +63,10 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
 /// Everyone who was consulted by the `as_of` date; a notification in the future does not remove a person from the list. An entry
 /// for a kind of person that does not exist in this case is left out.
 fn consulted<'a>(context: &Context<'a>) -> Vec<Cow<'a, FactValue>> {
-    const NOBODY: [&str; 2] = ["not_applicable", "not_consulted"];
-    let somebody = |status: &FactValue| {
+    const NOT_CONSULTED: [&str; 2] = ["not_applicable", "not_consulted"];
+    let was_consulted = |status: &FactValue| {
         let code = status.as_code();
-        status.is_yes() && !code.is_some_and(|code| NOBODY.contains(&code.as_str()))
+        status.is_yes() && !code.is_some_and(|code| NOT_CONSULTED.contains(&code.as_str()))
     };
     match value(context, "consulted") {
         Some(FactValue::List(people)) => people
@@ -77,14 +77,17 @@ fn consulted<'a>(context: &Context<'a>) -> Vec<Cow<'a, FactValue>> {
                     .and_then(FactValue::as_date)
                     .is_some_and(|day| day > context.as_of());
                 let denied = denied(person, "consulted") || denied(person, "consulted_on");
-                let nobody = person.member("not_applicable").is_some_and(FactValue::is_yes);
-                !to_come && !denied && !nobody && person.member("status").is_none_or(somebody)
+                let not_applicable = person.member("not_applicable").is_some_and(FactValue::is_yes);
+                !to_come
+                    && !denied
+                    && !not_applicable
+                    && person.member("status").is_none_or(was_consulted)
             })
             .map(Cow::Borrowed)
             .collect(),
         Some(FactValue::Record(kinds)) => kinds
             .iter()
-            .filter(|(_, status)| somebody(status))
+            .filter(|(_, status)| was_consulted(status))
             .filter_map(|(kind, _)| Code::new(kind.as_str()).ok())
             .map(|kind| Cow::Owned(FactValue::Code(kind)))
             .collect(),
