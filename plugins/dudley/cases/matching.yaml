@@ -100,7 +100,7 @@
   results: {next_step: explore_sgo_with_carer}
 
 - clause: DUD-ROUTE-05
-  about: told by days
+  about: identified by days
   as_of: 2025-06-20
   facts: {provider_type: in_house, special_guardianship_explored_on: 2025-06-10, matching_meeting_on: 2025-06-25, fostering_panel_on: 2025-07-30}
   results: {next_step: assemble_permanence_bundle}
@@ -167,7 +167,7 @@
   results: {next_step: null, by: []}
 - clause: DUD-ROUTE-06
   as_of: 2025-06-16
-  about: steps told by their number
+  about: steps identified by their number
   facts: {route: ifa_match, steps_done: [1, 2, 3]}
   results: {route: ifa_match, next_step: complete_and_send_arp_referral, by: [social_worker]}
 
@@ -221,13 +221,13 @@
   results: {next_step: continue_on_ifa_match}
 
 - clause: DUD-ROUTE-07
-  about: the result stands with its step, and the numbers are those of the search
+  about: the result is given with its step, and the numbers are those of the search
   as_of: 2025-07-03
   facts: {route: family_finding, steps_done: [1, 2, 3], record_internal_search_result: internal_carer_found}
   results: {route: internal_match, next_step: explore_sgo_with_carer, by: [social_worker]}
 
 - clause: DUD-ROUTE-07
-  about: the result stands with its step, and there is none
+  about: the result is given with its step, and there is none
   as_of: 2025-07-03
   facts: {route: family_finding, steps_done: [1, 2], record_internal_search_result: no_internal_resource}
   results: {route: family_finding, next_step: obtain_external_search_permission}
@@ -305,7 +305,7 @@
   results: {exploration_complete: true, missing_roles: [], missing_topics: []}
 
 - clause: DUD-ACTION-04
-  about: somebody else talked with the council's own carer
+  about: another person talked with the council's own carer
   as_of: 2025-07-02
   facts: {route: internal_match, explored_by: [fostering_permanency_worker], topics: []}
   results: {exploration_complete: false, missing_roles: [social_worker], missing_topics: [special_guardianship]}
@@ -347,7 +347,7 @@
   results: {exploration_complete: false, missing_roles: [social_worker], missing_topics: [special_guardianship]}
 
 - clause: DUD-ACTION-04
-  about: nobody to talk with yet
+  about: no one to talk with yet
   as_of: 2025-07-02
   facts: {route: family_finding}
   results: {exploration_complete: null, missing_roles: [], missing_topics: []}
@@ -375,7 +375,7 @@
   findings: []
 
 - clause: DUD-MEETING-01
-  about: nobody marked it
+  about: no one marked it
   as_of: 2025-07-09
   facts: {chair: social_worker}
   results: {chair_ok: true, reasons: []}
@@ -388,7 +388,7 @@
   certainty: cannot_be_known
 
 - clause: DUD-ACTION-05
-  about: nobody asked
+  about: no one asked
   as_of: 2025-09-10
   facts: {route: ifa_match, fostering_panel_on: 2025-09-16, fee_reduction_requested_on: null}
   results: {fee_reduction_not_requested: true}
@@ -416,7 +416,7 @@
   findings: []
 
 - clause: DUD-ACTION-05
-  about: told as the step of the route
+  about: given as the step of the route
   as_of: 2025-09-10
   facts: {route: ifa_match, steps_done: [request_fee_reduction]}
   results: {fee_reduction_not_requested: false}
@@ -453,13 +453,13 @@
   results: {missing_steps: [chief_officer_sign_off]}
 
 - clause: DUD-DECISION-03
-  about: told as the steps of the route
+  about: given as the steps of the route
   as_of: 2025-06-28
   facts: {steps_done: [complete_and_send_arp_referral], signatures: [{role: head_of_service_lac, signed: true}, {role: chief_officer, signed: false}]}
   results: {arp_complete: false, missing_steps: [chief_officer_sign_off]}
 
 - clause: DUD-DECISION-03
-  about: told by the paper and to whom it went
+  about: identified by the paper and to whom it went
   as_of: 2025-06-28
   facts: {documents: [arp_business_case], sent_to: [head_of_service_lac], signed_by: [chief_officer, head_of_service]}
   results: {missing_steps: [head_of_service_lac_sign_off]}
@@ -574,13 +574,13 @@
   certainty: cannot_be_known
 - clause: DUD-DECISION-04
   as_of: 2025-09-05
-  about: the Head of Service told as who decided, on the day of the recommendation
+  about: the Head of Service given as who decided, on the day of the recommendation
   facts: {recommended_on: 2025-09-03, ratified_on: 2025-09-03, decided_by: head_of_service_lac}
   results: {accepted: true, error: null, match_status: ratified}
   findings: []
 - clause: DUD-DECISION-04
   as_of: 2025-09-05
-  about: another role told as who decided
+  about: another role given as who decided
   facts: {recommended_on: 2025-09-03, ratified_on: 2025-09-05, decided_by: team_manager}
   results: {accepted: false, error: decision_maker_not_authorised, match_status: recommended}
   findings: [decision_maker_not_authorised]
@@ -594,7 +594,7 @@
   certainty: cannot_be_known
 
 - clause: DUD-DECISION-04
-  about: told by how far the match was
+  about: identified by how far the match was
   as_of: 2025-09-05
   facts: {match_status: recommended, ratified_on: 2025-09-05, ratified_by: head_of_service}
   results: {accepted: true, error: null, match_status: ratified}
@@ -619,7 +619,7 @@
   results: {pen_picture_complete: false, missing_parts: [social_worker, 2 carers not sent]}
 
 - clause: DUD-ACTION-06
-  about: somebody else was sent it
+  about: another person was sent it
   as_of: 2025-06-24
   facts: {by: [social_worker, fostering_permanency_worker], internal_carers: [a, b], sent_to: [a, z]}
   results: {pen_picture_complete: false, missing_parts: [1 carer not sent]}
@@ -637,7 +637,7 @@
   results: {pen_picture_complete: null, missing_parts: []}
 
 - clause: DUD-ACTION-06
-  about: before the day of sending nobody was sent it
+  about: before the day of sending no one was sent it
   as_of: 2025-06-22
   facts: {pen_picture_by: [social_worker, fostering_permanency_worker], active_internal_carers: 4, pen_picture_sent_to: 4, pen_picture_sent_on: 2025-06-23}
   results: {pen_picture_complete: false, missing_parts: [4 carers not sent]}
@@ -701,7 +701,7 @@
   results: {external_search_allowed: true}
 
 - clause: DUD-DECISION-05
-  about: a written permission told by its day
+  about: a written permission identified by its day
   as_of: 2025-07-16
   facts: {internal_search_result: no_internal_resource, written_permission_on: 2025-07-15, given_by: service_manager, search_start: 2025-07-15}
   results: {external_search_allowed: true, reasons: []}
@@ -732,7 +732,7 @@
   results: {reasons: [internal_search_not_finished]}
 
 - clause: DUD-DECISION-05
-  about: in writing, and nobody knows of which day
+  about: in writing, and the date is unknown
   as_of: 2025-07-14
   facts: {internal_search_result: no_internal_resource, permission_written: true, given_by: service_manager, search_start: 2025-07-14}
   results: {external_search_allowed: false, reasons: [permission_missing]}
@@ -767,7 +767,7 @@
   findings: []
 
 - clause: DUD-ACTION-07
-  about: told as the step of the route
+  about: given as the step of the route
   as_of: 2025-07-18
   facts: {search_start: 2025-07-17, send_permission_to_placements_team: 2025-07-18}
   results: {permission_not_sent_to_placements: true}
@@ -803,13 +803,13 @@
   results: {responses_passed_complete: false, missing_recipients: [fostering_permanency_worker]}
 
 - clause: DUD-ACTION-08
-  about: before the day of passing on nobody has them
+  about: before the day of passing on no one has them
   as_of: 2025-08-03
   facts: {responses_passed_on: 2025-08-04, responses_passed_to: [social_worker, fostering_permanency_worker]}
   results: {responses_passed_complete: false, missing_recipients: [fostering_permanency_worker, social_worker]}
 
 - clause: DUD-ATTENDANCE-02
-  about: who sent apologies is missing, and who came may be told by role
+  about: who sent apologies is missing, and who came may be identified by role
   as_of: 2025-09-03
   facts: {forum: fostering_panel, attended: {social_worker: true, foster_carer: true, fostering_permanency_worker: apologies}}
   results: {attendance_complete: false, missing_roles: [fostering_permanency_worker]}
@@ -821,7 +821,7 @@
   results: {attendance_complete: false, missing_roles: [fostering_permanency_worker]}
 
 - clause: DUD-ROUTE-08
-  about: the steps of the search told by their numbers
+  about: the steps of the search identified by their numbers
   as_of: 2025-08-20
   facts: {route: family_finding, steps_done: [1, 2, 3, 4, 5, 6, 7]}
   results: {route: ifa_match, next_step: explore_sgo_and_transfer_with_carer}
@@ -833,7 +833,7 @@
   results: {route: family_finding}
 
 - clause: DUD-ACTION-05
-  about: the third step of the agency's route, told by its number
+  about: the third step of the agency's route, identified by its number
   as_of: 2025-09-16
   facts: {route: ifa_match, steps_done: [1, 2, 3]}
   results: {fee_reduction_not_requested: false}

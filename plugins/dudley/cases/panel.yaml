@@ -81,7 +81,7 @@
   findings: []
 
 - clause: DUD-QUORUM-01
-  about: nobody, and still nothing is refused
+  about: no one, and still nothing is refused
   as_of: 2025-04-14
   facts: {present: []}
   results: {represented: 0, missing_roles: [service_manager_fostering_adoption, service_manager_children_in_care_care_leavers, panel_administrator, fostering_team_manager, sgo_team_manager, court_progression_manager, adoption_team_manager, permanency_coordinator]}
@@ -94,7 +94,7 @@
   results: {represented: 1}
 
 - clause: DUD-QUORUM-01
-  about: somebody on the list who did not come
+  about: a person on the list who did not come
   as_of: 2025-04-14
   facts: {attended: [{role: panel_administrator, attended: true}, {role: sgo_team_manager, attended: false}]}
   results: {represented: 1}
@@ -112,13 +112,13 @@
   results: {route: legal_gateway_panel, notified_by: court_progression_manager, notified: [social_worker], channel: null}
 
 - clause: DUD-ROUTE-02
-  about: the way is told
+  about: the route is given
   as_of: 2025-02-12
   facts: {route: legal_gateway_panel}
   results: {route: legal_gateway_panel, notified_by: court_progression_manager, notified: [social_worker]}
 
 - clause: DUD-ROUTE-02
-  about: both ways, and the gateway stands
+  about: both ways, and the gateway takes precedence
   as_of: 2025-02-16
   facts: {legal_gateway_panel_on: 2025-02-11, admissions_report_on: 2025-02-14}
   results: {route: legal_gateway_panel, notified: [social_worker]}
@@ -136,7 +136,7 @@
   results: {route: null, notified_by: null, notified: []}
 
 - clause: DUD-ROUTE-02
-  about: told as the panel to which the child was presented
+  about: given as the panel to which the child was presented
   as_of: 2025-02-12
   facts: {forum: legal_gateway_panel}
   results: {notified_by: court_progression_manager, notified: [social_worker]}
@@ -154,7 +154,7 @@
   results: {route: weekly_admissions_report, notified_by: permanency_coordinator, notified: [social_worker, team_manager], channel: email}
 
 - clause: DUD-ROUTE-03
-  about: the way is told
+  about: the route is given
   as_of: 2025-02-14
   facts: {route: weekly_admissions_report}
   results: {notified_by: permanency_coordinator, notified: [social_worker, team_manager], channel: email}
@@ -166,7 +166,7 @@
   results: {route: weekly_admissions_report}
 
 - clause: DUD-ROUTE-03
-  about: the list stands while the presentation is still to come
+  about: the list applies while the presentation is still to come
   as_of: 2025-02-10
   facts: {legal_gateway_panel_on: 2025-02-11, admissions_report_on: 2025-02-10}
   results: {notified_by: permanency_coordinator}
@@ -185,7 +185,7 @@
   findings: [weeks_unchecked]
 
 - clause: DUD-REPORT-01
-  about: the date stands with the child
+  about: the date is in the child's entry
   as_of: 2025-03-14
   facts: {admissions: [{child: P}, {child: Q, gateway_date: 2025-03-24}, {child: R, route: legal_gateway_panel}], report_checked_on: [2025-03-12]}
   results: {children_to_invite: [P], weeks_unchecked: []}
@@ -236,7 +236,7 @@
   findings: [weeks_unchecked]
 
 - clause: DUD-REPORT-01
-  about: the children stand on the list itself
+  about: the children are on the list itself
   as_of: 2025-03-14
   facts: {weekly_admissions_report: [P, Q, R], gateway_dates: [Q]}
   results: {children_to_invite: [P, R]}
@@ -385,19 +385,19 @@
   findings: [no_compliant_slot]
 
 - clause: DUD-BOOKING-01
-  about: summer time, told in universal time
+  about: summer time, given in universal time
   as_of: 2025-09-17
   facts: {became_looked_after_on: 2025-09-11, notified_at: '2025-09-17T16:00:00Z'}
   results: {target_panel_on: '2025-09-22'}
 
 - clause: DUD-BOOKING-01
-  about: winter time, told in universal time
+  about: winter time, given in universal time
   as_of: 2025-11-12
   facts: {became_looked_after_on: 2025-11-06, notified_at: '2025-11-12T17:01:00Z'}
   results: {target_panel_on: null}
 
 - clause: DUD-BOOKING-01
-  about: without notice the day asked about stands for it
+  about: without notice the date of the question is used
   as_of: 2025-09-17
   facts: {became_looked_after_on: 2025-09-11}
   results: {target_panel_on: '2025-09-22'}
@@ -491,7 +491,7 @@
   findings: []
 
 - clause: DUD-DEADLINE-02
-  about: the moment told is that of the second paper
+  about: the time given is that of the second paper
   as_of: 2025-04-14
   facts: {panel_date: 2025-04-14, submitted_at: '2025-04-11T12:00', documents: [{document: legal_gateway_referral, received_at: '2025-04-08T12:00'}, {document: placement_referral_form, received_at: '2025-04-11T12:00'}]}
   results: {on_time: true, paperwork_late: false}
@@ -505,7 +505,7 @@
   findings: [paperwork_late]
 
 - clause: DUD-DEADLINE-02
-  about: told as the day of the early permanence panel
+  about: given as the day of the early permanence panel
   as_of: 2025-04-14
   facts: {early_permanence_panel_on: 2025-04-14, submitted_at: '2025-04-09T17:01'}
   results: {paperwork_due_at: '2025-04-09T17:00:00+01:00', paperwork_late: true}
@@ -564,7 +564,7 @@
   results: {paperwork_complete: false, missing_any_of: [legal_gateway_referral, placement_referral_form], missing_documents: ['legal_gateway_referral|placement_referral_form']}
 
 - clause: DUD-PAPERWORK-01
-  about: another paper is no help
+  about: another paper does not count
   as_of: 2025-04-09
   facts: {documents: [care_plan]}
   results: {paperwork_complete: false}
@@ -616,13 +616,13 @@
   findings: [required_attendee_missing]
 
 - clause: DUD-ATTENDANCE-01
-  about: both ways, and the gateway stands
+  about: both ways, and the gateway takes precedence
   as_of: 2025-04-28
   facts: {legal_gateway_panel_on: 2025-04-15, admissions_report_on: 2025-04-18, attended: [social_worker]}
   results: {attendance_complete: true}
 
 - clause: DUD-ATTENDANCE-01
-  about: nobody
+  about: no one
   as_of: 2025-04-28
   facts: {route: weekly_admissions_report, attended: []}
   results: {missing_roles: [social_worker, team_manager]}
@@ -651,14 +651,14 @@
   certainty: certain
 
 - clause: DUD-REPORT-01
-  about: the list of a week to come invites nobody yet
+  about: the list of a week to come invites no one yet
   as_of: 2025-03-14
   facts: {reports: [{week_starting: 2025-03-10, children: [P], checked_on: 2025-03-12}, {week_starting: 2025-03-17, children: [R], checked_on: null}]}
   results: {children_to_invite: [P], weeks_unchecked: []}
   findings: []
 
 - clause: DUD-REPORT-01
-  about: the weeks of a range that is told as a record
+  about: the weeks of a range that is given as a record
   as_of: 2025-03-24
   facts: {range: {from: 2025-03-10, to: 2025-03-23}, report_checked_on: [2025-03-12]}
   results: {weeks_unchecked: ['2025-03-17']}

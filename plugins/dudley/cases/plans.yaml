@@ -31,7 +31,7 @@
   results: {assessment_complete: false, missing_elements: [outcomes]}
 
 - clause: DUD-ASSESSMENT-01
-  about: outcomes and stability told apart
+  about: outcomes and stability given separately
   as_of: 2025-02-05
   facts: {elements: [outcomes], stability_elements: [long_term_support_needs_child_and_family, links_and_contact_parents, links_and_contact_siblings, links_and_contact_wider_family]}
   results: {assessment_complete: true, missing_elements: []}
@@ -94,7 +94,7 @@
   findings: []
 
 - clause: DUD-ROUTE-01
-  about: money that nobody looked at
+  about: a financial package that was not considered
   as_of: 2025-04-03
   facts: {option: special_guardianship, permanence_plan_on: 2025-04-02, financial_package: true, arp_considered_on: null}
   results: {financial_package_not_considered_by_arp: true}
@@ -154,13 +154,13 @@
   results: {missing_fields: [options_discussed, plan_determined, next_steps, first_planning_meeting_on]}
 
 - clause: DUD-DECISION-01
-  about: next steps told as entries
+  about: next steps given as entries
   as_of: 2025-05-12
   facts: {options_discussed: [adoption], plan_determined: adoption, next_steps: [{action: allocate_family_finder, by: social_worker}], first_planning_meeting_on: 2025-06-16}
   results: {outcome_complete: true, missing_fields: []}
 
 - clause: DUD-DECISION-01
-  about: told as the record itself
+  about: given as the record itself
   as_of: 2025-05-12
   facts: {record: {options_discussed: [adoption], plan_determined: adoption, next_steps: null}}
   results: {outcome_complete: false, missing_fields: [next_steps, first_planning_meeting_on]}
@@ -221,7 +221,7 @@
   findings: []
 
 - clause: DUD-DEADLINE-03
-  about: told as the day of the meeting
+  about: given as the day of the meeting
   as_of: 2025-07-08
   facts: {early_permanence_panel_on: 2025-07-07, meeting_on: 2025-08-19}
   results: {first_planning_meeting_within_limit: false, first_planning_meeting_date_missing: false}
@@ -281,14 +281,14 @@
   findings: []
 
 - clause: DUD-ACTION-01
-  about: late, told with the list of what was done
+  about: late, given with the list of what was done
   as_of: 2025-06-17
   facts: {option: permanent_fostering, planning_meeting_on: 2025-06-16, actions_done: [{action: complete_initial_sections, done_on: 2025-06-16}]}
   results: {initial_sections_due_on: '2025-06-15', initial_sections_late: true, open_actions: [allocate_family_finder, agree_planning_meeting]}
   findings: [allocate_family_finder, agree_planning_meeting, complete_initial_sections]
 
 - clause: DUD-ACTION-01
-  about: done, and the day is not told
+  about: done, and the day is not given
   as_of: 2025-06-17
   facts: {option: permanent_fostering, planning_meeting_on: 2025-06-16, actions_done: [complete_initial_sections]}
   results: {initial_sections_late: false}
@@ -425,7 +425,7 @@
   results: {referral_due_on: '2025-06-27'}
 
 - clause: DUD-DEADLINE-04
-  about: the review told by its number
+  about: the review identified by its number
   as_of: 2025-06-20
   facts: {review_number: 2, review_on: 2025-06-20}
   results: {referral_due_on: '2025-06-27'}
@@ -444,14 +444,14 @@
   findings: []
 
 - clause: DUD-DEADLINE-04
-  about: late, told with the list of what was done
+  about: late, given with the list of what was done
   as_of: 2025-04-28
   facts: {option: special_guardianship, second_statutory_review_on: 2025-04-16, actions_done: [{action: send_sgo_referral_form, done_on: 2025-04-28}]}
   results: {referral_due_on: '2025-04-25', referral_late: true}
   findings: []
 
 - clause: DUD-DEADLINE-04
-  about: in time, told with the form
+  about: in time, given with the form
   as_of: 2025-04-28
   facts: {option: special_guardianship, second_statutory_review_on: 2025-04-16, documents: [{document: sgo_referral_form, sent_on: 2025-04-25}]}
   results: {referral_late: false}
@@ -527,19 +527,19 @@
   results: {flags: [sgo_recommendation_missing_at_second_review]}
 
 - clause: DUD-CHECKPOINT-01
-  about: told by the day of the third
+  about: identified by the day of the third
   as_of: 2025-12-03
   facts: {option: special_guardianship, second_statutory_review_on: 2025-07-02, sgo_recommendation_on: 2025-12-03}
   results: {flags: [sgo_recommendation_not_at_second_review]}
 
 - clause: DUD-CHECKPOINT-01
-  about: told as one review with its number
+  about: given as one review with its number
   as_of: 2025-12-03
   facts: {option: special_guardianship, review_number: 3, review_on: 2025-12-03, sgo_recommendation: true}
   results: {flags: [sgo_recommendation_not_at_second_review]}
 
 - clause: DUD-CHECKPOINT-01
-  about: the second told with its number
+  about: the second given with its number
   as_of: 2025-07-02
   facts: {option: special_guardianship, review_number: 2, review_on: 2025-07-02, sgo_recommendation: false}
   results: {flags: [sgo_recommendation_missing_at_second_review]}
@@ -586,7 +586,7 @@
   results: {flags: [sgo_recommendation_not_at_second_review]}
 
 - clause: DUD-CHECKPOINT-01
-  about: told as the action of the plan
+  about: given as the action of the plan
   as_of: 2025-08-01
   facts: {option: special_guardianship, second_statutory_review_on: 2025-07-02, actions_done: [recommend_at_second_review]}
   results: {flags: []}

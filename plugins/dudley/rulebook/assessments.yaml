@@ -1,13 +1,14 @@
-# What an assessment for permanence looks at, what the plan rests on, and who considers the money.
+# What a permanence assessment covers, what the plan is based on, and who considers the funding.
 
 clauses:
   - id: DUD-ASSESSMENT-01
     at: Outcomes for children
     topic: assessment
     kind: rule
-    says: An assessment for permanence covers outcomes and stability. Stability means support in the long run for child and
-      family, and the child's ties to parents, siblings and wider family, with contact. What is not covered is named.
-    reading: An assessment with a later day than the one asked about covers nothing yet.
+    says: >-
+      A permanence assessment covers outcomes and stability. Stability means long-term support for the child and family, and
+      the child's links and contact with parents, siblings and the wider family. Missing elements are listed.
+    reading: An assessment dated after the date of the question does not count yet.
     values:
       required_elements: &elements
         - outcomes
@@ -24,7 +25,7 @@ clauses:
     at: Outcomes for children
     topic: assessment
     kind: rule
-    says: The plan names at least one assessment that came before it, or is of the same day. A plan that names none is flagged.
+    says: The plan must refer to at least one assessment dated on or before the date of the plan. Otherwise it is flagged.
     values:
       minimum_linked_assessments: 1
       linked_by: social_worker
@@ -32,8 +33,9 @@ clauses:
     at: Outcomes for children
     topic: route
     kind: rule
-    says: Money that goes with a plan is looked at by the Access to Resources Panel along with the other support. A plan with
-      money that the panel has not seen is flagged.
+    says: >-
+      The Access to Resources Panel considers a plan's financial package together with the other support. The plan is
+      flagged if that panel has not considered its package.
     values:
       forum: access_to_resources_panel
 
@@ -63,7 +65,7 @@ rules:
     next_step: Add the missing parts to the assessment.
     unmet: [{result: missing_elements, flag: assessment_incomplete, when: &stored {fact: has_social_worker, absent: false}}]
 
-  # A question that speaks of linked assessments is about a plan, even if it does not say of which day.
+  # A question with linked assessments is about a plan, even if the plan's date is not given.
   - clauses: [DUD-ASSESSMENT-02]
     also: [plan_check, exceptions]
     responsible: social_worker

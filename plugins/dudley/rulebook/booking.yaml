@@ -1,11 +1,12 @@
-# Which Monday a child is offered, and by when the papers are in.
+# Which Monday a child is offered, and when the papers are due.
 
 clauses:
   - id: DUD-DEADLINE-01
     at: Notification when a child becomes looked after
     topic: deadline
     kind: rule
-    says: The panel hears a child within two weeks of becoming looked after, whichever way word of the child came.
+    says: >-
+      The panel hears a child's case within two weeks of the child becoming looked after, however the panel was notified.
     values:
       limit: {amount: 2, unit: weeks, days: 14}
       anchor: became_looked_after_on
@@ -13,21 +14,24 @@ clauses:
     at: Notification when a child becomes looked after; Achieving early permanence panel (derived)
     topic: booking
     kind: rule
-    says: A child is offered the first Monday within the two weeks whose papers can still be in on time when notice is given.
-      If there is none, that is flagged and each Monday is shown with what rules it out.
-    reading: What gives way is not said, so nothing is offered; the coordinator may take late papers or add a date. Where it
-      is not known when notice was given, the day of the booking stands for it, or else the day asked about. A booking on
-      an added date within the two weeks is not flagged if its papers can be in on time.
+    says: >-
+      A child is offered the first Monday within the two weeks whose deadline for papers has not passed when notice is
+      given. If there is none, this is flagged and each Monday is listed with the reason why it is ruled out.
+    reading: >-
+      The guide does not say what to do if no Monday fits, so none is offered; the coordinator may accept late papers or add
+      a date. If the date of notice is unknown, the booking date is used, or otherwise the date of the question. A booking
+      on an added date within the two weeks is not flagged if its papers can arrive in time.
     values:
       depends_on: [DUD-DEADLINE-01, DUD-SLOT-01, DUD-DEADLINE-02]
   - id: DUD-DEADLINE-02
     at: Achieving early permanence panel
     topic: deadline
     kind: rule
-    says: Papers for a Monday are in by 17:00 on the Wednesday before. That minute is in time.
-    reading: Nothing is said about bank holidays or about late papers. On a bank holiday the time stays and an earlier one
-      is advised. Late papers are flagged and the child stays on the list. For a sitting off the pattern the Wednesday of
-      the calendar week before its own counts. Where either of two papers will do, one in time is enough.
+    says: Papers for a Monday panel are due by 17:00 on the previous Wednesday. Papers that arrive at 17:00 are in time.
+    reading: >-
+      The guide does not cover bank holidays or late papers. A deadline on a bank holiday does not move, but an earlier time
+      is advised. Late papers are flagged and the child stays on the list. For a sitting on another day, papers are due on
+      the Wednesday of the previous calendar week. If either of two papers is accepted, only one has to be in time.
     values:
       weekday: wednesday
       time: '17:00'
@@ -36,9 +40,10 @@ clauses:
     at: Achieving early permanence panel
     topic: paperwork
     kind: rule
-    says: The social worker e-mails the referral made to the gateway, the placement referral form, or both, to the panel's
-      mailbox. One of them is needed.
-    reading: And/or is taken to mean that either will do.
+    says: >-
+      The social worker e-mails the Legal Gateway referral, the placement referral form or both to the panel's mailbox. At
+      least one is required.
+    reading: The guide's "and/or" is read as meaning that either is enough.
     values:
       documents_any_of: [legal_gateway_referral, placement_referral_form]
       by: social_worker
@@ -108,7 +113,7 @@ rules:
         reads: [became_looked_after_on, early_panel_last_day, notified_at, has_social_worker, booked_on, panel_date]
         returns: [target_panel_on, panel_due_on, flag, ruled_out]
 
-  # The overview of a new child shows the Monday before anybody books it.
+  # The overview of a new child shows the Monday before it is booked.
   - clauses: [DUD-BOOKING-01]
     also: [routing]
     concerns: &to_be_booked
@@ -159,7 +164,7 @@ rules:
           on_time: on_time
           late: paperwork_late
 
-  # The same where the sitting is told as the day of the early permanence panel.
+  # The same if the sitting is given as the date of the early permanence panel.
   - clauses: [DUD-DEADLINE-02]
     also: [paperwork]
     responsible: social_worker

@@ -1,12 +1,15 @@
-# Days that follow from the panel and from the second review.
+# Deadlines that run from the panel and from the second review.
 
 clauses:
   - id: DUD-DEADLINE-03
     at: Achieving early permanence panel
     topic: deadline
     kind: rule
-    says: The first permanence planning meeting is held within six weeks of the early permanence panel, which sets its day.
-    reading: The day on the panel's record is a plan. The meeting counts as held once it is recorded as a planning meeting.
+    says: >-
+      The first permanence planning meeting is held within six weeks of the early permanence panel. The panel sets the date.
+    reading: >-
+      The date in the panel's record is only a planned date. The meeting counts as held once it is recorded as a planning
+      meeting.
     values:
       limit: {amount: 6, unit: weeks, days: 42}
       anchor: early_permanence_panel_on
@@ -14,9 +17,11 @@ clauses:
     at: Outcomes from meeting, Special guardianship
     topic: deadline
     kind: rule
-    says: Within five working days of the second review the child's social worker fills in the special guardianship referral
-      and sends it to the team manager for special guardianship.
-    reading: The review is day 0, and the whole of the fifth working day is in time. Weekends and the bank holidays of
+    says: >-
+      Within five working days of the second review, the child's social worker completes the special guardianship referral
+      and sends it to the special guardianship team manager.
+    reading: >-
+      The day of the review is day 0, and any time on the fifth working day is in time. Weekends and bank holidays in
       England and Wales do not count.
     values:
       document: sgo_referral_form
@@ -28,9 +33,12 @@ clauses:
     at: Outcomes from meeting, Special guardianship
     topic: checkpoint
     kind: rule
-    says: Where special guardianship is the plan, the second statutory review recommends it. No recommendation there, or one
-      made at another review, is flagged.
-    reading: From the day of the second review on. Once a recommendation is made elsewhere, that is what is flagged.
+    says: >-
+      If the plan is special guardianship, the second statutory review recommends it. A missing recommendation is flagged,
+      and so is one made at another review.
+    reading: >-
+      A missing recommendation is flagged from the day of the second review. If one is then made elsewhere, that is flagged
+      instead.
     values:
       at_review_number: 2
 
@@ -103,7 +111,7 @@ rules:
         requires: {not: {fact: first_planning_meeting_on, after: {fact: panel_date, offset: 6 weeks}}}
         flag: permanence_planning_meeting_late
 
-  # The day on the panel's record is a plan. Only a recorded meeting shows that it was kept.
+  # The date in the panel's record is only planned. A recorded meeting shows that it was held.
   - clauses: [DUD-DEADLINE-03]
     also: [decision, exceptions]
     concerns: {all: [*after_the_panel, &meeting_set {fact: planning_meeting_set_for, absent: false}]}
@@ -146,7 +154,7 @@ rules:
         since: early_permanence_panel_on
         returns: {raised: first_planning_meeting_date_missing}
 
-  # A review of another number starts no clock, and another plan needs no referral.
+  # Only the second review starts this clock, and only special guardianship needs a referral.
   - clauses: [DUD-DEADLINE-04]
     also: [follow_up, exceptions]
     concerns: {any: [{fact: option, is: special_guardianship}, {fact: plan_determined, is: special_guardianship}, {fact: sgo_referral_sent_on, absent: false}]}

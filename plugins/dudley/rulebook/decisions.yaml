@@ -1,15 +1,17 @@
-# What the panel decides and records, who signs the money off, who ratifies a match, and who may let a search go outside.
+# What the panel decides and records, who signs off funding, who ratifies a match, and who permits an external search.
 
 clauses:
   - id: DUD-DECISION-01
     at: Achieving early permanence panel
     topic: decision
     kind: rule
-    says: The panel's record holds what options were talked over, which plan is right, what comes next, and the day of the
-      first planning meeting. All four belong to it.
-    reading: The guide shows outcomes for three plans. Any other option may be recorded as the plan, but only those three
-      bring actions with them. The guide has no words for what the panel says; ours are that it agrees a plan, does not, only
-      sets next steps, or puts the child off. Any other outcome is recorded and flagged.
+    says: >-
+      The panel's record must contain four items: the options discussed, the chosen plan, the next steps and the date of the
+      first planning meeting.
+    reading: >-
+      The guide gives outcomes for three plans. Any other option may be recorded as the plan, but only those three create
+      actions. The guide does not name the panel's decisions, so this rulebook uses agreed, not agreed, actions set and
+      deferred. Any other outcome is recorded and flagged.
     values:
       outcomes: &of_the_panel [agreed, not_agreed, actions_set, deferred]
       required_fields: [options_discussed, plan_determined, next_steps, first_planning_meeting_on]
@@ -18,7 +20,7 @@ clauses:
     at: Outcomes from meeting, Special guardianship
     topic: decision
     kind: data
-    says: What was recommended on the first special guardianship assessments and on the support plans is recorded.
+    says: The recommendations on the initial special guardianship assessments and on the support plans are recorded.
     held_in:
       - form: {form: early_permanence_record, fields: [initialSgoAssessmentRecommendation, sgoSupportPlanRecommendation]}
     values:
@@ -27,11 +29,13 @@ clauses:
     at: Single track plan of long-term fostering, Match to IFA
     topic: decision
     kind: rule
-    says: The referral to the Access to Resources Panel is a business case. The social worker writes it and sends it to the
-      Head of Service for looked-after children; it is complete when both that Head of Service and the Chief Officer have
-      signed.
-    reading: The Head of Service might only receive it. Both signatures are recorded and both are needed; which of them comes
-      first does not matter.
+    says: >-
+      The referral to the Access to Resources Panel is a business case, which the social worker writes and sends to the Head
+      of Service for looked-after children. It is complete when that Head of Service and the Chief Officer have both signed
+      it.
+    reading: >-
+      The guide could mean that the Head of Service only receives it. Here both signatures are required and recorded, in
+      either order.
     values:
       document: arp_business_case
       by: social_worker
@@ -40,11 +44,13 @@ clauses:
     at: Single track plan of long-term fostering, Matched to existing internal carers; Match to IFA
     topic: decision
     kind: rule
-    says: The fostering panel recommends a match and a Head of Service ratifies it. It is final only then; nobody else can
-      ratify, and not before the recommendation.
-    reading: Any Head of Service will do. Both on one day are in order. Where it is not known who ratified, the match is not
-      taken as ratified. A match that is not ratified is refused or put off, which needs no recommendation. Any other
-      outcome is recorded and flagged; if it is a yes, it counts as a ratification.
+    says: >-
+      The fostering panel recommends a match, and it becomes final when a Head of Service ratifies it. No one else can
+      ratify it, and it cannot be ratified before the recommendation.
+    reading: >-
+      Any Head of Service may ratify, including on the day of the recommendation. If it is unknown who ratified the match,
+      it does not count as ratified. A match can be refused or deferred without a recommendation. Any other outcome is
+      recorded and flagged, and counts as a ratification if it is favourable.
     values:
       outcomes: &of_a_match [ratified, refused, deferred]
       recommended_by: fostering_panel
@@ -53,10 +59,12 @@ clauses:
     at: Single track plan of long-term fostering, Family finding internal/external
     topic: decision
     kind: rule
-    says: A search outside starts only when no internal carer was found and a Service Manager has allowed it in writing, by
-      the day it starts.
-    reading: Which Service Manager is not said; either of the panel's will do. Where it is not known who allowed it, or
-      whether in writing, or on which day, the search may not start yet.
+    says: >-
+      An external search may start only if no in-house carer was found and a Service Manager has given written permission on
+      or before the start date.
+    reading: >-
+      The guide does not say which Service Manager, so either of the two on the panel is accepted. The search may not start
+      while it is unknown who gave permission, when, or whether it was in writing.
     values:
       permission_roles: &permitters
         - service_manager
@@ -178,7 +186,7 @@ rules:
         missing: missing_steps
         complete: arp_complete
 
-  # A recommendation by somebody else is none, and one that came after is none yet.
+  # A recommendation does not count if another body made it, or if it came after the ratification.
   - clauses: [DUD-DECISION-04]
     certain_when: {any: [{fact: decided_by, absent: false}, {fact: outcome, known: true}]}
     concerns: &about_the_match
@@ -246,8 +254,8 @@ rules:
             gives: {match_status: recommended}
         otherwise: {match_status: proposed}
 
-  # Permission is recorded when its day is known. Without a day nobody can tell that it came before the start; one that was
-  # given by word of mouth only is lacking its writing, whatever its day.
+  # Permission is recorded when its day is known. Without a date it cannot be shown to precede the search. Oral
+  # permission is reported as not written, with or without a date.
   - clauses: [DUD-DECISION-05]
     also: [routing]
     concerns:
@@ -311,6 +319,6 @@ rules:
     drift_ends_when: {any: [{fact: responses_passed_on, yes: true}, {fact: match_final, is: true}]}
     responsible: social_worker
     matter: external_search
-    next_step: Hold the search outside until no internal carer is available and a Service Manager has allowed it in writing.
+    next_step: Pause the external search until no in-house carer is available and a Service Manager has given written permission.
     rule:
       requirements: {effect: flag, all: *before_a_search}

@@ -4,17 +4,17 @@ edition:
   id: undated
   title: 'Achieving Permanence: quick reference guide for social workers'
 
-# Nobody should take silence for consent: answers name these points.
+# Answers list these points, so that silence is not mistaken for approval.
 silent:
   - {topic: how many members make a quorum, capabilities: [quorum, decision]}
   - {topic: who chairs the early permanence panel, capabilities: [quorum, sittings]}
   - {topic: substitutes for members, capabilities: [quorum]}
   - {topic: which members vote, capabilities: [quorum, decision]}
   - {topic: what happens when a sitting falls on a bank holiday, capabilities: [sittings, booking]}
-  - {topic: what happens when the day for papers is a bank holiday, capabilities: [paperwork, checkpoints, booking]}
-  - {topic: what follows when papers are late or missing, capabilities: [paperwork, checkpoints, booking]}
+  - {topic: what happens when the deadline for papers is a bank holiday, capabilities: [paperwork, checkpoints, booking]}
+  - {topic: what happens when papers are late or missing, capabilities: [paperwork, checkpoints, booking]}
   - {topic: taking papers off the list, capabilities: [booking, paperwork]}
-  - {topic: what gives way when no Monday fits, capabilities: [booking]}
+  - {topic: what happens when no Monday fits, capabilities: [booking]}
   - {topic: minutes and who receives them, capabilities: [follow_up]}
   - {topic: decision letters, capabilities: [decision, follow_up]}
   - {topic: when the actions after the panel are due, capabilities: [follow_up]}
@@ -34,9 +34,12 @@ clauses:
     at: Title and opening note
     topic: guidance
     kind: data
-    says: Which document these rules carry out, and the fuller one behind it, so that an answer can be traced to both.
-    reading: The guide bears no date and no version; the edition is called undated. The strategy is only pointed to, since
-      its text is not at hand.
+    says: >-
+      The rules name the guide that they implement and the fuller strategy behind it, so that each answer can be traced to
+      both.
+    reading: >-
+      The guide has no date or version, so the edition is called undated. The strategy was not available, so the rules only
+      refer to it.
     held_in:
       - edition
       - values: {names: [title, parent_document, guide_date, audience, strategy_pages]}
@@ -50,7 +53,7 @@ clauses:
     at: Whole document
     topic: guidance
     kind: text
-    says: Points on which the guide gives no rule. None is made up for them.
+    says: The guide has no rule on these points, and none is added here.
     values:
       silent_on:
         - quorum

@@ -1,4 +1,4 @@
-# The facts that a question to this council may carry beside the shared ones, and the codes that only its clauses name.
+# The facts that a question to this council may contain in addition to the shared ones, and the codes that only its clauses name.
 # Each fact has one name and one type; older names and forms are in older_names.yaml.
 
 codes:
@@ -10,18 +10,18 @@ codes:
   flags:
     title: Flags
     codes:
-      required_attendee_missing: {label: Somebody who has to be there is missing}
+      required_attendee_missing: {label: A required attendee is absent}
       early_permanence_panel_overdue: {label: The early permanence panel is overdue}
       first_planning_meeting_overdue: {label: The first planning meeting is overdue}
       sgo_referral_overdue: {label: The special guardianship referral is overdue}
-      initial_sections_overdue: {label: The first parts of the assessment report are overdue}
+      initial_sections_overdue: {label: The first sections of the assessment report are overdue}
       weeks_unchecked: {label: The list of admissions was not checked}
       panel_record_incomplete: {label: The record of the early permanence panel is incomplete}
       carer_talk_incomplete: {label: The talk with the carer is missing or incomplete}
       matching_meeting_missing: {label: No matching meeting is arranged}
       arp_sign_off_missing: {label: The business case is not signed off}
       pen_picture_incomplete: {label: The pen picture is not made by both workers or not sent to every carer}
-      responses_not_passed_on: {label: The replies have not reached both workers}
+      responses_not_passed_on: {label: The responses have not reached both workers}
   actions:
     title: Actions
     codes:
@@ -111,11 +111,11 @@ facts:
     type: { dated: { key: dated_on, members: { assessment: text, document: { code: documents }, id: answer,
       linked_by: { code: roles } } } }
     means: The assessments that the plan names, by their dates.
-  financial_package: { type: answer, means: "Whether money goes with the plan." }
-  arp_considered_on: { type: answer, means: "Whether, or when, the Access to Resources Panel looked at the money." }
+  financial_package: { type: answer, means: "Whether the plan has a financial package." }
+  arp_considered_on: { type: answer, means: "Whether, or when, the Access to Resources Panel considered the financial package." }
 
   # What the panel records.
-  record_fields: { type: { list: { code: null } }, means: "What the record of the panel holds." }
+  record_fields: { type: { list: { code: null } }, means: "What the record of the panel contains." }
   options_discussed: { type: answer, means: "The permanence options that the panel discussed." }
   plan_determined:
     type: { one_of: [{ code: options }, boolean] }
@@ -129,14 +129,14 @@ facts:
     means: Day of the first permanence planning meeting.
   initial_sections_completed_on:
     type: answer
-    means: Whether, or when, the first parts of the fostering permanency assessment report were filled in.
+    means: Whether, or when, the first sections of the fostering permanency assessment report were completed.
   actions_done:
     type: { entries: { key: action, list: actions, members: { done_on: date, done: boolean,
       status: { code: null } } } }
     means: The actions that were carried out.
-  family_finder_allocated_on: { type: answer, means: "Whether, or when, a family finder was named." }
+  family_finder_allocated_on: { type: answer, means: "Whether, or when, a family finder was allocated." }
   planning_meeting_agreed_on: { type: answer, means: "Whether, or when, the planning meeting was agreed." }
-  sgo_worker_allocated_on: { type: answer, means: "Whether, or when, a worker for special guardianship was named." }
+  sgo_worker_allocated_on: { type: answer, means: "Whether, or when, a worker for special guardianship was allocated." }
   sgo_referral_sent_on: { type: answer, means: "When the special guardianship referral went to the team manager." }
   sgo_recommendation_on: { type: date, means: "When special guardianship was recommended." }
   sgo_recommendation: { type: answer, means: "Whether special guardianship was recommended at the review." }
@@ -149,7 +149,7 @@ facts:
     type: { list: { record: { review_number: integer, recommended_on: date, option: { code: options } } } }
     means: The recommendations of special guardianship, each with its review or day.
 
-  # Who did a thing, and who got it, where the question says no more than that.
+  # Who carried out a step and who received a paper, if the question is not more specific.
   by: { type: *present, means: "The role that did what the question is about." }
   sent_to:
     type: { one_of: [integer, { entries: { key: role, members: { sent_on: date, sent: boolean, name: text } } },
@@ -177,33 +177,33 @@ facts:
   chief_officer_signed_on: { type: answer, means: "Whether, or when, the Chief Officer signed." }
   fee_reduction_requested_on: { type: answer, means: "Whether, or when, commissioning was asked for a lower fee." }
   explored_by: { type: *present, means: "Who talked with the carer, by role." }
-  explored_on: { type: date, means: "When the carer was talked with." }
+  explored_on: { type: date, means: "The date of the discussion with the carer." }
   topics:
     type: { entries: { key: topic, members: { discussed: boolean, discussed_on: date, not_applicable: boolean,
       status: { code: null } } } }
     means: Topics that were discussed with the carer before the match.
-  special_guardianship: { type: answer, means: "Whether special guardianship was talked about with the carer." }
-  transfer_to_council: { type: answer, means: "Whether a move to the council was discussed with the agency's carer." }
+  special_guardianship: { type: answer, means: "Whether special guardianship was discussed with the carer." }
+  transfer_to_council: { type: answer, means: "Whether a transfer to the council was discussed with the agency's carer." }
   topics_not_applicable:
     type: { list: { code: null } }
     means: Topics of the talk with the carer that do not apply.
-  arranged_by: { type: { code: roles }, means: "Who set the matching meeting up." }
-  matching_meeting_on: { type: answer, planned: true, means: "Whether, or for when, the matching meeting is set up." }
+  arranged_by: { type: { code: roles }, means: "Who arranged the matching meeting." }
+  matching_meeting_on: { type: answer, planned: true, means: "Whether, or for when, the matching meeting is arranged." }
   fostering_panel_on: { type: date, planned: true, means: "Day on which the fostering panel hears the match." }
   fostering_panel_attended_on:
     type: answer
-    means: Whether, or when, those who have to went to the fostering panel.
+    means: Whether, or when, the required people attended the fostering panel.
   bundle_assembled_on: { type: answer, means: "Whether, or when, the bundle was put together." }
-  complex_case: { type: boolean, means: "Whether somebody marked the case as complex." }
+  complex_case: { type: boolean, means: "Whether the case is marked as complex." }
   chair: { type: { code: null }, means: "The role that chaired the meeting." }
-  match_status: { type: { code: statuses }, means: "How far the match was when the question was asked." }
+  match_status: { type: { code: statuses }, means: "The status of the match at the time of the question." }
   recommended_by: { type: { code: null }, means: "Who recommended the match." }
-  ratified_by_name: { type: text, means: "The name of who ratified the match." }
+  ratified_by_name: { type: text, means: "The name of the person who ratified the match." }
   ratified_by:
     type: { one_of: [{ code: null }, { tells: { role: ratified_by, by: ratified_by, name: ratified_by_name,
       on: ratified_on, date: ratified_on, ratified_on: ratified_on } }] }
     means: The role that ratified the match, or a record of who ratified it and when.
-  internal_search_result: { type: { code: null }, means: "What the search among the council's own carers brought." }
+  internal_search_result: { type: { code: null }, means: "The result of the search among the council's own carers." }
   internal_carer_found: { type: answer, means: "Whether, or when, one of the council's own carers was found." }
   no_internal_resource:
     type: answer
@@ -226,9 +226,9 @@ facts:
   carers_not_sent:
     type: { one_of: [integer, { list: answer }] }
     means: The carers who were not sent the pen picture, or how many they are.
-  permission_on: { type: date, means: "The day on which a search outside was allowed." }
-  written_permission_on: { type: date, means: "The day on which a search outside was allowed in writing." }
-  permission_oral: { type: boolean, means: "Whether the permission was given by word of mouth only." }
+  permission_on: { type: date, means: "The day on which an external search was permitted." }
+  written_permission_on: { type: date, means: "The day on which an external search was permitted in writing." }
+  permission_oral: { type: boolean, means: "Whether the permission was only given orally." }
   permission_form:
     type: { one_of: [boolean, { code: null }, { tells: { form: permission_form, mode: permission_form,
       method: permission_form, written: permission_form, in_writing: permission_form, oral: permission_oral,
@@ -236,20 +236,20 @@ facts:
       permission_on: permission_on, by: given_by, role: given_by, given_by: given_by,
       emailed_to_placements_on: permission_emailed_to_placements_on,
       sent_to_placements_on: permission_emailed_to_placements_on } }] }
-    means: Whether, or in what form, the search outside was permitted, or a record of the permission.
-  given_by: { type: { code: null }, means: "The role that permitted the search outside." }
-  search_start: { type: date, planned: true, means: "The first day of the search outside." }
+    means: Whether, or in what form, the external search was permitted, or a record of the permission.
+  given_by: { type: { code: null }, means: "The role that permitted the external search." }
+  search_start: { type: date, planned: true, means: "The first day of the external search." }
   permission_emailed_to_placements_on:
     type: { one_of: [date, date_time] }
     means: When the placements team was e-mailed the permission.
-  responses_collated_on: { type: answer, means: "Whether, or when, the replies of the search outside were gathered." }
-  responses_passed_on: { type: answer, planned: true, means: "Whether, or when, the replies were passed on." }
-  responses_passed_to: { type: *present, means: "To whom the replies were passed, by role." }
+  responses_collated_on: { type: answer, means: "Whether, or when, the responses to the external search were collected." }
+  responses_passed_on: { type: answer, planned: true, means: "Whether, or when, the responses were passed on." }
+  responses_passed_to: { type: *present, means: "To whom the responses were passed, by role." }
 
   # What only stored records say: see recorded.yaml and recorded_matching.yaml.
   has_social_worker:
     type: boolean
-    means: Whether the case names a social worker. Every stored case has this fact, so it tells records from a question.
+    means: Whether the case names a social worker. Every stored case has this fact, so it distinguishes stored records from a question.
   last_left_care_on: { type: date, means: "When the child last left care." }
   plan_not_agreed: { type: { one_of: [{ code: options }, boolean] }, means: "The plan that the panel did not agree." }
   match_not_recommended_on: { type: date, means: "When the fostering panel made a recommendation that was not in favour of this match." }
@@ -262,7 +262,7 @@ facts:
   fostering_chosen_on: { type: date, means: "When a plan or the panel first chose permanent fostering." }
   adoption_chosen_on: { type: date, means: "When a plan or the panel first chose adoption." }
   guardianship_chosen_on: { type: date, means: "When a plan or the panel first chose special guardianship." }
-  sgo_advice_given_on: { type: date, means: "When the first assessments and the support plans were recommended on." }
+  sgo_advice_given_on: { type: date, means: "When recommendations were made on the initial assessments and the support plans." }
   match_counts_from: { type: date, means: "The start of care, or the last decision on a match. Earlier steps belong to another match." }
   match_work_on: { type: date, means: "The latest day on which a record called for work on a match." }
   match_final: { type: boolean, means: "Whether the last match is ratified and no work on another has begun." }

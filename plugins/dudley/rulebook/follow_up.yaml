@@ -1,15 +1,18 @@
-# What the panel's plan sets going.
+# The actions that follow from the panel's plan.
 
 clauses:
   - id: DUD-ACTION-01
     at: Outcomes from meeting, Fostering
     topic: action
     kind: rule
-    says: A plan of permanent fostering sets three things going. A family finder for fostering is named, a planning meeting
-      is agreed, and before it the social worker fills in the first parts of the fostering permanency assessment report.
-    reading: Which meeting these outcomes belong to is not said; they follow the early permanence panel. Before the planning
-      meeting means on an earlier day. Who names the family finder and who agrees the meeting is left open. A plan with a
-      later day than the one asked about sets nothing going yet, and nor does one that the panel puts off or does not agree.
+    says: >-
+      A plan of permanent fostering creates three actions. A fostering family finder is allocated and a planning meeting is
+      agreed. Before that meeting, the social worker completes the first sections of the fostering permanency assessment
+      report.
+    reading: >-
+      The guide does not say which meeting these outcomes follow, so the early permanence panel is assumed. The sections are
+      due by the day before the planning meeting. The guide does not say who allocates the family finder or agrees the
+      meeting. A plan creates no actions before its date, or if the panel defers it or does not agree it.
     values:
       option: permanent_fostering
       document: fostering_permanency_assessment_report
@@ -18,7 +21,7 @@ clauses:
     at: Outcomes from meeting, Adoption
     topic: action
     kind: rule
-    says: A plan of adoption sets two things going. A family finder for adoption is named and a planning meeting is agreed.
+    says: A plan of adoption creates two actions. An adoption family finder is allocated and a planning meeting is agreed.
     values:
       option: adoption
       strategy_page: 12
@@ -26,9 +29,10 @@ clauses:
     at: Outcomes from meeting, Special guardianship
     topic: action
     kind: rule
-    says: A plan of special guardianship sets four things going. A worker for it is named; the second statutory review
-      recommends it; the child's social worker sends the referral to the team manager for special guardianship; and the
-      first assessments and support plans are recommended on.
+    says: >-
+      A plan of special guardianship creates four actions. A special guardianship worker is allocated, and the second
+      statutory review recommends the plan. The child's social worker sends the referral to the special guardianship team
+      manager. Recommendations are made on the initial assessments and support plans.
     values:
       option: special_guardianship
       strategy_page: 17
@@ -76,9 +80,9 @@ rules:
       {fact: fostering_chosen_on, before: first_planning_meeting_on}]}
     drift_ends_when: {fact: initial_sections_completed_on, yes: true}
     step: once
-    message: The first parts of the fostering permanency assessment report were not filled in before the planning meeting.
+    message: The first sections of the fostering permanency assessment report were not completed before the planning meeting.
     matter: fostering_assessment_report
-    next_step: Complete the first parts of the report.
+    next_step: Complete the first sections of the report.
     when: *fostering
     rule:
       due_date:
@@ -101,16 +105,16 @@ rules:
         returns: {due: initial_sections_due_on, late: initial_sections_late}
     otherwise: {initial_sections_due_on: null, initial_sections_late: false}
 
-  # Nothing says what the plan is.
+  # The plan is unknown.
   - clauses: [DUD-ACTION-01]
     also: [checkpoints, exceptions]
     concerns: *of_a_plan
     responsible: social_worker
     settled_by: [option]
     step: once
-    message: The first parts of the fostering permanency assessment report were not filled in before the planning meeting.
+    message: The first sections of the fostering permanency assessment report were not completed before the planning meeting.
     matter: fostering_assessment_report
-    next_step: Complete the first parts of the report.
+    next_step: Complete the first sections of the report.
     when:
       all:
         - {fact: option, absent: true}

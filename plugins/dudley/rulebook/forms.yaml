@@ -1,4 +1,4 @@
-# What the early permanence panel and the workers write down about a child.
+# What the early permanence panel and the workers record about a child.
 
 forms:
   - code: early_permanence_record
@@ -13,9 +13,9 @@ forms:
           type: array
           maxItems: 20
           items: {type: string, pattern: '^[a-z][a-z0-9_]*$', maxLength: 80}
-          description: The options that were talked over.
-        planDetermined: {type: string, pattern: '^[a-z][a-z0-9_]*$', maxLength: 80, description: The plan that the panel found right.}
-        nextSteps: {type: string, minLength: 1, maxLength: 4000, description: What comes next.}
+          description: The options that were discussed.
+        planDetermined: {type: string, pattern: '^[a-z][a-z0-9_]*$', maxLength: 80, description: The plan that the panel chose.}
+        nextSteps: {type: string, minLength: 1, maxLength: 4000, description: The next steps.}
         firstPlanningMeetingOn: {type: string, format: date, description: Day of the first permanence planning meeting.}
         initialSgoAssessmentRecommendation: {type: string, maxLength: 4000, description: What is recommended on the first special guardianship assessments.}
         sgoSupportPlanRecommendation: {type: string, maxLength: 4000, description: What is recommended on the support plans.}
@@ -51,7 +51,7 @@ forms:
         talkedOn: {type: string, format: date, description: Day of the talk.}
         workers: {type: array, maxItems: 2, items: &worker {type: string, enum: [social_worker, fostering_permanency_worker]}, description: Who talked with the carer.}
         talkedAbout: {type: array, maxItems: 2, items: {type: string, enum: [special_guardianship, transfer_to_council]}, description: What was discussed.}
-        transferRuledOut: {type: boolean, description: Whether a move to the council does not apply to these carers.}
+        transferRuledOut: {type: boolean, description: Whether a transfer to the council does not apply to these carers.}
 
   - code: matching_meeting_report
     title: Report of the matching meeting
@@ -72,7 +72,7 @@ forms:
     schema:
       type: object
       additionalProperties: false
-      description: One record for each search for carers. It is changed as the search goes on.
+      description: One record for each search for carers. It is changed as the search continues.
       required: [beganOn]
       properties:
         beganOn: {type: string, format: date, description: When it was clear that carers have to be found.}
@@ -81,12 +81,12 @@ forms:
         pictureSentOn: {type: string, format: date, description: When it went to the council's own carers.}
         ownCarers: {type: integer, minimum: 0, maximum: 10000, description: How many of the council's own carers were active then.}
         ownCarersReached: {type: integer, minimum: 0, maximum: 10000, description: How many of them were sent it.}
-        ownCarersResult: {type: string, enum: [internal_carer_found, no_internal_resource], description: What the search among them brought.}
-        allowedOn: {type: string, format: date, description: When a search outside was allowed.}
-        allowedBy: {type: string, pattern: '^[a-z][a-z0-9_]*$', maxLength: 80, description: The role that allowed it.}
-        allowedInWriting: {type: boolean, description: Whether it was allowed in writing.}
+        ownCarersResult: {type: string, enum: [internal_carer_found, no_internal_resource], description: The result of the search among them.}
+        allowedOn: {type: string, format: date, description: When an external search was permitted.}
+        allowedBy: {type: string, pattern: '^[a-z][a-z0-9_]*$', maxLength: 80, description: The role that permitted it.}
+        allowedInWriting: {type: boolean, description: Whether the permission was in writing.}
         copyToPlacementsOn: {type: string, format: date, description: When the placements team was e-mailed the permission.}
-        outsideSearchFrom: {type: string, format: date, description: The first day of the search outside.}
-        repliesGatheredOn: {type: string, format: date, description: When the placements team had gathered the replies.}
-        repliesToSocialWorkerOn: {type: string, format: date, description: When the social worker got them.}
-        repliesToPermanencyWorkerOn: {type: string, format: date, description: When the permanency worker got them.}
+        outsideSearchFrom: {type: string, format: date, description: The first day of the external search.}
+        repliesGatheredOn: {type: string, format: date, description: When the placements team had collected the responses.}
+        repliesToSocialWorkerOn: {type: string, format: date, description: When the social worker received them.}
+        repliesToPermanencyWorkerOn: {type: string, format: date, description: When the permanency worker received them.}

@@ -1,4 +1,4 @@
-# Who holds a post beside the people who are recorded in it or appointed to it: roles of the API, and other posts.
+# Who holds a post in addition to the people who are recorded in it or appointed to it: roles of the API, and other posts.
 
 holders:
   head_of_service_lac: [head_of_service]

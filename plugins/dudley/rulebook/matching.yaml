@@ -1,16 +1,17 @@
-# Matching a child with long-term foster carers: the talk with the carer, the meeting, the bundle, the panel, the search.
+# Matching a child with long-term foster carers: the discussion with the carer, the meeting, the bundle, the panel, the search.
 
 clauses:
   - id: DUD-ACTION-04
     at: Single track plan of long-term fostering, Matched to existing internal carers; Match to IFA
     topic: action
     kind: rule
-    says: Before a match the carer is asked about special guardianship. With the council's own carers the social worker does
-      so; with an agency's carers the permanency worker and the social worker do it together and also talk about moving to
-      the council.
-    reading: The strategy says when a move is possible, and it is not at hand; so the move has to be marked as discussed or as
-      not applicable. Special guardianship has to be discussed. A talk on the day of the match or later is not before it, and
-      one that is still to come has discussed nothing. Without a carer there is nobody to talk with.
+    says: >-
+      Special guardianship is discussed with the carer before a match. For in-house carers, the social worker does this. For
+      agency carers, the permanency worker and the social worker do it together, and also discuss a transfer to the council.
+    reading: >-
+      The strategy says when a transfer is possible, but it was not available, so the transfer must be marked as discussed
+      or not applicable. Special guardianship must always be discussed. A discussion on or after the day of the match is too
+      late, and a planned one does not count. The clause does not apply if there is no carer.
     values:
       internal_match:
         topics: [special_guardianship]
@@ -22,8 +23,10 @@ clauses:
     at: Single track plan of long-term fostering, Matched to existing internal carers; Match to IFA
     topic: meeting
     kind: rule
-    says: The permanency worker sets up the matching meeting. If the case is complex, the fostering team manager chairs it.
-    reading: What is complex is not said, so somebody marks it. In other cases anybody may chair.
+    says: >-
+      The permanency worker arranges the matching meeting. If the case is complex, the fostering team manager chairs it.
+    reading: >-
+      The guide does not define a complex case, so a user marks the case as complex. In other cases anyone may chair.
     values:
       meeting: matching_meeting
       arranged_by: fostering_permanency_worker
@@ -32,7 +35,9 @@ clauses:
     at: Single track plan of long-term fostering, Match to IFA
     topic: action
     kind: rule
-    says: With an agency's carers the social worker asks commissioning for a lower fee, since the placement is to last.
+    says: >-
+      For agency carers, the social worker asks the commissioning team to seek a lower fee, because the placement will be
+      permanent.
     values:
       route: ifa_match
       by: social_worker
@@ -41,9 +46,12 @@ clauses:
     at: Single track plan of long-term fostering, Matched to existing internal carers; Match to IFA
     topic: paperwork
     kind: rule
-    says: Nine papers make the bundle for the fostering panel. The social worker writes one of them and the permanency worker
-      the others; what is missing is listed with who owes it.
-    reading: Criminal record checks and medicals share a line and are two papers. Both routes have the same bundle.
+    says: >-
+      The bundle for the fostering panel has nine papers. The social worker provides one and the permanency worker the other
+      eight. Missing papers are listed with the person responsible.
+    reading: >-
+      The guide lists criminal record checks and medicals on one line; they count as two papers. The bundle is the same for
+      in-house and agency carers.
     values:
       bundle:
         - {number: 1, document: matching_meeting_report, by: fostering_permanency_worker}
@@ -61,8 +69,9 @@ clauses:
     at: Single track plan of long-term fostering, Matched to existing internal carers; Match to IFA
     topic: attendance
     kind: rule
-    says: The social worker, the permanency worker and the foster carers go to the fostering panel, and the child where that
-      is right for the child.
+    says: >-
+      The social worker, the permanency worker and the foster carers attend the fostering panel. The child attends if
+      appropriate.
     values:
       forum: fostering_panel
       required_roles: [social_worker, fostering_permanency_worker, foster_carer]
@@ -71,10 +80,12 @@ clauses:
     at: Single track plan of long-term fostering, Family finding internal/external
     topic: action
     kind: rule
-    says: The social worker and the permanency worker make the child's pen picture together, and each of the council's own
-      carers is sent it. Until then the search inside is not done.
-    reading: The guide has no list of carers. Those count who are active on the day of sending. Before that day nobody was
-      sent it, and before the day on which it is made nobody made it.
+    says: >-
+      The social worker and the permanency worker write the child's pen picture together, and it is sent to every in-house
+      carer. The internal search is not complete until this is done.
+    reading: >-
+      The guide has no list of carers, so it means those who are active on the day of sending. The pen picture does not
+      count as written or sent before the recorded dates.
     values:
       by_all: [social_worker, fostering_permanency_worker]
       to: all internal carers
@@ -82,8 +93,8 @@ clauses:
     at: Single track plan of long-term fostering, Family finding internal/external
     topic: action
     kind: rule
-    says: Before the search outside runs, the social worker e-mails the placements team a copy of the permission.
-    reading: On the day of the start is in time. Nothing is flagged before the search has started.
+    says: Before the external search starts, the social worker e-mails a copy of the permission to the placements team.
+    reading: An e-mail on the day the search starts is in time. Nothing is flagged until the search has started.
     values:
       by: social_worker
       to: placements_team
@@ -93,9 +104,10 @@ clauses:
     at: Single track plan of long-term fostering, Family finding internal/external
     topic: action
     kind: rule
-    says: The placements team gathers the replies and passes them to the permanency worker of the case and to the social
-      worker. One of the two is not enough.
-    reading: Before the day on which the replies are passed on nobody has them.
+    says: >-
+      The placements team collects the responses and passes them to both the child's permanency worker and the social
+      worker.
+    reading: The responses do not count as received before the date on which they are passed on.
     values:
       by: placements_team
       to_all: [fostering_permanency_worker, social_worker]
@@ -201,7 +213,7 @@ rules:
   - clauses: [DUD-ACTION-04]
     also: [plan_check, routing, exceptions]
     responsible: social_worker
-    message: Special guardianship, and with an agency's carers a move to the council, was not explored as required before the match.
+    message: Special guardianship, and for agency carers a transfer to the council, was not explored as required before the match.
     matter: carer_talk
     next_step: Talk with the carer, and record who took part and what was discussed.
     unmet: [{result: exploration_complete, flag: carer_talk_incomplete, when: &stored {fact: has_social_worker, absent: false}}]
@@ -279,7 +291,7 @@ rules:
       any:
         - {fact: route, contains: ifa_match}
         - {all: [{fact: route, known: false}, {fact: provider_type, is: ifa}]}
-        # The fee is asked about, and nothing says whose carers they are.
+        # The question is about the fee, and the type of carer is unknown.
         - all:
             - {fact: route, absent: true}
             - {fact: provider_type, absent: true}
@@ -382,9 +394,9 @@ rules:
 
   - clauses: [DUD-ACTION-08]
     also: [plan_check, exceptions]
-    message: The replies of the search outside have not reached both the permanency worker and the social worker.
+    message: The responses to the external search have not reached both the permanency worker and the social worker.
     matter: external_search
-    next_step: Pass the replies to both workers.
+    next_step: Pass the responses to both workers.
     unmet: [{result: missing_recipients, flag: responses_not_passed_on, when: *stored}]
     concerns: {any: [{fact: responses_passed_to, absent: false}, {fact: responses_passed_on, absent: false}]}
     responsible: placements_team

@@ -1,13 +1,14 @@
-# How the early permanence panel learns of a child, and who tells whom.
+# How the early permanence panel is notified of a child, and who informs whom.
 
 clauses:
   - id: DUD-ROUTE-02
     at: Notification when a child becomes looked after
     topic: route
     kind: rule
-    says: Word of a child comes in one of two ways. For a child presented at the Legal Gateway Panel the Court Progression
-      Manager tells the social worker when the early permanence panel is.
-    reading: Of a child who came by the list of admissions alone this clause says nothing, and names nobody.
+    says: >-
+      The panel is notified of a child in one of two ways. If the child was presented at the Legal Gateway Panel, the Court
+      Progression Manager gives the social worker the date of the early permanence panel.
+    reading: This clause does not apply to a child who is only on the admissions list.
     values:
       route: legal_gateway_panel
       notified_by: court_progression_manager
@@ -17,10 +18,12 @@ clauses:
     at: Notification when a child becomes looked after
     topic: route
     kind: rule
-    says: A child found on the weekly list of admissions is invited by the permanency coordinator, in an e-mail to the social
-      worker and the team manager.
-    reading: Of a child who came through the gateway, too, this clause says nothing; there is one notice. A stored child
-      of whom no gateway is recorded came by the list.
+    says: >-
+      For a child on the weekly admissions list, the permanency coordinator e-mails a panel invitation to the social worker
+      and the team manager.
+    reading: >-
+      This clause does not apply if the child also came through the Legal Gateway, so there is only one notice. A stored
+      child with no Legal Gateway record is treated as coming from the admissions list.
     values:
       route: weekly_admissions_report
       notified_by: permanency_coordinator
@@ -31,10 +34,12 @@ clauses:
     at: Notification when a child becomes looked after
     topic: report
     kind: rule
-    says: The permanency coordinator goes through the list of admissions each week. Whoever is on it is invited, unless the
-      gateway has given a date already. A week without that check is flagged.
-    reading: A child who comes both ways gets one notice, and the date from the gateway stands. A child of the gateway who
-      is known to have no date yet is invited. A week counts as unchecked once its Sunday is over.
+    says: >-
+      The permanency coordinator checks the admissions list each week. Every child on it is invited, unless the Legal
+      Gateway has already given a date. A week without this check is flagged.
+    reading: >-
+      A child who comes by both routes gets one notice, and the Legal Gateway's date applies. A Legal Gateway child who is
+      known to have no date yet is invited. A week counts as unchecked once its Sunday has passed.
     values:
       report: weekly_admissions_report
       every: {amount: 1, unit: weeks}
@@ -43,9 +48,10 @@ clauses:
     at: Notification when a child becomes looked after; Achieving early permanence panel
     topic: attendance
     kind: rule
-    says: The social worker presents the child. After the admissions list the team manager is asked to come as well. Whoever
-      of them is missing is flagged.
-    reading: On the gateway's way the team manager is not mentioned and need not come.
+    says: >-
+      The social worker presents the child's case. For a child from the admissions list, the team manager is asked to attend
+      too. The absence of either is flagged.
+    reading: The guide does not mention the team manager for the Legal Gateway route, so they need not attend.
     values:
       required_roles:
         legal_gateway_panel: [social_worker]
@@ -72,7 +78,7 @@ duties:
     fact: report_checked_on
 
 rules:
-  # The gateway's date stands where a child comes both ways; a child known not to come from the gateway is found on the list.
+  # The gateway's date applies if a child comes by both routes. A child known not to come from the gateway is on the list.
   - clauses: [DUD-ROUTE-03]
     concerns: &by_the_list
       all:
@@ -163,7 +169,7 @@ rules:
               - {fact: request_type, is: permanent_fostering_match}
               - {all: [{fact: has_social_worker, absent: true}, {any: [{fact: route, contains: internal_match}, {fact: route, contains: ifa_match}]}]}
         - not: {any: [{fact: forum, is: matching_meeting}, {fact: panel, is: matching_meeting}]}
-    message: Somebody who has to present the child is not there.
+    message: A person who must present the child's case is absent.
     settled_by: [attended]
     certain_when: {fact: present, absent: false}
     rule:

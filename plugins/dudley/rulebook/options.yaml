@@ -1,11 +1,11 @@
-# The families of plan that the guide compares, and what speaks for each.
+# The groups of options that the guide compares, and the factors that favour each.
 
 clauses:
   - id: DUD-OPTION-01
     at: Identifying the right Permanence Plan, Options
     topic: option
     kind: data
-    says: Plans fall into three families, which the guide sets side by side.
+    says: The guide compares three groups of permanence options.
     held_in:
       - codes: {list: options, codes: [child_arrangements, special_guardianship, adoption, permanent_fostering]}
       - fact: {fact: plan_determined}
@@ -20,23 +20,23 @@ clauses:
     at: Identifying the right Permanence Plan, Options table, column 1
     topic: option
     kind: text
-    says: What speaks for a Child Arrangements or a Special Guardianship Order.
+    says: These factors favour a Child Arrangements Order or a Special Guardianship Order.
     values:
       options: [child_arrangements, special_guardianship]
       pointers:
-        - A home that the law secures is needed, but no new identity for life.
-        - A relative, a foster carer or somebody else is ready to act as a parent every day, for good.
-        - The council need no longer watch over and review; it may still have to arrange support.
-        - The child is closely bound to the carer, and an order would add to feeling safe and at home.
+        - The child needs a legally secure home, but not a lifelong change of identity.
+        - A relative, foster carer or other person is willing to take on everyday parenting permanently.
+        - The council no longer needs to monitor and review, but may still have to arrange support.
+        - The child has a close bond with the carer, and an order would help the child feel secure and settled.
   - id: DUD-OPTION-03
     at: Identifying the right Permanence Plan, Options table, column 2
     topic: option
     kind: text
-    says: What speaks for adoption.
+    says: These factors favour adoption.
     values:
       options: [adoption]
       pointers:
-        - Above all the child needs to belong to a family that is there for life.
+        - The child's main need is to belong to a family for life.
         - The birth parents cannot, or will not, share responsibility in the way the child needs, even if there is contact.
         - The child needs the chance of a new identity, with help to understand the past.
         - The child wishes to be adopted.
@@ -44,11 +44,11 @@ clauses:
     at: Identifying the right Permanence Plan, Options table, column 3
     topic: option
     kind: text
-    says: What speaks for permanent fostering.
+    says: These factors favour permanent fostering.
     values:
       options: [permanent_fostering]
       pointers:
-        - Above all a loving and stable family is needed while the birth family stays much involved.
-        - The child knows where they belong by birth, and has to live away from there.
-        - The council still has to keep an eye on how the child develops.
-        - The birth parents can and will carry part of the responsibility.
+        - The child mainly needs a loving, stable family, with the birth family still closely involved.
+        - The child identifies with the birth family, but has to live away from it.
+        - The council still needs to monitor the child's development.
+        - The birth parents can and will share some of the responsibility.

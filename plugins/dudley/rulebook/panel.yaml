@@ -5,10 +5,11 @@ clauses:
     at: Achieving early permanence panel
     topic: slot
     kind: rule
-    says: The panel sits on Mondays. A Monday that is a bank holiday has no sitting and is shown as left out.
-    reading: The guide only speaks of Monday's panel. That it sits each week follows from the weekly list and the limit of
-      two weeks. Bank holidays are not mentioned; a sitting is not moved for one, and neither is the limit. A sitting
-      entered on another day, or on a Monday that is left out, is taken and flagged.
+    says: The panel sits on Mondays. There is no sitting on a bank holiday, and that date is shown as skipped.
+    reading: >-
+      The guide only refers to a Monday panel. Weekly sittings are inferred from the weekly admissions list and the two-week
+      limit. The guide does not mention bank holidays, so neither the sitting nor the limit moves for one. A sitting entered
+      for another day or for a skipped Monday is accepted and flagged.
     values:
       weekday: monday
       every: {amount: 1, unit: weeks}
@@ -18,7 +19,7 @@ clauses:
     topic: membership
     kind: data
     says: Eight roles are represented on the panel.
-    reading: Who votes and who supports is not said; all eight count alike.
+    reading: The guide does not say who votes and who supports the panel, so all eight are treated equally.
     held_in:
       - posts:
           panel: early_permanence_panel
@@ -38,16 +39,16 @@ clauses:
     at: Achieving early permanence panel (silent)
     topic: quorum
     kind: rule
-    says: There is no quorum. A sitting is never refused for who is there; the roles that are not are listed.
-    reading: The guide is silent, so attendance is reported and nothing more.
+    says: The panel has no quorum. A sitting is never refused because of attendance, but absent roles are listed.
+    reading: The guide is silent, so attendance is only reported.
     values:
       quorum_number: null
   - id: DUD-CHAIR-01
     at: Achieving early permanence panel (silent)
     topic: chair
     kind: data
-    says: The guide names no chair; whoever took it is recorded.
-    reading: Anybody who is there may chair.
+    says: The guide does not name a chair. The person who chaired is recorded.
+    reading: Anyone present may chair.
     held_in:
       - operation: {operation: recordAttendance, member: /chair}
       - form: {form: early_permanence_record, fields: [chair]}
@@ -69,7 +70,7 @@ panels:
       - {role: court_progression_manager, clauses: [DUD-MEMBERSHIP-01]}
       - {role: adoption_team_manager, clauses: [DUD-MEMBERSHIP-01]}
       - {role: permanency_coordinator, clauses: [DUD-MEMBERSHIP-01]}
-  # It recommends matches; when it sits, and by when its papers are in, is not said.
+  # It recommends matches; the guide does not say when it sits or when its papers are due.
   - code: fostering_panel
     clauses: [DUD-ATTENDANCE-02, DUD-PAPERWORK-02, DUD-DECISION-04]
     sits: as_called
@@ -78,7 +79,7 @@ panels:
     request_types: [permanent_fostering_match]
 
 rules:
-  # Off the pattern is information, not a fault.
+  # A sitting on another day is reported as information only.
   - clauses: [DUD-SLOT-01]
     severity: information
     rule:

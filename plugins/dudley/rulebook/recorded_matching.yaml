@@ -41,7 +41,7 @@ recorded:
   - {fact: matching_meeting_chair, from: form, dated_by: met_on, since: match_counts_from, member: chair}
   - {fact: complex_case, from: form, dated_by: met_on, since: match_counts_from, member: marked_complex}
 
-  # The money for an agency's carers.
+  # The funding for agency carers.
   - {fact: fee_reduction_requested_on, from: follow_up, where: {code: request_fee_reduction}, since: match_counts_from, member: date}
   - {fact: business_case_completed_on, from: follow_up, where: {code: complete_and_send_arp_referral}, since: match_counts_from, member: date}
   - {fact: business_case_sent_on, from: follow_up, where: {code: complete_and_send_arp_referral}, since: match_counts_from, member: date}

@@ -1,4 +1,4 @@
-# One code for each worker, however the guide calls them.
+# One code for each role, even if the guide has several names for it.
 
 clauses:
   - id: DUD-ROLE-01
@@ -6,9 +6,9 @@ clauses:
       fostering
     topic: role
     kind: data
-    says: Workers are called several things in the guide; each has one code here.
-    reading: Every wording with permanence or permanency and worker means the permanency worker of the fostering service.
-      Where only a Service Manager is named, either of the two who sit on the panel will do.
+    says: The guide uses several names for some roles. Each role has one code here.
+    reading: Any title with "permanence" or "permanency" and "worker" means the fostering service's permanency worker.
+      If the guide only says Service Manager, either of the two on the panel is accepted.
     held_in:
       - codes:
           list: roles

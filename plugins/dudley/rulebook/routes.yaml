@@ -5,11 +5,13 @@ clauses:
     at: Single track plan of long-term fostering
     topic: route
     kind: rule
-    says: Once a single-track plan of long-term fostering is agreed, one of three routes is taken, by where the carers come
-      from.
-    reading: That there is no carer has to be known; where nothing is said of carers, no route is named. None is named, either,
-      for another plan, for one that is not the only one, or before the day of the plan. For a stored child the carers
-      are those of the placement, unless a record of family finding is open. After a decision on a match the steps begin anew.
+    says: >-
+      Once a single-track plan of long-term fostering is agreed, the case follows one of three routes: a match with in-house
+      carers, a match with agency carers, or family finding.
+    reading: >-
+      Family finding applies only if it is known that there is no carer. No route is given if nothing is known about carers,
+      if the plan is different or not single-track, or before the date of the plan. For a stored child, the carers are those
+      of the current placement, unless a family finding record is open. The steps start again after a decision on a match.
     values:
       routes:
         - {route: internal_match, when: provider_type = in_house}
@@ -24,9 +26,13 @@ clauses:
     at: Single track plan of long-term fostering, Matched to existing internal carers
     topic: route
     kind: rule
-    says: With the council's own carers there are seven steps. The answer is the first that was not taken, and who takes it.
-    reading: Nobody is named for booking the fostering panel; the permanency worker is assumed. Steps stand in the order of
-      the guide, but only ratifying after recommending is enforced. A match that is booked without a matching meeting is flagged.
+    says: >-
+      A match with in-house carers has seven steps. The answer gives the first outstanding step and who is responsible for
+      it.
+    reading: >-
+      The guide does not say who books the fostering panel, so the permanency worker is assumed. The steps are in the
+      guide's order, but the only order enforced is recommendation before ratification. A match that is booked without a
+      matching meeting is flagged.
     values:
       steps:
         - explore_sgo_with_carer
@@ -40,8 +46,9 @@ clauses:
     at: Single track plan of long-term fostering, Match to IFA
     topic: route
     kind: rule
-    says: With the carers of an agency there are ten steps. A lower fee is asked for, and the money goes to the Access to
-      Resources Panel and is signed off, before the fostering panel is booked.
+    says: >-
+      A match with agency carers has ten steps. Before the fostering panel is booked, a lower fee is requested, and the
+      funding is referred to the Access to Resources Panel and signed off.
     values:
       steps:
         - explore_sgo_and_transfer_with_carer
@@ -58,10 +65,12 @@ clauses:
     at: Single track plan of long-term fostering, Family finding internal/external
     topic: route
     kind: rule
-    says: Without a carer, a pen picture goes to all of the council's own carers. If none is found, a search outside is
-      allowed in writing and made, and then the steps with an agency follow.
-    reading: The guide does not say what happens when one of the council's own carers is found. The case then goes on with
-      the steps for those.
+    says: >-
+      If there is no carer, a pen picture is sent to all in-house carers. If none is found, an external search is approved
+      in writing and carried out, followed by the steps for agency carers.
+    reading: >-
+      The guide does not say what happens if an in-house carer is found. The case then follows the steps for in-house
+      carers.
     values:
       steps:
         - create_pen_picture
@@ -77,9 +86,10 @@ clauses:
     at: Single track plan of long-term fostering, Family finding internal/external
     topic: route
     kind: rule
-    says: After the search outside the case takes the steps with an agency, beginning with the first.
-    reading: Those steps begin with talking about special guardianship, and nothing excuses it. The replies must have been
-      passed on to both workers; a carer is taken to be chosen unless it is known that none is.
+    says: After the external search, the case follows the steps for agency carers from the beginning.
+    reading: >-
+      The first step, discussing special guardianship, is always required. The responses must have been passed to both
+      workers. A carer is assumed to have been chosen unless it is known that none was.
     values:
       from: family_finding
       to: ifa_match
@@ -95,7 +105,7 @@ rules:
         - &about_a_match
           all:
             - not: {fact: request_type, is_not: permanent_fostering_match}
-            # A stored child has carers whatever the plan is.
+            # A stored child has carers under any plan.
             - any:
                 - not: &stored {fact: has_social_worker, absent: false}
                 - &booked {any: [{fact: request_type, is: permanent_fostering_match}, {fact: match_booked_on, known: true}]}
@@ -115,7 +125,7 @@ rules:
     rule:
       lookup:
         rows:
-          # The carers who are looked for are not those with whom the child lives.
+          # During family finding, the child's current carers do not decide the route.
           - when: {all: [*search_recorded, {fact: route, contains: internal_match}]}
             gives: {route: internal_match, explore: [special_guardianship]}
           - when: {all: [*search_recorded, {fact: route, contains: ifa_match}]}
@@ -270,8 +280,8 @@ rules:
         by: by
     otherwise: {route: null, by: []}
 
-  # A carer of the council's own was found, on a day that is not still to come: the case goes on with those steps. Steps told
-  # by their number are those of the search, so that here only their names count.
+  # An in-house carer has been found, so the case follows the steps for in-house carers. Steps given by number belong to
+  # the search, so only step names count here.
   - clauses: [DUD-ROUTE-07]
     concerns: {fact: route, contains: family_finding}
     when:
