@@ -232,7 +232,7 @@ rules:
         returns: {missing: missing_roles}
     complete: [exploration_complete]
   - clauses: [DUD-ACTION-04]
-    also: [plan_check, routing]
+    also: [plan_check, routing, exceptions]
     concerns: *about_the_talk
     rule:
       checklist:

@@ -103,7 +103,7 @@ rules:
             flag: plan_change_not_endorsed
         since: plan_change_on
   - clauses: [ERY-DECISION-01]
-    also: [plan_check]
+    also: [plan_check, exceptions]
     concerns: *a_change
     when: { fact: option_after_change, known: true }
     repeats: { proposed_option: option_after_change }

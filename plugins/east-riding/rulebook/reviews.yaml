@@ -167,13 +167,14 @@ rules:
     rule:
       due_date:
         from: &from_start_of_care [{ fact: became_looked_after_on, offset: *second_review_period }]
-        started_when: { fact: looked_after, is: true }
+        started_when: { all: [ { fact: looked_after, is: true }, { fact: became_looked_after_on, absent: true } ] }
         met_by: [second_review_held_on]
         flag: second_review_overdue
         returns: { due: due_date, status: status, non_working_day: non_working_day }
     otherwise: { status: not_known }
   # If the date of the second review is unknown, the due date is still returned.
   - clauses: [ERY-DEADLINE-01]
+    also: [exceptions]
     concerns: &undated { fact: second_review_undated, is: true }
     when: *undated
     rule:

@@ -123,6 +123,11 @@ derived:
       - earlier_review_on
       - review_in_question_on
     if_unknown: ignore
+  review_list_starts_on:
+    means: The date from which the list of reviews is complete, even if it is after the date of the question.
+    date: reviews_known_from
+    planned: true
+    if_unknown: ignore
 
 rules:
   - clauses: [ERY-FREQUENCY-01]
@@ -136,7 +141,7 @@ rules:
     # It is certain if the question covers later reviews, without a gap after the last one that counts.
     certain_when:
       all:
-        - any: [ { fact: reviews_known_from, known: false }, { fact: review_interval_starts_on, on_or_after: reviews_known_from } ]
+        - any: [ { fact: review_list_starts_on, known: false }, { fact: review_interval_starts_on, on_or_after: review_list_starts_on } ]
         - any:
             - { fact: next_review_on, absent: false }
             - { fact: previous_review_on, absent: false }
@@ -144,7 +149,7 @@ rules:
             - { fact: reviews, absent: false }
     rule:
       due_date:
-        # The latest of these is always review_interval_starts_on. The others give the evidence their own names.
+        # The latest of these is review_interval_starts_on. The others are listed so that the evidence names them.
         from:
           - { fact: review_interval_starts_on, offset: *review_period }
           - { fact: previous_review_on, offset: *review_period }
