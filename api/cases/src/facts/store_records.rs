@@ -52,7 +52,7 @@ pub(super) async fn papers(
     Ok(())
 }
 
-/// The text of the advice is privileged, and is not read.
+/// The text of the advice and the reason for remote advice are privileged. They are left out, so that a draft cannot test them.
 pub(super) async fn advice(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -79,7 +79,9 @@ pub(super) async fn advice(
     )?;
     for (case, booking, given_by, given_on, details, at) in rows {
         let record = Record::new(RecordKind::LegalAdvice, given_on).with("given_by", given_by);
-        found.record(case, booking, at, record.with_content(object(details)));
+        let mut content = object(details);
+        content.retain(|name, _| matches!(name.as_str(), "kind" | "confirmedOn"));
+        found.record(case, booking, at, record.with_content(content));
     }
     Ok(())
 }
