@@ -164,7 +164,7 @@ pub(super) async fn note_approvals(
     if paper.approvals == before {
         return Ok(());
     }
-    let posts = Posts::of(context, context.services.today()).await?;
+    let posts = Posts::of(context, context.services.today()).await?.on_panel(&item.sitting.panel);
     let mut notes = OnBehalf::all_in(&paper.details);
     notes.retain(|note| paper.approvals.contains(&note.post));
     let added = paper.approvals.iter().filter(|post| !before.contains(post));
@@ -234,7 +234,8 @@ pub async fn keep_on_list(
     let answer = context.ask(Capability::Paperwork, today, facts.into_facts()).await?;
     refuse(policy, &[&answer], &MEMBERS, "/decidedBy")?;
     let Keeping { requested_by, decided_by, reason } = keeping;
-    let posts = Posts::of(context, today).await?.chaired_by(item.chairing());
+    let posts =
+        Posts::of(context, today).await?.on_panel(&item.sitting.panel).chaired_by(item.chairing());
     let note = posts.on_behalf(&decided_by, Some(&item.child.case));
     let maintained = Maintained { requested_by, decided_by, on: today, edition: answer.edition };
     let item = change(context, item, admits, reason, move |booking| {

@@ -38,8 +38,10 @@ const OF_EVERY_COUNCIL: [(&str, Role); 3] = [
 #[derive(Debug, Clone)]
 pub struct Posts<'a> {
     policy: &'a Policy,
-    /// The roles of the token and of the person's record, and the appointments whose term includes the day.
+    /// The roles of the token and of the person's record, and the other appointments whose term includes the day.
     roles: BTreeSet<String>,
+    /// The appointments as a chair, each with its panel. They give no post at the sittings of another panel.
+    chairs: Vec<(Code, Code)>,
     teams: Vec<String>,
     /// The panel of the sitting in question.
     panel: Option<Code>,
@@ -64,19 +66,26 @@ impl<'a> Posts<'a> {
         let of_token = Role::ALL.iter().filter(|role| caller.rights.has_role(**role));
         let mut roles: BTreeSet<String> = of_token.map(|role| role.as_str().to_owned()).collect();
         let mut teams = caller.scope.teams.clone();
+        let mut chairs = Vec::new();
         // A system writes the records of people, so it could give itself any post.
         if !caller.rights.has_role(Role::IntegrationClient) {
             if let Some(person) = person.as_ref().filter(|person| !person.has_left(on)) {
                 roles.extend(person.roles.iter().map(Code::to_string));
                 teams.extend(person.team.clone());
             }
-            let in_office = terms.iter().filter(|term| term.includes(on));
-            roles.extend(in_office.map(|term| term.role.to_string()));
+            for term in terms.iter().filter(|term| term.includes(on)) {
+                if term.role.as_str().split('_').any(|word| word == "chair") {
+                    chairs.push((term.role.clone(), term.panel.clone()));
+                } else {
+                    roles.insert(term.role.to_string());
+                }
+            }
         }
         let name = person.map(|person| person.name).or_else(|| Some(terms.last()?.name.clone()));
         Ok(Self {
             policy: context.policy(on)?,
             roles,
+            chairs,
             teams,
             panel: None,
             chairing: None,
@@ -90,6 +99,11 @@ impl<'a> Posts<'a> {
     #[must_use]
     pub fn chaired_by(self, chairing: Option<Code>) -> Self {
         Self { chairing, ..self }
+    }
+
+    /// The posts at the sittings of one panel.
+    pub(crate) fn on_panel(self, panel: &Code) -> Self {
+        Self { panel: Some(panel.clone()), ..self }
     }
 
     /// The posts for an item, with its chair as the attendance list has it.
@@ -181,7 +195,13 @@ impl<'a> Posts<'a> {
         let stated = self.policy.rulebook.holders.keys().map(Code::as_str);
         let others = stated.chain(OF_EVERY_COUNCIL.map(|(post, _)| post));
         let held = others.filter(|post| self.holds_itself(post, None));
-        self.roles.iter().map(String::as_str).chain(held).collect()
+        self.roles.iter().map(String::as_str).chain(self.chairs_here()).chain(held).collect()
+    }
+
+    fn chairs_here(&self) -> impl Iterator<Item = &str> {
+        let all = self.chairs.iter();
+        let here = all.filter(|(_, panel)| self.panel.as_ref().is_none_or(|own| own == panel));
+        here.map(|(role, _)| role.as_str())
     }
 
     fn note(&self, post: &Code, permitted: bool) -> OnBehalf {
@@ -209,7 +229,7 @@ impl<'a> Posts<'a> {
             (Some(Role::TeamManager), _, Some(team)) => {
                 self.roles.contains(role) && self.teams.contains(team)
             }
-            _ => self.roles.contains(role),
+            _ => self.roles.contains(role) || self.chairs_here().any(|own| own == role),
         }
     }
 }
