@@ -6,9 +6,10 @@ use permanence_core::code::camel;
 use permanence_core::contract::code::RECOMMENDATION_MISSING;
 use permanence_core::contract::fact;
 use permanence_core::mechanism::Mechanism;
-use permanence_core::rulebook::{Policy, Rule};
-use permanence_core::{Answer, Effect, FactName, Finding};
+use permanence_core::rulebook::{Panel, Policy, Rule};
+use permanence_core::{Answer, Code, Effect, FactName, Finding};
 use permanence_service::ask::fault;
+use permanence_service::codes::label;
 use permanence_service::{Fault, ServiceError};
 use serde_json::Value;
 
@@ -17,6 +18,9 @@ pub(crate) type Member = (&'static str, &'static str);
 
 /// Stands among the members for what a decision without agreement still lacks.
 pub(crate) const AFTER_DISSENT: &str = "after_dissent";
+
+/// Code of the error for a type of request that the panel does not hear.
+pub(crate) const NOT_PANEL_BUSINESS: &str = "request_type_not_panel_business";
 
 /// Errors of the shared vocabulary that are always about the same fact.
 const ALWAYS_ABOUT: [(&str, &str); 5] = [
@@ -49,6 +53,32 @@ pub(crate) fn refuse(
         }
     }
     if faults.is_empty() { Ok(()) } else { Err(ServiceError::Refused(faults)) }
+}
+
+/// Adds to the refusal of a type of request which other panels hear it.
+pub(crate) fn naming_other_panels(
+    mut error: ServiceError,
+    policy: &Policy,
+    panel: &Panel,
+    kind: &Code,
+) -> ServiceError {
+    if let ServiceError::Refused(faults) = &mut error
+        && !panel.hears(kind)
+        && let Some(sentence) = heard_by(policy, kind)
+    {
+        for fault in faults.iter_mut().filter(|fault| fault.code == NOT_PANEL_BUSINESS) {
+            fault.message = format!("{} {sentence}", fault.message);
+        }
+    }
+    error
+}
+
+/// A sentence with the panels that hear a type of request; `None` if there are none.
+pub(crate) fn heard_by(policy: &Policy, kind: &Code) -> Option<String> {
+    let panels = policy.rulebook.panels.iter().filter(|panel| panel.hears(kind));
+    let named = |panel: &Panel| format!("{} ({})", label(policy, panel.code.as_str()), panel.code);
+    let names: Vec<String> = panels.map(named).collect();
+    (!names.is_empty()).then(|| format!("This type of request is heard by: {}.", names.join(", ")))
 }
 
 fn pointers(policy: &Policy, finding: &Finding, members: &[Member]) -> Vec<String> {

@@ -57,17 +57,46 @@ impl CouncilContext {
     ///
     /// [`ServiceError::Invalid`] if the policy has no such panel.
     pub fn panel(&self, on: NaiveDate, code: Option<&str>) -> Result<&Panel, ServiceError> {
+        self.panel_at("/panel", on, code)
+    }
+
+    /// As [`Self::panel`], with the error at this member of the request.
+    pub fn panel_at(
+        &self,
+        pointer: &str,
+        on: NaiveDate,
+        code: Option<&str>,
+    ) -> Result<&Panel, ServiceError> {
         self.policy(on)?.panel(code).ok_or_else(|| {
-            let has_it = |policy: &Policy| policy.panel(code).is_some();
-            let message = match self.council.policy().editions().iter().any(has_it) {
-                true => format!("The council's policy has no such panel on {on}."),
-                false if self.policy(on).is_ok_and(|it| it.rulebook.panels.is_empty()) => {
+            let message = match self.days_of_panel(code) {
+                Some(days) => {
+                    format!("The council's policy has no such panel on {on}. It exists {days}.")
+                }
+                None if self.policy(on).is_ok_and(|it| it.rulebook.panels.is_empty()) => {
                     "The council's policy has no panel. Add one to its rulebook first.".to_owned()
                 }
-                false => "The council has no panel with this code.".to_owned(),
+                None => "The council has no panel with this code.".to_owned(),
             };
-            ServiceError::invalid("/panel", "unknown_code", message)
+            ServiceError::invalid(pointer, "unknown_code", message)
         })
+    }
+
+    /// The periods in which the policy has a panel, such as `from 2018-05-01 until 2026-12-31`; `None` if no edition has it.
+    fn days_of_panel(&self, code: Option<&str>) -> Option<String> {
+        let (mut words, mut had_it) = (Vec::new(), false);
+        for (index, policy) in self.council.policy().editions().iter().enumerate() {
+            let has_it = policy.panel(code).is_some();
+            // The first edition also applies to all earlier days.
+            let from = policy.rulebook.edition.effective_from.filter(|_| index > 0);
+            match from.filter(|_| has_it != had_it) {
+                Some(day) if has_it && words.is_empty() => words.push(format!("from {day}")),
+                Some(day) if has_it => words.push(format!("and from {day}")),
+                Some(day) => words.extend(day.pred_opt().map(|last| format!("until {last}"))),
+                None => {}
+            }
+            had_it = has_it;
+        }
+        (!words.is_empty()).then(|| words.join(" "))
     }
 
     pub async fn ask(

@@ -12,11 +12,15 @@ steps:
   has: { made: [{ heldOn: 2026-03-12, startTime: "10:00", endTime: "12:00" }] }
 - social_worker createBooking: { sittingId: $morning, requestType: final_care_plan, slotStartTime: "14:30" }
   status: 422
-  has: { errors: [{ code: outside_the_sitting }] }
+  has: { errors: [{ code: outside_the_sitting, clauses: [ANY-DAYS-04] }] }
+- social_worker createBooking: { sittingId: $morning, requestType: final_care_plan, slotStartTime: "09:00" }
+  status: 422
+  has: { errors: [{ code: outside_the_sitting, clauses: [ANY-DAYS-04] }] }
 - social_worker createBooking: { sittingId: $afternoon, requestType: admission, slotStartTime: "14:30" }
 - social_worker createBooking: { sittingId: $morning, requestType: therapy }
   status: 422
   has: { errors: [{ code: request_type_not_panel_business }] }
+  says: [(access_to_resources_panel)]
 - panel_administrator createSitting: { panel: permanence_panel, heldOn: 2026-03-19, startTime: "15:00" }
   has: { made: [{ endTime: null, offPattern: true }] }
   finds: { ANY-DAYS-04: [off_pattern_panel_date, off_pattern_panel_time] }
@@ -32,6 +36,7 @@ steps:
 
 - panel_administrator createSitting: { panel: access_to_resources_panel, heldOn: 2018-04-23 }
   status: 422
+  says: [It exists from 2018-05-01 until 2026-12-31.]
 - panel_administrator createSitting: { panel: access_to_resources_panel, from: 2018-04-23, to: 2018-05-14 }
   status: 422
 - panel_administrator createSitting: { panel: access_to_resources_panel, from: 2026-12-01, to: 2027-01-31 }
@@ -41,3 +46,4 @@ steps:
 - panel_administrator updateSitting: { heldOn: 2018-04-23, reason: It was entered wrongly. }
   status: 422
   has: { errors: [{ pointer: /heldOn }] }
+  says: [It exists from 2018-05-01 until 2026-12-31.]

@@ -10,6 +10,7 @@ steps:
 - panel_chair recordUrgentDecision: { <<: *urgent, panel: legal_gateway_panel }
   status: 422
   has: { errors: [{ pointer: /panel, code: request_type_not_panel_business }] }
+  says: [(challenge_panel)]
 - panel_chair recordUrgentDecision: { <<: *urgent, decidedBy: head_of_service }
   name: admission
   has: { ratification: { panel: challenge_panel, dueOn: 2026-03-05 } }

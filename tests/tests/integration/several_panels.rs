@@ -25,7 +25,9 @@ fn panels() -> Vec<Value> {
             "sits": { "weekly": ["monday"] }, "papers": "not_said" }),
     ];
     for panel in &mut panels {
-        (panel["clauses"], panel["on_bank_holiday"]) = (json!([]), json!("skip"));
+        let clauses =
+            if panel["code"] == "permanence_panel" { json!(["ANY-DAYS-04"]) } else { json!([]) };
+        (panel["clauses"], panel["on_bank_holiday"]) = (clauses, json!("skip"));
     }
     panels
 }

@@ -28,8 +28,8 @@ use crate::follow_ups::cancellation::cancel_notices_in_txn;
 use crate::follow_ups::creation::asked_for;
 use crate::sittings::free::{Wanted, rooms_after};
 use crate::sittings::places::{
-    MAX_TRIES, Place, check_place_in_txn, check_return_in_txn, join_in_txn, lost_slot, places,
-    taken,
+    MAX_TRIES, Place, check_place_in_txn, check_return_in_txn, citing_hours, join_in_txn,
+    lost_slot, places, taken,
 };
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_lock_in_txn;
@@ -185,7 +185,8 @@ async fn move_once(
         &sitting,
         &mut others,
         ItemId::generate(),
-    )?;
+    )
+    .map_err(|rejection| citing_hours(context, &sitting, &to, rejection))?;
     let carried = Carried { papers: item.papers, advice: item.advice };
     let admitted = admit(context, moved, (child, sitting, others), carried).await?;
     let asked = asked_for(&admitted.judgement.booking);

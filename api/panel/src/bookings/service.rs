@@ -24,8 +24,9 @@ use crate::due_work::item::{complete_in_txn, due};
 use crate::due_work::{About, Extent, catch_up, settled_item, settled_item_with_notices};
 use crate::follow_ups::creation::asked_for;
 use crate::follow_ups::service::{Origin, create_in_txn};
+use crate::refusal::{NOT_PANEL_BUSINESS, naming_other_panels};
 use crate::sittings::places::{
-    MAX_TRIES, Place, check_place_in_txn, join_in_txn, lost_slot, places, taken,
+    MAX_TRIES, Place, check_place_in_txn, citing_hours, join_in_txn, lost_slot, places, taken,
 };
 use crate::sittings::record::Sitting;
 
@@ -151,7 +152,8 @@ async fn plan(
         &sitting,
         &mut others,
         ItemId::generate(),
-    )?;
+    )
+    .map_err(|rejection| citing_hours(context, &sitting, &new.place, rejection))?;
     let carried = match new.continues {
         Some(earlier) => carried_over(context, earlier, &booking).await?,
         None => Carried::default(),
@@ -183,11 +185,15 @@ pub(crate) async fn admit(
         notices: Vec::new(),
     };
     let judgement = item.judge(context, today).await?;
-    refuse_blocked([&judgement.routing, &judgement.booking], "/requestType")?;
+    let allowed = refuse_blocked([&judgement.routing, &judgement.booking], "/requestType");
     // A panel that a later edition adds can be booked ahead.
     let (code, later) = (Some(item.sitting.panel.as_str()), context.policy(item.sitting.held_on)?);
-    if let Some(panel) = policy.panel(code).or_else(|| later.panel(code)) {
-        panel_takes(policy, panel, &item.booking.request_type, &judgement.routing)?;
+    let kind = &item.booking.request_type;
+    match [policy, later].into_iter().find_map(|it| Some((it, it.panel(code)?))) {
+        Some((edition, panel)) => allowed
+            .and_then(|()| panel_takes(policy, panel, kind, &judgement.routing))
+            .map_err(|error| naming_other_panels(error, edition, panel, kind))?,
+        None => allowed?,
     }
     Ok(Judged { item, judgement })
 }
@@ -205,8 +211,7 @@ fn panel_takes(
     let cited = Output::InRemit.clauses(policy, routing);
     let clauses = if cited.is_empty() { panel.clauses.clone() } else { cited };
     let message = "The panel does not hear this type of request.";
-    let fault =
-        Fault::new("/requestType", "request_type_not_panel_business", message).citing(clauses);
+    let fault = Fault::new("/requestType", NOT_PANEL_BUSINESS, message).citing(clauses);
     Err(ServiceError::Refused(vec![fault]))
 }
 

@@ -23,7 +23,7 @@ use super::recorder::{note_posts, recorder};
 use super::service::{Decided, NewDecision, create_in_txn, keep};
 use crate::follow_ups::creation::arising;
 use crate::follow_ups::service::Draft;
-use crate::refusal::refuse;
+use crate::refusal::{NOT_PANEL_BUSINESS, naming_other_panels, refuse};
 use crate::sittings::service::days_after;
 
 #[derive(Debug, Clone, PartialEq)]
@@ -148,8 +148,9 @@ fn panel_of<'a>(
         return Ok(Some(panel));
     }
     let message = "The panel does not hear this type of request.";
-    let fault = Fault::new("/panel", "request_type_not_panel_business", message);
-    Err(ServiceError::Refused(vec![fault.citing(panel.clauses.iter().cloned())]))
+    let fault = Fault::new("/panel", NOT_PANEL_BUSINESS, message);
+    let error = ServiceError::Refused(vec![fault.citing(panel.clauses.iter().cloned())]);
+    Err(naming_other_panels(error, context.policy(on)?, panel, &new.request_type))
 }
 
 /// The dates of the scheduled sittings after a day. `None` if there are none; the policy then uses the panel's pattern.

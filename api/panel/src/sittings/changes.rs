@@ -70,9 +70,8 @@ pub async fn update(
     let policy = context.policy(after.held_on)?;
     let panel = policy.panel(Some(after.panel.as_str()));
     let sits = panel.map(|panel| panel.sits);
-    if panel.is_none() && after.held_on != before.held_on {
-        let message = "The council's policy has no such panel on this date.";
-        return Err(ServiceError::invalid("/heldOn", "unknown_code", message));
+    if after.held_on != before.held_on {
+        context.panel_at("/heldOn", after.held_on, Some(after.panel.as_str()))?;
     }
     let timed = changes.starts_at.is_some() || changes.ends_at.is_some();
     let timed = timed || !changes.sessions.is_empty();

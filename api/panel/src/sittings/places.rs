@@ -4,10 +4,11 @@ use chrono::NaiveDate;
 use permanence_cases::child::{Child, child_load};
 use permanence_cases::closure::{refuse_closed, refuse_closed_in_txn};
 use permanence_core::CouncilCode;
-use permanence_core::panel::places;
 use permanence_core::panel::places::{
     SITTING_FULL, SLOT_TAKEN, check_free, check_place, slot_taken,
 };
+use permanence_core::panel::{Hours, places};
+use permanence_core::rejection::Rejection;
 use permanence_service::records::RecordIds;
 use permanence_service::{CouncilContext, Fault, ServiceError, Unit};
 use permanence_store::ids::{BookingId, CaseId, SittingId};
@@ -57,6 +58,30 @@ pub(crate) async fn places(
         }
         _ => Err(ServiceError::Invalid(faults)),
     }
+}
+
+/// Cites the panel's clauses for a slot outside the sitting, if the hour that it misses is the policy's.
+pub(crate) fn citing_hours(
+    context: &CouncilContext,
+    sitting: &Sitting,
+    place: &Place,
+    rejection: Rejection,
+) -> ServiceError {
+    let policy = context.policy(sitting.held_on).ok();
+    let panel = policy.and_then(|policy| policy.panel(Some(sitting.panel.as_str())));
+    let is_early = place.slot_starts_at.is_some_and(|start| Some(start) < sitting.starts_at);
+    let closes_at = Hours::of(sitting, sitting.session(place.session.as_ref())).closes_at;
+    let panel = panel.filter(|panel| match is_early {
+        true => panel.ends_by.is_some() && sitting.starts_at == panel.starts_from,
+        false => panel.ends_by.is_some() && closes_at == panel.ends_by,
+    });
+    let mut error = ServiceError::from(rejection);
+    if let (ServiceError::Invalid(faults), Some(panel)) = (&mut error, panel) {
+        for fault in faults.iter_mut().filter(|fault| fault.code == "outside_the_sitting") {
+            fault.clauses.clone_from(&panel.clauses);
+        }
+    }
+    error
 }
 
 /// Marks the booking of a sibling as part of the same item, if it still has the place that the new booking shares.

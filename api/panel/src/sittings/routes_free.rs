@@ -10,6 +10,7 @@ use permanence_http::{Json, Query, Reply, Routes};
 use super::free::{FreeSitting, Wanted, next_free};
 use super::texts::SittingTexts;
 use super::views::SittingView;
+use crate::refusal::heard_by;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(get_next_free_sitting);
@@ -84,7 +85,7 @@ async fn get_next_free_sitting(
     let request_type = kind.ok_or_else(|| Problem::internal("a valid code was not read"))?;
     let wanted = Wanted { request_type, service: query.service.clone(), panel, from };
     if wanted.panels(context.policy(from)?).next().is_none() {
-        return Err(not_heard());
+        return Err(not_heard(heard_by(context.policy(from)?, &wanted.request_type)));
     }
     let mut found = next_free(&context, wanted).await?;
     if let Some(free) = &mut found {
@@ -93,8 +94,8 @@ async fn get_next_free_sitting(
     Ok(Json(FreeSittingView::from(found)))
 }
 
-fn not_heard() -> Problem {
-    let message = "No panel hears this type of request.";
+fn not_heard(elsewhere: Option<String>) -> Problem {
+    let message = elsewhere.as_deref().unwrap_or("No panel hears this type of request.");
     let fault = FieldError::at(Place::Query, "/requestType", "not_panel_business", message);
     Problem::new(ProblemCode::BadQuery, message).with([fault])
 }
