@@ -1,11 +1,14 @@
-//! The decision maker of a panel that only recommends: when they receive a recommendation, and whether they are a member.
+//! The decision maker of a panel that only recommends: when they receive a recommendation and decide on it, and whether they are a member.
 
 use chrono::NaiveDate;
 use permanence_core::Code;
+use permanence_core::contract::code::task::OBTAIN_DECISION;
+use permanence_core::contract::record::RecordKind;
 use permanence_core::rulebook::{Panel, Part};
 use permanence_service::{CouncilContext, ServiceError, Unit};
 use permanence_store::ids::DecisionId;
 
+use super::recommendation::recommendation_of;
 use super::record::DecisionKind;
 use super::service::NewDecision;
 use super::store::decision_get;
@@ -13,6 +16,11 @@ use crate::attendance::quorum::names;
 use crate::attendance::record::{Attendance, Capacity};
 use crate::attendance::terms::all_terms;
 use crate::bookings::item::Item;
+use crate::bookings::record::Booking;
+use crate::follow_ups::cancellation::cancel_overdue_in_txn;
+use crate::follow_ups::completion::complete_by_record;
+use crate::follow_ups::record::FollowUpState;
+use crate::follow_ups::store::follow_up_list_of_booking;
 use crate::minutes::record::Minutes;
 use crate::people::names::{Names, is_same_name};
 use crate::sittings::service::get as sitting;
@@ -48,6 +56,40 @@ pub(crate) async fn received_in_txn(
         {
             made.note(|details| details.minutes_received_on = Some(on));
             unit.update(made, None).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Whether this is the decision of a panel's decision maker, who does not decide at the sitting.
+pub(super) fn decides_later(
+    context: &CouncilContext,
+    item: &Item,
+    new: &NewDecision,
+) -> Result<bool, ServiceError> {
+    let panel = context.policy(item.sitting.held_on)?.panel(Some(item.sitting.panel.as_str()));
+    Ok(panel.and_then(|panel| panel.recommends.as_ref()).is_some_and(|recommends| {
+        recommendation_of(&item.booking).is_some()
+            || new.decided_by.as_ref().is_some_and(|role| recommends.to.contains(role))
+    }))
+}
+
+/// Completes the task that the decision maker has had since they received the recommendation.
+pub(super) async fn decided_in_txn(
+    unit: &mut Unit<'_>,
+    booking: &Booking,
+    on: NaiveDate,
+) -> Result<(), ServiceError> {
+    let Some(id) = recommendation_of(booking) else { return Ok(()) };
+    let made = decision_get(unit.tx, unit.council, id).await?;
+    if made.is_none_or(|made| made.details().minutes_received_on.is_none()) {
+        return Ok(());
+    }
+    for mut task in follow_up_list_of_booking(unit.tx, unit.council, booking.id).await? {
+        if task.code == *OBTAIN_DECISION && task.status == FollowUpState::Open {
+            complete_by_record(&mut task, RecordKind::Decision, on);
+            let task = unit.update(task, None).await?;
+            cancel_overdue_in_txn(unit, &task).await?;
         }
     }
     Ok(())

@@ -15,7 +15,7 @@ use permanence_service::{CouncilContext, Fault, ServiceError};
 use serde_json::json;
 use sha2::{Digest as _, Sha256};
 
-use super::decision_maker::is_member;
+use super::decision_maker::{decides_later, is_member};
 use super::preparation::prepare;
 use super::record::Decision;
 use super::service::NewDecision;
@@ -56,8 +56,9 @@ pub(crate) async fn judge_item(
     item: Item,
     new: &NewDecision,
 ) -> Result<Planned, ServiceError> {
-    let decided_on = new.decided_on.unwrap_or(item.sitting.held_on);
     let today = context.services.today();
+    let usual = if decides_later(context, &item, new)? { today } else { item.sitting.held_on };
+    let decided_on = new.decided_on.unwrap_or(usual);
     not_before_sitting(decided_on, item.sitting.held_on, today)?;
     check(context, new, decided_on, today)?;
     reviewed_later(new, decided_on)?;

@@ -94,7 +94,8 @@ pub struct DecisionRecord {
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "panel_chair")]
     pub decided_by: Option<String>,
-    /// Date of the decision, not in the future and not before the sitting. Default: the date of the sitting.
+    /// Date of the decision, not in the future and not before the sitting. Default: the date of the sitting. If the panel only
+    /// recommends, the default for the decision on its recommendation is today, and a correction keeps the date.
     #[schema(example = "2026-02-25")]
     pub decided_on: Option<NaiveDate>,
     /// Actions set by the panel, in addition to those required by the policy.

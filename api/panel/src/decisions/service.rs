@@ -16,6 +16,7 @@ use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value};
 
 use super::awaited::{as_recommended, make_room_in_txn};
+use super::decision_maker::decided_in_txn;
 use super::judgement::{Planned, judge_item};
 use super::record::{
     Decision, DecisionCursor, DecisionFilter, DecisionKind, DecisionPage, MemberView,
@@ -47,7 +48,7 @@ pub struct NewDecision {
     pub chair_decision: Option<Code>,
     /// Role that decided. Default: as in the policy.
     pub decided_by: Option<Code>,
-    /// Date of the decision. Default: the date of the sitting.
+    /// Date of the decision. Default: the date of the sitting; today for the decision maker of a panel that only recommends.
     pub decided_on: Option<NaiveDate>,
     /// Actions set by the panel.
     pub actions: Vec<NewAction>,
@@ -124,7 +125,8 @@ pub(crate) async fn write_in_txn(
     let decision = create_in_txn(unit, decision, None).await?;
     booking.status = booking.after(BookingMove::Decide)?;
     booking.status_reason = Some(decision.outcome.to_string());
-    unit.update(booking, None).await?;
+    let booking = unit.update(booking, None).await?;
+    decided_in_txn(unit, &booking, decision.decided_on).await?;
     held_in_txn(unit, item.sitting.id).await?;
     keep(unit, decision, item.child.case, drafts).await
 }

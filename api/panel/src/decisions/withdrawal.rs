@@ -8,6 +8,7 @@ use permanence_service::{
 };
 use permanence_store::ids::DecisionId;
 
+use super::decision_maker::decides_later;
 use super::judgement::judge_item;
 use super::ratification::{Ratification, await_again_in_txn};
 use super::recommendation::forget;
@@ -82,6 +83,9 @@ pub async fn correct(
         item.booking.status = item.booking.after(BookingMove::Reopen)?;
         // The withdrawal, which comes first, changes the booking once.
         item.booking.version += 1;
+        // A correction does not make the decision maker late.
+        let same_day = decides_later(context, &item, &new)?.then_some(decision.decided_on);
+        let new = NewDecision { decided_on: new.decided_on.or(same_day), ..new.clone() };
         let (item, mut corrected, drafts) =
             judge_item(context, item, &new).await.map_err(|error| error.below("/decision"))?;
         corrected.note(|details| details.corrects = Some(id));

@@ -1,6 +1,8 @@
 //! Follow-ups that exist while their cause lasts: each is created once for an occasion, and cancelled when the cause is gone.
 
 use chrono::{DateTime, Days, NaiveDate, Utc};
+use permanence_core::contract::code::task::OBTAIN_DECISION;
+use permanence_core::contract::record::RecordKind;
 use permanence_service::fact_sheet::local_day;
 
 use super::file::File;
@@ -48,7 +50,13 @@ impl Wanted {
         let details = one.details();
         let is_closed = one.status == FollowUpState::Completed || details.cancelled_by.is_some();
         let is_later = self.origin.booking_id.is_none() && one.completed_on > Some(self.on);
-        self.is(one) && is_closed && (details.occasion_on == Some(self.on) || is_later)
+        // If a decision is wanted again, the one that completed the task was withdrawn.
+        let is_undone = one.code == *OBTAIN_DECISION
+            && details.completed_by_record == Some(RecordKind::Decision);
+        self.is(one)
+            && is_closed
+            && !is_undone
+            && (details.occasion_on == Some(self.on) || is_later)
     }
 
     /// The follow-up to create today, given those that have dealt with this occasion.

@@ -62,10 +62,13 @@ steps:
     { outcome: approved, decidedBy: fostering_agency_decision_maker, onBehalfOf: sam sample, rationale: As recommended. }
   refused: { ANY-DECISION-01: decided_by_panel_member }
 - head_of_service recordDecision:
-    { outcome: approved, decidedBy: fostering_agency_decision_maker, decidedOn: 2026-04-13, rationale: As the panel recommends. }
+    { outcome: approved, decidedBy: fostering_agency_decision_maker, rationale: As the panel recommends. }
   name: decision
+  has: { decidedOn: 2026-04-13 }
   clears: [ANY-DECISION-01]
   gives: { ANY-NOTICE-01: [{ code: give_decision_orally, dueOn: 2026-04-15 }, { code: send_decision_letter, dueOn: 2026-04-20 }] }
+- head_of_service listActions: { code: obtain_decision, status: completed }
+  has: { items: [{ dueOn: 2026-04-10, completedOn: 2026-04-13 }] }
 - day: 2026-04-21
 - head_of_service listExceptions:
   clears: [ANY-DECISION-02]
