@@ -21,7 +21,7 @@ use crate::cli::Failure;
 use crate::stories::{self, Book};
 
 /// Facts that say which sitting a question is about. The server supplies them, so an officer need not check them.
-const OF_THE_CALENDAR: [&str; 8] = [
+const OF_THE_CALENDAR: [&str; 7] = [
     fact::PANEL,
     fact::PANEL_DATES,
     fact::ANCHOR_DATE,
@@ -29,7 +29,6 @@ const OF_THE_CALENDAR: [&str; 8] = [
     fact::FULL_SITTINGS,
     fact::DEFERRED_ON,
     "asked_at",
-    Step::TRACKED_FROM,
 ];
 
 /// Options of the command.
@@ -86,15 +85,20 @@ fn describe(policy: &Policy, clause: &Clause, out: &mut impl Write) -> Result<()
     if !flags.is_empty() {
         writeln!(out, "  finding: {}", Vec::from_iter(flags).join(", "))?;
     }
+    if policy.rules_of(&clause.id).any(|rule| rule.step.is_some()) {
+        writeln!(out, "  for imported children, set: {}", Step::TRACKED_FROM)?;
+    }
     let mut facts: BTreeSet<FactName> = BTreeSet::new();
     policy.rules_of(&clause.id).for_each(|rule| rule.named_facts(&mut facts));
     facts.extend(policy.facts_of(&clause.id));
     // An entry of a checklist can be sent as a fact of its own, but stored papers need none.
     let is_shown = |name: &FactName| {
-        let fact = policy.dictionary().get(name.as_str());
+        let defined = policy.dictionary().get(name.as_str());
         !OF_THE_CALENDAR.contains(&name.as_str())
             && !Context::PERIOD.contains(&name.as_str())
-            && fact.is_some_and(|fact| fact.kind != FactType::Answer)
+            && !name.as_str().ends_with("tracked_from")
+            && *name != fact::RECORDS_KNOWN_TO
+            && defined.is_some_and(|it| it.kind != FactType::Answer)
     };
     let mut origins: Vec<(String, Vec<&str>)> = Vec::new();
     for fact in facts.iter().filter(|name| is_shown(name)) {

@@ -164,7 +164,8 @@ fn editions(files: &[Node], report: &mut Report, examples: &mut Vec<Example>) ->
     let mut folders: BTreeMap<&Path, Vec<Node>> = BTreeMap::new();
     let is_shared = |(key, content): &(Node, Node)| {
         let is_empty = content.is_null() || (content.word().is_none() && content.all().len() == 1);
-        is_empty || matches!(key.word(), Some("format" | "council"))
+        let key = key.word().unwrap_or_default();
+        matches!(key, "format" | "council") || (is_empty && draft::KEYS.contains(&key))
     };
     let has_more = |file: &&Node| !file.entries().iter().all(is_shared);
     let is_bare = !files.iter().any(|file| has_more(&file));

@@ -73,6 +73,11 @@ clauses:
         as_of: 2026-03-17
         facts: { date_of_birth: 2020-01-01, became_looked_after_on: 2026-03-02 }
         expect: { status: not_known, missing: [planning_meetings] }
+      - about: an import cannot show meetings
+        as_of: 2026-03-17
+        facts: &imported { date_of_birth: 2020-01-01, became_looked_after_on: 2026-03-02, planning_meetings: [], records_known_to: 2026-03-17 }
+        expect: { certainty: cannot_be_known, missing: [steps_tracked_from] }
+      - { as_of: 2026-03-17, facts: { <<: *imported, steps_tracked_from: 2026-01-01 }, expect: { certainty: certain } }
       - about: the child has left care
         as_of: 2026-03-17
         facts: { date_of_birth: 2020-01-01, became_looked_after_on: 2026-03-02, planning_meetings: [], looked_after: false }

@@ -24,7 +24,7 @@ fn the_examples_give_their_answers_without_a_warning() {
     let compiled = compiled(ANYTOWN).unwrap();
     let outcome = compiled.run_examples();
     assert_eq!((outcome.failures, compiled.warnings), (vec![], vec![]));
-    assert_eq!(outcome.passed, 11);
+    assert_eq!(outcome.passed, 13);
 }
 
 #[test]

@@ -127,6 +127,14 @@ fn several_mistakes_are_reported_together_in_the_order_of_the_file() {
 }
 
 #[test]
+fn an_unknown_key_is_a_mistake_even_without_a_value() {
+    let problems =
+        compiled(&format!("{}pannels: []\n", crate::THREE_LINES.replace("format: 2\n", "")))
+            .unwrap_err();
+    assert!(problems.iter().any(|it| it.text.contains("Did you mean panels?")), "{problems:?}");
+}
+
+#[test]
 fn in_the_released_format_a_new_check_is_a_warning() {
     let text = "council: { code: anytown, name: Anytown Council, gss: E00000000 }
 edition: { id: 6.0, title: Procedure }

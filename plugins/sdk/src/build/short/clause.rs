@@ -200,6 +200,7 @@ impl Expansion<'_> {
             self.finding_rule(clause, flag, clause.when.iter().map(|it| json!(it)).collect());
         let more = json!({
             "step": deadline.step,
+            "settled_by": deadline.settled_by,
             "next_step": clause.next_step.clone().or(deadline.next_step),
             "book_as": if clause.book_as.is_empty() { &deadline.book_as[..] } else { &clause.book_as[..] },
             "rule": { "due_date": deadline.parameters },

@@ -57,6 +57,7 @@ pub(super) struct Deadline {
     pub parameters: Value,
     pub flag: Code,
     pub step: Option<Step>,
+    pub settled_by: Vec<&'static str>,
     pub next_step: Option<String>,
     pub book_as: Vec<Code>,
 }
@@ -122,15 +123,33 @@ impl Expansion<'_> {
             "then_every": then_every,
             "returns": { "due": "due_on", "status": "status", "non_working_day": "non_working_day" },
         });
+        let is_step = !met_by.iter().all(|fact| england::is_imported(fact));
+        let step = if then_every.is_some() { Step::Repeating } else { Step::Once };
         Some(Deadline {
+            settled_by: is_step.then(|| self.tracking_day(source)).into_iter().collect(),
             parameters,
             flag: Code::new(flag.chars().take(80).collect::<String>()).ok()?,
-            step: then_every.map(|_| Step::Repeating).or(is_hearing.then_some(Step::Once)),
+            step: is_step.then_some(step),
             next_step: first_hearing.map(|(_, panel, _)| {
                 format!("Book the child onto the {}.", panel.label().to_lowercase())
             }),
             book_as: first_hearing.map(|(.., types)| types.to_vec()).unwrap_or_default(),
         })
+    }
+
+    /// Defines a fact that is unknown for an imported child until the council says since when it records its steps here.
+    fn tracking_day(&mut self, source: &Node) -> &'static str {
+        const NAME: &str = "steps_of_import_tracked_from";
+        if !self.draft.rulebook.derived.contains_key(NAME) {
+            let imported = json!({ "fact": "records_known_to", "absent": false });
+            let fact = json!({
+                "means": "For an imported child, the day from which the council records its own steps here.",
+                "first_of": [{ "when": imported, "fact": Step::TRACKED_FROM }],
+            });
+            let node = |value: Value| Node::from_json(value, &source.at);
+            self.draft.define("derived", &node(json!(NAME)), &node(fact));
+        }
+        NAME
     }
 
     /// Whether a fact is a list. The rulebook may define it further down.

@@ -59,6 +59,10 @@ pub(super) fn at_the_latest(date: &FactName) -> Option<Value> {
     entry("at_the_latest")?.get(date.as_str())?.typed().ok()
 }
 
+pub(super) fn is_imported(fact: &str) -> bool {
+    entry("imported").is_some_and(|all| all.items().iter().any(|it| it.word() == Some(fact)))
+}
+
 /// The condition that ends a clause which reads these facts.
 pub(super) fn left_care(reads: &BTreeSet<FactName>) -> Option<Condition> {
     let mut outside = entry("outside_care")?.items().iter().filter_map(Node::word);
@@ -82,7 +86,9 @@ mod tests {
             started_when(&date).unwrap().facts(&mut facts);
             facts.insert(date);
         }
-        facts.extend(entry("outside_care").unwrap().typed::<Vec<FactName>>().unwrap());
+        for list in ["imported", "outside_care"] {
+            facts.extend(entry(list).unwrap().typed::<Vec<FactName>>().unwrap());
+        }
         facts.retain(|fact| !Vocabulary::shared().facts().contains_key(fact));
         assert_eq!(facts, BTreeSet::new());
     }

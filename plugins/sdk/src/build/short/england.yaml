@@ -58,6 +58,21 @@ started_when:
 at_the_latest:
   second_statutory_review_on: { fact: first_statutory_review_on, offset: 3 calendar_months }
 
+# What imports show. A deadline that anything else meets is a step of the council's own process.
+imported:
+  - adoption_order_on
+  - child_arrangements_order_on
+  - first_statutory_review_on
+  - interim_care_order_on
+  - matched_on
+  - placed_for_adoption_on
+  - placement_order_on
+  - placement_started_on
+  - reviews
+  - second_statutory_review_on
+  - shobpa_decision_on
+  - special_guardianship_order_on
+
 # A clause about a child ends with the child's time in care, unless it reads one of these facts.
 left_care: { fact: looked_after, is: false }
 outside_care:
