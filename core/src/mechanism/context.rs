@@ -310,7 +310,15 @@ impl<'a> Context<'a> {
     /// Records the anchor of a clock in a finding: its day, the fact it comes from, and whether it may be earlier.
     pub fn anchor(&self, finding: &mut Finding, name: &FactName, since: NaiveDate) {
         finding.since = Some(since);
-        finding.evidence.insert(name.camel(), since.to_string().into());
+        // A derived day is also shown under the name of the fact that has it.
+        let has_it = |from: &&FactName| {
+            let mut days = self.entries(*from).into_iter();
+            days.any(|it| it.as_date().or_else(|| it.member_date()) == Some(since))
+        };
+        let from = self.policy.dictionary().derived_from(name.as_str()).unwrap_or_default();
+        for name in std::iter::once(name).chain(from.iter().filter(has_it)) {
+            finding.evidence.insert(name.camel(), since.to_string().into());
+        }
         if finding.certainty == Certainty::Certain && self.is_lower_bound(name) {
             finding.certainty = Certainty::AtLeast;
         }

@@ -58,6 +58,9 @@ pub struct CutOffRule {
 pub struct Returns {
     /// The deadline.
     pub due_at: Option<FactName>,
+    /// The day of the deadline.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub due_on: Option<FactName>,
     /// The weekday it falls on.
     pub weekday: Option<FactName>,
     /// Whether that is a non-working day.
@@ -131,6 +134,7 @@ impl Works for CutOffRule {
             // Without a sitting there is no deadline: the results are returned as null.
             for name in [
                 &name.due_at,
+                &name.due_on,
                 &name.weekday,
                 &name.non_working_day,
                 &name.on_time,
@@ -142,6 +146,7 @@ impl Works for CutOffRule {
             return;
         };
         give(answer, &name.due_at, london::text(due));
+        give(answer, &name.due_on, due.date().to_string());
         give(answer, &name.weekday, serde_json::to_value(self.at.weekday).unwrap_or_default());
         let off = !working_days::is_working_day(due.date());
         give(answer, &name.non_working_day, off);
@@ -218,6 +223,7 @@ impl Works for CutOffRule {
         let it = &self.returns;
         names([
             &it.due_at,
+            &it.due_on,
             &it.weekday,
             &it.non_working_day,
             &it.advised_due_at,

@@ -140,7 +140,7 @@ rules:
     responsible: social_worker
     creates: {kind: action, code: email_referral, due: email_by, occasion: early_panel_booked_on}
     rule:
-      coded: {name: referral_day, reads: [early_panel_booked_for], returns: [email_by]}
+      cut_off: {sitting: early_panel_booked_for, at: &wednesday {weekday: wednesday, time: "17:00:00"}, returns: {due_on: email_by}}
 
   - clauses: [DUD-DEADLINE-02]
     also: [paperwork, sittings]
@@ -150,7 +150,7 @@ rules:
     rule:
       cut_off:
         sitting: panel_date
-        at: {weekday: wednesday, time: "17:00:00"}
+        at: *wednesday
         submitted: [submitted_at]
         submitted_in: documents
         any_of: [legal_gateway_referral, placement_referral_form]
@@ -173,7 +173,7 @@ rules:
     rule:
       cut_off:
         sitting: early_permanence_panel_on
-        at: {weekday: wednesday, time: "17:00:00"}
+        at: *wednesday
         submitted: [submitted_at]
         submitted_in: documents
         any_of: [legal_gateway_referral, placement_referral_form]

@@ -3,7 +3,6 @@
 mod admissions_check;
 mod first_open_monday;
 mod pen_picture;
-mod referral_day;
 mod sgo_recommendation;
 
 use permanence_plugin::{ClauseAnswer, Context, Rule};
@@ -17,7 +16,6 @@ pub(crate) fn of(name: &str) -> Option<Answer> {
         "admissions_check" => admissions_check::answer,
         "first_open_monday" | "monday_to_offer" => first_open_monday::answer,
         "pen_picture" => pen_picture::answer,
-        "referral_day" => referral_day::answer,
         "sgo_recommendation" => sgo_recommendation::answer,
         _ => return None,
     })
