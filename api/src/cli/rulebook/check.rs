@@ -97,6 +97,7 @@ fn describe(policy: &Policy, clause: &Clause, out: &mut impl Write) -> Result<()
         !OF_THE_CALENDAR.contains(&name.as_str())
             && !Context::PERIOD.contains(&name.as_str())
             && !name.as_str().ends_with("tracked_from")
+            && !name.as_str().contains("_in_this_care")
             && *name != fact::RECORDS_KNOWN_TO
             && defined.is_some_and(|it| it.kind != FactType::Answer)
     };

@@ -21,6 +21,7 @@ panels:
     urgent: { decided_by: head_of_service, ratified: next_sitting }
     minutes: { within: 5 working_days, to: [social_worker] }
 
+# No import shows hearings or meetings. Set steps_tracked_from to the day from which you record them here.
 clauses:
   - id: ANY-PLAN-01
     at: section 3.1
@@ -33,6 +34,7 @@ clauses:
     says: A planning meeting is held within {within} of coming into care.
     due: { within: 10 working_days, of: became_looked_after_on, met_by: planning_meetings }
     responsible: team_manager
+    next_step: Hold the planning meeting, and record it.
     examples:                              # the dates are literal, so a changed number is noticed here
       - as_of: 2026-03-17
         facts: { became_looked_after_on: 2026-03-02, planning_meetings: [] }

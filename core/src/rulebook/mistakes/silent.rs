@@ -26,7 +26,7 @@ pub(super) fn check(found: &mut Checker<'_>) {
         found.at(format!("rule {}", index + 1));
         if let Some(clause) = silent.filter(|_| !found.has_mistake(&found.place)) {
             let text = format!(
-                "the rule can never act on stored records, because the server does not have {fact} for a clause with the topic {}. Use another fact or topic, or say under recorded which record gives it.",
+                "the rule can never act on stored records, because the server does not have {fact} for a clause with the topic {}. If the clause is about a booking or a decision, say so with about or its topic; otherwise use another fact.",
                 clause.topic
             );
             found.about(fact, text);

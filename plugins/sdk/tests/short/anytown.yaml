@@ -97,6 +97,19 @@ clauses:
     says: Life story work begins within {within} of the match.
     when: { fact: option, is: permanent_fostering }
     due: { within: 20 working_days, of: match_agreed_on, met_by: life_story_started_on }
+    examples:
+      - about: work that began before the match counts
+        as_of: 2026-06-01
+        facts: &matched
+          option: permanent_fostering
+          became_looked_after_on: 2026-01-05
+          panel_decisions: [{ request_type: permanent_fostering_match, outcome: agreed, decided_on: 2026-03-03 }]
+          life_story_started_on: 2026-02-02
+        expect: { status: completed_on_time }
+      - about: work in an earlier period of care does not
+        as_of: 2026-06-01
+        facts: { <<: *matched, life_story_started_on: 2024-02-02 }
+        expect: { status: overdue, certainty: certain }
 
   - id: ANY-PLAN-01
     says: Each child has a contingency plan.

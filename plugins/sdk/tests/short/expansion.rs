@@ -24,7 +24,7 @@ fn the_examples_give_their_answers_without_a_warning() {
     let compiled = compiled(ANYTOWN).unwrap();
     let outcome = compiled.run_examples();
     assert_eq!((outcome.failures, compiled.warnings), (vec![], vec![]));
-    assert_eq!(outcome.passed, 13);
+    assert_eq!(outcome.passed, 15);
 }
 
 #[test]
@@ -138,4 +138,22 @@ facts: {{ visited: {{ type: {kind}, means: When the child was visited. }} }}
         );
         assert_eq!(compiled(&text).unwrap().run_examples().failures, []);
     }
+}
+
+#[test]
+fn a_date_that_is_not_recorded_can_mean_overdue() {
+    let text = format!(
+        "{THREE_LINES}clauses:
+  - id: ANY-LEGAL-01
+    says: A legal meeting is held within {{within}} of a protection plan.
+    due: {{ within: 18 calendar_months, of: protection_plan_on, met_by: legal_meeting_on, if_not_recorded: overdue }}
+    examples:
+      - about: it is not about the time in care, so it goes on after it
+        as_of: 2026-03-20
+        facts: {{ protection_plan_on: 2024-03-01, looked_after: false }}
+        expect: {{ status: overdue, certainty: certain }}
+facts: {{ protection_plan_on: {{ type: date }}, legal_meeting_on: {{ type: date }} }}
+"
+    );
+    assert_eq!(compiled(&text).unwrap().run_examples().failures, []);
 }

@@ -28,6 +28,28 @@ const MISSPELT: &[Planted] = &[
     ),
 ];
 
+const NEVER: &[Planted] = &[
+    ("fact: age, at_most: 15", "fact: age, at_least: 16, at_most: 15", "age can never pass"),
+    (
+        "until: { fact: permanence_achieved, is: true }",
+        "until: { fact: age, at_most: 15 }",
+        "never applies",
+    ),
+    ("met_by: life_story_started_on", "met_by: match_agreed_on", "never missed"),
+    ("met_by: planning_meetings", "met_by: first_planning_meeting_on", "Write planning_meetings"),
+    (
+        "heard_at: legal_gateway_panel",
+        "heard_at: legal_gateway_panel, for: staying_put",
+        "never hears staying_put",
+    ),
+    (
+        "    task: {",
+        "    when: { fact: outcome, is: approved }\n    task: {",
+        "never has the outcome approved",
+    ),
+    ("{ member: outcome,", "{ fact: outcome,", "Did you mean member: outcome?"),
+];
+
 const OTHERS: &[Planted] = &[
     ("of: match_agreed_on", "of: legal_status", "legal_status"),
     ("on_or_after: 2020-01-01", "at_least: 3", "became_looked_after_on"),
@@ -103,7 +125,7 @@ fn changed_line(before: &str, after: &str) -> u64 {
 fn each_mistake_is_reported_once_at_its_line() {
     let whole = format!("{ANYTOWN}{A_RULE}");
     let mut wrong = Vec::new();
-    for (old, new, words) in [MISSPELT, OTHERS, LONG_FORM].concat() {
+    for (old, new, words) in [MISSPELT, NEVER, OTHERS, LONG_FORM].concat() {
         let text = edited(&whole, old, new);
         let problems = compiled(&text).err().unwrap_or_default();
         let line = Some(changed_line(&whole, &text));

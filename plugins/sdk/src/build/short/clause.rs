@@ -104,7 +104,7 @@ pub(super) enum Subject {
     Child,
     /// Each booking, with the facts of its child.
     Booking,
-    /// Each decision, with the facts of its booking.
+    /// Each decision, with the facts of its booking. A recommendation is not a decision.
     Decision,
 }
 
@@ -143,6 +143,9 @@ impl Expansion<'_> {
             && let Some((key, text)) = clause.contradiction(node)
         {
             self.draft.report.error(&node.get(key).unwrap_or(node).at, text);
+        }
+        if let Some((when, source)) = clause.when.as_ref().zip(node.get("when")) {
+            self.check_when(when, clause.panel.as_ref(), source);
         }
         if !self.is_in_force(clause.effective_from, clause.effective_to, &node.at) {
             return;
@@ -193,7 +196,7 @@ impl Expansion<'_> {
         let source = node.get("due").unwrap_or(node);
         let mut deadline = self.deadline(due, source)?;
         let flag = clause.flag.clone().unwrap_or(deadline.flag);
-        let ends: Vec<Value> = clause.ends().into_iter().map(|it| json!(it)).collect();
+        let ends: Vec<Value> = self.ends(clause).into_iter().map(|it| json!(it)).collect();
         let more = json!({ "flag": flag, "ends_when": (!ends.is_empty()).then(|| json!({ "any": ends })) });
         extend(&mut deadline.parameters, more);
         let mut rule =
@@ -201,6 +204,7 @@ impl Expansion<'_> {
         let more = json!({
             "step": deadline.step,
             "settled_by": deadline.settled_by,
+            "certain_when": deadline.certain_when,
             "next_step": clause.next_step.clone().or(deadline.next_step),
             "book_as": if clause.book_as.is_empty() { &deadline.book_as[..] } else { &clause.book_as[..] },
             "rule": { "due_date": deadline.parameters },
@@ -216,7 +220,7 @@ impl Expansion<'_> {
         let effect = if clause.otherwise == Some(Otherwise::Refuse) { "block" } else { "flag" };
         let mechanism =
             json!({ "must_be_recorded": { "requires": requires, "flag": flag, "effect": effect } });
-        let mut rule = self.finding_rule(clause, flag, clause.conditions());
+        let mut rule = self.finding_rule(clause, flag, self.conditions(clause));
         extend(&mut rule, json!({ "rule": mechanism }));
         rule
     }
@@ -242,6 +246,28 @@ impl Expansion<'_> {
         extend(&mut rule, more);
         rule
     }
+
+    /// `when`, and that the clause has not ended.
+    fn conditions(&self, clause: &ShortClause) -> Vec<Value> {
+        let ends =
+            self.ends(clause).into_iter().map(|ended| json!({ "not": known_to_hold(&ended) }));
+        clause.when.iter().map(|when| json!(when)).chain(ends).collect()
+    }
+
+    /// `until`, and the end of care if the clause is about a child's time in care.
+    fn ends(&self, clause: &ShortClause) -> Vec<Condition> {
+        let mut reads = read_by(clause.when.iter().chain(&clause.until).chain(&clause.requires));
+        reads.extend(clause.due.as_ref().and_then(Due::anchor).cloned());
+        reads.extend(clause.task.as_ref().and_then(|task| task.of.clone()));
+        let is_own = |fact: &FactName| {
+            self.own_fact(fact.as_str()).is_some_and(|it| it.get("type").is_some())
+        };
+        let is_of_care =
+            reads.iter().any(|fact| !is_own(fact) && fact != "age" && fact != "date_of_birth");
+        let left_care =
+            england::left_care(&reads).filter(|_| clause.about == Subject::Child && is_of_care);
+        clause.until.iter().cloned().chain(left_care).collect()
+    }
 }
 
 impl ShortClause {
@@ -253,6 +279,11 @@ impl ShortClause {
         }
         let is_child = self.about == Subject::Child;
         let all = [
+            (
+                self.when.is_some() && self.when == self.until,
+                "until",
+                "until is the same as when, so the clause never applies.",
+            ),
             (
                 !has_rule
                     && self.rules.is_empty()
@@ -295,21 +326,6 @@ impl ShortClause {
         let panel = self.panel.as_ref().map(|panel| json!({ "fact": "panel", "is": panel }));
         when.extend(panel.clone());
         json!({ "clauses": [self.id], "concerns": panel, "when": all_of(when), "responsible": self.responsible })
-    }
-
-    /// `when`, and that the clause has not ended.
-    fn conditions(&self) -> Vec<Value> {
-        let ends = self.ends().into_iter().map(|ended| json!({ "not": known_to_hold(&ended) }));
-        self.when.iter().map(|when| json!(when)).chain(ends).collect()
-    }
-
-    /// `until`, and for a child the end of care, unless the clause is about the time after it.
-    fn ends(&self) -> Vec<Condition> {
-        let mut reads = read_by(self.when.iter().chain(&self.until).chain(&self.requires));
-        reads.extend(self.due.as_ref().and_then(Due::anchor).cloned());
-        reads.extend(self.task.as_ref().and_then(|task| task.of.clone()));
-        let left_care = england::left_care(&reads).filter(|_| self.about == Subject::Child);
-        self.until.iter().cloned().chain(left_care).collect()
     }
 }
 

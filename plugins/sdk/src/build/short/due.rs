@@ -1,10 +1,10 @@
-//! A deadline, and the hearings that meet one.
+//! A deadline.
+
+mod met;
 
 use permanence_core::calendar::{Offset, Unit};
 use permanence_core::condition::Condition;
-use permanence_core::facts::FactType;
 use permanence_core::rulebook::Step;
-use permanence_core::vocabulary::Vocabulary;
 use permanence_core::{Code, FactName};
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -13,6 +13,7 @@ use serde_json::{Value, json};
 use super::forms::{Either, Many};
 use super::{Expansion, england};
 use crate::build::yaml::Node;
+use met::Hearing;
 
 /// A deadline: `within` or `before` with `of`, or `by` alone. It is met by anything on or before its day, and is not moved
 /// for weekends or bank holidays.
@@ -32,23 +33,24 @@ pub(super) struct Due {
     then_every: Option<Offset>,
     /// What meets it: a date, a list of dates such as `planning_meetings`, or a hearing. One of several is enough.
     met_by: Many<Either<FactName, Hearing>>,
-    /// Whether it is also met by something before the day of `of`. Default: a single date is, a hearing or a list is not.
+    /// Whether it is also met by something before the day of `of`. Default: a single date of this period of care is; a hearing, a list or a last time is not.
     earlier_counts: Option<bool>,
+    /// What it means that `met_by` is not recorded. Default: `unknown`.
+    #[serde(default)]
+    if_not_recorded: NotRecorded,
     /// Shows that the date to count from exists although it is not recorded. The finding is then `cannot_be_known`.
     started_when: Option<Condition>,
 }
 
-/// A panel's hearing of the child in the present period of care. It has `heard_at` or `agreed_at`.
-#[derive(Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
-pub(super) struct Hearing {
-    /// This panel decided or recommended, and did not postpone.
-    heard_at: Option<Code>,
-    /// This panel gave a favourable outcome.
-    agreed_at: Option<Code>,
-    /// Only for these types of request.
-    #[serde(default)]
-    r#for: Many<Code>,
+/// What it means that a date which is entered by hand is not recorded.
+#[derive(Clone, Copy, Default, PartialEq, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+enum NotRecorded {
+    /// The finding is `cannot_be_known` until staff set the date, or set it to null.
+    #[default]
+    Unknown,
+    /// It was not done.
+    Overdue,
 }
 
 /// The parts of a rule that follow from a deadline.
@@ -57,6 +59,7 @@ pub(super) struct Deadline {
     pub parameters: Value,
     pub flag: Code,
     pub step: Option<Step>,
+    pub certain_when: Option<Value>,
     pub settled_by: Vec<&'static str>,
     pub next_step: Option<String>,
     pub book_as: Vec<Code>,
@@ -84,56 +87,30 @@ impl Expansion<'_> {
                 return self.refuse(source, "due needs within and of, before and of, or by alone.");
             }
         };
-        let (mut met_by, mut first_hearing) = (Vec::new(), None);
-        for one in due.met_by.iter() {
-            met_by.push(match one {
-                Either::Word(fact) => fact.to_string(),
-                Either::Map(hearing) => {
-                    let (kind, panel) = match (&hearing.heard_at, &hearing.agreed_at) {
-                        (Some(panel), None) => (HEARD, panel),
-                        (None, Some(panel)) => (AGREED, panel),
-                        _ => return self.refuse(source, "a hearing needs heard_at or agreed_at."),
-                    };
-                    first_hearing = first_hearing.or(Some((kind, panel, &hearing.r#for)));
-                    self.hearings(kind, panel, &hearing.r#for, source)
-                }
-            });
-        }
-        let Some(first) = met_by.first() else {
-            return self
-                .refuse(source, "met_by names nothing, so the deadline could never be met.");
-        };
-        let flag = match first_hearing {
-            Some((kind, panel, _)) => format!("not_{}_at_{panel}", kind.word),
-            None => format!("{}_overdue", first.trim_end_matches("_on")),
-        };
-        let is_hearing = met_by.iter().any(|fact| {
-            [HEARD, AGREED].iter().any(|it| fact.starts_with(&format!("{}_at_", it.word)))
-        });
-        // What happens again and again was about something else if it came earlier.
-        let recurs = is_hearing || met_by.iter().any(|fact| self.is_list(fact));
+        let met = self.met_by(due, anchor, source)?;
         let then_every = self.positive(due.then_every, source);
         let mut from = vec![json!({ "fact": anchor, "offset": offset })];
         from.extend(due.by.as_ref().and_then(england::at_the_latest));
         let parameters = json!({
             "from": from,
             "started_when": due.started_when.clone().or_else(|| england::started_when(anchor)),
-            "met_by": met_by,
-            "since_start": !due.earlier_counts.unwrap_or(!recurs || within.is_none()),
+            "met_by": met.facts,
+            "since_start": !due.earlier_counts.unwrap_or(!met.recurs || within.is_none()),
             "then_every": then_every,
             "returns": { "due": "due_on", "status": "status", "non_working_day": "non_working_day" },
         });
-        let is_step = !met_by.iter().all(|fact| england::is_imported(fact));
+        let is_step = !met.facts.iter().all(|fact| england::is_imported(fact));
         let step = if then_every.is_some() { Step::Repeating } else { Step::Once };
         Some(Deadline {
             settled_by: is_step.then(|| self.tracking_day(source)).into_iter().collect(),
             parameters,
-            flag: Code::new(flag.chars().take(80).collect::<String>()).ok()?,
-            step: is_step.then_some(step),
-            next_step: first_hearing.map(|(_, panel, _)| {
-                format!("Book the child onto the {}.", panel.label().to_lowercase())
+            certain_when: (due.if_not_recorded == NotRecorded::Overdue).then(|| {
+                json!({ "any": [{ "fact": "records_known_to", "absent": true }, { "fact": Step::TRACKED_FROM, "known": true }] })
             }),
-            book_as: first_hearing.map(|(.., types)| types.to_vec()).unwrap_or_default(),
+            flag: met.flag,
+            step: is_step.then_some(step),
+            next_step: met.next_step,
+            book_as: met.book_as,
         })
     }
 
@@ -150,63 +127,6 @@ impl Expansion<'_> {
             self.draft.define("derived", &node(json!(NAME)), &node(fact));
         }
         NAME
-    }
-
-    /// Whether a fact is a list. The rulebook may define it further down.
-    fn is_list(&self, name: &str) -> bool {
-        let is_list = |kind: &FactType| {
-            matches!(
-                kind,
-                FactType::List(_)
-                    | FactType::Dated { .. }
-                    | FactType::Entries { .. }
-                    | FactType::Keyed { .. }
-            )
-        };
-        let mut own = self.files.iter().flat_map(|file| [file.get("facts"), file.get("derived")]);
-        match own.find_map(|facts| facts?.get(name)) {
-            Some(fact) => match fact.get("type") {
-                Some(kind) => kind.typed().is_ok_and(|kind| is_list(&kind)),
-                None => fact.get("all").or(fact.get("entries")).is_some(),
-            },
-            None => Vocabulary::shared().facts().get(name).is_some_and(|fact| is_list(&fact.kind)),
-        }
-    }
-
-    /// Defines the fact with the days on which a panel heard the child, and returns its name.
-    pub(super) fn hearings(
-        &mut self,
-        kind: Kind,
-        panel: &Code,
-        types: &[Code],
-        source: &Node,
-    ) -> String {
-        let mut name = format!("{}_at_{panel}", kind.word);
-        let mut only = json!({ "panel": panel, kind.member: kind.value, "outside_panel": false });
-        let mut means = format!(
-            "The days on which the {} {} the case",
-            panel.label().to_lowercase(),
-            kind.word
-        );
-        if !types.is_empty() {
-            let words: Vec<&str> = types.iter().map(Code::as_str).collect();
-            name = format!("{name}_for_{}", words.join("_or_"));
-            means = format!("{means} for {}", words.join(" or ").replace('_', " "));
-            super::clause::extend(&mut only, json!({ "request_type": types }));
-        }
-        if name.len() > MAX_NAME {
-            name = format!("{}_at_panel_{}", kind.word, self.new_facts.len() + 1);
-        }
-        let fact = json!({ "type": { "list": "date" }, "means": format!("{means}.") });
-        if self.implied_fact(&name, Node::from_json(fact, &source.at)) {
-            for from in ["decision", "recommendation"] {
-                let entry = json!({
-                    "fact": name, "from": from, "where": only, "since": "became_looked_after_on", "take": "all", "member": "panel_date",
-                });
-                self.push("recorded", entry, source);
-            }
-        }
-        name
     }
 
     /// A period whose direction its key gives.
@@ -226,17 +146,3 @@ impl Expansion<'_> {
         None
     }
 }
-
-/// Maximum length of a fact's name.
-const MAX_NAME: usize = 80;
-
-/// Which of a panel's decisions count.
-#[derive(Clone, Copy)]
-pub(super) struct Kind {
-    word: &'static str,
-    member: &'static str,
-    value: bool,
-}
-
-pub(super) const HEARD: Kind = Kind { word: "heard", member: "postponed", value: false };
-pub(super) const AGREED: Kind = Kind { word: "agreed", member: "favourable", value: true };

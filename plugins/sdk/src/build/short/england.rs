@@ -59,6 +59,11 @@ pub(super) fn at_the_latest(date: &FactName) -> Option<Value> {
     entry("at_the_latest")?.get(date.as_str())?.typed().ok()
 }
 
+/// What to write in place of a fact that cannot meet a deadline.
+pub(super) fn instead_of(fact: &FactName) -> Option<&'static str> {
+    entry("instead")?.get(fact.as_str())?.word()
+}
+
 pub(super) fn is_imported(fact: &str) -> bool {
     entry("imported").is_some_and(|all| all.items().iter().any(|it| it.word() == Some(fact)))
 }

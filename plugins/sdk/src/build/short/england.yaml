@@ -73,6 +73,17 @@ imported:
   - shobpa_decision_on
   - special_guardianship_order_on
 
+# Facts that show only one of several times, or are unknown until the first. A deadline needs the other one.
+instead:
+  first_planning_meeting_on: planning_meetings
+  last_planning_meeting_on: planning_meetings
+  planning_meeting_on: planning_meetings
+  has_permanence_plan: permanence_plan_on
+  permanence_panel_on: &hearing "{ heard_at: PANEL }"
+  early_permanence_panel_on: *hearing
+  presented_at_panel_on: *hearing
+  presented_to_permanence_panel_on: *hearing
+
 # A clause about a child ends with the child's time in care, unless it reads one of these facts.
 left_care: { fact: looked_after, is: false }
 outside_care:

@@ -5,6 +5,7 @@ mod due;
 mod england;
 mod example;
 mod forms;
+mod never;
 mod panel;
 mod texts;
 mod values;
@@ -190,6 +191,7 @@ impl<'a> Expansion<'a> {
                     let is_typed =
                         ["type", "planned", "aliases"].iter().any(|key| fact.get(key).is_some())
                             || fact.entries().iter().all(|(key, _)| key.word() == Some("means"));
+                    self.check_where(fact);
                     self.draft.define(if is_typed { "facts" } else { "derived" }, name, fact);
                 }
             }

@@ -18,7 +18,6 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::clause::{all_of, extend};
-use super::due::{AGREED, HEARD};
 use super::example::ShortExample;
 use super::forms::{Either, Many};
 use super::texts::{listed, period};
@@ -161,9 +160,7 @@ impl Expansion<'_> {
             panels.entry(code.clone()).or_insert(CodeEntry { label: label.clone(), group: None });
         }
         // A child's hearings outlast the panel.
-        for kind in [HEARD, AGREED] {
-            self.hearings(kind, &code, &[], key);
-        }
+        self.hearings_of(&code, key);
         if !self.is_in_force(panel.effective_from, panel.effective_to, &node.at) {
             return;
         }

@@ -41,7 +41,7 @@ impl Expansion<'_> {
         };
         let of = of.map_err(|text| self.draft.report.error(&source.at, text)).ok()?;
         self.new_codes.push(("actions", task.r#do.clone()));
-        let mut when = clause.conditions();
+        let mut when = self.conditions(clause);
         let creates = match clause.about {
             Subject::Child => json!({ "kind": "action", "occasion": of }),
             _ => json!({ "kind": "action" }),

@@ -194,6 +194,11 @@ impl Writer<'_, '_> {
             }
         };
         self.rule("papers", &id, json!({ "rule": date }));
+        if checklist_clause.is_none() && removes {
+            let text =
+                "remove_from_list needs a paper that can be late: name the papers under hears.";
+            self.to.draft.report.error(self.source("papers").line_of(Some("if_late")), text);
+        }
         if checklist_clause.is_none() {
             // Without a checklist the papers would never be complete.
             self.rule("papers", &id, checklist(json!({})));
@@ -202,7 +207,7 @@ impl Writer<'_, '_> {
             "sitting": "panel_date",
             "papers": "documents",
             "required_by": [checklist_clause.as_ref().unwrap_or(&id)],
-            "only_required": checklist_clause.is_some(),
+            "only_required": true,
             "flag": "paperwork_late",
             "returns": "papers_late",
         });

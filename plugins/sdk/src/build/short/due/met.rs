@@ -1,0 +1,241 @@
+//! What meets a deadline: dates, lists of dates, and a panel's hearings.
+
+use permanence_core::facts::FactType;
+use permanence_core::vocabulary::Vocabulary;
+use permanence_core::{Code, FactName};
+use schemars::JsonSchema;
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::{Due, Either, Expansion, Many, england};
+use crate::build::short::clause::extend;
+use crate::build::yaml::Node;
+
+/// Maximum length of a fact's name or a code.
+const MAX_NAME: usize = 80;
+const HEARD: &str = "heard";
+const AGREED: &str = "agreed";
+
+/// A panel's hearing of the child in the present period of care, or with `earlier_counts` at any time. It has `heard_at` or `agreed_at`.
+#[derive(Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Hearing {
+    /// This panel decided or recommended, and did not postpone.
+    heard_at: Option<Code>,
+    /// This panel gave a favourable outcome. A recommendation counts until it is decided.
+    agreed_at: Option<Code>,
+    /// Only for these types of request.
+    #[serde(default)]
+    r#for: Many<Code>,
+}
+
+/// What follows from `met_by`.
+pub(super) struct Met {
+    pub facts: Vec<String>,
+    /// Whether one of them happens again and again, so that an earlier time was about something else.
+    pub recurs: bool,
+    pub flag: Code,
+    pub next_step: Option<String>,
+    pub book_as: Vec<Code>,
+}
+
+impl Expansion<'_> {
+    pub(super) fn met_by(&mut self, due: &Due, anchor: &FactName, source: &Node) -> Option<Met> {
+        let (mut facts, mut recurs, mut first) = (Vec::new(), false, None);
+        for one in due.met_by.iter() {
+            match one {
+                Either::Word(fact) => {
+                    self.check_meets(fact, anchor, source);
+                    recurs |= self.recurs(fact.as_str());
+                    let is_bound = due.earlier_counts.is_none() && self.is_single_date(fact);
+                    facts.push(if is_bound {
+                        self.of_this_care(fact, anchor, source)
+                    } else {
+                        fact.to_string()
+                    });
+                    let flag = format!("{}_overdue", fact.as_str().trim_end_matches("_on"));
+                    first = first.or(Some((flag, None, Vec::new())));
+                }
+                Either::Map(Hearing { heard_at, agreed_at, r#for: types }) => {
+                    let (kind, panel) = match (heard_at, agreed_at) {
+                        (Some(panel), None) => (HEARD, panel),
+                        (None, Some(panel)) => (AGREED, panel),
+                        _ => return self.refuse(source, "a hearing needs heard_at or agreed_at."),
+                    };
+                    self.check_hearing(panel, kind == AGREED, types, source);
+                    recurs = true;
+                    facts.push(self.hearings(
+                        kind,
+                        panel,
+                        types,
+                        due.earlier_counts == Some(true),
+                        source,
+                    ));
+                    let step = format!("Book the child onto the {}.", panel.label().to_lowercase());
+                    first = first.or(Some((
+                        format!("not_{kind}_at_{panel}"),
+                        Some(step),
+                        types.to_vec(),
+                    )));
+                }
+            }
+        }
+        let Some((flag, next_step, book_as)) = first else {
+            return self
+                .refuse(source, "met_by names nothing, so the deadline could never be met.");
+        };
+        let flag = Code::new(flag.chars().take(MAX_NAME).collect::<String>()).ok()?;
+        Some(Met { facts, recurs, flag, next_step, book_as })
+    }
+
+    fn check_meets(&mut self, fact: &FactName, anchor: &FactName, source: &Node) {
+        let text = match england::instead_of(fact) {
+            _ if fact == anchor => {
+                format!("{fact} both starts and meets this deadline, so it is never missed.")
+            }
+            Some(other) => {
+                format!("{fact} cannot show whether this deadline was met. Write {other}.")
+            }
+            None => return,
+        };
+        self.draft
+            .report
+            .error(source.get("met_by").unwrap_or(source).line_of(Some(fact.as_str())), text);
+    }
+
+    /// The rulebook's own entry for a fact. It may stand further down in the file.
+    pub(in crate::build::short) fn own_fact(&self, name: &str) -> Option<&Node> {
+        let mut own = self.files.iter().flat_map(|file| [file.get("facts"), file.get("derived")]);
+        own.find_map(|facts| facts?.get(name))
+    }
+
+    /// The type of a fact that is not derived.
+    pub(in crate::build::short) fn type_of(&self, name: &str) -> Option<FactType> {
+        match self.own_fact(name) {
+            Some(fact) => fact.get("type")?.typed().ok(),
+            None => Vocabulary::shared().facts().get(name).map(|fact| fact.kind.clone()),
+        }
+    }
+
+    fn recurs(&self, name: &str) -> bool {
+        let is_derived_by =
+            |key: &&str| self.own_fact(name).is_some_and(|fact| fact.get(key).is_some());
+        ["last_", "heard_at_", "agreed_at_"].iter().any(|start| name.starts_with(start))
+            || ["all", "entries", "last"].iter().any(is_derived_by)
+            || self.type_of(name).is_some_and(|kind| {
+                matches!(
+                    kind,
+                    FactType::List(_)
+                        | FactType::Dated { .. }
+                        | FactType::Entries { .. }
+                        | FactType::Keyed { .. }
+                )
+            })
+    }
+
+    /// Whether a date can be left over from an earlier period of care.
+    fn is_single_date(&self, fact: &FactName) -> bool {
+        !england::is_imported(fact.as_str()) && self.type_of(fact.as_str()) == Some(FactType::Date)
+    }
+
+    /// Defines a date as none if it is older than the period of care in which the deadline began, and returns its name.
+    fn of_this_care(&mut self, fact: &FactName, anchor: &FactName, source: &Node) -> String {
+        const BEGAN: &str = "became_looked_after_on";
+        let given = [fact.as_str(), anchor.as_str(), BEGAN]
+            .map(|it| json!({ "fact": it, "absent": false }));
+        let is_older = [
+            json!({ "fact": fact, "before": BEGAN }),
+            json!({ "fact": anchor, "on_or_after": BEGAN }),
+        ];
+        let is_left_over = json!({ "all": ([&given[..], &is_older[..]].concat()) });
+        let derived = json!({
+            "means": format!("The fact {fact}, unless it is from before this period of care."),
+            "first_of": [{ "when": { "not": is_left_over }, "fact": fact }],
+        });
+        let start: String = fact.as_str().chars().take(MAX_NAME - 20).collect();
+        let names = (1..).map(|n| {
+            if n == 1 {
+                format!("{start}_in_this_care")
+            } else {
+                format!("{start}_in_this_care_{n}")
+            }
+        });
+        let mut names =
+            names.filter(|name| !self.draft.rulebook.derived.contains_key(name.as_str()));
+        let name = names.next().unwrap_or_default();
+        let node = |value: Value| Node::from_json(value, &source.at);
+        self.draft.define("derived", &node(json!(name)), &node(derived));
+        name
+    }
+
+    /// Defines the facts on a panel's hearings that the rulebook can name.
+    pub(in crate::build::short) fn hearings_of(&mut self, panel: &Code, source: &Node) {
+        for kind in [HEARD, AGREED] {
+            self.hearings(kind, panel, &[], false, source);
+            let start = format!("{kind}_at_{panel}_for_");
+            let named = ["clauses", "facts", "derived", "rules"]
+                .into_iter()
+                .flat_map(|key| self.files.iter().filter_map(move |file| file.get(key)));
+            for node in named.flat_map(Node::all) {
+                if let Some(request) =
+                    node.word().and_then(|word| Code::new(word.strip_prefix(&start)?).ok())
+                    && self.vocabulary_has("request_types", &request)
+                {
+                    self.hearings(kind, panel, &[request], false, node);
+                }
+            }
+        }
+    }
+
+    fn vocabulary_has(&self, list: &str, code: &Code) -> bool {
+        let shared = Vocabulary::shared();
+        let lists = [shared.lists().get(list), self.draft.rulebook.codes.get(list)];
+        lists.into_iter().flatten().any(|list| list.codes.contains_key(code))
+    }
+
+    /// Defines the fact with the days on which a panel heard the child, and returns its name.
+    fn hearings(
+        &mut self,
+        kind: &str,
+        panel: &Code,
+        types: &[Code],
+        is_ever: bool,
+        source: &Node,
+    ) -> String {
+        let mut name = format!("{kind}_at_{panel}");
+        let mut means =
+            format!("The days on which the {} {kind} the case", panel.label().to_lowercase());
+        let mut only = json!({ "panel": panel, "outside_panel": false });
+        extend(
+            &mut only,
+            if kind == AGREED {
+                json!({ "favourable": true })
+            } else {
+                json!({ "postponed": false })
+            },
+        );
+        if !types.is_empty() {
+            let words: Vec<&str> = types.iter().map(Code::as_str).collect();
+            name = format!("{name}_for_{}", words.join("_or_"));
+            means = format!("{means} for {}", words.join(" or ").replace('_', " "));
+            extend(&mut only, json!({ "request_type": types }));
+        }
+        name.push_str(if is_ever { "_ever" } else { "" });
+        if name.len() > MAX_NAME {
+            name = format!("{kind}_at_panel_{}", self.new_facts.len() + 1);
+        }
+        let fact = json!({ "type": { "list": "date" }, "means": format!("{means}.") });
+        if self.implied_fact(&name, Node::from_json(fact, &source.at)) {
+            let since = (!is_ever).then_some("became_looked_after_on");
+            for from in ["decision", "recommendation"] {
+                // The decision may go against the recommendation.
+                if from == "recommendation" && kind == AGREED {
+                    extend(&mut only, json!({ "decision_on": null }));
+                }
+                let entry = json!({ "fact": name, "from": from, "where": only, "since": since, "take": "all", "member": "panel_date" });
+                self.push("recorded", entry, source);
+            }
+        }
+        name
+    }
+}
