@@ -46,7 +46,9 @@ impl Child {
         if of_episodes.iter().any(|name| dictionary.wants(name)) {
             let (history, _) = self.care_history()?;
             sheet.placements(&history);
-            sheet.permanence(&history, meetings.last().map(|(_, event)| *event));
+            let began = sheet.day(fact::BECAME_LOOKED_AFTER_ON);
+            let last = meetings.last().filter(|(on, _)| Some(*on) >= began);
+            sheet.permanence(&history, last.map(|(_, event)| *event));
         }
         let days: Vec<NaiveDate> = meetings.iter().map(|(on, _)| *on).collect();
         match days.is_empty() {
@@ -101,9 +103,13 @@ impl<'a> Sheet<'a> {
         fact.map_or((Teller::Api, self.as_of), |it| (it.by, it.told.known_on))
     }
 
-    /// The planning meetings of this period of care, in order.
+    /// The planning meetings since the last period of care ended, in order: one may prepare the admission.
     fn meetings(&self) -> Vec<(NaiveDate, &'a CareEvent)> {
-        let since = self.day(fact::BECAME_LOOKED_AFTER_ON);
+        let began = self.day(fact::BECAME_LOOKED_AFTER_ON);
+        let since = (self.child.events.iter())
+            .filter(|it| it.kind == CareEventKind::Episode.as_str() && it.withdrawn_on.is_none())
+            .filter_map(|episode| episode.ended_on.filter(|ended| Some(*ended) <= began))
+            .max();
         let mut meetings: Vec<_> = (self.child.events.iter())
             .filter(|event| event.kind == CareEventKind::PlanningMeeting.as_str())
             .filter(|event| event.withdrawn_on.is_none())
