@@ -3,6 +3,7 @@
 use chrono::{Days, NaiveDate};
 use permanence_core::Effect;
 use permanence_core::evaluation::FollowUp as Asked;
+use permanence_core::mechanism::{Due, Mechanism};
 use permanence_core::rulebook::{Creates, Policy, Rule, Step};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{CouncilContext, ServiceError};
@@ -35,11 +36,13 @@ pub(super) async fn wanted(
     let facts = &asked.question.facts;
     let entered_on = local_day(file.case.created_at);
     let from = facts.date(Step::TRACKED_FROM).or(entered_on.checked_sub_days(HISTORY));
+    let start = facts.date(Step::TRACKED_FROM).unwrap_or(entered_on);
     let origin = Origin { case_id: Some(file.case.id), ..Origin::default() };
     for (rule, creates) in rules_with_occasion(policy) {
         let facts = &policy.with_derived([rule], &asked.question).facts;
         let on = creates.occasion.as_ref().and_then(|name| facts.date(name.as_str()));
-        let (Some(on), Some(clause)) = (on.filter(|_| on >= from), rule.clauses.first()) else {
+        let is_current = |on: &NaiveDate| Some(*on) >= from || is_due_from(rule, *on, start);
+        let (Some(on), Some(clause)) = (on.filter(is_current), rule.clauses.first()) else {
             continue;
         };
         let answer = context.council.evaluate_clause(clause, asked.clone()).await?;
@@ -70,6 +73,16 @@ pub(super) async fn wanted(
         }
     }
     Ok(wanted)
+}
+
+/// Whether every action of a rule is due on or after `start`, however long ago its occasion was.
+fn is_due_from(rule: &Rule, occasion: NaiveDate, start: NaiveDate) -> bool {
+    let Mechanism::CreateActions(created) = &rule.rule else { return false };
+    let name = rule.creates.as_ref().and_then(|creates| creates.occasion.as_ref());
+    created.actions.iter().all(|action| {
+        matches!(&action.due, Some(Due::After { fact, offset })
+            if Some(fact) == name && offset.from(occasion) >= Some(start))
+    })
 }
 
 /// Whether a booking or a decision already has the same follow-up for this occasion.
