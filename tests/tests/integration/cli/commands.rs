@@ -53,8 +53,27 @@ async fn demo_creates_data_shows_the_drift_and_prints_how_to_use_it() {
 #[tokio::test]
 async fn a_configured_bank_holiday_applies_to_coded_rules() {
     let home = tempfile::tempdir().expect("a folder");
-    // The second review is due on Friday 4 June 2027. The code of this council's plugin looks that day up in the
-    // calendar.
+    let settings = [
+        ("PERMANENCE__PLUGINS__LIBRARIES", &*crate::support::pinned("dudley")),
+        ("PERMANENCE__CALENDAR__ADDED_BANK_HOLIDAYS", r#"["2027-06-14"]"#),
+    ];
+    let server = crate::support::Process::start(home.path(), &settings);
+    // The library's code chooses the Monday, with a calendar of its own.
+    let question = serde_json::json!({ "asOf": "2027-06-04", "facts": { "becameLookedAfterOn": "2027-06-03" } });
+    let ask = server.ask_at(
+        "dudley",
+        Role::HeadOfService,
+        reqwest::Method::POST,
+        "/clauses/DUD-BOOKING-01/evaluations",
+    );
+    let answer = ask.json(&question).send().await.expect(200).json();
+    assert!(answer["results"]["ruledOut"].to_string().contains("bank_holiday"), "{answer}");
+}
+
+#[tokio::test]
+async fn a_configured_bank_holiday_applies_to_due_dates() {
+    let home = tempfile::tempdir().expect("a folder");
+    // The second review is due on Friday 4 June 2027.
     let child = r#"{"council": "east-riding", "asOf": "2027-03-01", "facts": {"becameLookedAfterOn": "2027-02-04"}}"#;
     let file = home.path().join("children.ndjson");
     std::fs::write(&file, child).expect("a file");
