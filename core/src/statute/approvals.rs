@@ -16,9 +16,9 @@ const LEAVING: &str = "leaving_care_conditions";
 /// The facts that list the conditions which are met.
 pub(super) const CONDITIONS: [&str; 4] = [connected::CONDITIONS, LONG_TERM, PARENT, LEAVING];
 
-const PARENT_APPROVED: &str = "parent_placement_approved_on";
-const BY_OFFICER: &str = "leaving_care_approved_on";
-const BY_DIRECTOR: &str = "leaving_care_director_approved_on";
+pub(super) const PARENT_APPROVED: &str = "parent_placement_approved_on";
+pub(super) const BY_OFFICER: &str = "leaving_care_approved_on";
+pub(super) const BY_DIRECTOR: &str = "leaving_care_director_approved_on";
 const PLACED: &str = "placement_started_on";
 
 /// An approval that is older than this when a placement begins was for an earlier one.
@@ -46,7 +46,7 @@ pub(super) fn add_parent(input: &mut Input<'_>) {
     let Some(placed) = input.past(PLACED).filter(|_| is_placed) else {
         return input.add_conditions("ENG-PARENT-02", PARENT, is_placed);
     };
-    let approved = input.past(PARENT_APPROVED);
+    let approved = input.done(PARENT_APPROVED);
     let is_earlier = approved.is_some()
         && approved < placed.checked_sub_months(APPROVAL_HOLDS_FOR)
         && !input.is_bound(PLACED);
@@ -75,7 +75,7 @@ pub(super) fn add_leaving(input: &mut Input<'_>, has_left: bool) {
     };
     let Some(day) = day.filter(|day| Some(*day) >= LEAVING_FROM) else { return };
     let is_earlier = |day: NaiveDate| Some(day) < facts.date(began) && !input.is_bound(began);
-    let days = [BY_OFFICER, BY_DIRECTOR].map(|name| input.past(name));
+    let days = [BY_OFFICER, BY_DIRECTOR].map(|name| input.done(name));
     let [officer, director] = days.map(|day| day.filter(|day| !is_earlier(*day)));
     let are_earlier = days.iter().any(Option::is_some) && officer.or(director).is_none();
     let is_recorded =

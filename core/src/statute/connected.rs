@@ -13,17 +13,17 @@ const LONGEST_EXTENSION: Days = Days::new(8 * 7);
 /// A placement that begins later than this after an approval is with other carers.
 const MOVES_IN_WITHIN: Days = Days::new(28);
 
-const APPROVED: &str = "temporary_approval_on";
+pub(super) const APPROVED: &str = "temporary_approval_on";
 const EXTENSIONS: &str = "temporary_approval_extensions";
 const REVIEW_FROM: &str = "temporary_approval_review_from";
 const REVIEW_ENDED: &str = "temporary_approval_review_ended_on";
-const FULL: &str = "full_approval_on";
+pub(super) const FULL: &str = "full_approval_on";
 const PLACED: &str = "placement_started_on";
 pub(super) const CONDITIONS: &str = "temporary_approval_extension_conditions";
 
 pub(super) fn add(input: &mut Input<'_>) {
     let facts = input.sent;
-    let recorded = input.past(APPROVED);
+    let recorded = input.done(APPROVED);
     if let Some(approved) = recorded.filter(|day| is_of_this_placement(input, *day)) {
         return add_approval(input, approved, false);
     }
@@ -32,12 +32,14 @@ pub(super) fn add(input: &mut Input<'_>) {
         && facts.boolean("matched") != Some(true)
         && facts.get(APPROVED) != Some(&FactValue::None);
     let Some(placed) = input.past(PLACED).filter(|_| may_be_temporary) else { return };
-    let is_temporary = facts.get(FULL) == Some(&FactValue::None)
+    let awaits_full =
+        input.done(FULL).is_none() && !(facts.is_absent(FULL) && facts.is_absent(APPROVED));
+    let is_temporary = awaits_full
         || input.past(REVIEW_FROM) >= Some(placed)
         || !extensions(input, placed).is_empty();
     if recorded.is_none() && is_temporary {
         add_approval(input, placed, input.is_bound(PLACED));
-    } else if input.past(FULL).is_none_or(|day| !is_of_this_placement(input, day)) {
+    } else if input.done(FULL).is_none_or(|day| !is_of_this_placement(input, day)) {
         add_start(input, placed, false);
         input.withhold("ENG-CONNECTED-01");
     }
@@ -59,7 +61,7 @@ fn add_start(input: &mut Input<'_>, approved: NaiveDate, is_bound: bool) {
 
 fn add_approval(input: &mut Input<'_>, approved: NaiveDate, is_bound: bool) {
     add_start(input, approved, is_bound);
-    let full = input.past(FULL).filter(|day| *day >= approved);
+    let full = input.done(FULL).filter(|day| *day >= approved);
     input.set(FULL, full.map_or(FactValue::None, FactValue::Date));
     let extensions = extensions(input, approved);
     let limit = usual_end(approved).checked_add_days(LONGEST_EXTENSION).unwrap_or(NaiveDate::MAX);

@@ -178,7 +178,12 @@ impl Input<'_> {
         self.sent.date(name).filter(|day| *day <= self.as_of)
     }
 
-    /// The same, unless it belongs to an earlier period of care.
+    /// The day on which a step was taken. A day that has not come, or lies before the birth, shows no step.
+    pub(super) fn done(&self, name: &str) -> Option<NaiveDate> {
+        self.past(name).filter(|day| Some(*day) >= self.sent.date("date_of_birth"))
+    }
+
+    /// A past day, unless it belongs to an earlier period of care.
     pub(super) fn in_period(&self, name: &str) -> Option<NaiveDate> {
         let start = "became_looked_after_on";
         let began = self.sent.date(start).filter(|_| !self.is_bound(start));

@@ -52,6 +52,20 @@ pub(crate) fn reads(capability: Capability, as_of: NaiveDate, fact: &FactName) -
     }
 }
 
+/// Whether a fact is the day of an approval or an assessment that no import shows. The law also needs such a day if it has
+/// not come: the step is then outstanding, whereas without the fact nothing is known about it.
+pub fn needs_later_day(fact: &FactName) -> bool {
+    [
+        approvals::PARENT_APPROVED,
+        approvals::BY_OFFICER,
+        approvals::BY_DIRECTOR,
+        connected::APPROVED,
+        connected::FULL,
+        pathway::ASSESSED,
+    ]
+    .contains(&fact.as_str())
+}
+
 fn has_answers(capability: Capability, facts: &Facts) -> bool {
     match capability {
         Capability::Checkpoints | Capability::Exceptions => true,

@@ -2,7 +2,7 @@
 
 use chrono::{Days, Months, NaiveDate};
 
-use super::input::Input;
+use super::input::{Input, Known};
 
 /// The age from which a child can be eligible.
 pub(crate) const ELIGIBLE_AGE: u32 = 16;
@@ -12,7 +12,7 @@ pub(crate) const COUNTED_FROM_AGE: u32 = 14;
 pub(crate) const TIME_IN_CARE: u64 = 13 * 7;
 
 const ELIGIBLE: &str = "eligible_child_on";
-const ASSESSED: &str = "pathway_assessment_completed_on";
+pub(super) const ASSESSED: &str = "pathway_assessment_completed_on";
 
 /// The day on which a child reaches an age.
 pub(crate) fn birthday(born: NaiveDate, age: u32) -> Option<NaiveDate> {
@@ -26,10 +26,10 @@ pub(super) fn add(input: &mut Input<'_>) {
     let eligible = given.or_else(|| in_this_period(input));
     let Some((day, is_bound)) = eligible.filter(|(day, _)| *day <= input.as_of) else { return };
     input.set_start(ELIGIBLE, day, is_bound);
-    input.copy(ASSESSED);
     if input.sent.is_absent(ASSESSED) {
-        input.withhold("ENG-PATHWAY-01");
+        return input.withhold("ENG-PATHWAY-01");
     }
+    input.set_known(ASSESSED, input.done(ASSESSED).map_or(Known::None, Known::Day));
 }
 
 /// The day of eligibility without earlier periods of care, and whether it may be earlier.

@@ -170,3 +170,28 @@ fn the_end_of_care_is_approved_by_an_officer_or_the_director() {
         with(left("2010-03-31", "section_20", "2014-01-06"), json!({ "leftCareOn": "2015-03-31" }));
     assert!(clauses(before_the_rule).is_empty());
 }
+
+#[test]
+fn a_day_that_has_not_come_or_precedes_the_birth_shows_no_step() {
+    let eligible = json!({ "becameLookedAfterOn": "2020-01-01" });
+    let home = placed("with_parents", "2026-03-02", json!({}));
+    let relative = placed("connected_person", "2026-01-05", json!({}));
+    let left = |status| {
+        json!({ "lookedAfter": false, "leftCareOn": "2026-03-30", "lastCareStartedOn": "2025-01-06",
+            "lastLegalStatus": status })
+    };
+    for (clause, fact, facts) in [
+        ("ENG-PATHWAY-01", "pathwayAssessmentCompletedOn", eligible),
+        ("ENG-PARENT-01", "parentPlacementApprovedOn", home),
+        ("ENG-CONNECTED-01", "fullApprovalOn", relative.clone()),
+        ("ENG-CONNECTED-01", "temporaryApprovalOn", relative),
+        ("ENG-LEAVING-01", "leavingCareApprovedOn", left("care_order")),
+        ("ENG-LEAVING-02", "leavingCareDirectorApprovedOn", left("section_20")),
+    ] {
+        for day in ["2062-02-10", "2006-02-10"] {
+            let facts = with(facts.clone(), json!({ "dateOfBirth": "2010-01-15", fact: day }));
+            let certainty = of(clause, "2026-06-01", &facts).map(|it| it.certainty);
+            assert_eq!(certainty, Some(Certain), "{fact}: {day}");
+        }
+    }
+}
