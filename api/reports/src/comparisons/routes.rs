@@ -88,7 +88,13 @@ pub struct ComparisonAgainst {
 /// children who join or leave it, moved dates, missing facts, and clauses that apply to no child. It has no pages.
 /// A draft can read any record of a child, so it covers only the cases for which the caller also has `cases.read`, `panel.read`
 /// and `forms.read`, and a read of each is recorded. A draft that is faulty, too large or too slow returns 422.
-#[op(post "/v1/councils/{council}/comparisons", tag = "Policy")]
+#[op(
+    post "/v1/councils/{council}/comparisons",
+    tag = "Policy",
+    example({"asOf": "2026-03-02", "against": {}, "capabilities": ["exceptions"], "facts": {
+        "becameLookedAfterOn": "2025-09-01"
+    }})
+)]
 async fn compare_councils(
     who: Authz<scope::PolicyRead>,
     query: Query<ComparisonPage>,
