@@ -150,7 +150,7 @@ pub fn split_withdrawn(mut events: Vec<CareEvent>) -> (Vec<CareEvent>, Vec<CareE
 
 impl Child {
     /// Returns the facts as of a day: the combined values of all sources, overridden by the facts set by name. Dates
-    /// after that day are left out, unless the dictionary marks the fact as planned.
+    /// after that day are left out, unless the dictionary marks the fact as planned or the law needs them.
     ///
     /// # Errors
     /// [`ServiceError::Internal`] if a record does not match the format of its kind.
@@ -175,7 +175,9 @@ impl Child {
         })?;
         let exists = |name: &FactName, value: &FactValue| {
             let planned = dictionary.get(name.as_str()).is_some_and(|fact| fact.planned);
-            planned || value.as_date().is_none_or(|day| day <= as_of)
+            planned
+                || value.as_date().is_none_or(|day| day <= as_of)
+                || permanence_core::statute::needs_later_day(name)
         };
         let standing = facts.iter().filter(|(name, value)| exists(name, value));
         Ok(standing.map(|(name, value)| (name.clone(), value.clone())).collect())

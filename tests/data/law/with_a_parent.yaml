@@ -7,6 +7,10 @@ steps:
 - social_worker putCaseFact: { fact: parentPlacementConditions, value: [parent_assessed] }
 - team_manager listExceptions:
   finds: { ENG-PARENT-01: parent_placement_not_approved, ENG-PARENT-02: parent_placement_conditions_not_met }
+# A mistyped year is no approval.
+- social_worker putCaseFact: { fact: parentPlacementApprovedOn, value: 2062-03-09 }
+- team_manager listExceptions:
+  finds: { ENG-PARENT-01: parent_placement_not_approved }
 - social_worker putCaseFact: { fact: parentPlacementApprovedOn, value: 2026-03-09 }
 - team_manager listExceptions:
   clears: [ENG-PARENT-01]
