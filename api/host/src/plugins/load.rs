@@ -131,7 +131,8 @@ fn load_beside(
         councils.insert(code, (file, Arc::new(council)));
     }
     for library in &refused {
-        tracing::error!(target: LOG_TARGET, file = library.file, problems = ?library.problems, "plugin rejected");
+        let problems: Vec<String> = library.problems.iter().map(ToString::to_string).collect();
+        tracing::error!(target: LOG_TARGET, file = library.file, problems = problems.join("; "), "plugin rejected");
     }
     if matches!(settings.source, Source::Pinned(_)) && !refused.is_empty() {
         return Err(LoadError { refused });
