@@ -3,9 +3,10 @@
 use std::io::Write;
 
 use clap::{Args, Subcommand};
-use permanence_host::plugins;
+use permanence_host::plugins::{self, Councils};
 use permanence_http::auth;
 use permanence_service::config::{Config, Mode};
+use permanence_service::rules;
 use permanence_store::Store;
 use permanence_store::audit::read_journal::ReadJournal;
 
@@ -31,14 +32,15 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
         Mode::Production => "production",
         Mode::Development => "development",
     };
+    let (mut loaded, mut warnings) = (None, Vec::new());
     let parts = [
         (
             "configuration",
             config.check_serving().map(|()| format!("{mode} mode")).map_err(Failure::from),
         ),
         ("identity providers", providers(config)),
-        ("plugins", councils(config)),
-        ("database", database(config)),
+        ("plugins", councils(config, &mut loaded)),
+        ("database", database(config, loaded.as_ref(), &mut warnings)),
         ("read journal", reads(config)),
     ];
     let mut failed = 0;
@@ -50,6 +52,9 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
                 writeln!(out, "failed  {part}: {cause}")?;
             }
         }
+    }
+    for warning in warnings {
+        writeln!(out, "warning {warning}")?;
     }
     match failed {
         0 => Ok(()),
@@ -66,22 +71,33 @@ fn providers(config: &Config) -> Result<String, Failure> {
     }
 }
 
-fn councils(config: &Config) -> Result<String, Failure> {
+fn councils(config: &Config, found: &mut Option<Councils>) -> Result<String, Failure> {
     let loaded = plugins::load(&rulebooks::settings(config, config.is_development())?)?;
     config.apply_to(&loaded.councils)?;
     let codes: Vec<String> =
         loaded.councils.iter().map(|council| council.code().to_string()).collect();
+    *found = Some(loaded.councils);
     match codes.is_empty() {
         true => Err("no council was loaded".into()),
         false => Ok(codes.join(", ")),
     }
 }
 
-fn database(config: &Config) -> Result<String, Failure> {
+fn database(
+    config: &Config,
+    councils: Option<&Councils>,
+    warnings: &mut Vec<String>,
+) -> Result<String, Failure> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     runtime.block_on(async {
         let store = Store::connect(&config.database.url).await?;
         store.check().await?;
+        if let Some(councils) = councils {
+            let today = config.clock()?.today();
+            for (code, what) in rules::dropped_since_last(&store, today, councils).await? {
+                warnings.push(format!("the rulebook of {code} drops {what}; a reload refuses it"));
+            }
+        }
         Ok("it can be read and written".to_owned())
     })
 }

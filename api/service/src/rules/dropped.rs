@@ -8,22 +8,23 @@ use permanence_core::evaluation::Question;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Facts, outcomes};
 use permanence_host::plugins::Council;
-use permanence_store::Conn;
+use permanence_store::{Conn, Store};
 use serde_json::{Map, Value};
 
 use super::store_open::open_records;
-use crate::{ServiceError, Services};
+use crate::ServiceError;
 
 /// Names each panel, type of request, outcome, fact and tracker of an open record that the old rules have and the new ones
 /// lack, on the day of the record or today. The texts contain no value of a fact.
 pub(super) async fn dropped(
-    services: &Services,
+    store: &Store,
+    today: NaiveDate,
     old: &Council,
     new: &Council,
 ) -> Result<Vec<String>, ServiceError> {
-    let (council, today) = (new.code().clone(), services.today());
+    let council = new.code().clone();
     let read = async move |conn: &mut Conn| open_records(conn, &council, today).await;
-    let open = services.store.list(read).await?;
+    let open = store.list(read).await?;
     let mut found = BTreeSet::new();
     let mut require = |day: NaiveDate, what: String, has: &dyn Fn(&Policy) -> bool| {
         let is_lost =

@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use chrono::NaiveDate;
 use permanence_core::CouncilCode;
 use permanence_host::plugins::{Council, Councils, Digest, PluginIdentity, from_archive};
 use permanence_store::audit::record::Actor;
-use permanence_store::{Conn, StoreError, Tx};
+use permanence_store::{Conn, Store, StoreError, Tx};
 use serde::Serialize;
 
 use super::dropped::dropped;
@@ -26,25 +27,38 @@ struct Activation<'a> {
 
 /// Records the rules with which a server starts. Unlike a reload, a start accepts rules that drop something, with a warning.
 pub async fn record_start(services: &Services) -> Result<(), ServiceError> {
-    for new in services.councils.iter() {
-        let Some(last) = last_digest(services, new.code()).await? else { continue };
-        // Rules that this version cannot read must not prevent the start.
-        if last != new.plugin().digest
-            && let Ok(Some(old)) = council_at(services, new.code(), last).await
-        {
-            for what in dropped(services, &old, new).await? {
-                tracing::warn!(target: LOG_TARGET, council = %new.code(), "the new rulebook drops {what}");
-            }
-        }
+    let dropped = dropped_since_last(&services.store, services.today(), &services.councils).await?;
+    for (council, what) in dropped {
+        tracing::warn!(target: LOG_TARGET, %council, "the new rulebook drops {what}");
     }
     record(services, &services.councils).await
+}
+
+/// What these councils' rules lack although open records use it, compared with the rules that were last in service.
+pub async fn dropped_since_last(
+    store: &Store,
+    today: NaiveDate,
+    councils: &Councils,
+) -> Result<Vec<(CouncilCode, String)>, ServiceError> {
+    let mut found = Vec::new();
+    for new in councils.iter() {
+        let Some(last) = last_digest(store, new.code()).await? else { continue };
+        // Rules that this version cannot read must not prevent the start.
+        if last != new.plugin().digest
+            && let Ok(Some(old)) = archived(store, new.code(), last).await
+        {
+            let lost = dropped(store, today, &old, new).await?;
+            found.extend(lost.into_iter().map(|what| (new.code().clone(), what)));
+        }
+    }
+    Ok(found)
 }
 
 /// Stores the rulebooks that differ from the last ones of their councils, each with an audit event, in one transaction.
 pub(super) async fn record(services: &Services, councils: &Councils) -> Result<(), ServiceError> {
     let mut changed = Vec::new();
     for council in councils.iter() {
-        if last_digest(services, council.code()).await? != Some(council.plugin().digest) {
+        if last_digest(&services.store, council.code()).await? != Some(council.plugin().digest) {
             changed.push(Arc::clone(council));
         }
     }
@@ -86,19 +100,24 @@ pub async fn council_at(
     if let Some(active) = active.filter(|active| active.plugin().digest == digest) {
         return Ok(Some(Arc::clone(active)));
     }
+    archived(&services.store, code, digest).await
+}
+
+async fn archived(
+    store: &Store,
+    code: &CouncilCode,
+    digest: Digest,
+) -> Result<Option<Arc<Council>>, ServiceError> {
     let code = code.clone();
     let read = async move |conn: &mut Conn| rulebook_get(conn, &code, &digest.to_string()).await;
-    let Some((id, version, document)) = services.store.list(read).await? else { return Ok(None) };
+    let Some((id, version, document)) = store.list(read).await? else { return Ok(None) };
     let parse = move || from_archive(&document, PluginIdentity { id, version, digest }).ok();
     let council = tokio::task::spawn_blocking(parse).await.ok().flatten();
     Ok(Some(Arc::new(council.ok_or(StoreError::Corrupt("a kept rulebook cannot be read"))?)))
 }
 
-async fn last_digest(
-    services: &Services,
-    code: &CouncilCode,
-) -> Result<Option<Digest>, StoreError> {
+async fn last_digest(store: &Store, code: &CouncilCode) -> Result<Option<Digest>, StoreError> {
     let read = async |conn: &mut Conn| rulebook_last(conn, code).await;
-    let last = services.store.read::<_, StoreError, _>(read).await?;
+    let last = store.read::<_, StoreError, _>(read).await?;
     Ok(last.and_then(|(digest, _)| digest.parse().ok()))
 }

@@ -6,5 +6,5 @@ mod reload;
 mod store;
 mod store_open;
 
-pub use kept::{council_at, record_start};
+pub use kept::{council_at, dropped_since_last, record_start};
 pub use reload::{ReloadError, Reloads, replace};

@@ -56,7 +56,7 @@ pub async fn replace(services: &Services, councils: Councils) -> Result<(), Relo
                 .push(format!("the council {code} is missing; to remove it, restart the server")),
             Some(new) if new.plugin().digest == old.plugin().digest => {}
             Some(new) => {
-                let lost = dropped(services, old, new).await?;
+                let lost = dropped(&services.store, services.today(), old, new).await?;
                 faults
                     .extend(lost.iter().map(|what| format!("the rulebook of {code} drops {what}")));
             }

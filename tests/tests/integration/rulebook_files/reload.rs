@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
-use super::{Anytown, Home, rulebook, text};
+use super::{Anytown, Home, NOW, rulebook, text};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
 use crate::support::{library, pinned, wait_until};
@@ -68,6 +68,7 @@ impl Anytown {
         let line = self.0.reload().await;
         assert!(line.contains("ERROR") && line.contains(cause), "{cause}: {line}");
         assert_eq!(self.digest().await, before);
+        assert!(!self.0.log().contains("LoadProblem"), "{}", self.0.log());
     }
 
     /// The day of February on which the visit was due, in the list of exceptions and in the weekly list.
@@ -204,6 +205,14 @@ on_both_databases!(
         for (draft, cause) in &drafts {
             home.deploy(draft);
             server.refuses(cause).await;
+            let settings = [
+                ("PERMANENCE_CONFIG", "permanence.toml"),
+                ("PERMANENCE__MODE", "development"),
+                ("PERMANENCE__DATABASE__URL", database.url()),
+                ("PERMANENCE__CLOCK__FIXED", NOW),
+            ];
+            let (_, said) = home.run("config check", &settings);
+            assert!(said.contains(&format!("warning the rulebook of anytown {cause}")), "{said}");
         }
         server.0.stop();
 
