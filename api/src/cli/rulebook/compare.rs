@@ -65,6 +65,7 @@ pub struct Options {
 /// If the draft is faulty, or the service or the files cannot be read. A difference is not an error.
 pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<(), Failure> {
     let (council, draft) = read(&options.file)?;
+    let first = first_edition(&draft);
     let answer = match options.token.as_ref().filter(|_| options.returns.is_empty()) {
         Some(token) => {
             let against = json!({ "draft": draft, "edition": options.edition });
@@ -77,8 +78,15 @@ pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<()
     };
     match options.json {
         true => Ok(writeln!(out, "{answer:#}")?),
-        false => Ok(text::write(&serde_json::from_value(answer)?, out)?),
+        false => Ok(text::write(&serde_json::from_value(answer)?, first.as_deref(), out)?),
     }
+}
+
+/// The id of the draft's first edition, which also applies to all earlier days.
+fn first_edition(draft: &Value) -> Option<String> {
+    let editions = draft.get("editions")?.as_array()?.iter().filter_map(|it| it.get("edition"));
+    let first = editions.min_by_key(|&it| it.get("effective_from").and_then(Value::as_str))?;
+    first.get("id")?.as_str().map(str::to_owned)
 }
 
 /// The draft's council and its document.

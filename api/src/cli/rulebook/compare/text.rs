@@ -20,6 +20,9 @@ const NOT_COMPARED: [(&str, &str); 3] = [
     ("other_subject", "changes that are not about a child's time limits"),
 ];
 
+const REACHES_BACK: &str = "These changes have no first day, so they also apply to past sittings and decisions. \
+    To avoid that, date the value, such as { initially: 3, 2026-03-10: 4 }.";
+
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Comparison {
@@ -110,7 +113,11 @@ impl fmt::Display for Count {
     }
 }
 
-pub(super) fn write(comparison: &Comparison, out: &mut impl Write) -> Result<()> {
+pub(super) fn write(
+    comparison: &Comparison,
+    first_edition: Option<&str>,
+    out: &mut impl Write,
+) -> Result<()> {
     let Comparison { as_of, own, other, draft } = comparison;
     writeln!(
         out,
@@ -133,7 +140,7 @@ pub(super) fn write(comparison: &Comparison, out: &mut impl Write) -> Result<()>
         let lines = first(lines, children.len(), MAX_OF_LIST);
         section(out, &format!("{title} the list of overdue children"), &lines)?;
     }
-    let changes: Vec<_> = draft.clauses.iter().map(|it| (&it.clause, it.lines())).collect();
+    let changes: Vec<_> = draft.clauses.iter().map(|it| (&it.clause, it.lines(*as_of))).collect();
     if changes.iter().all(|(_, lines)| lines.is_empty()) {
         writeln!(out, "\nNo compared clause changes anything for these children.")?;
     }
@@ -156,22 +163,37 @@ pub(super) fn write(comparison: &Comparison, out: &mut impl Write) -> Result<()>
         let clauses: Vec<&str> = clauses.map(|it| it.clause.as_str()).collect();
         (!clauses.is_empty()).then(|| format!("{words}: {}", clauses.join(", ")))
     });
-    section(out, "Not compared", &not_compared.collect::<Vec<_>>())
+    let reaches_back = first_edition == Some(other.edition.as_str())
+        && draft.not_compared.iter().any(|it| it.reason != "coded");
+    let note = reaches_back.then(|| REACHES_BACK.to_owned());
+    section(out, "Not compared", &not_compared.chain(note).collect::<Vec<_>>())
 }
 
 impl Clause {
     /// What changes; nothing if it is the same for all children.
-    fn lines(&self) -> Vec<String> {
+    fn lines(&self, as_of: NaiveDate) -> Vec<String> {
         let mut lines = Vec::new();
-        for (change, words, count) in [
-            ("becomes_overdue", "newly overdue", self.becomes_overdue),
-            ("no_longer_overdue", "no longer overdue", self.no_longer_overdue),
-            ("date_moves", "with another date", self.date_moves),
+        let with = |change: &str| -> Vec<&Changed> {
+            self.children.iter().filter(|it| it.change == change).collect()
+        };
+        let has_passed = |it: &&Changed| it.draft_due_on.is_some_and(|day| day < as_of);
+        let (passed, in_time): (Vec<&Changed>, Vec<&Changed>) =
+            with("no_longer_overdue").into_iter().partition(has_passed);
+        let lacks_more =
+            |it: &Missing| it.fact != Finding::NEWER_DATA && it.children.draft > it.children.active;
+        let cleared = match self.missing_facts.iter().any(lacks_more) {
+            true => "no longer known to be overdue",
+            false => "no longer overdue",
+        };
+        for (words, count, children) in [
+            ("newly overdue", self.becomes_overdue, with("becomes_overdue")),
+            (cleared, self.no_longer_overdue.saturating_sub(passed.len()), in_time),
+            ("past the new date, but not known to be overdue", passed.len(), passed),
+            ("with another date", self.date_moves, with("date_moves")),
         ] {
             if count > 0 {
                 lines.push(format!("{} {words}", counted(count, "child", "children")));
-                let children = self.children.iter().filter(|it| it.change == change);
-                let shown = first(children.map(Changed::line), count, MAX_OF_CLAUSE);
+                let shown = first(children.into_iter().map(Changed::line), count, MAX_OF_CLAUSE);
                 lines.extend(shown.iter().map(|line| format!("  {line}")));
             }
         }
@@ -215,4 +237,40 @@ fn section(out: &mut impl Write, title: &str, lines: &[String]) -> Result<()> {
         writeln!(out, "\n{title}")?;
     }
     lines.iter().try_for_each(|line| writeln!(out, "  {line}"))
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use serde_json::json;
+
+    use super::*;
+
+    fn report(first_edition: &str) -> String {
+        let count = json!({ "active": 2, "draft": 0 });
+        let child = |reference: &str, due: &str| json!({ "reference": reference, "change": "no_longer_overdue", "activeDueOn": "2025-09-30", "draftDueOn": due });
+        let clause = json!({ "clause": "ANY-PLAN-01", "missingFacts": [], "becomesOverdue": 0, "noLongerOverdue": 2,
+            "dateMoves": 0, "children": [child("CH-1", "2026-03-03"), child("CH-2", "2026-03-02")] });
+        let draft = json!({ "cases": 2, "overdue": count, "dueSoon": count, "missingData": count, "joining": [],
+            "leaving": [], "clauses": [clause], "silent": [], "laterEditions": [],
+            "notCompared": [{ "clause": "ANY-QUORUM-01", "reason": "other_subject" }] });
+        let answer = json!({ "asOf": "2026-03-03", "own": { "edition": "1" }, "other": { "edition": "2" }, "draft": draft });
+        let mut out = Vec::new();
+        write(&serde_json::from_value(answer).unwrap(), Some(first_edition), &mut out).unwrap();
+        String::from_utf8(out).unwrap()
+    }
+
+    #[test]
+    fn a_child_whose_new_date_has_passed_is_not_called_in_time() {
+        let report = report("1");
+        assert!(report.contains("1 child no longer overdue\n    CH-1"), "{report}");
+        assert!(
+            report.contains("1 child past the new date, but not known to be overdue\n    CH-2")
+        );
+    }
+
+    #[test]
+    fn only_a_change_of_the_first_edition_reaches_back() {
+        assert!(report("2").contains(REACHES_BACK) && !report("1").contains(REACHES_BACK));
+    }
 }
