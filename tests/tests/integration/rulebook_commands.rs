@@ -1,12 +1,16 @@
 //! An officer writes, checks and builds a rulebook with the program alone.
 
+use std::any::Any;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::Arc;
 
-use permanence_api::plugins::Digest;
+use permanence_api::plugins::{Digest, from_document};
+use permanence_api::stories::{self, Book};
 use tempfile::tempdir;
 
+use crate::databases::TestDatabase;
 use crate::support::library;
 
 fn docs() -> PathBuf {
@@ -106,5 +110,34 @@ fn the_example_councils_are_short_and_their_stories_pass() {
         let lines =
             fs::read_to_string(examples.join(format!("{council}.yaml"))).unwrap().lines().count();
         assert!(lines <= 150, "{council} has {lines} lines");
+    }
+}
+
+#[test]
+fn the_other_keys_of_the_short_format_act_on_stored_records() {
+    let checked = run(&docs(), "check ../tests/data/policies/short/anytown.yaml --quiet").unwrap();
+    assert!(checked.contains("3 stories passed"), "{checked}");
+}
+
+#[test]
+#[ignore = "needs PostgreSQL: run ./test"]
+fn the_stories_of_the_short_format_pass_on_postgres() {
+    let files = [
+        "examples/fellside.yaml",
+        "examples/spiretown.yaml",
+        "../tests/data/policies/short/anytown.yaml",
+    ];
+    let books = files.map(|file| {
+        let document = permanence_plugin::build::compile(&docs().join(file)).unwrap();
+        Book::of(&Arc::new(from_document(&document).unwrap()))
+    });
+    let database = || -> Result<(String, Box<dyn Any>), String> {
+        let database = TestDatabase::postgres();
+        Ok((database.url().to_owned(), Box::new(database)))
+    };
+    for report in stories::run_on(&books, false, &database).unwrap() {
+        let failures: Vec<_> =
+            report.outcomes.iter().filter_map(|it| it.failure.as_ref()).collect();
+        assert!(!report.outcomes.is_empty() && failures.is_empty(), "{failures:#?}");
     }
 }
