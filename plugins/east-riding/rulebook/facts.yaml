@@ -12,6 +12,10 @@ codes:
     codes:
       independent_reviewing_officer: { label: Reviewing officer (CISRO) }
       deputy_chair: { label: Vice Chair }
+      vice_chair: { label: Vice Chair of a panel }
+      adoption_panel_chair: { label: Chair of the Adoption Panel }
+      adoption_panel_deputy_chair: { label: Deputy Chair of the Adoption Panel }
+      adoption_panel_vice_chair: { label: Vice Chair of the Adoption Panel }
       mother: { label: Mother }
       father: { label: Father }
       guardian: { label: Guardian }
