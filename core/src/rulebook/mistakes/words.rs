@@ -9,7 +9,7 @@ use crate::mechanism::Mechanism;
 const MAX_SUGGESTIONS: usize = 200;
 
 /// Up to this many choices are listed.
-const MAX_CHOICES: usize = 14;
+const MAX_CHOICES: usize = 25;
 
 /// What a code of a shared list is called.
 const NOUNS: [(&str, &str); 13] = [
