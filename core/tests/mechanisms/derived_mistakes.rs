@@ -21,10 +21,7 @@ fn a_wrong_definition_is_refused() {
         (json!({ "first": "moved_on" }), "under of"),
         (json!({ "nth": "moved_on", "of": "moves" }), "position"),
         (json!({ "count": "movse" }), "Did you mean moves?"),
-        (
-            json!({ "first": "move_on", "of": "moves" }),
-            "no member move_on. Did you mean moved_on?",
-        ),
+        (json!({ "first": "move_on", "of": "moves" }), "no member move_on. Did you mean moved_on?"),
         (
             json!({ "count": "moves", "where": [{ "member": "outcome", "is": "agreed" }] }),
             "no member outcome",

@@ -17,6 +17,7 @@ const APPROVED_BY: &str = "approved_by";
 /// An entry of a checklist: a code, or a code with conditions, or alternatives.
 #[derive(Debug, Clone, PartialEq, Serialize, JsonSchema)]
 #[serde(untagged)]
+#[expect(clippy::large_enum_variant, reason = "a box would change a released type")]
 pub enum Item {
     /// The code alone.
     Code(Code),

@@ -6,7 +6,6 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::{Home, THREE_LINES, text};
-use crate::databases::TestDatabase;
 use crate::on_both_databases;
 use crate::support::{Spec, wait_until};
 

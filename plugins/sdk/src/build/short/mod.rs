@@ -34,6 +34,8 @@ const MAX_EDITIONS: usize = 50;
 /// Maximum number of words in all those editions together.
 const MAX_WORDS: usize = 500_000;
 
+type Labels = BTreeMap<Code, Either<String, CodeEntry>>;
+
 /// A council's permanence policy. With only `format` and `council` it applies the law of England.
 #[derive(JsonSchema)]
 #[schemars(rename = "Rulebook", deny_unknown_fields)]
@@ -49,7 +51,7 @@ pub(super) struct File {
     /// `limit: { initially: 6 calendar_months, 2026-09-01: 4 calendar_months }`. Write `limit` in a rule and `{limit}` in a text.
     values: Option<BTreeMap<FactName, Value>>,
     /// The council's own codes with their labels, by list, such as `documents: { referral_form: Panel referral form }`.
-    codes: Option<BTreeMap<Code, Either<BTreeMap<Code, Either<String, CodeEntry>>, CodeList>>>,
+    codes: Option<BTreeMap<Code, Either<Labels, CodeList>>>,
     /// The panels by their codes. A list is read as the long form.
     panels: Option<Either<BTreeMap<Code, panel::ShortPanel>, Vec<Panel>>>,
     /// The council's own facts. One with a `type` is entered by hand; any other is derived.

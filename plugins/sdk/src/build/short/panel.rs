@@ -27,6 +27,8 @@ use decisions::{Minutes, Recommends, Urgent};
 use papers::{Paper, Papers};
 use sits::Sits;
 
+type PapersByRequest = BTreeMap<Code, Many<Either<Code, Paper>>>;
+
 /// A panel. Every key is optional, and what a panel does not state is not enforced.
 #[derive(Default, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
@@ -54,7 +56,7 @@ pub(super) struct ShortPanel {
     /// Who must be present. Without them the panel can only postpone an item.
     quorum: Many<QuorumNeed>,
     /// The types of request that it hears, as a list or each with its papers. It refuses others. Default: any type.
-    hears: Many<Either<Code, BTreeMap<Code, Many<Either<Code, Paper>>>>>,
+    hears: Many<Either<Code, PapersByRequest>>,
     /// When papers are due.
     papers: Papers,
     /// The only outcomes that it may record. Default: any outcome.
