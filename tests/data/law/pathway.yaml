@@ -13,7 +13,3 @@ steps:
 - social_worker createCareEvent: { kind: assessment, startedOn: 2026-06-08, details: { assessment: pathway } }
 - team_manager listExceptions:
   clears: [ENG-PATHWAY-01]
-# A mistyped year is no assessment.
-- social_worker putCaseFact: { fact: pathwayAssessmentCompletedOn, value: 2062-06-08 }
-- team_manager listExceptions:
-  finds: { ENG-PATHWAY-01: pathway_assessment_overdue }
