@@ -108,7 +108,7 @@ pub struct MemberUpdate {
     pub note: Patch<String>,
     /// Whether the person is independent of the council's service, for a quorum that asks for this.
     #[schema(example = true)]
-    pub independent: Patch<bool>,
+    pub independent: Option<bool>,
     /// Day on which the person qualified, for a quorum that asks for years of experience. Give a later day to leave out a career break.
     #[schema(example = "2015-07-01")]
     pub qualified_on: Patch<NaiveDate>,
@@ -147,7 +147,7 @@ pub struct MemberView {
     #[rule(len(1, 2000))]
     #[schema(example = "Until the post is filled.")]
     pub note: Option<String>,
-    /// Whether the person is independent of the council's service; null if it is not recorded.
+    /// Whether the person is independent of the council's service; absent if it is not recorded.
     pub independent: Option<bool>,
     /// Day from which the person's years of experience count; null if it is not recorded.
     pub qualified_on: Option<NaiveDate>,
@@ -279,7 +279,7 @@ async fn update_member(
         from_on: kept("/fromOn", body.from_on)?,
         to_on: body.to_on.into_change(),
         note: body.note.into_change(),
-        independent: body.independent.into_change(),
+        independent: body.independent,
         qualified_on: body.qualified_on.into_change(),
     };
     let (context, id) = (who.context()?, path.member_id.into());

@@ -43,7 +43,7 @@ pub struct MemberChange {
     /// Last day of the term.
     pub to_on: Option<Option<NaiveDate>>,
     pub note: Option<Option<String>>,
-    pub independent: Option<Option<bool>>,
+    pub independent: Option<bool>,
     pub qualified_on: Option<Option<NaiveDate>>,
 }
 
@@ -178,7 +178,7 @@ fn changed(member: PanelMember, change: MemberChange) -> PanelMember {
         from_on: change.from_on.unwrap_or(member.from_on),
         to_on: change.to_on.unwrap_or(member.to_on),
         note: change.note.unwrap_or(member.note),
-        independent: change.independent.unwrap_or(member.independent),
+        independent: change.independent.or(member.independent),
         qualified_on: change.qualified_on.unwrap_or(member.qualified_on),
         ..member
     }

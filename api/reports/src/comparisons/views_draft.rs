@@ -93,7 +93,7 @@ pub struct ClauseComparison {
     pub no_longer_overdue: u32,
     /// Number of children with the change `date_moves`.
     #[schema(example = 28)]
-    pub date_moves: u32,
+    pub moved: u32,
     /// The children with a change. All clauses together name at most 20,000; the numbers count all.
     #[rule(items(0, 20000))]
     pub children: Vec<ChangedChild>,
@@ -210,7 +210,7 @@ impl From<(ClauseId, OfClause)> for ClauseComparison {
                 .collect(),
             becomes_overdue: count(ClauseChange::BecomesOverdue),
             no_longer_overdue: count(ClauseChange::NoLongerOverdue),
-            date_moves: count(ClauseChange::DateMoves),
+            moved: count(ClauseChange::DateMoves),
             children: clause.children.into_iter().map(ChangedChild::from).collect(),
         }
     }

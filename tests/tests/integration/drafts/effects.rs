@@ -26,7 +26,7 @@ on_both_databases!(
             json!({ "caseId": ids[3], "reference": "CH-4", "change": "date_moves",
                 "activeDueOn": "2026-05-18", "draftDueOn": "2026-04-20" })
         );
-        let numbers = ["appliesTo", "becomesOverdue", "dateMoves"].map(|name| &changed[name]);
+        let numbers = ["appliesTo", "becomesOverdue", "moved"].map(|name| &changed[name]);
         assert_eq!(numbers, [4, 2, 2]);
         for empty in ["leaving", "silent", "notCompared"] {
             assert_eq!(stricter[empty], json!([]), "{empty}");

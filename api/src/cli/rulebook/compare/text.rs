@@ -71,7 +71,7 @@ struct Clause {
     missing_facts: Vec<Missing>,
     becomes_overdue: usize,
     no_longer_overdue: usize,
-    date_moves: usize,
+    moved: usize,
     children: Vec<Changed>,
 }
 
@@ -189,7 +189,7 @@ impl Clause {
             ("newly overdue", self.becomes_overdue, with("becomes_overdue")),
             (cleared, self.no_longer_overdue.saturating_sub(passed.len()), in_time),
             ("past the new date, but not known to be overdue", passed.len(), passed),
-            ("with another date", self.date_moves, with("date_moves")),
+            ("with another date", self.moved, with("date_moves")),
         ] {
             if count > 0 {
                 lines.push(format!("{} {words}", counted(count, "child", "children")));
@@ -250,7 +250,7 @@ mod tests {
         let count = json!({ "active": 2, "draft": 0 });
         let child = |reference: &str, due: &str| json!({ "reference": reference, "change": "no_longer_overdue", "activeDueOn": "2025-09-30", "draftDueOn": due });
         let clause = json!({ "clause": "ANY-PLAN-01", "missingFacts": [], "becomesOverdue": 0, "noLongerOverdue": 2,
-            "dateMoves": 0, "children": [child("CH-1", "2026-03-03"), child("CH-2", "2026-03-02")] });
+            "moved": 0, "children": [child("CH-1", "2026-03-03"), child("CH-2", "2026-03-02")] });
         let draft = json!({ "cases": 2, "overdue": count, "dueSoon": count, "missingData": count, "joining": [],
             "leaving": [], "clauses": [clause], "silent": [], "laterEditions": [],
             "notCompared": [{ "clause": "ANY-QUORUM-01", "reason": "other_subject" }] });
