@@ -86,7 +86,7 @@ pub struct CaseView {
     #[schema(example = "api")]
     pub source: String,
     /// Ids of the case in other systems.
-    #[rule(items(0, 20))]
+    #[rule(items(0, 1000))]
     pub external_refs: Vec<ExternalRef>,
     /// Whether the case is hidden from everyone without access to it.
     #[schema(example = false)]

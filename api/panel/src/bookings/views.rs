@@ -80,7 +80,7 @@ pub struct BookingSummary {
     /// Id of the earlier booking that this one continues.
     pub continues_id: Option<Uuid>,
     /// Ids of the booking in other systems.
-    #[rule(items(0, 20))]
+    #[rule(items(0, 1000))]
     pub external_refs: Vec<ExternalRef>,
     /// Operations that the caller may call next. Their other conditions, such as the day of the sitting, still apply.
     #[rule(items(0, 50))]

@@ -44,7 +44,7 @@ pub struct PaperView {
     #[schema(example = "doc-88121")]
     pub reference: Option<String>,
     /// Ids of the document in other systems.
-    #[rule(items(0, 20))]
+    #[rule(items(0, 1000))]
     pub external_refs: Vec<ExternalRef>,
     /// Version, to send as `If-Match` when withdrawing the paper.
     #[rule(len(1, 100))]

@@ -164,7 +164,7 @@ pub struct PersonView {
     /// Last day in the role; null while the person is active.
     pub left_on: Option<NaiveDate>,
     /// Ids of the person in other systems.
-    #[rule(items(0, 20))]
+    #[rule(items(0, 1000))]
     pub external_refs: Vec<ExternalRef>,
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
