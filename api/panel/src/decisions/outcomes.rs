@@ -44,7 +44,7 @@ pub(crate) fn outcomes_of(
     Ok(outcomes)
 }
 
-/// Those who alone may grant a recommended request may also refuse it or put it off, where the policy names nobody for that.
+/// The roles that alone may grant a recommended request may also refuse or postpone it, unless the policy names others.
 fn offer_to_ratifiers(outcomes: &mut [AllowedOutcome]) {
     let is_panel = |post: &Code| post.as_str() == PANEL;
     let granting = outcomes.iter().find(|it| it.favourable && !it.decided_by.iter().any(is_panel));

@@ -27,7 +27,7 @@ pub(super) async fn recorder(context: &CouncilContext) -> Result<Recorder, Servi
     Ok(Recorder { id: actor.id.clone(), role: actor.role.clone(), name })
 }
 
-/// The post in which the caller decides on a recommendation, if they name nobody and do not speak for the panel.
+/// The post in which the caller decides on a recommendation, if they name no role and do not speak for the panel.
 pub(super) async fn own_post(
     context: &CouncilContext,
     item: &Item,

@@ -32,7 +32,7 @@ fn typed() -> Value {
     schema
 }
 
-/// The name of a value may stand for a number or a list, and a number for a text.
+/// Accepts the name of a value in place of a number or a list, and a number in place of a text.
 fn allow_short_forms(schema: &mut Value) {
     match schema {
         Value::Array(items) => items.iter_mut().for_each(allow_short_forms),

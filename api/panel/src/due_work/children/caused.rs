@@ -35,7 +35,7 @@ pub(super) struct Wanted {
 }
 
 impl Wanted {
-    /// Whether a follow-up was created for this cause, on whatever date.
+    /// Whether a follow-up was created for this cause, on any date.
     fn is(&self, one: &FollowUp) -> bool {
         (one.kind, &one.code) == (self.draft.kind, &self.draft.code)
             && Origin::from(one) == self.origin

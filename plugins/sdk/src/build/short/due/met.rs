@@ -103,7 +103,7 @@ impl Expansion<'_> {
             .error(source.get("met_by").unwrap_or(source).line_of(Some(fact.as_str())), text);
     }
 
-    /// The rulebook's own entry for a fact. It may stand further down in the file.
+    /// The rulebook's own entry for a fact. It may be further down in the file.
     pub(in crate::build::short) fn own_fact(&self, name: &str) -> Option<&Node> {
         let mut own = self.files.iter().flat_map(|file| [file.get("facts"), file.get("derived")]);
         own.find_map(|facts| facts?.get(name))
