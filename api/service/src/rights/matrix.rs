@@ -61,6 +61,8 @@ rights! {
     EventsRead = "events.read", "follow changes to the council's records, without their content";
     WebhooksManage = "webhooks.manage", "register addresses that receive each change";
     AccessManage = "access.manage", "restrict cases, and decide who has access to them";
+    RetentionManage = "retention.manage", "place and release holds, which stop the removal of data";
+    RecordsRedact = "records.redact", "ask for the removal of wrong data or a whole case, and approve the request of another person";
 }
 
 impl Right {
@@ -120,6 +122,8 @@ pub enum Role {
     CouncilOfficer,
     /// Imports the council's data and reads the weekly list, with access to individual cases.
     DataAnalyst,
+    /// Answers the requests of data subjects, and looks after retention and disposal.
+    DataProtectionOfficer,
 }
 
 impl Role {
@@ -138,6 +142,7 @@ impl Role {
         Self::Auditor,
         Self::CouncilOfficer,
         Self::DataAnalyst,
+        Self::DataProtectionOfficer,
     ];
 
     /// Code.
@@ -156,6 +161,7 @@ impl Role {
             Self::Auditor => "auditor",
             Self::CouncilOfficer => "council_officer",
             Self::DataAnalyst => "data_analyst",
+            Self::DataProtectionOfficer => "data_protection_officer",
         }
     }
 
@@ -280,6 +286,8 @@ fn rights_of(role: Role) -> &'static [(Right, Reach)] {
             (WebhooksManage, ALL),
             (AccessManage, ALL),
             (CasesExport, ALL),
+            (RetentionManage, ALL),
+            (RecordsRedact, ALL),
         ],
         Role::PerformanceAnalyst => &[(PolicyRead, ALL), (ReportsRead, ALL)],
         Role::IntegrationClient => &[
@@ -312,6 +320,18 @@ fn rights_of(role: Role) -> &'static [(Right, Reach)] {
             (ReportsRead, ALL),
             (ImportsRead, ALL),
             (ImportsWrite, ALL),
+        ],
+        Role::DataProtectionOfficer => &[
+            (PolicyRead, ALL),
+            (CasesRead, ALL),
+            (CasesExport, ALL),
+            (PanelRead, ALL),
+            (FormsRead, ALL),
+            (PrivilegedRead, ALL),
+            (ExceptionsRead, ALL),
+            (AuditRead, ALL),
+            (RetentionManage, ALL),
+            (RecordsRedact, ALL),
         ],
     }
 }
@@ -346,6 +366,16 @@ mod tests {
                 Right::PrivilegedRead,
             ] {
                 assert!(reach(role, right).is_none(), "{} {}", role.as_str(), right.as_str());
+            }
+        }
+    }
+
+    /// The preview of a redaction shows where a text is, also in privileged records.
+    #[test]
+    fn a_role_that_redacts_reads_every_kind_of_record() {
+        for role in Role::ALL.iter().filter(|role| !reach(**role, Right::RecordsRedact).is_none()) {
+            for right in Right::ALL.iter().filter(|right| right.is_for_emergencies()) {
+                assert!(!reach(*role, *right).is_none(), "{} {}", role.as_str(), right.as_str());
             }
         }
     }
