@@ -145,4 +145,8 @@ kinds! {
     /// A calendar with an address of its own.
     CalendarFeedKind, CalendarFeedId;
     AuditEventKind, AuditEventId;
+    /// A request to remove data.
+    RedactionKind, RedactionId;
+    /// An order not to remove data.
+    HoldKind, HoldId;
 }

@@ -132,6 +132,21 @@ impl Store {
         }
     }
 
+    /// Empties SQLite's log, and first rebuilds its file if that has at most this many bytes. Writers wait meanwhile.
+    ///
+    /// Returns whether no trace of deleted data is left in the files: not if the file is larger, or a long read holds the log.
+    /// PostgreSQL reuses the space by itself, so there is nothing to do.
+    ///
+    /// # Errors
+    ///
+    /// Database errors, such as a disk without room for a second copy of the file.
+    pub async fn overwrite_deleted(&self, rebuild_up_to: u64) -> Result<bool, StoreError> {
+        match &self.backend {
+            Backend::Pg(_) => Ok(true),
+            Backend::Sqlite(pool) => pool.overwrite_deleted(rebuild_up_to).await,
+        }
+    }
+
     /// Runs a transaction: it is committed if `work` succeeds, and rolled back if `work` fails or is cancelled.
     ///
     /// `work` must not await anything except store calls, because with SQLite all other writers wait for it.

@@ -67,7 +67,7 @@ pub async fn audit_cases_of_import(
     Ok(rows.into_iter().filter_map(|(seq, case_id)| Some((seq, case_id?))).collect())
 }
 
-/// Every change to the records of these cases, oldest first.
+/// Every change to the records of these cases that no redaction has removed, oldest first.
 pub async fn audit_changes_of_cases(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -87,8 +87,8 @@ pub async fn audit_changes_of_cases(
     let mut events = Vec::new();
     for row in rows {
         let import_id = row.import_id;
-        let of_row = row.into_events()?;
-        events.extend(of_row.into_iter().map(|event| CaseEvent { import_id, event }));
+        let of_row = row.into_events()?.into_iter().filter(|event| !event.is_removed());
+        events.extend(of_row.map(|event| CaseEvent { import_id, event }));
     }
     Ok(events)
 }

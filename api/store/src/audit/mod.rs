@@ -1,6 +1,6 @@
 //! The audit trail: who changed or read what and why, in a separate hash chain for each council.
 //!
-//! Table `audit_events`, in which both databases reject updates and deletions; `audit_heads` contains the head of each chain.
+//! Table `audit_events`, in which both databases reject every change but a [`redaction`]; `audit_heads` contains the head of each chain.
 //! An event is written in the transaction of the change and contains the complete record after it, so any record can be read as
 //! of any time.
 //! Writes to one council are serialised at the head of its chain. A transaction therefore collects its events and appends them
@@ -16,6 +16,7 @@ mod read;
 pub mod read_journal;
 pub mod record;
 pub mod recovery;
+pub mod redaction;
 pub(crate) mod rows;
 
 use crate::Tx;

@@ -11,6 +11,7 @@ use super::chain::GENESIS;
 use super::read_journal::ReadKind;
 use super::record::{AuditEvent, AuditFilter, AuditHead, CheckedStretch};
 use super::recovery::RECOVERY;
+use super::redaction::Listed;
 use super::rows::AuditRow;
 use crate::conn::on;
 use crate::ids::{AnyId, CareEventId, CaseId};
@@ -211,7 +212,7 @@ pub async fn audit_state_as_of(
         ..AuditFilter::default()
     };
     let events = audit_list(conn, council, &filter, None, true, 1).await?;
-    Ok(events.into_iter().next())
+    Ok(events.into_iter().find(|event| !event.is_removed()))
 }
 
 /// The event before this one that left the same record in a different state; `None` if this one created the record.
@@ -231,7 +232,7 @@ pub async fn audit_state_before(
         ..AuditFilter::default()
     };
     let events = audit_list(conn, council, &filter, Some(event.seq), true, 1).await?;
-    Ok(events.into_iter().next())
+    Ok(events.into_iter().find(|event| !event.is_removed()))
 }
 
 /// Verifies about `limit` events after a position with a known hash; start with `None`.
@@ -243,7 +244,8 @@ pub async fn audit_check(
 ) -> Result<CheckedStretch, StoreError> {
     let mut good = after.unwrap_or(AuditHead { seq: 0, hash: GENESIS.to_vec() });
     let until = good.seq.saturating_add(limit);
-    let mut skipped = 0;
+    let (mut skipped, mut redacted) = (0, 0);
+    let mut listed = Listed::default();
     loop {
         let rows = chain_after(conn, council, good.seq, until, limit).await?;
         // No row ends within this section: the next row, if there is one, extends beyond it.
@@ -254,18 +256,22 @@ pub async fn audit_check(
         };
         let reached_end = rows.is_empty() && good.seq < until;
         if rows.is_empty() {
-            return Ok(CheckedStretch { good_until: good, broken_at: None, reached_end, skipped });
+            let (good_until, broken_at) = (good, None);
+            return Ok(CheckedStretch { good_until, broken_at, reached_end, skipped, redacted });
         }
         for row in rows {
             let before = good.seq;
-            if !row.follow(&mut good) {
+            listed.load_for(conn, &row).await?;
+            let Some(differing) = row.follow(&mut good, &listed) else {
                 return Ok(CheckedStretch {
                     broken_at: Some(good.seq + 1),
                     good_until: good,
                     reached_end: false,
                     skipped,
+                    redacted,
                 });
-            }
+            };
+            redacted += differing;
             if row.subject_kind == RECOVERY {
                 skipped += good.seq - before - 1;
             }

@@ -118,6 +118,8 @@ pub struct CheckedStretch {
     pub reached_end: bool,
     /// Number of positions that recoveries have left out.
     pub skipped: i64,
+    /// Number of valid events whose content a redaction has changed.
+    pub redacted: i64,
 }
 
 impl AuditEvent {

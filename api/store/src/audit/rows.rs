@@ -13,6 +13,7 @@ use uuid::Uuid;
 
 use super::record::{Actor, AuditEvent, AuditHead, CaseChanges, Event};
 use super::recovery::RECOVERY;
+use super::redaction::{Digested, Listed};
 use crate::ids::{AnyId, AuditEventId, CaseId, ImportId};
 use crate::schema::audit_events;
 use crate::{Moment, StoreError};
@@ -20,7 +21,7 @@ use crate::{Moment, StoreError};
 /// Length in bytes of an event in `marks`: its id and its hash.
 const MARK: usize = 16 + 32;
 
-#[derive(diesel::Queryable, diesel::Selectable, diesel::Insertable)]
+#[derive(Clone, diesel::Queryable, diesel::Selectable, diesel::Insertable)]
 #[diesel(table_name = audit_events)]
 pub(crate) struct AuditRow {
     pub(crate) council: String,
@@ -41,6 +42,8 @@ pub(crate) struct AuditRow {
     pub(crate) hash: Vec<u8>,
     pub(crate) marks: Option<Vec<u8>>,
     pub(crate) import_id: Option<ImportId>,
+    /// Position of the last redaction that changed `document` or `why`.
+    pub(crate) redacted_by: Option<i64>,
 }
 
 /// The fields that differ between events of a shared row.
@@ -83,6 +86,7 @@ impl AuditRow {
             hash: Vec::new(),
             marks: None,
             import_id: None,
+            redacted_by: None,
         };
         row.hash = row.digest(&row.prev_hash, &row.own()).to_vec();
         Ok(row)
@@ -111,6 +115,7 @@ impl AuditRow {
             hash: Vec::new(),
             marks: None,
             import_id: changes.import_id,
+            redacted_by: None,
         };
         let length: usize = records.iter().map(|record| record.document.len() + 20).sum();
         let mut document = String::with_capacity(length + 2);
@@ -193,18 +198,14 @@ impl AuditRow {
         hash.finalize().into()
     }
 
-    /// Verifies the events of this row and advances `good` to the last valid one. Returns whether all are valid.
-    pub(crate) fn follow(&self, good: &mut AuditHead) -> bool {
-        if self.prev_hash != good.hash {
-            return false;
-        }
+    /// Each event of the row with its stored hash, and the digest that its content has now.
+    pub(super) fn digests(&self) -> Result<Vec<Digested>, StoreError> {
         let Some(marks) = &self.marks else {
-            return self.follow_with(&self.own(), &self.hash, good);
+            let digest = self.digest(&self.prev_hash, &self.own()).to_vec();
+            return Ok(vec![Digested { seq: self.seq, hash: self.hash.clone(), digest }]);
         };
-        let Ok(events) = self.apart(marks) else {
-            return false;
-        };
-        let all = events.iter().all(|event| {
+        let mut before = self.prev_hash.clone();
+        let digested = self.apart(marks)?.into_iter().map(|event| {
             let own = Own {
                 seq: event.seq,
                 id: *event.id.as_uuid(),
@@ -213,19 +214,30 @@ impl AuditRow {
                 version: event.subject_version,
                 document: event.document.as_deref(),
             };
-            self.follow_with(&own, &event.hash, good)
+            let digest = self.digest(&before, &own).to_vec();
+            before.clone_from(&event.hash);
+            Digested { seq: event.seq, hash: event.hash, digest }
         });
-        all && good.seq == self.seq && good.hash == self.hash
+        Ok(digested.collect())
     }
 
-    fn follow_with(&self, own: &Own<'_>, hash: &[u8], good: &mut AuditHead) -> bool {
-        let is_next = own.seq == good.seq + 1 || (own.kind == RECOVERY && own.seq > good.seq);
-        let is_good = is_next && self.digest(&good.hash, own).as_slice() == hash;
-        if is_good {
-            good.seq = own.seq;
-            good.hash = hash.to_vec();
+    /// Verifies the events of this row and advances `good` to the last valid one. An event may differ from its hash only as
+    /// `listed` says. Returns the number of those, or `None` unless all are valid.
+    pub(crate) fn follow(&self, good: &mut AuditHead, listed: &Listed) -> Option<i64> {
+        if self.prev_hash != good.hash {
+            return None;
         }
-        is_good
+        let mut redacted = 0;
+        for event in self.digests().ok()? {
+            let is_next = event.seq == good.seq + 1
+                || (self.subject_kind == RECOVERY && event.seq > good.seq);
+            if !is_next || !listed.accepts(&event) {
+                return None;
+            }
+            redacted += i64::from(event.digest != event.hash);
+            *good = AuditHead { seq: event.seq, hash: event.hash };
+        }
+        (good.seq == self.seq && good.hash == self.hash).then_some(redacted)
     }
 
     /// The events of the row, in order.

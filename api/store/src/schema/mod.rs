@@ -4,6 +4,7 @@
 
 mod children;
 mod panels;
+mod retention;
 mod service;
 
 pub use children::{
@@ -15,6 +16,7 @@ pub use panels::{
     legal_advice, letter_templates, minutes, panel_members, paperwork, people, sitting_days,
     sittings,
 };
+pub use retention::{holds, redactions};
 pub use service::{
     audit_events, audit_heads, calendar_feeds, cursor_keys, external_refs, idempotency_keys,
     import_chunks, import_issues, import_undos, imports, job_runs, read_journals, rulebooks,
@@ -57,4 +59,6 @@ diesel::allow_tables_to_appear_in_same_query!(
     webhook_deliveries,
     calendar_feeds,
     external_refs,
+    holds,
+    redactions,
 );

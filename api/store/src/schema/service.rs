@@ -126,6 +126,7 @@ diesel::table! {
         hash -> Binary,
         marks -> Nullable<Binary>,
         import_id -> Nullable<Uid>,
+        redacted_by -> Nullable<BigInt>,
     }
 }
 

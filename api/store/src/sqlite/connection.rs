@@ -12,9 +12,10 @@ use crate::StoreError;
 use crate::error::{is_access_failure, is_damage, is_storage_failure};
 
 /// Settings of every connection. With `FULL`, SQLite syncs the log before it shows a commit to any reader.
+/// With `secure_delete`, it overwrites what it deletes.
 /// The busy timeout comes first, because another process can lock the file briefly while closing it.
 const PRAGMAS: &str = "PRAGMA busy_timeout = 5000; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON; \
-    PRAGMA mmap_size = 268435456; PRAGMA cache_size = -20000; PRAGMA journal_mode = WAL;";
+    PRAGMA secure_delete = ON; PRAGMA mmap_size = 268435456; PRAGMA cache_size = -20000; PRAGMA journal_mode = WAL;";
 
 pub struct SqliteConn {
     inner: Box<SqliteConnection>,

@@ -1,6 +1,7 @@
 //! SQLite connections: any number of readers and one writer.
 
 mod connection;
+mod overwrite;
 mod writer;
 
 use std::os::unix::fs::MetadataExt as _;

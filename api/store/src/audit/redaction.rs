@@ -1,0 +1,219 @@
+//! Removes content from the audit trail without changing a hash.
+//!
+//! A redaction changes `document` and `why` of earlier events, which then differ from their hashes. Its own event lists each of
+//! them with its hash and with the digest that it has now, so the chain protects their new content as it did the old.
+//! The databases allow the change only after that event, and only if the row names it in `redacted_by`.
+
+use std::collections::{BTreeMap, HashMap};
+
+use diesel::{
+    ExpressionMethods as _, OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
+};
+use permanence_core::CouncilCode;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use super::audit_record_in_txn;
+use super::chain::{advance_head, append_recorded_in_txn};
+use super::record::{AuditEvent, Event};
+use super::rows::AuditRow;
+use crate::conn::on;
+use crate::ids::{AnyId, CaseId};
+use crate::schema::audit_events;
+use crate::{Conn, StoreError, Tx};
+
+/// The type of record of a redaction. These events are never redacted, so they contain no text.
+pub const REDACTION: &str = "redaction";
+
+/// The member of a redaction's document that lists the changed events.
+const EVENTS: &str = "events";
+
+/// An event with its stored hash, and the digest that its content has now.
+pub(crate) struct Digested {
+    pub(super) seq: i64,
+    pub(super) hash: Vec<u8>,
+    pub(super) digest: Vec<u8>,
+}
+
+/// The same in the document of a redaction.
+#[derive(PartialEq, Serialize, Deserialize)]
+struct Entry {
+    seq: i64,
+    hash: String,
+    digest: String,
+}
+
+impl From<&Digested> for Entry {
+    fn from(event: &Digested) -> Self {
+        let hex = |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02x}")).collect();
+        Self { seq: event.seq, hash: hex(&event.hash), digest: hex(&event.digest) }
+    }
+}
+
+/// The events that the last redaction of a row lists.
+#[derive(Default)]
+pub(crate) struct Listed {
+    /// The redaction whose entries are kept, because the next redacted row is likely to name it too.
+    loaded: Option<i64>,
+    entries: HashMap<i64, Entry>,
+    applies: bool,
+}
+
+impl Listed {
+    pub(super) async fn load_for(
+        &mut self,
+        conn: &mut Conn,
+        row: &AuditRow,
+    ) -> Result<(), StoreError> {
+        let by = row.redacted_by.filter(|by| *by > row.seq && row.subject_kind != REDACTION);
+        self.applies = by.is_some();
+        let Some(seq) = by.filter(|_| by != self.loaded) else { return Ok(()) };
+        let redaction = audit_events::table
+            .find((&row.council, seq))
+            .filter(audit_events::subject_kind.eq(REDACTION))
+            .select(audit_events::document);
+        let document: Option<Option<String>> = on!(conn, get_result(redaction)).optional()?;
+        // A damaged list accepts nothing, so the verification reports the row.
+        let entries = document.flatten().and_then(|document| {
+            let mut document: Value = serde_json::from_str(&document).ok()?;
+            Vec::<Entry>::deserialize(document.get_mut(EVENTS)?.take()).ok()
+        });
+        self.entries = entries.into_iter().flatten().map(|entry| (entry.seq, entry)).collect();
+        self.loaded = by;
+        Ok(())
+    }
+
+    pub(super) fn accepts(&self, event: &Digested) -> bool {
+        match self.entries.get(&event.seq).filter(|_| self.applies) {
+            Some(entry) => *entry == Entry::from(event),
+            None => event.digest == event.hash,
+        }
+    }
+}
+
+/// The changes in one row of the log. A redaction may edit `why`, and the document of each event.
+#[derive(Clone)]
+pub struct Changes {
+    row: AuditRow,
+    pub why: Option<String>,
+    pub events: Vec<AuditEvent>,
+}
+
+impl Changes {
+    /// The row with the edited content.
+    fn edited(&self) -> Result<AuditRow, StoreError> {
+        let document = if self.row.marks.is_some() {
+            let records = self.events.iter().map(|event| {
+                let document = event.document.as_deref().unwrap_or("null");
+                Ok(format!("[{},{document}]", serde_json::to_string(&event.subject_kind)?))
+            });
+            Some(format!("[{}]", records.collect::<Result<Vec<_>, StoreError>>()?.join(",")))
+        } else {
+            self.events.first().and_then(|event| event.document.clone())
+        };
+        Ok(AuditRow { document, why: self.why.clone(), ..self.row.clone() })
+    }
+}
+
+/// The changes of these cases, and those of these records without a case, oldest first.
+pub async fn audit_changes_to_redact(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[CaseId],
+    records: &[(&str, AnyId)],
+) -> Result<Vec<Changes>, StoreError> {
+    let mut rows: Vec<AuditRow> = on!(
+        conn,
+        load(
+            audit_events::table
+                .filter(audit_events::council.eq(council.as_str()))
+                .filter(audit_events::case_id.eq_any(cases))
+                .filter(audit_events::document.is_not_null())
+                .select(AuditRow::as_select())
+        )
+    )?;
+    for (kind, id) in records {
+        let of_record: Vec<AuditRow> = on!(
+            conn,
+            load(
+                audit_events::table
+                    .filter(audit_events::council.eq(council.as_str()))
+                    .filter(audit_events::subject_kind.eq(kind))
+                    .filter(audit_events::subject_id.eq(id))
+                    .filter(audit_events::document.is_not_null())
+                    .select(AuditRow::as_select())
+            )
+        )?;
+        rows.extend(of_record);
+    }
+    let rows = rows.into_iter().filter(|row| row.subject_kind != REDACTION);
+    let once: BTreeMap<i64, AuditRow> = rows.map(|row| (row.seq, row)).collect();
+    let changes = once
+        .into_values()
+        .map(|row| Ok(Changes { why: row.why.clone(), events: row.clone().into_events()?, row }));
+    changes.collect()
+}
+
+/// Makes the council's other writers wait from now until the commit, so that none adds an event in between.
+pub async fn audit_lock_in_txn(tx: &mut Tx, council: &CouncilCode) -> Result<(), StoreError> {
+    advance_head(tx, council, 0).await.map(drop)
+}
+
+/// Stores the edited changes, after the events that the transaction has recorded and that of the redaction.
+///
+/// Returns the position of an event that had been altered before: a redaction would hide that, so the caller must roll back.
+pub async fn audit_redact_in_txn(
+    tx: &mut Tx,
+    mut redaction: Event,
+    edited: &[Changes],
+) -> Result<Option<i64>, StoreError> {
+    let (mut listed, mut entries, mut rows) = (Listed::default(), Vec::new(), Vec::new());
+    for changes in edited {
+        listed.load_for(tx, &changes.row).await?;
+        if let Some(altered) = changes.row.digests()?.iter().find(|event| !listed.accepts(event)) {
+            return Ok(Some(altered.seq));
+        }
+        let row = changes.edited()?;
+        let digests = row.digests()?;
+        entries.extend(digests.iter().filter(|event| event.digest != event.hash).map(Entry::from));
+        rows.push(row);
+    }
+    let Some(Value::Object(document)) = &mut redaction.after_document else {
+        return Err(StoreError::Corrupt("the event of a redaction has no document"));
+    };
+    document.insert(EVENTS.to_owned(), serde_json::to_value(entries)?);
+    redaction.subject_kind = REDACTION;
+    let council = redaction.council.clone();
+    audit_record_in_txn(tx, redaction);
+    append_recorded_in_txn(tx).await?;
+    let seq = advance_head(tx, &council, 0).await?.seq;
+    for row in rows {
+        let content = (
+            audit_events::document.eq(row.document),
+            audit_events::why.eq(row.why),
+            audit_events::redacted_by.eq(seq),
+        );
+        let stored = audit_events::table.find((council.as_str(), row.seq));
+        on!(tx, execute(diesel::update(stored).set(content)))?;
+    }
+    Ok(None)
+}
+
+impl AuditEvent {
+    /// Replaces the record by its id and version, which a shared row needs. An event without a document would be a read.
+    pub fn remove_record(&mut self) {
+        self.document = Some(self.without_record());
+    }
+
+    /// Whether a redaction has removed the whole record from this event.
+    #[must_use]
+    pub fn is_removed(&self) -> bool {
+        let document = self.document.as_deref().filter(|text| text.ends_with(r#""removed":true}"#));
+        document.is_some_and(|document| document == self.without_record())
+    }
+
+    fn without_record(&self) -> String {
+        let (id, version) = (self.subject_id, self.subject_version);
+        serde_json::json!({ "id": id, "version": version, "removed": true }).to_string()
+    }
+}

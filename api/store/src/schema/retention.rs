@@ -1,0 +1,43 @@
+//! Requests to remove data, and orders to keep it.
+
+diesel::table! {
+    use diesel::sql_types::*;
+    use crate::types::{JsonDoc, Stamp, Uid};
+
+    redactions (council, id) {
+        council -> Text,
+        id -> Uid,
+        case_id -> Uid,
+        target -> JsonDoc,
+        text -> Nullable<Text>,
+        reason -> Text,
+        status -> Text,
+        requested_by -> Text,
+        decided_by -> Nullable<Text>,
+        decided_at -> Nullable<Stamp>,
+        removed -> JsonDoc,
+        overwritten_at -> Nullable<Stamp>,
+        version -> BigInt,
+        created_at -> Stamp,
+        updated_at -> Stamp,
+    }
+}
+
+diesel::table! {
+    use diesel::sql_types::*;
+    use crate::types::{Stamp, Uid};
+
+    holds (council, id) {
+        council -> Text,
+        id -> Uid,
+        case_id -> Nullable<Uid>,
+        reason -> Text,
+        until_on -> Nullable<Date>,
+        placed_by -> Text,
+        released_by -> Nullable<Text>,
+        released_at -> Nullable<Stamp>,
+        version -> BigInt,
+        created_at -> Stamp,
+        updated_at -> Stamp,
+    }
+}
