@@ -10,15 +10,15 @@ use std::path::{Path, PathBuf};
 
 use chrono::{DateTime, Utc};
 use clap::Args;
-use permanence_service::audit::service::verify_chain;
 use permanence_service::config::Config;
-use permanence_store::audit::audit_councils;
 use permanence_store::audit::recovery::recovery_record_in_txn;
 use permanence_store::causes::with_causes;
 use permanence_store::clock::Clock;
-use permanence_store::{Conn, Location, Store, StoreError, Tx, copies};
+use permanence_store::{Location, Store, Tx, copies};
 
-use super::Failure;
+use super::{Failure, verify};
+
+pub use super::verify::verify;
 
 const DATABASE: &str = "permanence.db";
 const READS: &str = "reads";
@@ -125,17 +125,8 @@ pub fn restore(
         file.sync_all()?;
     }
     writeln!(out, "Restored {} from {}.", database.display(), backup.display())?;
-    // The backup of another version is restored all the same.
-    verify(config, out).or_else(|failure| match failure.downcast::<OtherVersion>() {
-        Ok(other) => Ok(writeln!(out, "The audit trail was not verified: {}.", other.0)?),
-        Err(failure) => Err(failure),
-    })
+    verify::restored(backup, config, out)
 }
-
-/// The schema of the database is not that of this program.
-#[derive(Debug, thiserror::Error)]
-#[error("the audit trail was not verified: {0}")]
-struct OtherVersion(String);
 
 /// Lets every council's audit trail continue at positions that were never used.
 fn record_recovery(config: &Config, out: &mut impl Write) -> Result<(), Failure> {
@@ -146,47 +137,6 @@ fn record_recovery(config: &Config, out: &mut impl Write) -> Result<(), Failure>
     });
     recorded.map_err(|cause| explain("database", &cause))?;
     Ok(writeln!(out, "Recorded the restore in the audit trail of every council.")?)
-}
-
-/// Verifies the audit trail of every council in the database.
-///
-/// # Errors
-///
-/// If events are missing or altered, or the database does not exist, has another version or cannot be used.
-pub fn verify(config: &Config, out: &mut impl Write) -> Result<(), Failure> {
-    if let Location::Sqlite(file) = Location::parse(&config.database.url)?
-        && !file.exists()
-    {
-        return Err(format!("there is no database at {}", file.display()).into());
-    }
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    runtime.block_on(async {
-        let store = match Store::connect(&config.database.url).await {
-            Err(StoreError::SchemaBehind(why)) => return Err(Failure::from(OtherVersion(why))),
-            other => other.map_err(|cause| explain("database", &cause))?,
-        };
-        let all = async |conn: &mut Conn| audit_councils(conn).await;
-        let mut broken = 0;
-        for council in store.read::<_, StoreError, _>(all).await? {
-            let check = verify_chain(&store, &council).await?;
-            match check.broken_at {
-                None => {
-                    writeln!(out, "{council}: the audit trail is intact, {} events", check.good)?
-                }
-                Some(at) => {
-                    broken += 1;
-                    writeln!(
-                        out,
-                        "{council}: event {at} of the audit trail is missing or altered"
-                    )?;
-                }
-            }
-        }
-        match broken {
-            0 => Ok(()),
-            count => Err(format!("the audit trail of {count} council(s) is broken").into()),
-        }
-    })
 }
 
 /// The path of the SQLite file itself, if the configuration names a link to it.
@@ -231,6 +181,6 @@ fn private_file(path: &Path) -> std::io::Result<File> {
     File::options().write(true).create(true).truncate(true).mode(0o600).open(path)
 }
 
-fn explain(what: &str, cause: &dyn std::error::Error) -> String {
+pub(super) fn explain(what: &str, cause: &dyn std::error::Error) -> String {
     format!("{what}: {}", with_causes(cause))
 }

@@ -19,6 +19,7 @@ pub mod rulebook;
 pub(crate) mod rulebooks;
 pub mod serve;
 pub mod token;
+pub mod verify;
 
 use std::io::{Write, stderr, stdout};
 use std::path::{Path, PathBuf};
@@ -144,6 +145,6 @@ fn run(cli: &Cli) -> Result<(), Failure> {
         Command::Openapi(options) => openapi::run(options),
         Command::Plugin(options) => plugin::run(options, &mut stdout()),
         Command::Token(options) => token::run(options, &config()?, &mut stdout()),
-        Command::Verify => backup::verify(&config()?, &mut stdout()),
+        Command::Verify => verify::verify(&config()?, &mut stdout()),
     }
 }
