@@ -45,6 +45,7 @@ pub(crate) const KINDS: &[Kind] = &[
     kind("import", "/imports/{id}", "An import, or the request to undo it."),
     kind("calendar_feed", "/calendar-feeds", "A calendar feed. The list has those of others only for callers who manage panels."),
     kind("webhook", "/webhooks", "A webhook. One that was removed is no longer in the list."),
+    kind("redaction", "", "Data was removed from the case in `caseId` or from its history. Remove it from your copies too."),
     kind("rulebook", "", "Other rules are in service."),
     kind("recovery", "", "The database was restored or failed over. See `lastKeptSequence`."),
     kind("emergency_access", "", "A person took access to a restricted case. It names no case: review it with `listCaseAccess`."),

@@ -4,6 +4,7 @@ use chrono::{DateTime, Utc};
 use permanence_api_macros::dto;
 use permanence_core::CouncilCode;
 use permanence_store::audit::record::AuditEvent;
+use permanence_store::audit::redaction::{REDACTED_BY, REDACTION};
 use uuid::Uuid;
 
 use crate::kinds;
@@ -21,7 +22,8 @@ pub struct EventView {
     #[rule(len(1, 100))]
     #[schema(example = "/v1/councils/anytown")]
     pub source: String,
-    /// `permanence.`, the type of the record, and `.created` or `.changed`.
+    /// `permanence.`, the type of the record, and `.created`, `.changed` or `.removed`. After `.removed` a redaction has
+    /// deleted the record: delete your copy, and for a case those of all its records.
     #[serde(rename = "type")]
     #[rule(len(1, 120))]
     #[schema(example = "permanence.booking.created")]
@@ -80,7 +82,11 @@ pub struct EventData {
 impl EventView {
     /// The event for a change in the audit trail.
     pub(crate) fn new(council: &CouncilCode, event: AuditEvent) -> Self {
-        let what = if event.subject_version == Some(1) { "created" } else { "changed" };
+        let what = match event.subject_version {
+            _ if event.operation == REDACTED_BY && event.is_removed() => "removed",
+            Some(1) if event.subject_kind != REDACTION => "created",
+            _ => "changed",
+        };
         let restricted = event.restriction();
         let record_id = event.subject_id.map(Uuid::from);
         Self {

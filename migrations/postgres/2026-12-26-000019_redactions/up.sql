@@ -6,6 +6,8 @@ CREATE TABLE redactions (
   target jsonb NOT NULL,
   -- The text to remove, until the request is decided.
   text text,
+  -- What finds that text again in a restored database.
+  fingerprint text,
   reason text NOT NULL,
   status text NOT NULL,
   requested_by text NOT NULL,

@@ -6,6 +6,8 @@ CREATE TABLE redactions (
   target TEXT NOT NULL,
   -- The text to remove, until the request is decided.
   text TEXT,
+  -- What finds that text again in a restored database.
+  fingerprint TEXT,
   reason TEXT NOT NULL,
   status TEXT NOT NULL,
   requested_by TEXT NOT NULL,

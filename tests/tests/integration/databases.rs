@@ -175,7 +175,7 @@ impl TestDatabase {
         match &*self.home {
             Home::Folder { .. } => {
                 self.run(
-                    "DROP TRIGGER audit_events_no_update; DROP TRIGGER audit_events_no_delete",
+                    "DROP TRIGGER audit_events_no_update; DROP TRIGGER audit_events_only_redact; DROP TRIGGER audit_events_no_delete",
                 )
                 .await;
             }

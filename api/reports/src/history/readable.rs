@@ -1,4 +1,4 @@
-//! What a caller may read of the events of a case. Events cannot be changed, so they are filtered when they are read.
+//! What a caller may read of the events of a case. Only a redaction changes events, so they are filtered when they are read.
 
 use std::collections::BTreeSet;
 
@@ -87,7 +87,9 @@ impl Readable {
 
 /// The record in an event, without what it has copied from records that have other readers.
 pub(super) fn own_document(event: &AuditEvent) -> Result<Option<Value>, StoreError> {
-    let Some(text) = &event.document else { return Ok(None) };
+    let Some(text) = event.document.as_ref().filter(|_| !event.is_removed()) else {
+        return Ok(None);
+    };
     let mut document: Value = serde_json::from_str(text)?;
     match event.subject_kind.as_str() {
         // Earlier versions wrote the interests in all items of a sitting into the event of each.

@@ -82,7 +82,9 @@ pub async fn changes(
 #[must_use]
 pub fn is_shown(event: &AuditEvent, hidden: &[CaseId]) -> bool {
     let is_open = event.case_id.is_none_or(|id| !hidden.contains(&id));
-    event.subject_kind != ACCESS && (is_open || event.restriction() == Some(true))
+    event.subject_kind != ACCESS
+        && !event.is_idle_redaction()
+        && (is_open || event.restriction() == Some(true))
 }
 
 /// Verifies the chain of the caller's council from its first to its last event.

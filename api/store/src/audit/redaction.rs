@@ -25,6 +25,9 @@ use crate::{Conn, StoreError, Tx};
 /// The type of record of a redaction. These events are never redacted, so they contain no text.
 pub const REDACTION: &str = "redaction";
 
+/// The operation of the events that an approved redaction writes.
+pub const REDACTED_BY: &str = "decideRedaction";
+
 /// The member of a redaction's document that lists the changed events.
 const EVENTS: &str = "events";
 
@@ -200,6 +203,15 @@ pub async fn audit_redact_in_txn(
 }
 
 impl AuditEvent {
+    /// Whether it is about a request for a redaction that has removed nothing: one that waits, or was rejected.
+    #[must_use]
+    pub fn is_idle_redaction(&self) -> bool {
+        let lists_events = |text: &str| {
+            serde_json::from_str(text).is_ok_and(|document: Value| document.get(EVENTS).is_some())
+        };
+        self.subject_kind == REDACTION && !self.document.as_deref().is_some_and(lists_events)
+    }
+
     /// Replaces the record by its id and version, which a shared row needs. An event without a document would be a read.
     pub fn remove_record(&mut self) {
         self.document = Some(self.without_record());

@@ -10,6 +10,7 @@ diesel::table! {
         case_id -> Uid,
         target -> JsonDoc,
         text -> Nullable<Text>,
+        fingerprint -> Nullable<Text>,
         reason -> Text,
         status -> Text,
         requested_by -> Text,
