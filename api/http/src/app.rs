@@ -7,6 +7,7 @@ use actix_web::web::Data;
 use permanence_host::plugins;
 use permanence_host::plugins::{Compile, Councils, LoadError, LoadSettings, PluginsConfigError};
 use permanence_service::config::{Config, ConfigError};
+use permanence_service::secrets::SecretKeys;
 use permanence_service::{ServiceError, Services, rules};
 use permanence_store::audit::read_journal::ReadJournal;
 use permanence_store::causes::with_causes;
@@ -91,7 +92,8 @@ impl AppState {
         let loaded = loaded.map_err(std::io::Error::other)??;
         let store = Store::connect(&config.database.url).await?;
         let clock = config.clock()?;
-        let state = Self::new(config, clock, auth, store, loaded.councils)?;
+        let mut state = Self::new(config, clock, auth, store, loaded.councils)?;
+        state.services.secrets = Arc::new(SecretKeys::load(&state.config.secrets)?);
         rules::record_start(&state.services).await?;
         Ok(state)
     }
@@ -114,6 +116,7 @@ impl AppState {
             reloads: Arc::default(),
             last_success: Arc::default(),
             cursor_keys: Arc::default(),
+            secrets: Arc::default(),
             drift: Arc::default(),
             weekly: Arc::default(),
             settled: Arc::default(),

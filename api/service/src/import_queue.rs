@@ -17,6 +17,8 @@ pub struct Queue {
     held: Mutex<BTreeSet<(CouncilCode, ImportId)>>,
     /// The process is about to stop, so it starts no other work. Otherwise it would claim the imports that it returns.
     stopping: AtomicBool,
+    /// The log of the database may still contain files that were removed.
+    has_traces: AtomicBool,
 }
 
 impl Queue {
@@ -35,6 +37,15 @@ impl Queue {
 
     pub fn is_stopping(&self) -> bool {
         self.stopping.load(Ordering::Acquire)
+    }
+
+    pub fn note_traces(&self) {
+        self.has_traces.store(true, Ordering::Release);
+    }
+
+    /// Whether traces were noted since the last call.
+    pub fn take_traces(&self) -> bool {
+        self.has_traces.swap(false, Ordering::AcqRel)
     }
 
     pub fn held(&self) -> Vec<(CouncilCode, ImportId)> {

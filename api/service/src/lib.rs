@@ -27,6 +27,7 @@ pub mod replay;
 pub mod rights;
 pub mod rules;
 pub mod schema_check;
+pub mod secrets;
 pub mod small_numbers;
 pub mod store;
 mod unit;
@@ -54,6 +55,7 @@ use crate::board::Board;
 use crate::config::{Mail, Webhooks};
 use crate::import_queue::Queue;
 use crate::rights::Rights;
+use crate::secrets::{SecretKeys, convert_response, response_record};
 
 pub use ask::CouncilContext;
 pub use cursor_keys::CursorKeys;
@@ -74,6 +76,7 @@ pub struct Services {
     pub reloads: Arc<rules::Reloads>,
     pub last_success: Arc<LastSuccess>,
     pub cursor_keys: Arc<CursorKeys>,
+    pub secrets: Arc<SecretKeys>,
     /// Findings on overdue children, kept until the records change.
     pub drift: Arc<Board>,
     /// What the weekly list needs of each child, kept until the records change.
@@ -126,11 +129,13 @@ type Answering<T> = Arc<dyn Fn(&T) -> Result<FirstAnswer, ServiceError> + Send +
 /// A transaction may run again after a conflict with another one, so clones share the function that builds the response.
 pub struct Idempotent<T> {
     keyed: Option<(Claim, CaseScope, Answering<T>)>,
+    /// The keys for a response that contains a secret.
+    secrets: Option<Arc<SecretKeys>>,
 }
 
 impl<T> Clone for Idempotent<T> {
     fn clone(&self) -> Self {
-        Self { keyed: self.keyed.clone() }
+        Self { keyed: self.keyed.clone(), secrets: self.secrets.clone() }
     }
 }
 
@@ -138,7 +143,7 @@ impl<T> Idempotent<T> {
     /// Without a key: every request creates a new record.
     #[must_use]
     pub fn unkeyed() -> Self {
-        Self { keyed: None }
+        Self { keyed: None, secrets: None }
     }
 
     /// With a key, for a caller who may see every case.
@@ -155,7 +160,26 @@ impl<T> Idempotent<T> {
         scope: CaseScope,
         answer: impl Fn(&T) -> Result<FirstAnswer, ServiceError> + Send + Sync + 'static,
     ) -> Self {
-        Self { keyed: Some((claim, scope, Arc::new(answer))) }
+        Self { keyed: Some((claim, scope, Arc::new(answer))), secrets: None }
+    }
+
+    /// For a response that contains a secret, so that it is stored encrypted.
+    #[must_use]
+    pub fn with_secret(self, keys: &Arc<SecretKeys>) -> Self {
+        Self { secrets: Some(Arc::clone(keys)), ..self }
+    }
+
+    /// Encrypts or decrypts a response, if it contains a secret.
+    fn convert(
+        &self,
+        claim: &Claim,
+        answer: FirstAnswer,
+        how: fn(&SecretKeys, &str, &str) -> Result<String, StoreError>,
+    ) -> Result<FirstAnswer, StoreError> {
+        let Some(keys) = &self.secrets else { return Ok(answer) };
+        let Claim { council, caller, operation, key, .. } = claim;
+        let record = response_record(council.as_str(), caller, operation, key);
+        convert_response(answer, |text| how(keys, &record, text))
     }
 
     /// Runs `work` and stores its response, unless it was already done with this key.
@@ -173,6 +197,7 @@ impl<T> Idempotent<T> {
         if let Some((claim, scope, _)) = &self.keyed {
             match idempotency_claim_in_txn(tx, claim, now).await? {
                 Claimed::Again(first) => {
+                    let first = self.convert(claim, first, SecretKeys::open)?;
                     let body = serde_json::from_str(&first.body).map_err(StoreError::from)?;
                     let cases =
                         replay::cases_in(first.location.as_deref().unwrap_or_default(), &body);
@@ -185,7 +210,8 @@ impl<T> Idempotent<T> {
         }
         let made = work(tx).await?;
         if let Some((claim, _, answer)) = &self.keyed {
-            idempotency_answer_in_txn(tx, claim, &answer(&made)?).await?;
+            let stored = self.convert(claim, answer(&made)?, SecretKeys::seal)?;
+            idempotency_answer_in_txn(tx, claim, &stored).await?;
         }
         Ok(Creation::New(made))
     }

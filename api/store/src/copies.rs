@@ -4,15 +4,14 @@
 
 use std::fs::{File, remove_file, rename};
 use std::io::ErrorKind;
-use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 
 use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::Text;
 use diesel::{Connection as _, RunQueryDsl as _, SqliteConnection};
 
-use super::StoreError;
 use super::sqlite::{self, RESTORED, SqliteConn};
+use super::{StoreError, private};
 
 /// A file or folder in which a copy is prepared. It is removed with this value, unless it has got its final name by then.
 pub struct Unfinished(pub PathBuf);
@@ -28,6 +27,8 @@ impl Drop for Unfinished {
 /// Writes the state of the database at this moment to a new file. Neither readers nor writers wait.
 pub fn copy(database: &Path, to: &Path) -> Result<(), StoreError> {
     let mut conn = open(database)?;
+    // SQLite accepts an empty file, which keeps its mode.
+    private::file().write(true).create_new(true).open(to)?;
     let query = diesel::sql_query("VACUUM INTO ?");
     query.bind::<Text, _>(text(to)?).execute(&mut *conn)?;
     finish(to)
@@ -66,7 +67,9 @@ pub fn check(copy: &Path) -> Result<(), StoreError> {
 pub fn put_back(copy: &Path, database: &Path, aside: &Path) -> Result<Option<PathBuf>, StoreError> {
     let fresh = beside(database, ".restoring");
     let _unfinished = ["", "-wal", "-shm", "-journal"].map(|end| Unfinished(beside(&fresh, end)));
-    std::fs::copy(copy, &fresh)?;
+    // One that a killed command has left would keep its mode.
+    drop(Unfinished(fresh.clone()));
+    std::io::copy(&mut File::open(copy)?, &mut private::create_file(&fresh)?)?;
     finish(&fresh)?;
     let former = match database.exists() {
         true => {
@@ -100,10 +103,6 @@ pub fn target(path: &Path) -> PathBuf {
 
 /// Marks a new file as a copy, so that the first write to it records a recovery, and syncs it.
 fn finish(copy: &Path) -> Result<(), StoreError> {
-    // It has the permissions of its original, and a backup may be write-protected.
-    let mut permissions = copy.metadata()?.permissions();
-    permissions.set_mode(permissions.mode() | 0o600);
-    std::fs::set_permissions(copy, permissions)?;
     let mut conn = SqliteConnection::establish(text(copy)?).map_err(StoreError::unavailable)?;
     conn.batch_execute(RESTORED)?;
     drop(conn);

@@ -25,6 +25,7 @@ mod location;
 pub mod migrations;
 mod postgres;
 pub mod prepared;
+pub mod private;
 mod row;
 pub mod schema;
 mod scope;
@@ -144,6 +145,20 @@ impl Store {
         match &self.backend {
             Backend::Pg(_) => Ok(true),
             Backend::Sqlite(pool) => pool.overwrite_deleted(rebuild_up_to).await,
+        }
+    }
+
+    /// Empties SQLite's log, which has earlier versions of changed pages. Writers wait only briefly.
+    ///
+    /// Returns false if a read still needs the log; try again later.
+    ///
+    /// # Errors
+    ///
+    /// Database errors.
+    pub async fn empty_log(&self) -> Result<bool, StoreError> {
+        match &self.backend {
+            Backend::Pg(_) => Ok(true),
+            Backend::Sqlite(pool) => pool.empty_log().await,
         }
     }
 

@@ -4,6 +4,7 @@ use std::fs::File;
 use std::path::Path;
 
 use diesel::backend::Backend;
+use diesel::connection::SimpleConnection as _;
 use diesel::dsl::{Select, sql};
 use diesel::migration::MigrationSource;
 use diesel::pg::Pg;
@@ -16,11 +17,16 @@ use diesel_migrations::{EmbeddedMigrations, MigrationHarness, embed_migrations};
 
 use super::conn::on;
 use super::postgres::{Connector, Purpose};
-use super::{Conn, Location, StoreError, sqlite};
+use super::{Conn, Location, StoreError, copies, private, sqlite};
 use applied_versions::__diesel_schema_migrations as versions_table;
 
 const POSTGRES: EmbeddedMigrations = embed_migrations!("../../migrations/postgres");
 const SQLITE: EmbeddedMigrations = embed_migrations!("../../migrations/sqlite");
+
+/// Marks an SQLite file that has no traces of data that was deleted without being overwritten. Copies keep the mark.
+const CLEAN: &str = "PRAGMA application_id = 1346720333";
+/// Finds it.
+const IS_CLEAN: &str = "(SELECT application_id = 1346720333 FROM pragma_application_id)";
 
 mod applied_versions {
     diesel::table! {
@@ -42,11 +48,15 @@ mod applied_versions {
 pub fn run(url: &str) -> Result<Vec<String>, StoreError> {
     match Location::parse(url)? {
         Location::Sqlite(path) => {
-            let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
-            let folder = folder.unwrap_or(Path::new("."));
-            std::fs::create_dir_all(folder)?;
-            let _alone = alone_in(folder);
+            private::create_folder(folder_of(&path))?;
+            let _alone = alone_in(folder_of(&path));
+            // SQLite gives its log and its index the mode of this file. If it cannot be created, SQLite reports why.
+            let mut new = private::file();
+            let is_new = new.write(true).create_new(true).open(copies::target(&path)).is_ok();
             let mut conn = sqlite::connect(&path)?;
+            if is_new {
+                conn.batch_execute(CLEAN)?;
+            }
             if is_complete(versions().load(&mut *conn))? {
                 return Ok(Vec::new());
             }
@@ -60,6 +70,29 @@ pub fn run(url: &str) -> Result<Vec<String>, StoreError> {
             }
         }),
     }
+}
+
+/// Rebuilds an SQLite file of a version that did not overwrite deleted data, and returns whether it was such a file.
+///
+/// # Errors
+///
+/// Database errors, such as a disk without room for two more copies. The data is unchanged, and the next call tries again.
+pub fn remove_old_traces(url: &str) -> Result<bool, StoreError> {
+    let Location::Sqlite(path) = Location::parse(url)? else { return Ok(false) };
+    let _alone = alone_in(folder_of(&path));
+    let mut conn = sqlite::connect(&path)?;
+    if diesel::select(sql::<Bool>(IS_CLEAN)).get_result::<bool>(&mut *conn)? {
+        return Ok(false);
+    }
+    let rebuilt = conn.batch_execute("VACUUM").and_then(|()| conn.batch_execute(CLEAN));
+    // Also after a failure, because the log has then filled the disk.
+    let emptied = conn.batch_execute("PRAGMA wal_checkpoint(TRUNCATE)");
+    rebuilt.and(emptied)?;
+    Ok(true)
+}
+
+fn folder_of(file: &Path) -> &Path {
+    file.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."))
 }
 
 /// Reverts every migration, latest first, for tests and for removing a deployment.

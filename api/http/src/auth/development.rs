@@ -9,6 +9,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use jsonwebtoken::jwk::Jwk;
 use jsonwebtoken::{Algorithm, DecodingKey, EncodingKey, Header};
+use permanence_store::private;
 use serde_json::json;
 use uuid::Uuid;
 
@@ -105,14 +106,13 @@ fn generate() -> Result<Vec<u8>, String> {
 
 /// Creates the file with its whole content at once, so that no process reads a part of it. An existing file is kept.
 fn create_private(path: &Path, pem: &[u8]) -> std::io::Result<()> {
-    use std::os::unix::fs::OpenOptionsExt;
     if let Some(folder) = path.parent().filter(|folder| !folder.as_os_str().is_empty()) {
-        fs::create_dir_all(folder)?;
+        private::create_folder(folder)?;
     }
     let mut name = path.as_os_str().to_owned();
     name.push(format!(".{}", Uuid::now_v7()));
     let whole = PathBuf::from(name);
-    let mut file = fs::OpenOptions::new().write(true).create_new(true).mode(0o600).open(&whole)?;
+    let mut file = private::file().write(true).create_new(true).open(&whole)?;
     let created = file.write_all(pem).and_then(|()| file.sync_all()).and_then(|()| {
         match fs::hard_link(&whole, path) {
             Err(error) if error.kind() == ErrorKind::AlreadyExists => Ok(()),

@@ -31,6 +31,8 @@ pub struct Config {
     pub mode: Mode,
     pub server: Server,
     pub database: Database,
+    pub backup: Backup,
+    pub secrets: Secrets,
     pub plugins: PluginsConfig,
     /// Settings by the code of a council.
     pub councils: BTreeMap<String, CouncilSettings>,
@@ -126,6 +128,23 @@ impl Database {
     }
 }
 
+/// For whom `permanence backup` encrypts; for no one if both are empty.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Backup {
+    /// Public keys of `age`.
+    pub encrypt_to: Vec<String>,
+    /// File with more of them.
+    pub recipients_file: PathBuf,
+}
+
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Secrets {
+    /// File with the keys that encrypt the secrets in the database; empty for none.
+    pub key_file: PathBuf,
+}
+
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ClockConfig {
@@ -164,6 +183,8 @@ pub struct ImportFolder {
     /// Whether the children's names in an SSD extract are stored.
     #[serde(default)]
     pub store_names: bool,
+    /// Days for which imported files stay in the folder; for ever if absent.
+    pub keep_days: Option<u16>,
 }
 
 /// The daily work: reminders, removals, overdue actions.

@@ -1,6 +1,6 @@
 //! The files of the read journal: one line for each read.
 
-use std::fs::{File, Metadata, OpenOptions};
+use std::fs::{File, Metadata};
 use std::io::Write as _;
 use std::os::unix::fs::{FileExt as _, MetadataExt as _};
 use std::path::{Path, PathBuf};
@@ -32,12 +32,13 @@ pub(super) struct OpenJournal {
 
 impl OpenJournal {
     pub(super) fn create(folder: &Path, council: &CouncilCode) -> Result<Self, StoreError> {
-        std::fs::create_dir_all(folder)?;
+        crate::private::create_folder(folder)?;
         let id = JournalId::generate();
         let path = folder.join(format!("{council}.{id}.{ENDING}"));
         // Lock the file before giving it its name, so that no other process mistakes it for the journal of a stopped process.
         let unnamed = path.with_extension("new");
-        let file = OpenOptions::new().read(true).append(true).create_new(true).open(&unnamed)?;
+        let file =
+            crate::private::file().read(true).append(true).create_new(true).open(&unnamed)?;
         file.try_lock().map_err(std::io::Error::from)?;
         std::fs::rename(&unnamed, &path)?;
         Ok(Self { id, path, file, size: 0, torn: false })

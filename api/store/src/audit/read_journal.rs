@@ -110,13 +110,13 @@ enum Then {
 impl ReadJournal {
     /// Opens the journals in `folder`, and creates the folder if necessary.
     pub fn open(folder: &Path) -> Result<Self, StoreError> {
-        std::fs::create_dir_all(folder)?;
+        crate::private::create_folder(folder)?;
         Ok(Self { folder: folder.to_owned(), journals: Mutex::default() })
     }
 
     /// Checks that reads can be recorded.
     pub fn check(&self) -> Result<(), StoreError> {
-        std::fs::create_dir_all(&self.folder)?;
+        crate::private::create_folder(&self.folder)?;
         let file = self.folder.join(format!("{}.check", std::process::id()));
         std::fs::write(&file, "written")?;
         Ok(std::fs::remove_file(&file)?)

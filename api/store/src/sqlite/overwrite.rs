@@ -40,4 +40,19 @@ impl SqlitePool {
         });
         work.await.unwrap_or(Err(StoreError::Abandoned))
     }
+
+    /// See [`Store::empty_log`](crate::Store::empty_log).
+    pub(crate) async fn empty_log(self: &Arc<Self>) -> Result<bool, StoreError> {
+        let pool = Arc::clone(self);
+        let work = tokio::task::spawn_blocking(move || {
+            let mut conn = pool.connect()?;
+            // This does most of the work while writers go on.
+            conn.batch_execute("PRAGMA busy_timeout = 100; PRAGMA wal_checkpoint(PASSIVE)")?;
+            let _alone = pool.writer.blocking_lock();
+            let log: Checkpoint =
+                diesel::sql_query("PRAGMA wal_checkpoint(TRUNCATE)").get_result(&mut *conn)?;
+            Ok(log.busy == 0)
+        });
+        work.await.unwrap_or(Err(StoreError::Abandoned))
+    }
 }

@@ -1,0 +1,114 @@
+//! Encrypts the secrets in the database with a key that is kept outside it.
+//!
+//! An encrypted secret is the text `sealed:` and hexadecimal digits. It can be decrypted only for the record that it belongs to.
+
+use std::fmt::Write as _;
+use std::path::Path;
+
+use permanence_store::StoreError;
+use permanence_store::idempotency::FirstAnswer;
+
+use crate::config::{ConfigError, Secrets};
+use crate::cursor_keys::CursorKey;
+
+/// The beginning of an encrypted secret.
+pub const SEALED: &str = "sealed:";
+
+const UNREADABLE: &str = "a secret is encrypted with a key that is not in `secrets.key_file`";
+
+/// The keys of `secrets.key_file`. The first one encrypts, and all decrypt. Without any, secrets stay plain.
+#[derive(Debug, Default)]
+pub struct SecretKeys(Vec<CursorKey>);
+
+#[must_use]
+pub fn is_sealed(stored: &str) -> bool {
+    stored.starts_with(SEALED)
+}
+
+/// Names the response that is stored under an idempotency key.
+#[must_use]
+pub fn response_record(council: &str, caller: &str, operation: &str, key: &str) -> String {
+    format!("response\n{council}\n{caller}\n{operation}\n{key}")
+}
+
+impl SecretKeys {
+    /// Reads the file: a key on each line, except empty lines and those that begin with `#`.
+    pub fn load(settings: &Secrets) -> Result<Self, ConfigError> {
+        let path: &Path = &settings.key_file;
+        if path.as_os_str().is_empty() {
+            return Ok(Self::default());
+        }
+        let bad = |cause: String| ConfigError::Key {
+            key: "secrets.key_file".to_owned(),
+            cause: format!("{} {cause}", path.display()),
+        };
+        let text = std::fs::read_to_string(path)
+            .map_err(|cause| bad(format!("cannot be read: {cause}")))?;
+        let mut keys = Vec::new();
+        for (number, line) in (1_u32..).zip(text.lines().map(str::trim)) {
+            if line.is_empty() || line.starts_with('#') {
+                continue;
+            }
+            keys.push(from_hex(line).and_then(|key| CursorKey::new(&key).ok()).ok_or_else(|| {
+                bad(format!(
+                    "has no key on line {number}; a key is 64 hexadecimal digits, as `openssl rand -hex 32` prints them"
+                ))
+            })?);
+        }
+        if keys.is_empty() { Err(bad("contains no key".to_owned())) } else { Ok(Self(keys)) }
+    }
+
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// The form in which a secret of this record is stored.
+    pub fn seal(&self, record: &str, secret: &str) -> Result<String, StoreError> {
+        let Some(key) = self.0.first() else { return Ok(secret.to_owned()) };
+        let sealed = key.seal(record, secret.as_bytes().to_vec());
+        let sealed = sealed.ok_or(StoreError::Corrupt("a secret cannot be encrypted"))?;
+        Ok(sealed.iter().fold(SEALED.to_owned(), |mut text, byte| {
+            // Writing to a string cannot fail.
+            let _ = write!(text, "{byte:02x}");
+            text
+        }))
+    }
+
+    /// The secret that is stored in this form.
+    pub fn open(&self, record: &str, stored: &str) -> Result<String, StoreError> {
+        match is_sealed(stored) {
+            true => open_with(&self.0, record, stored).ok_or(StoreError::Corrupt(UNREADABLE)),
+            false => Ok(stored.to_owned()),
+        }
+    }
+
+    /// Whether this form is the one in which the secret would be stored now.
+    #[must_use]
+    pub fn is_current(&self, record: &str, stored: &str) -> bool {
+        match self.0.get(..1) {
+            Some(first) => open_with(first, record, stored).is_some(),
+            None => !is_sealed(stored),
+        }
+    }
+}
+
+/// Replaces the parts of a response that can contain a secret.
+pub(crate) fn convert_response(
+    answer: FirstAnswer,
+    convert: impl Fn(&str) -> Result<String, StoreError>,
+) -> Result<FirstAnswer, StoreError> {
+    let location = answer.location.as_deref().map(&convert).transpose()?;
+    Ok(FirstAnswer { body: convert(&answer.body)?, location, ..answer })
+}
+
+fn open_with(keys: &[CursorKey], record: &str, stored: &str) -> Option<String> {
+    let sealed = from_hex(stored.strip_prefix(SEALED)?)?;
+    String::from_utf8(keys.iter().find_map(|key| key.open(record, &sealed))?).ok()
+}
+
+fn from_hex(text: &str) -> Option<Vec<u8>> {
+    let digit = |byte: &u8| char::from(*byte).to_digit(16);
+    let byte = |pair: &[u8]| u8::try_from(digit(pair.first()?)? * 16 + digit(pair.get(1)?)?).ok();
+    text.as_bytes().chunks(2).map(byte).collect()
+}
