@@ -127,6 +127,7 @@ impl AppState {
             mail: Arc::new(config.mail.clone()),
             access: config.access,
             scratch: config.database.scratch_folder(),
+            checkpoints: config.database.checkpoints_folder(),
         };
         Ok(Self {
             config,

@@ -95,6 +95,8 @@ pub struct Services {
     pub access: crate::config::Access,
     /// Folder in which the worker stores the files of an import while reading them.
     pub scratch: PathBuf,
+    /// Folder for what is kept outside the database, such as the checkpoints of the audit log.
+    pub checkpoints: Option<PathBuf>,
 }
 
 /// A version of a booking. It includes the time, because a failover can lose a version, whose number is then used again.
@@ -296,7 +298,8 @@ impl Caller {
         document: &impl Serialize,
         why: Option<String>,
     ) -> Result<(), ServiceError> {
-        let document = serde_json::to_value(document).map_err(StoreError::from)?;
+        let mut document = serde_json::to_value(document).map_err(StoreError::from)?;
+        audit::seal::seal(subject.kind, &mut document)?;
         let event = Event {
             council: self.council.clone(),
             occurred_at: now,

@@ -1,10 +1,13 @@
 //! Looks at a database that is not opened as a store, because it may have another format.
 
+use std::path::Path;
+
 use diesel::QueryDsl as _;
 
+use crate::audit::record::AuditHead;
 use crate::conn::on;
 use crate::postgres::PgPool;
-use crate::schema::cases;
+use crate::schema::{audit_heads, cases};
 use crate::work::typed;
 use crate::{Conn, Location, StoreError, migrations, sqlite};
 
@@ -25,4 +28,16 @@ async fn find(conn: &mut Conn) -> Result<bool, StoreError> {
     }
     let found: Vec<String> = on!(conn, load(cases::table.select(cases::council).limit(1)))?;
     Ok(!found.is_empty())
+}
+
+/// The head of each council's audit trail in an SQLite file of any format.
+pub async fn heads(file: &Path) -> Result<Vec<(String, AuditHead)>, StoreError> {
+    if !file.exists() {
+        return Ok(Vec::new());
+    }
+    let mut conn = Conn::Sqlite(sqlite::connect(file)?);
+    let all = audit_heads::table.order(audit_heads::council);
+    let columns = (audit_heads::council, audit_heads::seq, audit_heads::hash);
+    let heads: Vec<(String, i64, Vec<u8>)> = on!(conn, load(all.select(columns)))?;
+    Ok(heads.into_iter().map(|(council, seq, hash)| (council, AuditHead { seq, hash })).collect())
 }

@@ -151,7 +151,7 @@ pub async fn record(
             for booking in
                 bookings.iter().filter(|one| one.holds_place() || named.contains(&one.id))
             {
-                let document = of_booking(booking, &attendance);
+                let document = of_booking(id, booking.id, &attendance);
                 let subject = Subject {
                     kind: "attendance",
                     id: booking.id.untyped(),
@@ -312,10 +312,11 @@ pub async fn of_sitting(context: &CouncilContext, id: SittingId) -> Result<Atten
 }
 
 /// The attendance for a booking, as a part of the history of its case.
-fn of_booking(booking: &Booking, attendance: &[Attendance]) -> Value {
-    let own = attendance.iter().filter_map(|entry| entry.limited_to(|id| id == booking.id));
+#[must_use]
+pub fn of_booking(sitting: SittingId, booking: BookingId, attendance: &[Attendance]) -> Value {
+    let own = attendance.iter().filter_map(|entry| entry.limited_to(|id| id == booking));
     let (there, away): (Vec<Attendance>, Vec<Attendance>) =
-        own.partition(|entry| entry.is_for(booking.id));
+        own.partition(|entry| entry.is_for(booking));
     let away = Some(away).filter(|away| !away.is_empty());
-    json!({ "sittingId": booking.sitting_id, "bookingId": booking.id, "attendance": there, "away": away })
+    json!({ "sittingId": sitting, "bookingId": booking, "attendance": there, "away": away })
 }

@@ -11,7 +11,6 @@ use super::item::Item;
 use super::record::{Booking, BookingStatus};
 use super::service::load_as_stored;
 use crate::legal_advice::record::LegalAdvice;
-use crate::legal_advice::store::legal_advice_create_in_txn;
 use crate::papers::record::Paper;
 
 /// What a booking takes over from an earlier one.
@@ -87,9 +86,7 @@ pub(super) async fn carry_over_in_txn(
         unit.create(paper, None).await?;
     }
     for advice in &item.advice {
-        legal_advice_create_in_txn(unit.tx, unit.council, advice).await?;
-        // The readers of the audit log may not have access to privileged text.
-        unit.audit(&LegalAdvice { advice: None, ..advice.clone() }, None)?;
+        unit.create(advice, None).await?;
     }
     Ok(())
 }

@@ -3,10 +3,10 @@
 use chrono::{DateTime, Utc};
 use permanence_core::Code;
 use permanence_store::ids::{CalendarFeedId, PersonId};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 /// Whose dates a calendar has.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum CalendarOf {
     /// The sittings of a panel, with their deadlines.
@@ -16,7 +16,7 @@ pub enum CalendarOf {
 }
 
 /// A calendar with an address of its own. The audit log stores its JSON form, without the address.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct CalendarFeed {
     pub id: CalendarFeedId,

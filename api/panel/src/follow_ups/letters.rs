@@ -10,6 +10,7 @@ use permanence_core::{Answer, Capability, Code};
 use permanence_service::ask::refuse_blocked;
 use permanence_service::fact_sheet::read_sent;
 use permanence_service::{Admits, CouncilContext, ServiceError};
+use permanence_store::StoreError;
 use permanence_store::ids::{FollowUpId, IssuedLetterId};
 use serde_json::{Map, Value};
 
@@ -17,7 +18,7 @@ use super::completion::{Completion, change, load_in_txn};
 use super::judgement::{Known, known, load, only_about};
 use super::record::{FollowUp, FollowUpKind};
 use crate::letters::people::People;
-use crate::letters::record::IssuedLetter;
+use crate::letters::record::{ISSUED_DIGEST, IssuedLetter};
 use crate::letters::store::issued_letter_create_in_txn;
 use crate::letters::text;
 
@@ -80,14 +81,16 @@ pub async fn issue(
     let content = text::letter(context, &letter).await?;
     let (work, today) = (context.work(), context.services.today());
     work.write(async move |unit| {
-        let letter = load_in_txn(unit, id, &admits).await?;
-        let letter = done.store_in_txn(unit, letter, today).await?;
+        let mut letter = load_in_txn(unit, id, &admits).await?;
         let issued = IssuedLetter {
             id: IssuedLetterId::generate(),
             follow_up_id: id,
             content,
             issued_at: unit.now,
         };
+        let digest = issued.digest().map_err(StoreError::from)?;
+        letter.add_details(Map::from_iter([(ISSUED_DIGEST.to_owned(), digest.into())]));
+        let letter = done.store_in_txn(unit, letter, today).await?;
         issued_letter_create_in_txn(unit.tx, unit.council, &issued).await?;
         Ok(letter)
     })

@@ -16,6 +16,7 @@ use super::judgement::is_approved;
 use super::management::is_cancellable;
 use super::own::IMPORTED_ROW;
 use super::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::letters::record::ISSUED_DIGEST;
 use crate::people::names::Names;
 use crate::posts::record::OnBehalf;
 use crate::posts::views::OnBehalfView;
@@ -100,7 +101,7 @@ impl FollowUpView {
     pub fn new(follow_up: &FollowUp, today: NaiveDate) -> Self {
         let mut details = OnBehalf::left_out_of(&follow_up.details);
         if let Some(members) = details.as_object_mut() {
-            members.retain(|name, _| name != IMPORTED_ROW);
+            members.retain(|name, _| name != IMPORTED_ROW && name != ISSUED_DIGEST);
         }
         Self {
             id: follow_up.id.into(),

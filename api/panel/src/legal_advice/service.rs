@@ -13,9 +13,7 @@ use permanence_store::ids::{BookingId, CaseId, LegalAdviceId};
 use permanence_store::{CaseScope, Conn};
 
 use super::record::{LegalAdvice, LegalAdviceDetails};
-use super::store::{
-    legal_advice_create_in_txn, legal_advice_list_of_booking, legal_advice_page_of_booking,
-};
+use super::store::{legal_advice_list_of_booking, legal_advice_page_of_booking};
 use crate::bookings::additions::current_in_txn;
 use crate::bookings::record::BookingStatus;
 use crate::bookings::service::{Judged, load};
@@ -52,10 +50,7 @@ pub async fn record(
         if current.status == BookingStatus::Withdrawn {
             return Err(ServiceError::Conflict("The booking is withdrawn.".into()));
         }
-        legal_advice_create_in_txn(unit.tx, unit.council, &advice).await?;
-        // The readers of the audit log may not have access to privileged text.
-        let shown = LegalAdvice { advice: None, ..advice };
-        unit.audit(&shown, None)?;
+        unit.create(&advice, None).await?;
         Ok(judged.with(unit.update(current, None).await?))
     })
     .await

@@ -3,8 +3,13 @@
 use chrono::{DateTime, Utc};
 use permanence_core::Code;
 use permanence_pages::Document;
+use permanence_service::audit::checkpoint::hex;
 use permanence_store::ids::{FollowUpId, IssuedLetterId, TemplateId};
 use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
+
+/// The member of a letter's details with the digest of what was issued. The audit log then proves the content.
+pub const ISSUED_DIGEST: &str = "issuedSha256";
 
 /// A council's template for a letter. The audit log stores its JSON form.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -28,4 +33,11 @@ pub struct IssuedLetter {
     pub follow_up_id: FollowUpId,
     pub content: Document,
     pub issued_at: DateTime<Utc>,
+}
+
+impl IssuedLetter {
+    /// The digest of the content as it is stored.
+    pub fn digest(&self) -> Result<String, serde_json::Error> {
+        Ok(hex(&Sha256::digest(serde_json::to_string(&self.content)?)))
+    }
 }

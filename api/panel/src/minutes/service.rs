@@ -84,7 +84,7 @@ pub async fn draft(
                 Err(StoreError::Duplicate(_)) => return Err(already_drafted()),
                 stored => stored?,
             }
-            unit.audit(&minutes.clone().without_privileged(), minutes.details.reason.clone())?;
+            unit.audit(&minutes, minutes.details.reason.clone())?;
             Ok(shown(unit.tx, caller, privileged.as_ref(), minutes).await?)
         };
         let made = once.run_in_txn(unit.tx, now, first_time).await?;
@@ -299,7 +299,7 @@ pub(super) async fn update_in_txn(
     minutes.updated_at = unit.now;
     let kept = minutes_update_in_txn(unit.tx, unit.council, minutes).await?;
     let minutes = kept.ok_or(ServiceError::Stale)?;
-    unit.audit(&minutes.clone().without_privileged(), None)?;
+    unit.audit(&minutes, None)?;
     Ok(minutes)
 }
 

@@ -8,6 +8,7 @@ use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_panel::sittings::texts::{ON_WHOLE_SITTINGS, reads_all_texts};
 use permanence_service::audit::kinds::OF_CASES;
+use permanence_service::audit::seal::SEAL;
 use permanence_service::rights::Right;
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::audit::record::AuditEvent;
@@ -91,6 +92,9 @@ pub(super) fn own_document(event: &AuditEvent) -> Result<Option<Value>, StoreErr
         return Ok(None);
     };
     let mut document: Value = serde_json::from_str(text)?;
+    if let Some(members) = document.as_object_mut() {
+        members.shift_remove(SEAL);
+    }
     match event.subject_kind.as_str() {
         // Earlier versions wrote the interests in all items of a sitting into the event of each.
         "attendance" => {

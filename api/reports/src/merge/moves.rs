@@ -1,12 +1,9 @@
 //! Gives records to another case. Each has an event in the logs of both cases.
 
-use std::convert::identity;
-
 use chrono::NaiveDate;
 use permanence_cases::facts::record::{CaseFact, ListedFacts};
 use permanence_cases::facts::store::case_fact_put_in_txn;
 use permanence_cases::facts::store_sources::source_facts_replace_in_txn;
-use permanence_panel::legal_advice::record::LegalAdvice;
 use permanence_service::external::record::ExternalRef;
 use permanence_service::{Audited, ServiceError, Subject, Unit};
 use permanence_store::ids::CaseId;
@@ -23,19 +20,15 @@ pub(super) async fn records(
     chosen: &Items,
 ) -> Result<(), ServiceError> {
     macro_rules! give {
-        ($($list:ident: $shown:expr),+) => {$(
+        ($($list:ident),+) => {$(
             for record in from.$list.iter().filter(|it| chosen.contains(&Item::of(*it))) {
                 let mut record = record.clone();
                 record.case_id = to.into();
-                store(unit, record, from.case_id, $shown).await?;
+                store(unit, record, from.case_id).await?;
             }
         )+};
     }
-    // The readers of the audit log may not have access to privileged text.
-    let without_text = |advice| LegalAdvice { advice: None, ..advice };
-    give!(access: identity, events: identity, bookings: identity, papers: identity);
-    give!(advice: without_text, decisions: identity, follow_ups: identity);
-    give!(forms: identity, entries: identity, reports: identity);
+    give!(access, events, bookings, papers, advice, decisions, follow_ups, forms, entries, reports);
 
     let bookings: Vec<_> =
         from.bookings.iter().filter(|it| chosen.contains(&Item::of(*it))).map(|it| it.id).collect();
@@ -48,8 +41,7 @@ pub(super) async fn records(
         let items = minutes.content.items.iter_mut();
         items.filter(|it| bookings.contains(&it.booking_id)).for_each(|it| it.case_id = to);
         if minutes != before {
-            let stored = minutes.update(unit.tx, unit.council, unit.now).await?;
-            unit.audit(&stored.ok_or(ServiceError::Stale)?.without_privileged(), None)?;
+            unit.update(minutes, None).await?;
         }
     }
     Ok(())
@@ -59,10 +51,9 @@ async fn store<R, T: Audited + Update<R>>(
     unit: &mut Unit<'_>,
     record: T,
     from: CaseId,
-    shown: impl Fn(T) -> T,
 ) -> Result<(), ServiceError> {
     let stored = record.update(unit.tx, unit.council, unit.now).await?;
-    let record = shown(stored.ok_or(ServiceError::Stale)?);
+    let record = stored.ok_or(ServiceError::Stale)?;
     unit.audit_as(Subject { case_id: Some(from), ..record.subject() }, &record, None)?;
     unit.audit(&record, None)
 }

@@ -1,6 +1,8 @@
 //! Reads the audit trail, and records the requests that change nothing.
 
 pub mod access;
+pub mod checkpoint;
 pub mod kinds;
+pub mod seal;
 pub mod service;
 mod store_requests;

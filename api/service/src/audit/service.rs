@@ -1,6 +1,7 @@
 //! Reads and verifies the audit trail for auditors.
 
 use permanence_core::CouncilCode;
+use permanence_store::audit::bounds::audit_row_before;
 use permanence_store::audit::read_journal::ReadKind;
 use permanence_store::audit::record::{AuditEvent, AuditHead};
 use permanence_store::audit::{AuditFilter, audit_check, audit_head, audit_list};
@@ -20,12 +21,16 @@ const ACCESS: &str = "case_access";
 /// Result of verifying a chain.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ChainCheck {
-    /// Number of valid events from the start of the chain.
+    /// Number of valid events from the start of the verification.
     pub good: i64,
     /// Position of the first missing or altered event.
     pub broken_at: Option<i64>,
     /// The last valid event, to be stored elsewhere for later comparison.
     pub head: Option<AuditHead>,
+    /// Number of valid events whose content a redaction has changed.
+    pub redacted: i64,
+    /// Whether the only fault is that there are events beyond the stored head, which was removed or moved back.
+    pub beyond_head: bool,
 }
 
 /// Lists events. The second value is the position of the next page, if there is one.
@@ -94,17 +99,28 @@ pub async fn verify(services: &Services, caller: &Caller) -> Result<ChainCheck, 
 
 /// Verifies the chain of a council from its first to its last event.
 pub async fn verify_chain(store: &Store, council: &CouncilCode) -> Result<ChainCheck, StoreError> {
-    // Read the head first: events added in the meantime are beyond it and are ignored.
-    let head = store.read(async |conn: &mut Conn| audit_head(conn, council).await).await?;
-    let Some(head) = head else {
-        return Ok(ChainCheck { good: 0, broken_at: None, head: None });
+    verify_chain_from(store, council, 1).await
+}
+
+/// Verifies the chain of a council from the row with the event at a position. The events before that row are not read.
+pub async fn verify_chain_from(
+    store: &Store,
+    council: &CouncilCode,
+    position: i64,
+) -> Result<ChainCheck, StoreError> {
+    // In this order, events that are added in the meantime are before the head, or are ignored.
+    let ends = async |conn: &mut Conn| {
+        let start = audit_row_before(conn, council, position).await?;
+        let end = audit_row_before(conn, council, i64::MAX).await?;
+        Ok::<_, StoreError>((start, end, audit_head(conn, council).await?))
     };
-    let mut good: Option<AuditHead> = None;
-    let mut at_head: Option<Vec<u8>> = None;
-    let mut skipped = 0;
+    let (start, end, head) = store.read(ends).await?;
+    let seq_of = |event: Option<&AuditHead>| event.map_or(0, |event| event.seq);
+    let (first, until) = (seq_of(start.as_ref()), seq_of(head.as_ref()));
+    let (mut good, mut skipped, mut redacted) = (start, 0, 0);
     loop {
         let (council, from) = (council.clone(), good.clone());
-        let left = head.seq - from.as_ref().map_or(0, |good| good.seq);
+        let left = until - seq_of(from.as_ref());
         if left <= 0 {
             break;
         }
@@ -114,23 +130,21 @@ pub async fn verify_chain(store: &Store, council: &CouncilCode) -> Result<ChainC
             })
             .await?;
         skipped += stretch.skipped;
-        let reached = stretch.good_until.clone();
-        if reached.seq == head.seq {
-            at_head = Some(reached.hash.clone());
-        }
-        let stopped = stretch.broken_at.is_some() || stretch.reached_end;
-        good = Some(reached);
-        if stopped {
+        redacted += stretch.redacted;
+        good = Some(stretch.good_until).filter(|good| good.seq > 0);
+        if stretch.broken_at.is_some() || stretch.reached_end {
             break;
         }
     }
-    let good = good.filter(|good| good.seq > 0);
-    let last = good.as_ref().map_or(0, |good| good.seq);
-    let broken_at = match at_head {
-        Some(hash) if hash == head.hash => None,
+    let last = seq_of(good.as_ref());
+    let is_at_head = good == head.filter(|head| head.seq > 0);
+    let beyond_head = (is_at_head || until < first) && seq_of(end.as_ref()) > until;
+    let broken_at = match (is_at_head, last == until) {
+        _ if beyond_head => Some(until + 1),
+        (true, _) => None,
         // The last event exists, but its hash differs from the one stored in the head.
-        Some(_) => Some(head.seq),
-        None => Some(last + 1),
+        (false, true) => Some(until),
+        (false, false) => Some(last + 1),
     };
-    Ok(ChainCheck { good: last - skipped, broken_at, head: good })
+    Ok(ChainCheck { good: last - first - skipped, broken_at, head: good, redacted, beyond_head })
 }

@@ -94,6 +94,8 @@ pub struct Database {
     pub reads: String,
     /// Folder for the files of imports in progress; empty for the default.
     pub scratch: String,
+    /// Folder for the checkpoints of the audit log; empty for none.
+    pub checkpoints: String,
 }
 
 impl Database {
@@ -114,6 +116,10 @@ impl Database {
             }
             _ => PathBuf::from("permanence.reads"),
         }
+    }
+
+    pub fn checkpoints_folder(&self) -> Option<PathBuf> {
+        (!self.checkpoints.is_empty()).then(|| PathBuf::from(&self.checkpoints))
     }
 
     /// The folder for the files of imports. By default it is the parent of the read journal's folder.

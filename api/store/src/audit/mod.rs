@@ -6,8 +6,9 @@
 //! Writes to one council are serialised at the head of its chain. A transaction therefore collects its events and appends them
 //! together just before its commit.
 //!
-//! The chain cannot detect a database owner who rewrites every event and the head. Store a copy of the head elsewhere.
+//! The chain cannot detect a database owner who rewrites every event and the head. A checkpoint that is kept elsewhere can.
 
+pub mod bounds;
 pub(crate) mod chain;
 pub mod imports;
 mod journal_file;
