@@ -60,29 +60,15 @@ pub async fn idempotency_claim_in_txn(
 ) -> Result<Claimed, StoreError> {
     use idempotency_keys::dsl;
     let council = claim.council.as_str();
+    if insert_in_txn(tx, claim, now).await? {
+        return Ok(Claimed::New);
+    }
     let expired = dsl::idempotency_keys
-        .filter(dsl::council.eq(council))
-        .filter(dsl::caller.eq(&claim.caller))
-        .filter(dsl::operation.eq(&claim.operation))
-        .filter(dsl::key.eq(&claim.key))
+        .find((council, &claim.caller, &claim.operation, &claim.key))
         .filter(dsl::expires_at.le(Moment::new(now)));
     on!(tx, execute(diesel::delete(expired)))?;
-    let row = (
-        dsl::council.eq(council),
-        dsl::caller.eq(&claim.caller),
-        dsl::operation.eq(&claim.operation),
-        dsl::key.eq(&claim.key),
-        dsl::request_hash.eq(&claim.request_hash),
-        dsl::created_at.eq(Moment::new(now)),
-        dsl::expires_at.eq(Moment::new(now + KEPT_FOR)),
-    );
-    let made = on!(
-        tx,
-        execute(Prepared(
-            diesel::insert_into(dsl::idempotency_keys).values(row).on_conflict_do_nothing()
-        ))
-    )?;
-    if made == 1 {
+    // Also if nothing was deleted: another transaction may have removed the expired key.
+    if insert_in_txn(tx, claim, now).await? {
         return Ok(Claimed::New);
     }
     type First = (Vec<u8>, Option<i32>, Option<String>, Option<String>, Option<String>);
@@ -104,6 +90,22 @@ pub async fn idempotency_claim_in_txn(
     let status = u16::try_from(status)
         .map_err(|_| StoreError::Corrupt("a stored response has an invalid HTTP status"))?;
     Ok(Claimed::Again(FirstAnswer { status, body, location, etag }))
+}
+
+/// Stores a key without a response. Returns whether it is new.
+async fn insert_in_txn(tx: &mut Tx, claim: &Claim, now: DateTime<Utc>) -> Result<bool, StoreError> {
+    use idempotency_keys::dsl;
+    let row = (
+        dsl::council.eq(claim.council.as_str()),
+        dsl::caller.eq(&claim.caller),
+        dsl::operation.eq(&claim.operation),
+        dsl::key.eq(&claim.key),
+        dsl::request_hash.eq(&claim.request_hash),
+        dsl::created_at.eq(Moment::new(now)),
+        dsl::expires_at.eq(Moment::new(now + KEPT_FOR)),
+    );
+    let insert = diesel::insert_into(dsl::idempotency_keys).values(row).on_conflict_do_nothing();
+    Ok(on!(tx, execute(Prepared(insert)))? == 1)
 }
 
 pub async fn idempotency_answer_in_txn(

@@ -1,4 +1,4 @@
-//! Write statements that each connection prepares once.
+//! Statements that each connection prepares once.
 
 use diesel::QueryResult;
 use diesel::backend::Backend;

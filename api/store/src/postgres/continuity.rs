@@ -10,7 +10,7 @@ use diesel::sql_types::Bool;
 use super::{BEGIN, PgConn};
 use crate::audit::recovery::recovery_record_in_txn;
 use crate::conn::on;
-use crate::{StoreError, Tx};
+use crate::{Prepared, StoreError, Tx};
 
 /// A connection outlives no failover, and a restore takes longer than this. So a busy connection need not ask for each write.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -20,7 +20,8 @@ pub(super) async fn check_in_txn(tx: &mut Tx, writer: &PgConn) -> Result<(), Sto
     if writer.continuous_at().is_some_and(|at| at.elapsed() < POLL_INTERVAL) {
         return Ok(());
     }
-    let is_claimed: bool = on!(tx, get_result(diesel::select(sql::<Bool>("claim_recovery()"))))?;
+    let claim = Prepared(diesel::select(sql::<Bool>("claim_recovery()")));
+    let is_claimed: bool = on!(tx, get_result(claim))?;
     if is_claimed {
         recovery_record_in_txn(tx).await?;
         // The record must stay even if the write fails.
