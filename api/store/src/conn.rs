@@ -3,6 +3,8 @@
 use std::ops::{Deref, DerefMut};
 use std::sync::Arc;
 
+use futures_util::future::try_join;
+
 use super::postgres::PgConn;
 use super::sqlite::SqliteConn;
 use crate::audit::rows::Recorded;
@@ -76,6 +78,19 @@ impl Conn {
     #[must_use]
     pub fn either(&mut self) -> &mut Self {
         self
+    }
+
+    /// Runs two reads that do not depend on each other. PostgreSQL gets their statements together, in any order.
+    pub async fn both<A, B, E>(
+        &mut self,
+        one: impl AsyncFnOnce(&mut Self) -> Result<A, E>,
+        other: impl AsyncFnOnce(&mut Self) -> Result<B, E>,
+    ) -> Result<(A, B), E> {
+        let Self::Pg(shared) = self else {
+            return Ok((Box::pin(one(self)).await?, Box::pin(other(self)).await?));
+        };
+        let mut same = Self::Pg(Arc::clone(shared));
+        try_join(Box::pin(one(self)), Box::pin(other(&mut same))).await
     }
 
     pub(crate) async fn batch(&mut self, sql: &str) -> diesel::QueryResult<()> {

@@ -6,6 +6,7 @@
 //!
 //! Each module that logs has a `LOG_TARGET` below `permanence_api`, because operators select the server's lines by that name.
 
+pub mod among;
 pub mod audit;
 pub mod bulk;
 pub mod causes;
@@ -22,6 +23,7 @@ pub mod ids;
 pub mod keyed;
 pub mod keyset;
 mod location;
+mod locked;
 pub mod migrations;
 mod postgres;
 pub mod prepared;
@@ -41,6 +43,7 @@ use futures_util::future::LocalBoxFuture;
 pub use conn::{Conn, Tx};
 pub use error::StoreError;
 pub use location::Location;
+pub use locked::Locked;
 pub use prepared::Prepared;
 pub use row::Row;
 pub use scope::CaseScope;
