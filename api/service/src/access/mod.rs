@@ -40,15 +40,17 @@ impl Limits {
         if !right.is_about_children() {
             return Ok(Self::default());
         }
-        let has_seat = || Right::ALL.iter().any(|right| principal.reach(*right).sittings);
+        // A seat adds nothing to a permission that another role gives for the whole council.
+        let mut reaches = Right::ALL.iter().map(|right| principal.reach(*right));
+        let has_seat = reaches.any(|reach| reach.sittings && !reach.council);
         let read = async |conn: &mut Conn| {
             let with_emergency = !strict || right.is_for_emergencies();
             let hidden = hidden_case_ids_with(conn, council, person, now, with_emergency).await?;
-            let heard = match strict && has_seat() {
+            let heard = match strict && has_seat {
                 true => Some(attendance_cases_heard(conn, council, person).await?),
                 false => None,
             };
-            let appointed = match has_seat() {
+            let appointed = match has_seat {
                 true => {
                     cases_of_appointments(conn, council, person, services.today(), strict).await?
                 }

@@ -7,7 +7,7 @@ use diesel::{ExpressionMethods as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 use permanence_store::ids::{AnyId, CaseId};
 use permanence_store::schema::audit_events;
-use permanence_store::{Conn, Moment, StoreError, on};
+use permanence_store::{Conn, Moment, StoreError, among, on};
 
 use super::kinds::OF_CASES;
 use crate::Caller;
@@ -19,12 +19,13 @@ pub(super) async fn cases_changed_by(
     cases: &BTreeSet<CaseId>,
     since: DateTime<Utc>,
 ) -> Result<Vec<CaseId>, StoreError> {
+    let cases: Vec<CaseId> = cases.iter().copied().collect();
     let changed = audit_events::table
         .filter(audit_events::council.eq(caller.council.as_str()))
         .filter(audit_events::occurred_at.ge(Moment::new(since)))
         .filter(audit_events::case_id.is_not_null())
         .filter(audit_events::document.is_not_null())
-        .filter(audit_events::case_id.eq_any(cases.iter().copied().collect::<Vec<CaseId>>()))
+        .filter(among!(audit_events::case_id, &cases))
         .filter(audit_events::request_id.eq(&caller.request_id))
         .filter(audit_events::actor.eq(&caller.actor.id))
         .filter(audit_events::operation.eq(caller.operation))
