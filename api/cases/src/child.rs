@@ -24,9 +24,10 @@ use crate::facts::record::{CaseFact, ListedFacts};
 use crate::facts::stated::Stated;
 use crate::facts::store::case_fact_list_for_cases;
 use crate::facts::store_sources::source_facts_list_for_cases;
-use crate::facts::store_stated::stated_list_for_cases;
+use crate::facts::store_stated::stated_list;
 use crate::record::Case;
-use crate::store::case_get;
+use crate::store::case_is_visible;
+use crate::store_kinds::{Absent, Kind, case_get_with_absent};
 
 /// A child's case with all records from which facts are derived.
 #[derive(Debug, Clone)]
@@ -53,10 +54,17 @@ pub async fn child_load(
     scope: &CaseScope,
     id: CaseId,
 ) -> Result<Option<Child>, StoreError> {
-    let Some(case) = case_get(conn, council, scope, id).await? else {
+    let (found, coverage) = conn
+        .both(
+            async |conn| case_get_with_absent(conn, council, id).await,
+            async |conn| import_coverage(conn, council).await,
+        )
+        .await?;
+    let Some((case, absent)) = found else { return Ok(None) };
+    if !case_is_visible(conn, council, scope, &case).await? {
         return Ok(None);
-    };
-    Ok(children_load(conn, council, vec![case]).await?.pop())
+    }
+    Ok(with_records(conn, council, vec![case], coverage, &absent).await?.pop().map(Child::dated))
 }
 
 /// Loads the child of a case within the caller's scope.
@@ -108,22 +116,39 @@ pub async fn children_as_stored(
     council: &CouncilCode,
     cases: Vec<Case>,
 ) -> Result<Vec<Child>, StoreError> {
+    let coverage = import_coverage(conn, council).await?;
+    with_records(conn, council, cases, coverage, &Absent::default()).await
+}
+
+async fn with_records(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: Vec<Case>,
+    coverage: Coverage,
+    absent: &Absent,
+) -> Result<Vec<Child>, StoreError> {
     let ids: Vec<CaseId> = cases.iter().map(|case| case.id).collect();
-    let coverage = Arc::new(import_coverage(conn, council).await?);
+    let coverage = Arc::new(coverage);
     let mut events: HashMap<CaseId, Vec<CareEvent>> = HashMap::new();
-    for event in care_event_list_with_withdrawn(conn, council, &ids).await? {
-        events.entry(event.case_id).or_default().push(event);
-    }
     let mut said: HashMap<CaseId, Vec<CaseFact>> = HashMap::new();
-    for fact in case_fact_list_for_cases(conn, council, &ids).await? {
-        said.entry(fact.case_id).or_default().push(fact);
-    }
     let mut listed: HashMap<CaseId, Vec<ListedFacts>> = HashMap::new();
-    for list in source_facts_list_for_cases(conn, council, &ids).await? {
-        listed.entry(list.case_id).or_default().push(list);
-    }
+    let of_care = async |conn: &mut Conn| {
+        let with = |kind| absent.with(kind, &ids);
+        for event in care_event_list_with_withdrawn(conn, council, with(Kind::CareEvent)).await? {
+            events.entry(event.case_id).or_default().push(event);
+        }
+        for fact in case_fact_list_for_cases(conn, council, with(Kind::Fact)).await? {
+            said.entry(fact.case_id).or_default().push(fact);
+        }
+        for list in source_facts_list_for_cases(conn, council, with(Kind::ListedFacts)).await? {
+            listed.entry(list.case_id).or_default().push(list);
+        }
+        Ok(())
+    };
+    let of_panels = async |conn: &mut Conn| stated_list(conn, council, &ids, absent).await;
+    let ((), records) = conn.both(of_care, of_panels).await?;
     let mut stated: HashMap<CaseId, Vec<Stated>> = HashMap::new();
-    for (case_id, record) in stated_list_for_cases(conn, council, &ids).await? {
+    for (case_id, record) in records {
         stated.entry(case_id).or_default().push(record);
     }
     let child = |case: Case| {

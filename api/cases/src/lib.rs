@@ -16,5 +16,6 @@ pub mod routes_external;
 pub mod routes_search;
 pub mod service;
 pub mod store;
+mod store_kinds;
 pub mod store_list;
 pub mod views;

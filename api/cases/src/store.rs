@@ -9,7 +9,7 @@ use permanence_core::CouncilCode;
 use permanence_store::ids::CaseId;
 use permanence_store::schema::{attendance, bookings, cases};
 use permanence_store::{
-    CaseScope, Conn, Document, Prepared, Row as _, StoreError, Tx, on, row, within_scope,
+    CaseScope, Conn, Document, Locked, Row as _, StoreError, Tx, on, row, within_scope,
 };
 
 use crate::merged::merged_into;
@@ -131,16 +131,13 @@ pub async fn case_is_visible(
 }
 
 /// Locks a case until the end of the transaction, so that it is not closed in the meantime. Returns its status.
-///
-/// On PostgreSQL an update without changes locks the row; SQLite allows only one writer.
 pub async fn case_lock_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
     id: CaseId,
 ) -> Result<Option<CaseStatus>, StoreError> {
-    let row = || cases::table.find((council.as_str(), id));
-    on!(tx, execute(Prepared(diesel::update(row()).set(cases::version.eq(cases::version)))))?;
-    let status: Option<String> = on!(tx, get_result(row().select(cases::status))).optional()?;
+    let row = cases::table.find((council.as_str(), id)).select(cases::status);
+    let status: Option<String> = on!(tx, get_result(Locked(row))).optional()?;
     let known = |text: String| CaseStatus::from_code(&text);
     status.map(|text| known(text).ok_or(StoreError::Corrupt("a case's status"))).transpose()
 }

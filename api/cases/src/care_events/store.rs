@@ -7,7 +7,7 @@ use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::{CareEventId, CaseId};
 use permanence_store::schema::care_events;
-use permanence_store::{Conn, Document, StoreError, on, row};
+use permanence_store::{Conn, Document, StoreError, among, on, row};
 
 use super::record::CareEvent;
 
@@ -109,7 +109,7 @@ pub async fn care_event_list_with_withdrawn(
             load(
                 care_events::table
                     .filter(care_events::council.eq(council.as_str()))
-                    .filter(care_events::case_id.eq_any(chunk))
+                    .filter(among!(care_events::case_id, chunk))
                     .order((care_events::case_id.asc(), care_events::id.asc()))
                     .select(CareEvent::as_select())
             )

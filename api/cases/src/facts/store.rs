@@ -6,7 +6,7 @@ use diesel::prelude::*;
 use permanence_core::{CouncilCode, FactName};
 use permanence_store::ids::CaseId;
 use permanence_store::schema::case_facts;
-use permanence_store::{Conn, Row as _, StoreError, Tx, on, row};
+use permanence_store::{Conn, Row as _, StoreError, Tx, among, on, row};
 
 use super::record::CaseFact;
 
@@ -72,7 +72,7 @@ pub async fn case_fact_list_for_cases(
             load(
                 case_facts::table
                     .filter(case_facts::council.eq(council.as_str()))
-                    .filter(case_facts::case_id.eq_any(chunk))
+                    .filter(among!(case_facts::case_id, chunk))
                     .filter(case_facts::withdrawn_on.is_null())
                     .order((case_facts::case_id.asc(), case_facts::name.asc()))
                     .select(CaseFact::as_select())

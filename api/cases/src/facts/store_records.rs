@@ -11,7 +11,7 @@ use permanence_store::ids::{BookingId, CaseId};
 use permanence_store::schema::{
     exception_reports, follow_ups, legal_advice, paperwork, tracker_entries,
 };
-use permanence_store::{Conn, Document, Moment, StoreError, on};
+use permanence_store::{Conn, Document, Moment, StoreError, among, on};
 use serde_json::Value;
 
 use super::store_stated::{Found, object};
@@ -28,7 +28,7 @@ pub(super) async fn papers(
         load(
             paperwork::table
                 .filter(paperwork::council.eq(council.as_str()))
-                .filter(paperwork::case_id.eq_any(cases))
+                .filter(among!(paperwork::case_id, cases))
                 .filter(paperwork::withdrawn_on.is_null())
                 .order(paperwork::id.asc())
                 .select((
@@ -65,7 +65,7 @@ pub(super) async fn advice(
         load(
             legal_advice::table
                 .filter(legal_advice::council.eq(council.as_str()))
-                .filter(legal_advice::case_id.eq_any(cases))
+                .filter(among!(legal_advice::case_id, cases))
                 .order(legal_advice::id.asc())
                 .select((
                     legal_advice::case_id,
@@ -100,7 +100,7 @@ pub(super) async fn completions(
         load(
             follow_ups::table
                 .filter(follow_ups::council.eq(council.as_str()))
-                .filter(follow_ups::case_id.eq_any(cases))
+                .filter(among!(follow_ups::case_id, cases))
                 .filter(follow_ups::status.ne(FollowUpState::Cancelled.as_str()))
                 .order(follow_ups::id.asc())
                 .select((
@@ -149,7 +149,7 @@ pub(super) async fn trackers(
         load(
             tracker_entries::table
                 .filter(tracker_entries::council.eq(council.as_str()))
-                .filter(tracker_entries::case_id.eq_any(cases))
+                .filter(among!(tracker_entries::case_id, cases))
                 .order(tracker_entries::id.asc())
                 .select((
                     (
@@ -209,7 +209,7 @@ pub(super) async fn reports(
         load(
             exception_reports::table
                 .filter(exception_reports::council.eq(council.as_str()))
-                .filter(exception_reports::case_id.eq_any(cases))
+                .filter(among!(exception_reports::case_id, cases))
                 .order(exception_reports::id.asc())
                 .select((
                     exception_reports::case_id,

@@ -7,7 +7,7 @@ use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::CaseId;
 use permanence_store::schema::source_facts;
-use permanence_store::{Conn, Row as _, StoreError, Tx, on, row};
+use permanence_store::{Conn, Row as _, StoreError, Tx, among, on, row};
 
 use super::record::ListedFacts;
 
@@ -31,7 +31,7 @@ pub async fn source_facts_list_for_cases(
             load(
                 source_facts::table
                     .filter(source_facts::council.eq(council.as_str()))
-                    .filter(source_facts::case_id.eq_any(chunk))
+                    .filter(among!(source_facts::case_id, chunk))
                     .order((
                         source_facts::case_id.asc(),
                         source_facts::source.asc(),

@@ -14,11 +14,12 @@ use permanence_service::records::RecordIds;
 use permanence_store::columns::code;
 use permanence_store::ids::{BookingId, CaseId, DecisionId};
 use permanence_store::schema::{bookings, decisions, form_submissions, sittings, tracker_entries};
-use permanence_store::{Conn, Document, Moment, StoreError, on};
+use permanence_store::{Conn, Document, Moment, StoreError, among, on};
 use serde_json::{Map, Value};
 
 use super::stated::{Completed, Heard, Named, Outcome, Stated};
 use super::store_records::{advice, completions, papers, reports, trackers};
+use crate::store_kinds::{Absent, Kind};
 
 /// Number of cases in one query.
 const CASES: usize = 1_000;
@@ -29,18 +30,43 @@ pub async fn stated_list_for_cases(
     council: &CouncilCode,
     cases: &[CaseId],
 ) -> Result<Vec<(CaseId, Stated)>, StoreError> {
+    stated_list(conn, council, cases, &Absent::default()).await
+}
+
+/// The same without queries for the kinds of record that are known to be absent.
+pub(crate) async fn stated_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[CaseId],
+    absent: &Absent,
+) -> Result<Vec<(CaseId, Stated)>, StoreError> {
     let mut found = Found::default();
     for chunk in cases.chunks(CASES) {
-        forms(conn, council, chunk, &mut found).await?;
-        let booked = hearings(conn, council, chunk, &mut found).await?;
-        outcomes(conn, council, chunk, &mut found).await?;
-        if !booked.is_empty() {
+        if absent.may_have(Kind::Form) {
+            forms(conn, council, chunk, &mut found).await?;
+        }
+        let booked = match absent.may_have(Kind::Booking) {
+            true => hearings(conn, council, chunk, &mut found).await?,
+            false => Vec::new(),
+        };
+        if absent.may_have(Kind::Decision) {
+            outcomes(conn, council, chunk, &mut found).await?;
+        }
+        if !booked.is_empty() && absent.may_have(Kind::Paper) {
             papers(conn, council, &booked, &mut found).await?;
+        }
+        if !booked.is_empty() && absent.may_have(Kind::Advice) {
             advice(conn, council, &booked, &mut found).await?;
         }
-        completions(conn, council, chunk, &mut found).await?;
-        trackers(conn, council, chunk, &mut found).await?;
-        reports(conn, council, chunk, &mut found).await?;
+        if absent.may_have(Kind::FollowUp) {
+            completions(conn, council, chunk, &mut found).await?;
+        }
+        if absent.may_have(Kind::TrackerEntry) {
+            trackers(conn, council, chunk, &mut found).await?;
+        }
+        if absent.may_have(Kind::Report) {
+            reports(conn, council, chunk, &mut found).await?;
+        }
     }
     Ok(found.with_open_actions())
 }
@@ -137,7 +163,7 @@ async fn forms(
         load(
             form_submissions::table
                 .filter(form_submissions::council.eq(council.as_str()))
-                .filter(form_submissions::case_id.eq_any(cases))
+                .filter(among!(form_submissions::case_id, cases))
                 .order(form_submissions::id.asc())
                 .select((
                     form_submissions::case_id,
@@ -175,7 +201,7 @@ async fn hearings(
                         .and(sittings::id.eq(bookings::sitting_id)))
                 )
                 .filter(bookings::council.eq(council.as_str()))
-                .filter(bookings::case_id.eq_any(cases))
+                .filter(among!(bookings::case_id, cases))
                 .order(bookings::id.asc())
                 .select((
                     bookings::case_id,
@@ -223,7 +249,7 @@ async fn outcomes(
         load(
             decisions::table
                 .filter(decisions::council.eq(council.as_str()))
-                .filter(decisions::case_id.eq_any(cases))
+                .filter(among!(decisions::case_id, cases))
                 .filter(decisions::withdrawn_on.is_null())
                 .order(decisions::id.asc())
                 .select((
