@@ -39,7 +39,7 @@ pub struct Item {
     pub papers: Vec<Paper>,
     pub advice: Vec<LegalAdvice>,
     pub attendance: Vec<Attendance>,
-    /// The other bookings of the sitting.
+    /// The other bookings of the sitting; while the item gets its place, only those on which that depends.
     pub others: Vec<Booking>,
     /// Notices sent about the booking.
     pub notices: Vec<FollowUp>,

@@ -166,7 +166,7 @@ async fn move_once(
     }
     let status = item.booking.after(BookingMove::Relocate)?;
     catch_up(context, About::Sitting(to.sitting_id), Extent::Status).await?;
-    let (child, sitting, mut others) = places(context, item.booking.case_id, to.sitting_id).await?;
+    let (child, sitting, mut others) = places(context, item.booking.case_id, &to).await?;
     let with = to.with;
     others.retain(|other| other.id != id);
     let before = item.booking.clone();

@@ -116,7 +116,7 @@ async fn plan(
 ) -> Result<(Judged, Due), ServiceError> {
     let today = context.services.today();
     catch_up(context, About::Sitting(new.place.sitting_id), Extent::Status).await?;
-    let (child, sitting, mut others) = places(context, new.case_id, new.place.sitting_id).await?;
+    let (child, sitting, mut others) = places(context, new.case_id, &new.place).await?;
     let policy = context.policy(today)?;
     known_code(policy, "request_types", "/requestType", &new.request_type)?;
     known_code(policy, "roles", "/requestedBy", &new.requested_by)?;

@@ -4,6 +4,7 @@
 
 use chrono::NaiveDate;
 use diesel::prelude::*;
+use diesel::sql_types::Bool;
 use permanence_core::{Code, CouncilCode};
 use permanence_store::ids::{BookingId, CaseId, SittingId};
 use permanence_store::schema::bookings;
@@ -80,6 +81,35 @@ pub(crate) async fn booking_list_of_cases(
     Ok(BookingRow::records(rows))
 }
 
+/// Lists the bookings of a sitting on which the place of a case depends, oldest first: its own, and those that have a slot. With
+/// `all_places`, also those that hold a place without a slot.
+pub(crate) async fn booking_list_for_place(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    (sitting, case): (SittingId, CaseId),
+    all_places: bool,
+) -> Result<Vec<Booking>, StoreError> {
+    use bookings::dsl;
+    let is = |status: BookingStatus| dsl::status.eq(status.as_str());
+    let holds_place = is(BookingStatus::Listed).or(is(BookingStatus::Decided));
+    let counts = dsl::slot_starts_at.is_not_null().or(all_places.into_sql::<Bool>());
+    let found = dsl::bookings
+        .filter(dsl::council.eq(council.as_str()))
+        .filter(dsl::sitting_id.eq(sitting))
+        .filter(dsl::case_id.eq(case).or(holds_place.and(counts)))
+        .order(dsl::id.asc());
+    let rows: Vec<BookingRow> = on!(conn, load(found.select(BookingRow::as_select())))?;
+    Ok(BookingRow::records(rows))
+}
+
+/// Whether a booking is `listed` or `removed_from_list`. With a list of both, the statement would be planned each time.
+#[diesel::dsl::auto_type]
+pub(crate) fn is_active() -> _ {
+    let listed: &'static str = BookingStatus::Listed.as_str();
+    let removed: &'static str = BookingStatus::RemovedFromList.as_str();
+    bookings::status.eq(listed).or(bookings::status.eq(removed))
+}
+
 /// A booking with the panel and the day of its sitting.
 #[derive(Debug, Clone)]
 pub struct Placed {
@@ -98,7 +128,6 @@ pub async fn booking_list_placed(
     limit: i64,
 ) -> Result<Vec<Placed>, StoreError> {
     use permanence_store::schema::sittings;
-    let active = [BookingStatus::Listed.as_str(), BookingStatus::RemovedFromList.as_str()];
     let rows: Vec<(BookingRow, String, NaiveDate)> = on!(
         conn,
         load({
@@ -109,7 +138,7 @@ pub async fn booking_list_placed(
                         .and(sittings::id.eq(bookings::sitting_id))),
                 )
                 .filter(bookings::council.eq(council.as_str()))
-                .filter(bookings::status.eq_any(active))
+                .filter(is_active())
                 .order(bookings::id.asc())
                 .select((BookingRow::as_select(), sittings::panel, sittings::held_on))
                 .limit(limit)

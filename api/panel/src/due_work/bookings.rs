@@ -64,24 +64,27 @@ pub(super) async fn settle(
         return Ok(done);
     }
     let mut after: Option<BookingId> = None;
-    let memory = Memory::of(context, as_of).await?;
+    let mut memory = None;
     loop {
         let filter = filter.clone();
-        let page = context
+        let mut page = context
             .work()
             .list(async move |conn, caller| {
                 booking_list_placed(conn, &caller.council, &filter, after, PAGE).await
             })
             .await?;
-        let mut known = memory.find(page.iter().map(|placed| placed.booking.case_id).collect());
         let full = i64::try_from(page.len()).is_ok_and(|count| count == PAGE);
         after = page.last().map(|placed| placed.booking.id);
-        for Placed { booking, panel, held_on } in page {
+        page.retain(|it| may_be_due(policy, &it.booking, (&it.panel, it.held_on), as_of, extent));
+        let memory = match &memory {
+            Some(memory) => memory,
+            None if page.is_empty() && !full => return Ok(done),
+            None => memory.insert(Memory::of(context, as_of).await?),
+        };
+        let mut known = memory.find(page.iter().map(|placed| placed.booking.case_id).collect());
+        for Placed { booking, held_on, .. } in page {
             let settled = known.entry(booking.case_id).or_default();
-            if !may_be_due(policy, &booking, (&panel, held_on), as_of, extent)
-                || settled.contains(&booking.id)
-                || memory.is_final(&booking)
-            {
+            if settled.contains(&booking.id) || memory.is_final(&booking) {
                 continue;
             }
             match settle_one(context, booking.id, as_of, &mut done).await {

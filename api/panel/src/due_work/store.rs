@@ -12,7 +12,8 @@ use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId};
 use permanence_store::schema::{bookings, cases, decisions, sittings};
 use permanence_store::{Conn, Document, StoreError, on};
 
-use crate::bookings::record::{BookingFilter, BookingStatus};
+use crate::bookings::record::BookingFilter;
+use crate::bookings::store::is_active;
 use crate::sittings::record::SittingStatus;
 
 /// The day and the status of a sitting.
@@ -106,7 +107,6 @@ pub(super) async fn bookings_of_closed_cases(
     council: &CouncilCode,
     filter: &BookingFilter,
 ) -> Result<Vec<BookingId>, StoreError> {
-    let active = [BookingStatus::Listed.as_str(), BookingStatus::RemovedFromList.as_str()];
     Ok(on!(
         conn,
         load({
@@ -121,7 +121,7 @@ pub(super) async fn bookings_of_closed_cases(
                         cases::council.eq(bookings::council).and(cases::id.eq(bookings::case_id)),
                     ))
                     .filter(bookings::council.eq(council.as_str()))
-                    .filter(bookings::status.eq_any(active))
+                    .filter(is_active())
                     .filter(cases::status.eq(CaseStatus::Closed.as_str()))
                     .filter(sittings::status.eq(SittingStatus::Scheduled.as_str()))
                     .filter(cases::closed_on.le(sittings::held_on.nullable()))

@@ -11,36 +11,38 @@ use permanence_core::panel::{Hours, places};
 use permanence_core::rejection::Rejection;
 use permanence_service::records::RecordIds;
 use permanence_service::{CouncilContext, Fault, ServiceError, Unit};
-use permanence_store::ids::{BookingId, CaseId, SittingId};
+use permanence_store::ids::{BookingId, CaseId};
 use permanence_store::{Conn, Tx};
 
 use super::record::Sitting;
-use super::store::{sitting_get, sitting_lock_in_txn};
+use super::store::{sitting_get, sitting_get_locked_in_txn, sitting_lock_in_txn};
 use crate::bookings::record::Booking;
-use crate::bookings::store::{booking_get, booking_list_of_sitting};
+use crate::bookings::store::{booking_get, booking_list_for_place, booking_list_of_sitting};
 
 /// How often the choice of a place is repeated because other callers were faster.
 pub(crate) const MAX_TRIES: usize = 50;
 
 pub type Place = places::Place<RecordIds>;
 
-/// Loads the child, if the case is within the caller's scope, and the sitting with its bookings.
+/// Loads the child, if the case is within the caller's scope, and the sitting with the bookings on which the place depends.
 pub(crate) async fn places(
     context: &CouncilContext,
     case_id: CaseId,
-    sitting_id: SittingId,
+    place: &Place,
 ) -> Result<(Child, Sitting, Vec<Booking>), ServiceError> {
     let (council, scope) = (&context.caller.council, &context.caller.scope);
-    let (child, sitting, others) = context
-        .services
-        .store
-        .read(async |conn: &mut Conn| {
-            let child = child_load(conn, council, scope, case_id).await?;
-            let sitting = sitting_get(conn, council, sitting_id).await?;
-            let others = booking_list_of_sitting(conn, council, sitting_id).await?;
-            Ok::<_, ServiceError>((child, sitting, others))
-        })
-        .await?;
+    let child = async |conn: &mut Conn| child_load(conn, council, scope, case_id).await;
+    let sitting = async |conn: &mut Conn| {
+        let Some(sitting) = sitting_get(conn, council, place.sitting_id).await? else {
+            return Ok(None);
+        };
+        let all_places = place.with.is_some() || has_capacity(&sitting);
+        let others =
+            booking_list_for_place(conn, council, (sitting.id, case_id), all_places).await?;
+        Ok(Some((sitting, others)))
+    };
+    let read = async |conn: &mut Conn| conn.both(child, sitting).await;
+    let (child, sitting) = context.services.store.read(read).await?;
     let mut faults = Vec::new();
     if child.is_none() {
         let message = "The case does not exist or is outside your scope.";
@@ -50,7 +52,7 @@ pub(crate) async fn places(
         faults.push(Fault::new("/sittingId", "not_found", "The sitting does not exist."));
     }
     match (child, sitting) {
-        (Some(child), Some(mut sitting)) => {
+        (Some(child), Some((mut sitting, others))) => {
             sitting.takes_bookings(context.services.today())?;
             refuse_closed(&child.case)?;
             sitting.know_parts_of_day(context.policy(sitting.held_on)?);
@@ -58,6 +60,11 @@ pub(crate) async fn places(
         }
         _ => Err(ServiceError::Invalid(faults)),
     }
+}
+
+/// Whether the number of items on a sitting or one of its sessions is limited.
+fn has_capacity(sitting: &Sitting) -> bool {
+    sitting.capacity.is_some() || sitting.sessions.iter().any(|session| session.capacity.is_some())
 }
 
 /// Cites the panel's clauses for a slot outside the sitting, if the hour that it misses is the policy's.
@@ -144,9 +151,8 @@ pub(crate) async fn check_place_in_txn(
     seen: &Sitting,
     today: NaiveDate,
 ) -> Result<(), ServiceError> {
-    sitting_lock_in_txn(tx, council, booking.sitting_id).await?;
-    let mut sitting =
-        sitting_get(tx, council, booking.sitting_id).await?.ok_or(ServiceError::NotFound)?;
+    let locked = sitting_get_locked_in_txn(tx, council, booking.sitting_id).await?;
+    let mut sitting = locked.ok_or(ServiceError::NotFound)?;
     sitting.takes_bookings(today)?;
     sitting.share_parts_of_day(&seen.sessions);
     if sitting.held_on != seen.held_on {
@@ -155,6 +161,7 @@ pub(crate) async fn check_place_in_txn(
         ));
     }
     refuse_closed_in_txn(tx, council, booking.case_id).await?;
-    let others = booking_list_of_sitting(tx, council, booking.sitting_id).await?;
+    let of = (sitting.id, booking.case_id);
+    let others = booking_list_for_place(tx, council, of, has_capacity(&sitting)).await?;
     Ok(check_place(booking, &sitting, &others)?)
 }

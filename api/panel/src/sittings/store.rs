@@ -9,7 +9,7 @@ use permanence_core::panel::details::readable;
 use permanence_store::ids::SittingId;
 use permanence_store::keyset::{after, before};
 use permanence_store::schema::sittings;
-use permanence_store::{Conn, Document, Prepared, Row as _, StoreError, Tx, on, row};
+use permanence_store::{Conn, Document, Locked, Row as _, StoreError, Tx, on, row};
 
 use super::record::{Sitting, SittingFilter, SittingPage};
 
@@ -30,16 +30,25 @@ row! {
 }
 
 /// Locks a sitting until the end of the transaction. This serialises changes to its bookings, attendance and decisions.
-///
-/// On PostgreSQL an update without changes locks the row; SQLite allows only one writer.
 pub async fn sitting_lock_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
     id: SittingId,
 ) -> Result<(), StoreError> {
-    let row = sittings::table.find((council.as_str(), id));
-    on!(tx, execute(Prepared(diesel::update(row).set(sittings::version.eq(sittings::version)))))?;
+    let row = sittings::table.find((council.as_str(), id)).select(sittings::id);
+    let _: Vec<SittingId> = on!(tx, load(Locked(row)))?;
     Ok(())
+}
+
+/// Locks a sitting in the same way, and returns it.
+pub(crate) async fn sitting_get_locked_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    id: SittingId,
+) -> Result<Option<Sitting>, StoreError> {
+    let stored = sittings::table.find((council.as_str(), id));
+    let row = on!(tx, get_result(Locked(stored.select(SittingRow::as_select())))).optional()?;
+    Ok(row.map(SittingRow::record))
 }
 
 /// Lists sittings in date order.

@@ -11,7 +11,7 @@ use permanence_store::Tx;
 use permanence_store::ids::SittingId;
 
 use super::record::SittingStatus;
-use super::store::{sitting_get, sitting_lock_in_txn};
+use super::store::sitting_get_locked_in_txn;
 use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_sitting;
 pub use permanence_core::panel::WAITING;
@@ -26,8 +26,7 @@ pub(crate) async fn fill_places_in_txn(
     unit: &mut Unit<'_>,
     id: SittingId,
 ) -> Result<(), ServiceError> {
-    sitting_lock_in_txn(unit.tx, unit.council, id).await?;
-    let sitting = sitting_get(unit.tx, unit.council, id).await?;
+    let sitting = sitting_get_locked_in_txn(unit.tx, unit.council, id).await?;
     let Some(sitting) = sitting.filter(|sitting| sitting.status == SittingStatus::Scheduled) else {
         return Ok(());
     };
