@@ -188,6 +188,7 @@ pub(super) async fn imported(
                 .filter(dsl::council.eq(council.as_str()))
                 .filter(dsl::case_id.eq(case_id))
                 .filter(dsl::operation.eq("createImport"))
+                .filter(dsl::document.is_not_null())
                 .order(dsl::seq.asc())
                 .select((dsl::subject_id, dsl::occurred_at, dsl::request_id, dsl::operation))
         )

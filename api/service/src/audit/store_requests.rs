@@ -39,13 +39,14 @@ pub(super) async fn cases_of_records(
     council: &CouncilCode,
     records: &[AnyId],
 ) -> Result<Vec<CaseId>, StoreError> {
-    // A case is found by its own id, without going through all its reads.
+    // A case is found by its own id.
     let kinds: Vec<&str> =
         OF_CASES.iter().map(|(kind, _)| *kind).filter(|kind| *kind != "case").collect();
     let events = audit_events::table
         .filter(audit_events::council.eq(council.as_str()))
         .filter(audit_events::subject_kind.eq_any(kinds))
         .filter(audit_events::subject_id.eq_any(records))
+        .filter(audit_events::document.is_not_null())
         .select(audit_events::case_id);
     let found: Vec<Option<CaseId>> = on!(conn, load(events))?;
     let cases: BTreeSet<CaseId> = found.into_iter().flatten().collect();

@@ -4,6 +4,7 @@ use diesel::sql_types::{BigInt, Binary, Nullable, Text};
 use diesel::{ExpressionMethods as _, OptionalExtension as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 
+use super::read_cases::{insert_on_postgres, insert_on_sqlite};
 use super::record::AuditHead;
 use super::rows::{AuditRow, Recorded};
 use crate::bulk::columns;
@@ -39,10 +40,10 @@ async fn append_in_txn(
         .map_err(|_| StoreError::Corrupt("a transaction has too many audit events"))?;
     let head = advance_head(tx, council, count).await?;
     let mut hash = head.hash;
-    let mut rows = Vec::with_capacity(events.len());
+    let (mut rows, mut reads) = (Vec::with_capacity(events.len()), Vec::new());
     let mut next = head.seq - count + 1;
     for event in events {
-        let row = event.row(next, hash)?;
+        let row = event.row(next, hash, &mut reads)?;
         next = row.seq + 1;
         hash = row.hash.clone();
         rows.push(row);
@@ -52,19 +53,21 @@ async fn append_in_txn(
         Prepared(diesel::update(audit_heads::table.find(council)).set(audit_heads::hash.eq(&hash)));
     match tx.either() {
         Conn::Pg(shared) => {
-            // Other writers wait for this, so both statements are sent together.
+            // Other writers wait for this, so the statements are sent together.
             // Reads arrive in hundreds: as column arrays the statement is parsed and planned once, as separate rows every time.
             let (mut one, mut other) = (shared.diesel(), shared.diesel());
             let insert = Prepared(Columns::of(rows).insert());
             let inserted = diesel_async::RunQueryDsl::execute(insert, &mut one);
             let moved = diesel_async::RunQueryDsl::execute(end, &mut other);
-            futures_util::future::try_join(inserted, moved).await?;
+            let listed = insert_on_postgres(shared, council, reads);
+            futures_util::future::try_join3(inserted, listed, moved).await?;
         }
         Conn::Sqlite(sqlite) => {
             for row in &rows {
                 let insert = Prepared(diesel::insert_into(audit_events::table).values(row));
                 sqlite.run(insert)?;
             }
+            insert_on_sqlite(sqlite, council, reads)?;
             sqlite.run(end)?;
         }
     }

@@ -73,17 +73,18 @@ pub async fn audit_changes_of_cases(
     council: &CouncilCode,
     cases: &[CaseId],
 ) -> Result<Vec<CaseEvent>, StoreError> {
-    let rows: Vec<AuditRow> = on!(
+    let mut rows: Vec<AuditRow> = on!(
         conn,
         load(
             audit_events::table
                 .filter(audit_events::council.eq(council.as_str()))
                 .filter(audit_events::case_id.eq_any(cases))
                 .filter(audit_events::document.is_not_null())
-                .order(audit_events::seq.asc())
                 .select(AuditRow::as_select())
         )
     )?;
+    // Sorted here, so that the query uses the index of cases.
+    rows.sort_by_key(|row| row.seq);
     let mut events = Vec::new();
     for row in rows {
         let import_id = row.import_id;
@@ -128,6 +129,7 @@ pub async fn audit_cases_changed_after(
                 .filter(audit_events::council.eq(council.as_str()))
                 .filter(audit_events::import_id.eq(import_id))
                 .filter(audit_events::case_id.eq_any(&changed))
+                .filter(audit_events::document.is_not_null())
                 .select(audit_events::case_id)
                 .distinct()
         )

@@ -13,17 +13,19 @@ pub(crate) mod chain;
 pub mod imports;
 mod journal_file;
 mod journals;
+mod list;
 mod read;
+mod read_cases;
 pub mod read_journal;
 pub mod record;
 pub mod recovery;
 pub mod redaction;
 pub(crate) mod rows;
+mod shared_reads;
 
 use crate::Tx;
-pub use read::{
-    audit_check, audit_councils, audit_head, audit_list, audit_state_as_of, audit_state_before,
-};
+pub use list::audit_list;
+pub use read::{audit_check, audit_councils, audit_head, audit_state_as_of, audit_state_before};
 pub use record::{AuditFilter, CheckedStretch};
 use record::{CaseChanges, Event};
 use rows::Recorded;

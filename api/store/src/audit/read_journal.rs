@@ -30,10 +30,10 @@ use chrono::{DateTime, Utc};
 use permanence_core::CouncilCode;
 use serde::{Deserialize, Serialize};
 
-use super::audit_record_in_txn;
 use super::journal_file::{OpenJournal, name_of, read_lines};
 use super::journals::{position_forget_in_txn, position_get, position_move_in_txn};
 use super::record::{Actor, Event};
+use super::rows::Recorded;
 use crate::ids::{CaseId, JournalId};
 use crate::{Conn, Store, StoreError, Tx};
 
@@ -247,9 +247,9 @@ async fn move_journal(store: &Store, journal: &Waiting) -> Result<usize, StoreEr
         }
         let events = lines
             .into_iter()
-            .flat_map(|read| read.into_events(&journal.council))
+            .flat_map(|read| read.into_recorded(&journal.council))
             .collect::<Vec<_>>();
-        let count = events.len();
+        let count: usize = events.iter().map(Recorded::count).sum();
         let council = journal.council.clone();
         let after = position + length;
         let mine = store
@@ -257,9 +257,7 @@ async fn move_journal(store: &Store, journal: &Waiting) -> Result<usize, StoreEr
                 if !position_move_in_txn(tx, &council, id, position, after).await? {
                     return Ok::<_, StoreError>(false);
                 }
-                for event in events {
-                    audit_record_in_txn(tx, event);
-                }
+                tx.recorded.extend(events);
                 Ok(true)
             })
             .await?;
@@ -291,7 +289,7 @@ impl ReadKind {
 }
 
 impl Line {
-    fn into_events(self, council: &CouncilCode) -> Vec<Event> {
+    fn into_recorded(self, council: &CouncilCode) -> Vec<Recorded> {
         let Self { read, kind } = self;
         let event = |case_id: Option<CaseId>| Event {
             council: council.clone(),
@@ -307,8 +305,11 @@ impl Line {
             request_id: read.request_id.clone(),
         };
         if read.cases.is_empty() && kind != ReadKind::Case {
-            return vec![event(None)];
+            return vec![Recorded::One(Box::new(event(None)))];
         }
-        read.cases.iter().copied().map(Some).map(event).collect()
+        if read.cases.len() > 1 && kind != ReadKind::AuditLog {
+            return vec![Recorded::Reads(Box::new(event(None)), read.cases)];
+        }
+        read.cases.iter().map(|id| Recorded::One(Box::new(event(Some(*id))))).collect()
     }
 }

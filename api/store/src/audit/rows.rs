@@ -4,6 +4,7 @@
 //! `document` is a list of the type and content of each record; `marks` contains the id and hash of each event.
 //! Each event has its own position in the chain and its own hash over the previous event, exactly as if it had a separate row.
 //! `seq` and `hash` of the row are those of its last event.
+//! The reads of one request share a row in another way: see [`shared_reads`](super::shared_reads).
 
 use permanence_core::CouncilCode;
 use serde::Deserialize;
@@ -11,6 +12,7 @@ use serde_json::value::RawValue;
 use sha2::{Digest as _, Sha256};
 use uuid::Uuid;
 
+use super::read_cases::ReadCases;
 use super::record::{Actor, AuditEvent, AuditHead, CaseChanges, Event};
 use super::recovery::RECOVERY;
 use super::redaction::{Digested, Listed};
@@ -88,7 +90,7 @@ impl AuditRow {
             import_id: None,
             redacted_by: None,
         };
-        row.hash = row.digest(&row.prev_hash, &row.own()).to_vec();
+        row.hash = row.own_digest().to_vec();
         Ok(row)
     }
 
@@ -157,15 +159,17 @@ impl AuditRow {
         row
     }
 
-    fn own(&self) -> Own<'_> {
-        Own {
+    /// The digest of the row as a single event.
+    pub(super) fn own_digest(&self) -> [u8; 32] {
+        let own = Own {
             seq: self.seq,
             id: *self.id.as_uuid(),
             kind: &self.subject_kind,
             subject: self.subject_id.as_ref().map(|id| *id.as_uuid()),
             version: self.subject_version,
             document: self.document.as_deref(),
-        }
+        };
+        self.digest(&self.prev_hash, &own)
     }
 
     /// Hash over the previous hash and every column. Each value is preceded by its length, so that bytes cannot move between
@@ -201,7 +205,7 @@ impl AuditRow {
     /// Each event of the row with its stored hash, and the digest that its content has now.
     pub(super) fn digests(&self) -> Result<Vec<Digested>, StoreError> {
         let Some(marks) = &self.marks else {
-            let digest = self.digest(&self.prev_hash, &self.own()).to_vec();
+            let digest = self.own_digest().to_vec();
             return Ok(vec![Digested { seq: self.seq, hash: self.hash.clone(), digest }]);
         };
         let mut before = self.prev_hash.clone();
@@ -301,15 +305,18 @@ impl AuditRow {
 }
 
 /// Events collected by a transaction until just before its commit.
+#[derive(Clone)]
 pub(crate) enum Recorded {
     One(Box<Event>),
     Together(CaseChanges),
+    /// The event of a request without a case, and the cases that it read.
+    Reads(Box<Event>, Vec<CaseId>),
 }
 
 impl Recorded {
     pub(crate) fn council(&self) -> &CouncilCode {
         match self {
-            Self::One(event) => &event.council,
+            Self::One(event) | Self::Reads(event, _) => &event.council,
             Self::Together(changes) => &changes.council,
         }
     }
@@ -319,13 +326,25 @@ impl Recorded {
         match self {
             Self::One(_) => 1,
             Self::Together(changes) => changes.records.len(),
+            Self::Reads(_, cases) => cases.len(),
         }
     }
 
-    pub(crate) fn row(self, first: i64, prev_hash: Vec<u8>) -> Result<AuditRow, StoreError> {
+    /// Builds their row. The cases of a read are stored apart from it, and are added to `reads`.
+    pub(super) fn row(
+        self,
+        first: i64,
+        prev_hash: Vec<u8>,
+        reads: &mut Vec<ReadCases>,
+    ) -> Result<AuditRow, StoreError> {
         match self {
             Self::One(event) => AuditRow::of(*event, first, prev_hash),
             Self::Together(changes) => Ok(AuditRow::together(changes, first, prev_hash)),
+            Self::Reads(request, cases) => {
+                let row = AuditRow::of_reads(*request, &cases, first, prev_hash)?;
+                reads.push((row.seq, cases));
+                Ok(row)
+            }
         }
     }
 }

@@ -5,6 +5,9 @@ use permanence_api::store::migrations::{revert_all, run};
 
 use crate::databases::TestDatabase;
 
+/// The tables with the cases of reads differ between the databases, and have their own tests.
+const APART: &str = "audit_read";
+
 /// Every column as `table.column type`, with `?` if it can be null. The types are named as in the code.
 async fn columns(database: &TestDatabase) -> Vec<String> {
     let sql = if database.is_postgres() {
@@ -22,6 +25,7 @@ async fn columns(database: &TestDatabase) -> Vec<String> {
             AND tables.name NOT LIKE 'sqlite\\_%' ESCAPE '\\'"
     };
     let mut lines = database.lines(sql).await;
+    lines.retain(|line| !line.starts_with(APART));
     lines.sort();
     lines
 }
@@ -46,6 +50,7 @@ async fn indexes(database: &TestDatabase) -> Vec<String> {
             WHERE tables.type = 'table' AND indexes.origin = 'c'"
     };
     let mut lines = database.lines(sql).await;
+    lines.retain(|line| !line.starts_with(APART));
     lines.sort();
     lines
 }
