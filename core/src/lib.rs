@@ -25,6 +25,7 @@ pub mod outcomes;
 #[expect(missing_docs, reason = "a comment on these fields would repeat the name")]
 pub mod panel;
 pub mod rejection;
+pub mod retention;
 pub mod rulebook;
 pub mod statute;
 pub mod story;

@@ -113,6 +113,7 @@ impl AppState {
             reads,
             clock,
             councils: councils.clone(),
+            council_settings: Arc::new(config.councils.clone()),
             reloads: Arc::default(),
             last_success: Arc::default(),
             cursor_keys: Arc::default(),

@@ -14,6 +14,7 @@ use permanence_core::panel::{
     BookingStatus, Capacity, DecisionKind, DecisionStatus, FollowUpKind, FollowUpState,
     FollowUpStatus, SittingStatus,
 };
+use permanence_core::retention::RetentionBasis;
 use permanence_core::weekly::Basis;
 use permanence_core::{Answer, Capability, Certainty, Finding};
 use permanence_service::rights::Rights;
@@ -117,7 +118,7 @@ macro_rules! names_no_case {
 names_no_case!(bool, u8, u16, u32, u64, i32, i64, String, Uuid, NaiveDate, DateTime<Utc>);
 names_no_case!(Value, Map<String, Value>, Patch<String>, FieldError, NoContent);
 names_no_case!(BookingStatus, Capacity, CaseStatus, DecisionKind, DecisionStatus);
-names_no_case!(FollowUpKind, FollowUpState, FollowUpStatus, SittingStatus);
+names_no_case!(FollowUpKind, FollowUpState, FollowUpStatus, RetentionBasis, SittingStatus);
 names_no_case!(AllowedOutcome, Answer, Basis, By, Capability, Certainty, Finding);
 
 impl Discloses for Operations {

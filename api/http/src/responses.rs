@@ -85,7 +85,11 @@ enum CreatedBody<T> {
 
 impl<T: Serialize> Created<T> {
     pub fn new(body: T, location: impl Into<String>, version: i64) -> Self {
-        let etag = Some(ETag::version(version).as_str().to_owned());
+        Self::with_tag(body, location, &ETag::version(version))
+    }
+
+    pub fn with_tag(body: T, location: impl Into<String>, etag: &ETag) -> Self {
+        let etag = Some(etag.as_str().to_owned());
         Self { body: CreatedBody::Fresh(body), location: location.into(), etag }
     }
 

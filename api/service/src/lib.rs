@@ -32,7 +32,7 @@ pub mod small_numbers;
 pub mod store;
 mod unit;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 
@@ -73,6 +73,8 @@ pub struct Services {
     pub clock: Clock,
     /// The councils on this server, with their policies. A reload does not change them: see [`Services::latest`].
     pub councils: Councils,
+    /// Settings by the code of a council.
+    pub council_settings: Arc<BTreeMap<String, config::CouncilSettings>>,
     pub reloads: Arc<rules::Reloads>,
     pub last_success: Arc<LastSuccess>,
     pub cursor_keys: Arc<CursorKeys>,

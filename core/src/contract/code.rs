@@ -44,6 +44,8 @@ pub mod task {
     pub const OBTAIN_DECISION: &str = "obtain_decision";
     /// A social worker's task is open, and the child has none.
     pub const ALLOCATE_WORKER: &str = "allocate_social_worker";
+    /// A child was adopted, and their case is not restricted.
+    pub const SEAL_CASE: &str = "seal_adopted_case";
     /// A decision was withdrawn after its letter or another document was sent.
     pub const TELL_OF_WITHDRAWAL: &str = "tell_of_withdrawn_decision";
     /// A decision was withdrawn after some of its actions were carried out.
@@ -55,13 +57,14 @@ pub mod task {
     /// The notice that an item left its sitting, to those who had been told of it.
     pub const ITEM_TAKEN_OFF: &str = "item_taken_off";
     /// The actions that only chase a next step. Reports do not count them.
-    pub const CHASING: [&str; 6] = [
+    pub const CHASING: [&str; 7] = [
         NOT_REACHED,
         FIND_SITTING,
         BOOK_AGAIN,
         SEND_RECOMMENDATION,
         OBTAIN_DECISION,
         ALLOCATE_WORKER,
+        SEAL_CASE,
     ];
 }
 

@@ -10,6 +10,7 @@ impl Config {
     pub fn check(&self) -> Result<(), ConfigError> {
         self.clock()?;
         self.calendar.changes()?;
+        self.check_retention()?;
         require(self.server.workers > 0, "server.workers", "must be at least 1")?;
         let cause = "must not be empty: it is the audience that tokens must name";
         require(!self.auth.audience.is_empty(), "auth.audience", cause)?;

@@ -1,10 +1,16 @@
 //! The settings of single councils.
 
 use chrono::NaiveDate;
+use permanence_core::CouncilCode;
+use permanence_core::retention::{RetentionBasis, RetentionSettings};
 use permanence_host::plugins::Councils;
 use serde::{Deserialize, Deserializer};
 
-use super::{Config, ConfigError, bad};
+use super::{Config, ConfigError, bad, require};
+use crate::Services;
+
+/// A longer period would be a typing error.
+const MAX_YEARS: u16 = 1_000;
 
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -12,14 +18,48 @@ pub struct CouncilSettings {
     /// The day from which the council records its own process steps here.
     #[serde(default, deserialize_with = "day")]
     pub steps_tracked_from: Option<NaiveDate>,
+    #[serde(default)]
+    pub retention: RetentionSettings,
+}
+
+/// Whether a key names a council. The name of an environment variable cannot contain a hyphen.
+fn names(key: &str, code: &str) -> bool {
+    code == key || code.replace('-', "_") == key
+}
+
+impl Services {
+    /// How long a council keeps its cases, and whether it seals them.
+    #[must_use]
+    pub fn retention(&self, council: &CouncilCode) -> RetentionSettings {
+        let own = self.council_settings.iter().filter(|(key, _)| names(key, council.as_str()));
+        let mut own = own.map(|(_, settings)| settings.retention);
+        own.find(|it| *it != RetentionSettings::default()).unwrap_or_default()
+    }
 }
 
 impl Config {
+    pub(super) fn check_retention(&self) -> Result<(), ConfigError> {
+        for (key, CouncilSettings { retention, .. }) in &self.councils {
+            for (basis, years) in [
+                (RetentionBasis::Birth, retention.years_from_birth),
+                (RetentionBasis::Death, retention.years_from_death),
+                (RetentionBasis::Adoption, retention.years_from_adoption),
+            ] {
+                let least = basis.statutory_years();
+                require(
+                    (least..=MAX_YEARS).contains(&years),
+                    &format!("councils.{key}.retention.years_from_{}", basis.as_str()),
+                    &format!("must be from {least}, which the law requires, to {MAX_YEARS}"),
+                )?;
+            }
+        }
+        Ok(())
+    }
+
     /// Gives each council its settings.
     pub fn apply_to(&self, councils: &Councils) -> Result<(), ConfigError> {
         for (key, settings) in &self.councils {
-            // The name of an environment variable cannot contain a hyphen.
-            let is_meant = |code: &str| code == key || code.replace('-', "_") == *key;
+            let is_meant = |code: &str| names(key, code);
             let council = councils.iter().find(|council| is_meant(council.code().as_str()));
             if council.is_none() && !councils.not_loaded().any(|code| is_meant(code.as_str())) {
                 return Err(bad(&format!("councils.{key}"), "no loaded council has this code"));
@@ -51,6 +91,16 @@ mod tests {
     fn load(day: &str) -> Result<Config, ConfigError> {
         let name = "PERMANENCE__COUNCILS__ANYTOWN__STEPS_TRACKED_FROM";
         Config::load(None, [(name.to_owned(), day.to_owned())].into_iter())
+    }
+
+    #[test]
+    fn a_period_below_the_law_is_rejected_with_its_key() {
+        let name = "PERMANENCE__COUNCILS__ANYTOWN__RETENTION__YEARS_FROM_ADOPTION";
+        let load =
+            |years: &str| Config::load(None, [(name.to_owned(), years.to_owned())].into_iter());
+        let short = load("99").unwrap_err().to_string();
+        assert!(short.contains("councils.anytown.retention.years_from_adoption"), "{short}");
+        assert!(load("125").is_ok());
     }
 
     #[test]
