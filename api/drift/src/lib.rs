@@ -1,5 +1,6 @@
 //! Drift: overdue children, exception reports about them, and trackers.
 
+mod caseload;
 pub mod exception_reports;
 pub mod exceptions;
 pub mod trackers;

@@ -34,6 +34,19 @@ impl CouncilContext {
         self.services.work(&self.caller)
     }
 
+    /// Runs a long computation, such as the evaluation of many children, where it delays no other request.
+    pub async fn off_the_async_threads<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&Self) -> Result<T, ServiceError> + Send + 'static,
+    ) -> Result<T, ServiceError> {
+        let (context, span) = (self.clone(), tracing::Span::current());
+        let done = tokio::task::spawn_blocking(move || span.in_scope(|| work(&context))).await;
+        done.unwrap_or_else(|error| {
+            tracing::error!(target: LOG_TARGET, %error, "evaluation aborted");
+            Err(EvaluateError::ServerFault.into())
+        })
+    }
+
     /// The edition in force on a day.
     pub fn policy(&self, on: NaiveDate) -> Result<&Policy, ServiceError> {
         self.council.policy().on(on).ok_or_else(no_question)

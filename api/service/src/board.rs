@@ -1,8 +1,7 @@
-//! Keeps what was computed for each case in memory, such as its findings, until the records change from which it follows.
+//! Keeps what was computed for each case in memory, such as that nothing is due for it, until the records change from which it follows.
 //!
-//! The audit trail tells which cases changed, because each change has a position in the council's chain. So the findings
-//! are right with several servers on one database, and a page of overdue children does not need a new evaluation of the
-//! whole caseload. A restore or a failover is an event of the whole council at a new position, so it drops everything.
+//! The audit trail tells which cases changed, because each change has a position in the council's chain. So what is kept
+//! is right with several servers on one database. A restore or a failover is an event of the whole council at a new position, so it drops everything.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};

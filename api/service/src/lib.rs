@@ -16,6 +16,7 @@ pub mod external;
 pub mod fact_sheet;
 pub mod import_queue;
 pub mod judged_by;
+pub mod kept;
 mod last_success;
 mod memory;
 pub mod merge_patch;
@@ -38,7 +39,6 @@ use std::sync::{Arc, Mutex};
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::CouncilCode;
-use permanence_core::weekly::Outlook;
 use permanence_host::plugins::{Council, Councils};
 use permanence_store::audit::audit_record_in_txn;
 use permanence_store::audit::read_journal::{ReadJournal, ReadKind};
@@ -79,10 +79,8 @@ pub struct Services {
     pub last_success: Arc<LastSuccess>,
     pub cursor_keys: Arc<CursorKeys>,
     pub secrets: Arc<SecretKeys>,
-    /// Findings on overdue children, kept until the records change.
-    pub drift: Arc<Board>,
-    /// What the weekly list needs of each child, kept until the records change.
-    pub weekly: Arc<Board<Arc<Outlook>>>,
+    /// What the subjects keep about each council, such as the findings on its children.
+    pub kept: Arc<kept::Kept>,
     /// Bookings for which nothing is due today, kept until the records change.
     pub settled: Arc<Board<Vec<BookingId>>>,
     /// Undecided bookings on past sittings for which nothing was due, so that the passing of time changes nothing.

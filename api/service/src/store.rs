@@ -6,8 +6,8 @@ use permanence_core::panel::SittingStatus;
 use permanence_core::{Code, CouncilCode};
 use permanence_store::audit::audit_head;
 use permanence_store::coverage::import_coverage;
-use permanence_store::ids::CaseId;
-use permanence_store::schema::{audit_events, sittings};
+use permanence_store::ids::{AnyId, CaseId, SittingId};
+use permanence_store::schema::{audit_events, bookings, sittings};
 use permanence_store::{Conn, StoreError, on};
 
 use crate::board::{Changed, Mark};
@@ -16,7 +16,8 @@ use crate::board::{Changed, Mark};
 const MAX_CHANGES: i64 = 2_000;
 
 /// Returns the state of the council's records, with the cases that changed after a position in the audit trail. Records of
-/// the council concern all cases, except those of the kinds in `apart`.
+/// the council concern all cases, except those of the kinds in `apart`. A sitting always concerns the cases that are
+/// booked on it.
 pub async fn changes_since(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -28,7 +29,7 @@ pub async fn changes_since(
     let Some(since) = since.filter(|since| *since <= seq) else {
         return Ok(Mark { seq, coverage, changed: Changed::All });
     };
-    let rows: Vec<(Option<CaseId>, String)> = on!(
+    let rows: Vec<(Option<CaseId>, String, Option<AnyId>)> = on!(
         conn,
         load(
             audit_events::table
@@ -37,17 +38,33 @@ pub async fn changes_since(
                 .filter(audit_events::document.is_not_null())
                 .order(audit_events::seq.asc())
                 .limit(MAX_CHANGES)
-                .select((audit_events::case_id, audit_events::subject_kind))
+                .select((
+                    audit_events::case_id,
+                    audit_events::subject_kind,
+                    audit_events::subject_id
+                ))
         )
     )?;
     let is_full = i64::try_from(rows.len()).is_ok_and(|count| count >= MAX_CHANGES);
-    let of_all =
-        |(case, kind): &(Option<CaseId>, String)| case.is_none() && !apart.contains(&kind.as_str());
-    let changed = match is_full || rows.iter().any(of_all) {
-        true => Changed::All,
-        false => Changed::Cases(rows.into_iter().filter_map(|(case, _)| case).collect()),
-    };
-    Ok(Mark { seq, coverage, changed })
+    let of_council = || rows.iter().filter(|(case, ..)| case.is_none());
+    if is_full || of_council().any(|(_, kind, _)| !apart.contains(&kind.as_str())) {
+        return Ok(Mark { seq, coverage, changed: Changed::All });
+    }
+    let held = of_council().filter(|(_, kind, _)| kind == "sitting");
+    let held: Vec<SittingId> =
+        held.filter_map(|(.., id)| Some((*id.as_ref()?.as_uuid()).into())).collect();
+    let mut cases: Vec<CaseId> = Vec::new();
+    if !held.is_empty() {
+        let booked = bookings::table
+            .filter(bookings::council.eq(council.as_str()))
+            .filter(bookings::sitting_id.eq_any(&held))
+            .select(bookings::case_id);
+        cases = on!(conn, load(booked))?;
+    }
+    cases.extend(rows.iter().filter_map(|(case, ..)| *case));
+    cases.sort_unstable();
+    cases.dedup();
+    Ok(Mark { seq, coverage, changed: Changed::Cases(cases) })
 }
 
 /// The dates of a panel's first 200 sittings from a day on, without cancelled ones.

@@ -1,5 +1,7 @@
 //! Pages of findings, in the order of cases or of time limits.
 
+use std::collections::BTreeMap;
+use std::ops::Bound;
 use std::sync::Arc;
 
 use chrono::{Datelike as _, NaiveDate};
@@ -7,18 +9,14 @@ use permanence_core::Finding;
 use permanence_host::plugins::Council;
 use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_panel::people::names::Names;
-use permanence_service::{Caller, ServiceError, Services};
-use permanence_store::Conn;
+use permanence_service::{Caller, CouncilContext, ServiceError, Services};
 use permanence_store::ids::CaseId;
 
-use super::judged::{JudgedCase, judged_cases};
-use super::service::{
-    DriftException, ExceptionCursor, ExceptionQuestion, ExceptionSort, all_cases, next_cases,
-    reports_of,
-};
+use super::service::{DriftException, ExceptionCursor, ExceptionQuestion, ExceptionSort, select};
+use crate::caseload::entry::Entry;
+use crate::caseload::group::{Group, merged};
+use crate::caseload::{BATCH_SIZE, Selection};
 
-/// Number of cases read at a time.
-const BATCH_SIZE: i64 = 200;
 /// Maximum number of cases searched for one page. The page is then returned as it is, even if short or empty, with a
 /// cursor.
 const MAX_SEARCHED: usize = 2_000;
@@ -34,11 +32,13 @@ pub async fn exceptions(
     question: ExceptionQuestion,
 ) -> Result<(Vec<DriftException>, Option<ExceptionCursor>), ServiceError> {
     let about = question.filter.case_id.map_or(About::Council, About::Case);
-    let context = services.context(caller.clone())?;
+    let (services, caller, council) = (services.clone(), caller.clone(), Arc::clone(council));
+    let context = CouncilContext { services, caller, council };
     catch_up(&context, about, Extent::Status).await?;
+    let cases = select(&context, question.as_of, &question.filter).await?;
     let (mut page, next) = match question.sort {
-        ExceptionSort::Created => by_case(services, council, caller, &question).await?,
-        _ => by_time_limit(services, council, caller, &question).await?,
+        ExceptionSort::Created => by_case(&cases, &question).await?,
+        _ => by_time_limit(&cases, &question).await?,
     };
     let workers: Vec<String> = page.iter().filter_map(|it| it.case.social_worker.clone()).collect();
     let names = Names::load(&context, [], [], workers).await?;
@@ -54,29 +54,27 @@ pub async fn exceptions(
 
 type FoundPage = (Vec<DriftException>, Option<ExceptionCursor>);
 
+/// The findings of some children, each as its day in the order of the list, its case, and its place among those of the case.
+pub(crate) type ByTimeLimit = BTreeMap<(i64, CaseId, usize), Arc<Entry>>;
+
 async fn by_case(
-    services: &Services,
-    council: &Arc<Council>,
-    caller: &Caller,
+    cases: &Selection<'_>,
     question: &ExceptionQuestion,
 ) -> Result<FoundPage, ServiceError> {
-    let mut found: Vec<DriftException> = Vec::new();
-    let mut after = match question.after {
-        Some(ExceptionCursor::OfCase(id, named)) => Some((id, named)),
-        _ => None,
+    let (from, named) = match &question.after {
+        Some(ExceptionCursor::OfCase(id, named)) => (Bound::Included(id), *named),
+        _ => (Bound::Unbounded, 0),
     };
+    let mut places = merged(cases.groups.iter().map(|group| &group.places), from).peekable();
+    let mut found: Vec<DriftException> = Vec::new();
     let mut searched = 0;
     loop {
-        let (filter, position) = (question.filter.clone(), after);
-        let read = async move |conn: &mut Conn, caller: &Caller| {
-            next_cases(conn, caller, &filter, position, BATCH_SIZE).await
-        };
-        let judged = judged_cases(services, council, caller, question.as_of, read).await?;
-        let full = i64::try_from(judged.len()).is_ok_and(|count| count >= BATCH_SIZE);
-        searched += judged.len();
-        for (case, admitted) in admitted(services, caller, question, judged).await? {
-            let skip = after.filter(|(id, _)| *id == case).map_or(0, |(_, named)| named);
-            for (index, exception) in admitted.into_iter().enumerate().skip(skip) {
+        let some: Vec<_> = places.by_ref().take(BATCH_SIZE).collect();
+        cases.evaluate(&some).await?;
+        for entry in some.iter().filter_map(|(_, place)| place.entry()) {
+            let skip = if from == Bound::Included(&entry.case.id) { named } else { 0 };
+            let admitted = entry.judged.findings.iter().filter_map(|it| admit(entry, it, question));
+            for (index, exception) in admitted.enumerate().skip(skip) {
                 if found.len() == question.limit {
                     let next = found.last().map(|last| {
                         let is_same = last.case.id == exception.case.id;
@@ -87,48 +85,57 @@ async fn by_case(
                 }
                 found.push(exception);
             }
-            after = Some((case, usize::MAX));
         }
-        if !full {
+        searched += some.len();
+        if places.peek().is_none() {
             return Ok((found, None));
         }
         if searched >= MAX_SEARCHED {
-            let next = after.map(|(id, named)| ExceptionCursor::OfCase(id, named));
-            return Ok((found, next));
+            return Ok((
+                found,
+                some.last().map(|(id, _)| ExceptionCursor::OfCase(**id, usize::MAX)),
+            ));
         }
     }
 }
 
 async fn by_time_limit(
-    services: &Services,
-    council: &Arc<Council>,
-    caller: &Caller,
+    cases: &Selection<'_>,
     question: &ExceptionQuestion,
 ) -> Result<FoundPage, ServiceError> {
     let latest_first = question.sort == ExceptionSort::LatestOverdue;
-    let judged = all_cases(services, council, caller, question.as_of, &question.filter).await?;
-    let mut all = Vec::new();
-    for (case, admitted) in admitted(services, caller, question, judged).await? {
-        let entries = admitted.into_iter().enumerate();
-        all.extend(entries.map(|(place, it)| ((it.finding.ran_out_on, case, place), it)));
-    }
-    let order = |(day, case, place): &(Option<NaiveDate>, CaseId, usize)| {
+    let order = |day: Option<NaiveDate>| {
         let days = day.map(|day| i64::from(day.num_days_from_ce()));
-        let days = days.map(|days| if latest_first { -days } else { days });
-        (days.is_none(), days, *case, *place)
+        days.map_or(i64::MAX, |days| if latest_first { -days } else { days })
     };
-    all.sort_by_key(|(key, _)| order(key));
-    let begin = match question.after {
-        Some(ExceptionCursor::RanOut(day, case, place)) => {
-            let last = order(&(day, case, place));
-            all.partition_point(|(key, _)| order(key) <= last)
+    let sort = |group: &Group| {
+        let mut all = ByTimeLimit::new();
+        for entry in group.entries() {
+            for (place, finding) in entry.judged.findings.iter().enumerate() {
+                all.insert((order(finding.ran_out_on), entry.case.id, place), Arc::clone(entry));
+            }
         }
-        _ => 0,
+        all
     };
-    let mut rest = all.into_iter().skip(begin);
+    let sorted = match latest_first {
+        true => cases.sums(|sums| &sums.latest_first, sort).await?,
+        false => cases.sums(|sums| &sums.longest_first, sort).await?,
+    };
+    let after = match question.after {
+        Some(ExceptionCursor::RanOut(day, case, place)) => {
+            Bound::Excluded((order(day), case, place))
+        }
+        _ => Bound::Unbounded,
+    };
+    let mut rest = merged(sorted.iter().map(Arc::as_ref), after.as_ref()).filter_map(
+        |((.., place), entry)| {
+            Some((*place, admit(entry, entry.judged.findings.get(*place)?, question)?))
+        },
+    );
     let page: Vec<_> = rest.by_ref().take(question.limit).collect();
     let last = page.last().filter(|_| rest.next().is_some());
-    let next = last.map(|((day, case, place), _)| ExceptionCursor::RanOut(*day, *case, *place));
+    let next =
+        last.map(|(place, it)| ExceptionCursor::RanOut(it.finding.ran_out_on, it.case.id, *place));
     Ok((page.into_iter().map(|(_, exception)| exception).collect(), next))
 }
 
@@ -141,42 +148,24 @@ fn succeeds(other: &Finding, finding: &Finding, reported_on: NaiveDate) -> bool 
         && other.since.is_some_and(|since| since >= reported_on)
 }
 
-/// The findings on each case that the filter admits, with the reports on them.
-async fn admitted(
-    services: &Services,
-    caller: &Caller,
-    question: &ExceptionQuestion,
-    judged: Vec<JudgedCase>,
-) -> Result<Vec<(CaseId, Vec<DriftException>)>, ServiceError> {
-    let filter = &question.filter;
-    let found = |(_, judged): &&JudgedCase| judged.findings.iter().any(|it| filter.admits(it));
-    let with_findings: Vec<CaseId> = judged.iter().filter(found).map(|(case, _)| case.id).collect();
-    let reports = reports_of(services, caller, with_findings).await?;
-    let of_case = |(case, judged): JudgedCase| {
-        let findings = judged.findings.iter().filter(|finding| filter.admits(finding));
-        let with_report = findings.map(|finding| {
-            let mut of_case = reports.get(&case.id).into_iter().flatten();
-            let report = of_case.find(|report| report.code == finding.code).filter(|report| {
-                let is_due = report.dates.accepted_until.is_some_and(|day| day <= question.as_of);
-                report.dates.covers(finding)
-                    && !is_due
-                    && !judged
-                        .findings
-                        .iter()
-                        .any(|other| succeeds(other, finding, report.dates.on))
-            });
-            DriftException {
-                case: case.clone(),
-                edition: Arc::clone(&judged.edition),
-                finding: finding.clone(),
-                report_id: report.map(|report| report.id),
-                worker_name: None,
-                request_types: Vec::new(),
-            }
-        });
-        let wanted = with_report
-            .filter(|it| filter.reported.is_none_or(|wanted| wanted == it.report_id.is_some()));
-        (case.id, wanted.collect())
-    };
-    Ok(judged.into_iter().map(of_case).collect())
+/// A finding on a child with the report on it, if the filter admits it.
+fn admit(entry: &Entry, finding: &Finding, question: &ExceptionQuestion) -> Option<DriftException> {
+    if !question.filter.admits(finding) {
+        return None;
+    }
+    let report = entry.reports.iter().find(|report| report.code == finding.code).filter(|report| {
+        let is_due = report.dates.accepted_until.is_some_and(|day| day <= question.as_of);
+        report.dates.covers(finding)
+            && !is_due
+            && !entry.judged.findings.iter().any(|other| succeeds(other, finding, report.dates.on))
+    });
+    let is_wanted = question.filter.reported.is_none_or(|wanted| wanted == report.is_some());
+    is_wanted.then(|| DriftException {
+        case: entry.case.clone(),
+        edition: Arc::clone(&entry.judged.edition),
+        finding: finding.clone(),
+        report_id: report.map(|report| report.id),
+        worker_name: None,
+        request_types: Vec::new(),
+    })
 }

@@ -1,7 +1,6 @@
 //! Overdue children, and the due dates of a case.
 
 pub use permanence_service::board;
-pub(crate) mod judged;
 pub mod listing;
 pub mod routes;
 pub mod service;

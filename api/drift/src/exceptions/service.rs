@@ -8,21 +8,20 @@ use std::sync::Arc;
 use chrono::NaiveDate;
 use permanence_cases::child::{Child, child_load, children_load};
 use permanence_cases::record::{Case, CaseStatus};
-use permanence_cases::store::{CaseFilter, case_get};
+use permanence_cases::store::CaseFilter;
 use permanence_core::evaluation::Severity;
+use permanence_core::weekly::Window;
 use permanence_core::{Answer, Capability, Certainty, ClauseId, Code, Finding};
 use permanence_host::plugins::Council;
 use permanence_panel::due_work::{About, Extent, catch_up};
-use permanence_service::{Caller, ServiceError, Services};
-use permanence_store::Conn;
+use permanence_service::{Caller, CouncilContext, ServiceError, Services};
 use permanence_store::ids::{CaseId, ExceptionReportId};
 use serde::{Deserialize, Serialize};
 
-use super::judged::{JudgedCase, ask, judged_cases};
 use super::store::{ReportOn, cases_after, reports_on};
-
-/// Number of cases read at a time.
-const BATCH_SIZE: i64 = 2_000;
+use crate::caseload::Selection;
+use crate::caseload::group::Group;
+use crate::weekly::service::WeeklyQuestion;
 
 /// Filter for findings; an empty member does not restrict the list.
 #[derive(Debug, Clone, Default)]
@@ -75,6 +74,7 @@ pub struct ExceptionQuestion {
 /// A finding of drift on a case.
 #[derive(Debug, Clone, PartialEq)]
 pub struct DriftException {
+    /// The case without its `details`.
     pub case: Case,
     pub edition: Arc<str>,
     pub finding: Finding,
@@ -130,15 +130,31 @@ pub async fn count_exceptions(
     caller: &Caller,
     as_of: NaiveDate,
 ) -> Result<ExceptionCounts, ServiceError> {
-    catch_up(&services.context(caller.clone())?, About::Council, Extent::Status).await?;
-    let filter = ExceptionFilter::default();
+    let (services, caller, council) = (services.clone(), caller.clone(), Arc::clone(council));
+    let context = CouncilContext { services, caller, council };
+    catch_up(&context, About::Council, Extent::Status).await?;
+    let cases = select(&context, as_of, &ExceptionFilter::default()).await?;
+    let mut all = ExceptionCounts::default();
+    for some in cases.sums(|sums| &sums.counts, count).await? {
+        all.cases += some.cases;
+        all.cases_with_findings += some.cases_with_findings;
+        for (key, counted) in &some.counts {
+            let of_clause = all.counts.entry(key.clone()).or_default();
+            for (certainty, count) in counted {
+                *of_clause.entry(*certainty).or_default() += count;
+            }
+        }
+    }
+    Ok(all)
+}
+
+fn count(group: &Group) -> ExceptionCounts {
     let mut counts = ExceptionCounts::default();
-    for (_, judged) in all_cases(services, council, caller, as_of, &filter).await? {
+    for findings in group.entries().map(|entry| &entry.judged.findings) {
         counts.cases += 1;
-        let known =
-            judged.findings.iter().any(|finding| finding.certainty != Certainty::CannotBeKnown);
+        let known = findings.iter().any(|finding| finding.certainty != Certainty::CannotBeKnown);
         counts.cases_with_findings += usize::from(known);
-        for finding in &judged.findings {
+        for finding in findings {
             for clause in &finding.clauses {
                 let of_clause =
                     counts.counts.entry((clause.clone(), finding.code.clone())).or_default();
@@ -146,31 +162,27 @@ pub async fn count_exceptions(
             }
         }
     }
-    Ok(counts)
+    counts
 }
 
-/// Returns all open cases within the caller's scope with their findings.
-pub(super) async fn all_cases(
-    services: &Services,
-    council: &Arc<Council>,
-    caller: &Caller,
+/// The case that a filter names, or else the open cases that it admits.
+pub(super) async fn select<'a>(
+    context: &'a CouncilContext,
     as_of: NaiveDate,
     filter: &ExceptionFilter,
-) -> Result<Vec<JudgedCase>, ServiceError> {
-    let mut all = Vec::new();
-    loop {
-        let after = all.last().map(|(case, _): &JudgedCase| (case.id, usize::MAX));
-        let filter = filter.clone();
-        let read = async move |conn: &mut Conn, caller: &Caller| {
-            next_cases(conn, caller, &filter, after, BATCH_SIZE).await
-        };
-        let judged = judged_cases(services, council, caller, as_of, read).await?;
-        let full = i64::try_from(judged.len()).is_ok_and(|count| count >= BATCH_SIZE);
-        all.extend(judged);
-        if !full {
-            return Ok(all);
-        }
+) -> Result<Selection<'a>, ServiceError> {
+    if let Some(id) = filter.case_id {
+        return Selection::of_case(context, id, as_of).await;
     }
+    // Today's results are shared with the weekly list, which also looks ahead.
+    let weeks = if as_of == context.services.today() { Window::WEEKS } else { 0 };
+    let question = WeeklyQuestion {
+        window: Window { as_of, weeks },
+        since: None,
+        social_worker: filter.social_worker.clone(),
+        team: filter.team.clone(),
+    };
+    Selection::of(context, &question, false).await
 }
 
 /// Returns the due dates of a case as of a day, with the answer of each clause.
@@ -186,8 +198,10 @@ pub async fn checkpoints(
     let child = work.list(async move |conn, caller| {
         child_load(conn, &caller.council, &caller.scope, case_id).await
     });
-    let questions = ask(council, vec![child.await?.ok_or(ServiceError::NotFound)?], as_of)?;
-    let mut answers = council.evaluate_batch(Capability::Checkpoints, questions).await?;
+    let child = child.await?.ok_or(ServiceError::NotFound)?;
+    let policy = council.policy().on(as_of).ok_or(ServiceError::NotFound)?;
+    let asked = council.ask(as_of, child.facts(policy.dictionary(), as_of)?);
+    let mut answers = council.evaluate_batch(Capability::Checkpoints, vec![asked]).await?;
     answers.pop().ok_or(ServiceError::NotFound)
 }
 
@@ -220,36 +234,4 @@ pub(crate) async fn reports_of(
     }
     let work = services.work(caller);
     work.list(async move |conn, caller| reports_on(conn, &caller.council, &cases).await).await
-}
-
-/// Returns open cases, oldest first: the case in which the previous page ended, if it has further findings, then those
-/// after it.
-pub(super) async fn next_cases(
-    conn: &mut Conn,
-    caller: &Caller,
-    wanted: &ExceptionFilter,
-    after: Option<(CaseId, usize)>,
-    limit: i64,
-) -> Result<Vec<Case>, ServiceError> {
-    if let Some(id) = wanted.case_id {
-        let ended = after.is_some_and(|(_, named)| named == usize::MAX);
-        let case =
-            if ended { None } else { case_get(conn, &caller.council, &caller.scope, id).await? };
-        return Ok(case.into_iter().collect());
-    }
-    let mut cases = Vec::new();
-    if let Some((id, named)) = after
-        && named != usize::MAX
-    {
-        cases.extend(case_get(conn, &caller.council, &caller.scope, id).await?);
-    }
-    let filter = CaseFilter {
-        status: vec![CaseStatus::Open],
-        social_worker: wanted.social_worker.clone(),
-        team: wanted.team.clone(),
-        ..CaseFilter::default()
-    };
-    let after = after.map(|(id, _)| id);
-    cases.extend(cases_after(conn, &caller.council, &caller.scope, &filter, after, limit).await?);
-    Ok(cases)
 }

@@ -14,9 +14,28 @@ use permanence_store::ids::{CaseId, ExceptionReportId};
 use permanence_store::schema::exception_reports;
 use permanence_store::{CaseScope, Conn, StoreError, on};
 
-/// Records of the council on which no finding about a child depends.
-pub const APART: [&str; 5] =
-    ["attendance", "form_submission", "import", "import_undo", "panel_member"];
+/// Records of the council on which no finding about a child depends, or only those of the children booked on a sitting.
+pub const APART: [&str; 19] = [
+    "action",
+    "attendance",
+    "calendar_feed",
+    "distribution",
+    "emergency_access",
+    "form_submission",
+    "hold",
+    "import",
+    "import_undo",
+    "letter",
+    "letter_template",
+    "minutes",
+    "notice",
+    "panel_member",
+    "person",
+    "record",
+    "redaction",
+    "sitting",
+    "webhook",
+];
 
 /// An exception report, as far as lists of findings need it.
 #[derive(Debug, Clone, PartialEq, Eq)]

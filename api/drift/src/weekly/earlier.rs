@@ -11,6 +11,7 @@ use permanence_cases::child::{Child, children_as_stored, split_withdrawn};
 use permanence_cases::imported::{IMPORT_UNDONE, SOURCE_FACTS};
 use permanence_cases::merged::has_left;
 use permanence_cases::record::{Case, CaseStatus};
+use permanence_cases::store_list::case_list_by_ids;
 use permanence_core::CouncilCode;
 use permanence_core::calendar::london;
 use permanence_core::weekly::{Outlook, Window};
@@ -20,57 +21,62 @@ use permanence_store::ids::{AnyId, CaseId};
 use permanence_store::{Conn, StoreError};
 use serde::de::DeserializeOwned;
 
+use super::lists::Compared;
 use super::outlook::outlooks;
+use super::service::assess;
 use super::store::{Past, past_at};
-use crate::exceptions::judged::BATCH_SIZE;
+use crate::caseload::entry::Entry;
 
 /// The records of a case as JSON, by kind and id.
 type Documents = BTreeMap<(String, Option<AnyId>), String>;
 
-/// The outlook of those cases that were open on `day`.
+/// What is new and what is resolved for some children since `day`.
 ///
-/// It follows from today's records if the council had none on that day, or if the list that it is compared with, of
-/// `as_of`, is in the past too.
-pub(super) async fn outlooks_on(
+/// The earlier list follows from today's records if the council had none on that day, or if the list that it is compared
+/// with, of `as_of`, is in the past too.
+pub(crate) async fn compare(
     context: &CouncilContext,
-    cases: &[&Case],
+    entries: Vec<Arc<Entry>>,
     day: NaiveDate,
     as_of: NaiveDate,
-) -> Result<HashMap<CaseId, Arc<Outlook>>, ServiceError> {
-    let mut past: Option<Arc<Past>> = None;
-    if as_of >= context.services.today() {
-        let work = context.work();
-        let found =
-            work.list(async move |conn, caller| past_at(conn, &caller.council, end_of(day)).await);
-        past = found.await?.map(Arc::new);
-    }
-    let mut found = HashMap::new();
-    for some in cases.chunks(BATCH_SIZE) {
-        let some: Vec<Case> = some.iter().copied().cloned().collect();
-        let (work, past) = (context.work(), past.clone());
-        let load = work.list(async move |conn, caller| {
-            let children = children_as_stored(conn, &caller.council, some).await?;
-            match past {
-                Some(past) => rewind(conn, &caller.council, children, &past).await,
-                None => Ok::<_, StoreError>(children),
-            }
-        });
-        let mut children: Vec<Child> = load.await?.into_iter().map(Child::dated).collect();
+) -> Result<HashMap<CaseId, Arc<Compared>>, ServiceError> {
+    let ids: Vec<CaseId> = entries.iter().map(|entry| entry.case.id).collect();
+    let rewinds = as_of >= context.services.today();
+    let load = context.work().list(async move |conn, caller| {
+        let cases = case_list_by_ids(conn, &caller.council, &ids).await?;
+        let children = children_as_stored(conn, &caller.council, cases).await?;
+        if rewinds && let Some(past) = past_at(conn, &caller.council, &ids, end_of(day)).await? {
+            return rewind(conn, &caller.council, children, &past).await;
+        }
+        Ok::<_, StoreError>(children)
+    });
+    let children = load.await?;
+    let compute = context.off_the_async_threads(move |context| {
+        let mut children: Vec<Child> = children.into_iter().map(Child::dated).collect();
         children.retain(|child| was_open(&child.case, day));
-        let outlooks = outlooks(context, &children, Window { as_of: day, weeks: 0 }).await?;
-        found.extend(children.iter().map(|child| child.case.id).zip(outlooks));
-    }
-    Ok(found)
+        let window = Window { as_of: day, weeks: 0 };
+        let outlooks = outlooks(context, &children, window)?;
+        let before: HashMap<CaseId, Outlook> =
+            children.iter().map(|child| child.case.id).zip(outlooks).collect();
+        let compared = |entry: &Arc<Entry>| {
+            let then = before.get(&entry.case.id).map(|it| assess(it, window, &entry.reports));
+            let (now, then) = (&entry.now, then.unwrap_or_default());
+            let (new, resolved) = (now.new_since(&then), now.resolved_since(&then, day));
+            (entry.case.id, Arc::new(Compared { new, resolved }))
+        };
+        Ok(entries.iter().map(compared).collect())
+    });
+    compute.await
 }
 
 /// Whether a case had not ended on a day. One whose import was undone never began.
-pub(super) fn was_open(case: &Case, day: NaiveDate) -> bool {
+pub(crate) fn was_open(case: &Case, day: NaiveDate) -> bool {
     let is_undone = case.closed_reason.as_deref() == Some(IMPORT_UNDONE);
     case.status == CaseStatus::Open || (!is_undone && case.closed_on.is_some_and(|on| on > day))
 }
 
 /// The midnight with which a day ends in England.
-pub(super) fn end_of(day: NaiveDate) -> DateTime<Utc> {
+pub(crate) fn end_of(day: NaiveDate) -> DateTime<Utc> {
     london::moment(day.succ_opt().unwrap_or(day).and_time(NaiveTime::MIN)).to_utc()
 }
 

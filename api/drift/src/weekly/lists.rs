@@ -2,16 +2,20 @@
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Bound;
+use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_cases::facts::written::{expected, is_kept_as_records};
-use permanence_cases::record::Case;
 use permanence_core::code::snake;
 use permanence_core::contract::fact;
 use permanence_core::facts::Dictionary;
-use permanence_core::weekly::{Assessment, Basis, Rank, Reason, Situation, Window};
+use permanence_core::weekly::{Assessment, Basis, Rank, Reason, Window};
 use permanence_core::{ClauseId, Code, Finding};
+
+pub use crate::caseload::entry::Entry;
+use crate::caseload::group::{Group, merged};
 
 /// The owner of a step for which no rule names a role.
 const DEFAULT_OWNER: &str = "social_worker";
@@ -39,16 +43,29 @@ pub struct Weekly {
     pub since: Option<NaiveDate>,
     /// The missing facts, the most frequent first.
     pub missing: Vec<MissingFact>,
-    entries: Vec<Entry>,
+    parts: Vec<Arc<Lists>>,
 }
 
-/// A child with the reasons for each list.
-pub struct Entry {
-    pub case: Case,
-    /// Whether the case was open on the day of the list.
-    pub is_open: bool,
-    pub situation: Situation,
-    pub(super) now: Assessment,
+/// The lists of one group of children.
+#[derive(Default)]
+pub(crate) struct Lists {
+    rows: BTreeMap<ListKind, BTreeMap<(Rank, String), Listed>>,
+    /// For each missing fact, the number of children and the clauses that cannot be checked.
+    missing: BTreeMap<String, (usize, BTreeSet<ClauseId>)>,
+    overdue_in_law: usize,
+    checked: usize,
+    known_to: Option<NaiveDate>,
+}
+
+#[derive(Clone)]
+struct Listed {
+    child: Arc<Entry>,
+    compared: Option<Arc<Compared>>,
+}
+
+/// What has changed for a child since an earlier day.
+#[derive(Default)]
+pub(crate) struct Compared {
     pub(super) new: Vec<Reason>,
     pub(super) resolved: Vec<Reason>,
 }
@@ -58,6 +75,8 @@ pub struct Row<'a> {
     pub child: &'a Entry,
     pub main: &'a Reason,
     pub further: Vec<&'a Reason>,
+    /// Whether the child has an overdue matter that is new.
+    pub(super) is_new: bool,
     rank: Rank,
 }
 
@@ -79,24 +98,18 @@ pub struct MissingFact {
 }
 
 impl Weekly {
-    pub fn new(
+    pub(super) fn new(
         window: Window,
         since: Option<NaiveDate>,
-        entries: Vec<Entry>,
+        parts: Vec<Arc<Lists>>,
         dictionary: &Dictionary,
         is_untracked_step: impl Fn(&ClauseId) -> bool,
     ) -> Self {
         let mut facts: BTreeMap<&str, MissingFact> = BTreeMap::new();
-        for entry in &entries {
-            let mut counted = BTreeSet::new();
-            for reason in &entry.now.unknown {
-                for name in &reason.missing {
-                    let fact =
-                        facts.entry(name).or_insert_with(|| MissingFact::new(name, dictionary));
-                    fact.children += usize::from(counted.insert(name));
-                    fact.clauses.extend(reason.clauses.iter().cloned());
-                }
-            }
+        for (name, (children, clauses)) in parts.iter().flat_map(|part| &part.missing) {
+            let fact = facts.entry(name).or_insert_with(|| MissingFact::new(name, dictionary));
+            fact.children += children;
+            fact.clauses.extend(clauses.iter().cloned());
         }
         let mut missing: Vec<MissingFact> = facts.into_values().collect();
         for fact in missing.iter_mut().filter(|fact| fact.name != Finding::NEWER_DATA) {
@@ -107,70 +120,120 @@ impl Weekly {
             }
         }
         missing.sort_by_key(|fact| Reverse(fact.children));
-        Self { window, since, missing, entries }
+        Self { window, since, missing, parts }
     }
 
     /// The rows of a list, in its order.
     pub fn rows(&self, list: ListKind) -> Vec<Row<'_>> {
-        self.rows_with(list, |_| true)
+        self.rows_after(list, None, usize::MAX)
     }
 
-    /// The same with only some of the reasons.
+    /// The first rows after a [key](Row::key).
+    pub(super) fn rows_after(
+        &self,
+        list: ListKind,
+        after: Option<&(Rank, String)>,
+        limit: usize,
+    ) -> Vec<Row<'_>> {
+        let all = merged(self.of(list), after.map_or(Bound::Unbounded, Bound::Excluded));
+        all.filter_map(|(_, it)| it.row(list, self.window.as_of, |_| true)).take(limit).collect()
+    }
+
+    /// The rows of a list with only some of the reasons.
     pub fn rows_with(&self, list: ListKind, keep: impl Fn(&Reason) -> bool) -> Vec<Row<'_>> {
-        let rows = self.entries.iter().filter_map(|child| {
-            let mut reasons = child.reasons(list).iter().filter(|reason| keep(reason));
-            let main = reasons.next()?;
-            let rank = match list {
-                ListKind::DueSoon => Rank::by_day(main.due_on),
-                ListKind::Accepted => Rank::by_day(main.accepted_until),
-                _ => Rank::by_delay(main, &child.situation, self.window.as_of),
-            };
-            Some(Row { child, main, further: reasons.collect(), rank })
-        });
-        let mut rows: Vec<Row<'_>> = rows.collect();
+        let all = self.of(list).flat_map(BTreeMap::values);
+        let mut rows: Vec<Row<'_>> =
+            all.filter_map(|it| it.row(list, self.window.as_of, &keep)).collect();
         rows.sort_by_key(Row::key);
         rows
     }
 
     pub fn count(&self, list: ListKind) -> usize {
-        self.entries.iter().filter(|child| !child.reasons(list).is_empty()).count()
+        self.of(list).map(BTreeMap::len).sum()
     }
 
     /// Number of children with an overdue legal duty.
     pub fn overdue_in_law(&self) -> usize {
-        let in_law = |child: &&Entry| child.now.overdue.iter().any(|it| it.basis == Basis::Law);
-        self.entries.iter().filter(in_law).count()
+        self.parts.iter().map(|part| part.overdue_in_law).sum()
     }
 
     /// Number of open cases, without the children who are known not to be in care and are on no list.
     pub fn checked(&self) -> usize {
-        let counts = |child: &&Entry| {
-            child.situation.is_involved != Some(false) || child.now != Assessment::default()
-        };
-        self.entries.iter().filter(|child| child.is_open).filter(counts).count()
+        self.parts.iter().map(|part| part.checked).sum()
     }
 
     /// The last day of the imported data about these children.
     pub fn known_to(&self) -> Option<NaiveDate> {
-        self.entries.iter().filter_map(|child| child.situation.known_to).max()
+        self.parts.iter().filter_map(|part| part.known_to).max()
+    }
+
+    fn of(&self, list: ListKind) -> impl Iterator<Item = &BTreeMap<(Rank, String), Listed>> {
+        self.parts.iter().filter_map(move |part| part.rows.get(&list))
     }
 }
 
-impl Entry {
-    /// Whether the child has an overdue matter that is new.
-    pub(crate) fn is_new(&self) -> bool {
-        !self.new.is_empty()
+impl Lists {
+    pub(super) fn of(group: &Group, as_of: NaiveDate, compares: bool) -> Self {
+        use ListKind::{Accepted, DueSoon, MissingData, New, Overdue, Resolved};
+        let mut lists = Self::default();
+        for place in group.places.values() {
+            let Some(child) = place.entry() else { continue };
+            let compared = place.compared.get().filter(|_| compares).cloned();
+            let listed = Listed { child: Arc::clone(child), compared };
+            for list in [Overdue, DueSoon, New, Resolved, Accepted, MissingData] {
+                if let Some(row) = listed.row(list, as_of, |_| true) {
+                    let key = (row.rank, child.case.reference.clone());
+                    lists.rows.entry(list).or_default().insert(key, listed.clone());
+                }
+            }
+            lists.count(child);
+        }
+        lists
     }
 
-    fn reasons(&self, list: ListKind) -> &[Reason] {
-        match list {
-            ListKind::Overdue => &self.now.overdue,
-            ListKind::DueSoon => &self.now.due_soon,
-            ListKind::New => &self.new,
-            ListKind::Resolved => &self.resolved,
-            ListKind::Accepted => &self.now.accepted,
-            ListKind::MissingData => &self.now.unknown,
+    fn count(&mut self, child: &Entry) {
+        let is_involved = child.situation.is_involved != Some(false);
+        self.checked +=
+            usize::from(child.is_open && (is_involved || child.now != Assessment::default()));
+        self.overdue_in_law +=
+            usize::from(child.now.overdue.iter().any(|it| it.basis == Basis::Law));
+        self.known_to = self.known_to.max(child.situation.known_to);
+        let mut counted = BTreeSet::new();
+        for reason in &child.now.unknown {
+            for name in &reason.missing {
+                let (children, clauses) = self.missing.entry(name.clone()).or_default();
+                *children += usize::from(counted.insert(name));
+                clauses.extend(reason.clauses.iter().cloned());
+            }
         }
+    }
+}
+
+impl Listed {
+    fn row(
+        &self,
+        list: ListKind,
+        as_of: NaiveDate,
+        keep: impl Fn(&Reason) -> bool,
+    ) -> Option<Row<'_>> {
+        let (child, compared) = (&*self.child, self.compared.as_deref());
+        let reasons = match list {
+            ListKind::Overdue => &child.now.overdue,
+            ListKind::DueSoon => &child.now.due_soon,
+            ListKind::New => &compared?.new,
+            ListKind::Resolved => &compared?.resolved,
+            ListKind::Accepted => &child.now.accepted,
+            ListKind::MissingData => &child.now.unknown,
+        };
+        let mut reasons = reasons.iter().filter(|reason| keep(reason));
+        let main = reasons.next()?;
+        let rank = match list {
+            ListKind::DueSoon => Rank::by_day(main.due_on),
+            ListKind::Accepted => Rank::by_day(main.accepted_until),
+            _ => Rank::by_delay(main, &child.situation, as_of),
+        };
+        let is_new = compared.is_some_and(|it| !it.new.is_empty());
+        Some(Row { child, main, further: reasons.collect(), is_new, rank })
     }
 }
 

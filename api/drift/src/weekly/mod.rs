@@ -2,9 +2,9 @@
 
 pub mod changes;
 pub mod draft;
-mod earlier;
+pub(crate) mod earlier;
 pub mod lists;
-mod outlook;
+pub(crate) mod outlook;
 pub mod routes;
 pub mod service;
 mod store;

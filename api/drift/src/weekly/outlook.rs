@@ -1,21 +1,20 @@
 //! Asks the law and the policy about children: on the day of the list, and at the end of its window.
 
-use std::sync::Arc;
-
 use chrono::NaiveDate;
 use permanence_cases::child::Child;
 use permanence_core::Capability;
+use permanence_core::evaluator::Extent;
 use permanence_core::rulebook::Policy;
 use permanence_core::weekly::{Outlook, Situation, Window};
 use permanence_host::plugins::{Asked, Council};
 use permanence_service::{CouncilContext, ServiceError};
 
-/// The outlook of each child, in the same order.
-pub(super) async fn outlooks(
+/// The outlook of each child, in the same order. It is computed on the current thread.
+pub(crate) fn outlooks(
     context: &CouncilContext,
     children: &[Child],
     window: Window,
-) -> Result<Vec<Arc<Outlook>>, ServiceError> {
+) -> Result<Vec<Outlook>, ServiceError> {
     let (council, policy) = (&context.council, context.policy(window.as_of)?);
     let (mut situations, mut now, mut ahead) = (Vec::new(), Vec::new(), Vec::new());
     for child in children {
@@ -24,11 +23,12 @@ pub(super) async fn outlooks(
         now.push(asked.now);
         situations.push(asked.situation);
     }
-    let now = council.findings_of_batch(Capability::Exceptions, now).await?;
-    let mut ahead = council.findings_of_batch(Capability::Exceptions, ahead).await?.into_iter();
-    let outlooks = situations.into_iter().zip(now).map(|(situation, (_, findings))| {
-        let ahead = ahead.next().map(|(_, findings)| findings).unwrap_or_default();
-        Arc::new(Outlook { situation, findings, ahead })
+    let wanted = [(Capability::Exceptions, Extent::Findings)];
+    let now = council.evaluate_several_here(wanted, &now)?;
+    let mut ahead = council.evaluate_several_here(wanted, &ahead)?.into_iter();
+    let outlooks = situations.into_iter().zip(now).map(|(situation, [now])| {
+        let ahead = ahead.next().map(|[answer]| answer.findings).unwrap_or_default();
+        Outlook { situation, findings: now.findings, ahead }
     });
     Ok(outlooks.collect())
 }

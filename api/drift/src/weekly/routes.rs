@@ -1,6 +1,6 @@
 //! The weekly list. Permission: `exceptions.read`, within the caller's scope.
 
-use chrono::{Days, NaiveDate};
+use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_core::weekly::{Rank, Window};
 use permanence_http::auth::{Authz, scope};
@@ -13,6 +13,7 @@ use super::service::{WeeklyQuestion, weekly};
 use super::views::OverdueChild;
 use super::views_fill_in::WeeklyAnswer;
 use super::views_summary::OverduePage;
+use crate::caseload::A_WEEK;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(list_overdue_children);
@@ -83,7 +84,7 @@ async fn list_overdue_children(
     let compares = matches!(list, ListKind::New | ListKind::Resolved);
     let question = WeeklyQuestion {
         window: Window { as_of, weeks: query.weeks.unwrap_or(Window::WEEKS) },
-        since: query.since.or(as_of.checked_sub_days(Days::new(7)).filter(|_| compares)),
+        since: query.since.or(as_of.checked_sub_days(A_WEEK).filter(|_| compares)),
         social_worker: query.social_worker.clone(),
         team: query.team.clone(),
     };
@@ -98,10 +99,14 @@ async fn list_overdue_children(
     if query.fill_in {
         return Ok(WeeklyAnswer::fill_in(&lists, query.fact.as_deref()));
     }
-    let rows = lists.rows_with(list, |it| query.fact.iter().all(|fact| it.missing.contains(fact)));
+    let limit = usize::from(query.limit);
+    let rows = match &query.fact {
+        Some(fact) => lists.rows_with(list, |it| it.missing.contains(fact)),
+        None => lists.rows_after(list, after.as_ref(), limit + 1),
+    };
     let after = after.as_ref().map(|(rank, reference)| (*rank, reference.as_str()));
     let mut rest = rows.iter().filter(|row| Some(row.key()) > after);
-    let shown: Vec<&Row<'_>> = rest.by_ref().take(usize::from(query.limit)).collect();
+    let shown: Vec<&Row<'_>> = rest.by_ref().take(limit).collect();
     let next = rest.next().and(shown.last()).map(|row| row.key());
     let workers: Vec<String> =
         shown.iter().filter_map(|row| row.child.case.social_worker.clone()).collect();

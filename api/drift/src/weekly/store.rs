@@ -17,7 +17,7 @@ pub(super) struct Past {
     pub(super) at: DateTime<Utc>,
     /// The periods that the imports covered then.
     pub(super) coverage: Arc<Coverage>,
-    /// The cases with a record that has changed since.
+    /// Those of the cases in question with a record that has changed since.
     pub(super) changed: HashSet<CaseId>,
 }
 
@@ -25,6 +25,7 @@ pub(super) struct Past {
 pub(super) async fn past_at(
     conn: &mut Conn,
     council: &CouncilCode,
+    cases: &[CaseId],
     at: DateTime<Utc>,
 ) -> Result<Option<Past>, StoreError> {
     let changes = || {
@@ -39,8 +40,12 @@ pub(super) async fn past_at(
     if before.is_empty() {
         return Ok(None);
     }
-    let changed: Vec<Option<CaseId>> =
-        on!(conn, load(changes().filter(audit_events::occurred_at.ge(Moment::new(at)))))?;
+    // The time is compared here, so that the query uses the index of cases.
+    let of_cases = changes()
+        .filter(audit_events::case_id.eq_any(cases))
+        .select((audit_events::case_id, audit_events::occurred_at));
+    let rows: Vec<(Option<CaseId>, Moment)> = on!(conn, load(of_cases))?;
+    let changed = rows.into_iter().filter_map(|(id, when)| id.filter(|_| when.utc() >= at));
     let coverage = Arc::new(import_coverage_at(conn, council, at).await?);
-    Ok(Some(Past { at, coverage, changed: changed.into_iter().flatten().collect() }))
+    Ok(Some(Past { at, coverage, changed: changed.collect() }))
 }

@@ -159,7 +159,7 @@ impl OverdueChild {
                 .map(str::to_owned),
             reason: view(row.main),
             further_reasons: row.further.iter().copied().map(view).collect(),
-            is_new: lists.since.map(|_| row.child.is_new()),
+            is_new: lists.since.map(|_| row.is_new),
             operations: Operations::of([(
                 "createExceptionReport",
                 Right::ExceptionsWrite,

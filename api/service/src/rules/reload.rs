@@ -7,13 +7,13 @@ use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use permanence_core::weekly::Outlook;
 use permanence_host::plugins::Councils;
 use permanence_store::ids::BookingId;
 
 use super::dropped::dropped;
 use super::kept::record;
 use crate::board::Board;
+use crate::kept::Kept;
 use crate::{BookingVersion, ServiceError, Services};
 
 #[derive(Default)]
@@ -27,8 +27,7 @@ pub struct Reloads {
 #[derive(Clone, Default)]
 struct Rules {
     councils: Councils,
-    drift: Arc<Board>,
-    weekly: Arc<Board<Arc<Outlook>>>,
+    kept: Arc<Kept>,
     settled: Arc<Board<Vec<BookingId>>>,
     settled_for_good: Arc<Mutex<BTreeSet<BookingVersion>>>,
     followed_up: Arc<Board<()>>,
@@ -76,16 +75,8 @@ impl Services {
     pub fn latest(&self) -> Self {
         let last = self.reloads.last().clone();
         match last {
-            Some(Rules { councils, drift, weekly, settled, settled_for_good, followed_up }) => {
-                Self {
-                    councils,
-                    drift,
-                    weekly,
-                    settled,
-                    settled_for_good,
-                    followed_up,
-                    ..self.clone()
-                }
+            Some(Rules { councils, kept, settled, settled_for_good, followed_up }) => {
+                Self { councils, kept, settled, settled_for_good, followed_up, ..self.clone() }
             }
             None => self.clone(),
         }
@@ -93,7 +84,7 @@ impl Services {
 
     /// Whether no reload has replaced the rules of these services.
     pub fn is_latest(&self) -> bool {
-        self.reloads.last().as_ref().is_none_or(|last| Arc::ptr_eq(&last.drift, &self.drift))
+        self.reloads.last().as_ref().is_none_or(|last| Arc::ptr_eq(&last.kept, &self.kept))
     }
 }
 

@@ -1,0 +1,83 @@
+//! Some cases of one kind, with what has been computed for each of them and for all together.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BinaryHeap, HashSet};
+use std::ops::Bound;
+use std::sync::{Arc, OnceLock};
+
+use permanence_store::ids::CaseId;
+
+use super::entry::Entry;
+use super::store::{Filed, Kind};
+use crate::exceptions::listing::ByTimeLimit;
+use crate::exceptions::service::ExceptionCounts;
+use crate::weekly::lists::{Compared, Lists};
+
+/// A case, with room for what follows from its records. A change gives the case a new place, so a result that was computed
+/// from older records never reaches a later request.
+#[derive(Clone, Default)]
+pub(crate) struct Place {
+    pub(super) filed: Filed,
+    /// `None` for a merged duplicate, and for a case that was removed in the meantime.
+    pub(super) entry: Arc<OnceLock<Option<Arc<Entry>>>>,
+    pub(crate) compared: Arc<OnceLock<Arc<Compared>>>,
+}
+
+#[derive(Clone, Default)]
+pub(crate) struct Group {
+    pub(super) kind: Kind,
+    pub(crate) places: BTreeMap<CaseId, Place>,
+    pub(super) sums: Sums,
+}
+
+/// The counts and orders of a group. Each is computed when it is first needed, and dropped with any change of the group.
+#[derive(Clone, Default)]
+pub(crate) struct Sums {
+    workers: OnceLock<HashSet<String>>,
+    pub(crate) counts: OnceLock<Arc<ExceptionCounts>>,
+    pub(crate) longest_first: OnceLock<Arc<ByTimeLimit>>,
+    pub(crate) latest_first: OnceLock<Arc<ByTimeLimit>>,
+    pub(crate) lists: OnceLock<Arc<Lists>>,
+    pub(crate) compared_lists: OnceLock<Arc<Lists>>,
+}
+
+impl Place {
+    pub(crate) fn entry(&self) -> Option<&Arc<Entry>> {
+        self.entry.get()?.as_ref()
+    }
+}
+
+impl Group {
+    /// A group for one request.
+    pub(super) fn of(places: impl IntoIterator<Item = (CaseId, Place)>) -> Arc<Self> {
+        Arc::new(Self { places: places.into_iter().collect(), ..Self::default() })
+    }
+
+    pub(crate) fn entries(&self) -> impl Iterator<Item = &Arc<Entry>> {
+        self.places.values().filter_map(Place::entry)
+    }
+
+    pub(super) fn has_worker(&self, worker: &str) -> bool {
+        let all = || self.places.values().filter_map(|it| it.filed.worker.clone()).collect();
+        self.sums.workers.get_or_init(all).contains(worker)
+    }
+}
+
+/// The items of several maps in the order of their keys. The work depends on how many are taken, not on how many there are.
+pub(crate) fn merged<'a, K: Ord + 'a, V: 'a>(
+    maps: impl Iterator<Item = &'a BTreeMap<K, V>>,
+    from: Bound<&K>,
+) -> impl Iterator<Item = (&'a K, &'a V)> {
+    let mut rests: Vec<_> =
+        maps.map(|map| map.range((from, Bound::Unbounded)).peekable()).collect();
+    let firsts = rests.iter_mut().enumerate();
+    let mut firsts: BinaryHeap<_> =
+        firsts.filter_map(|(index, rest)| Some(Reverse((rest.peek()?.0, index)))).collect();
+    std::iter::from_fn(move || {
+        let Reverse((_, index)) = firsts.pop()?;
+        let rest = rests.get_mut(index)?;
+        let item = rest.next();
+        firsts.extend(rest.peek().map(|(key, _)| Reverse((*key, index))));
+        item
+    })
+}

@@ -1,0 +1,139 @@
+//! All cases of a council in groups, brought up to date from the audit log.
+
+use std::collections::{BTreeMap, HashMap, HashSet};
+use std::sync::Arc;
+
+use chrono::NaiveDate;
+use permanence_core::care::Coverage;
+use permanence_service::board::Changed;
+use permanence_service::store::changes_since;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::CaseId;
+use permanence_store::{CaseScope, StoreError};
+
+use super::group::{Group, Place, Sums};
+use super::store::{Filed, Kind, filed_cases};
+use crate::exceptions::store::APART;
+use crate::weekly::earlier::end_of;
+use crate::weekly::service::WeeklyQuestion;
+
+/// Maximum number of cases in a group. After a change, one or two groups are counted and sorted again.
+const MAX_GROUP: usize = 128;
+
+#[derive(Default)]
+pub(super) struct Caseload {
+    /// The day for which results are kept.
+    pub day: NaiveDate,
+    /// The position in the audit log up to which it is right; `None` before it is read.
+    seq: Option<i64>,
+    coverage: Coverage,
+    groups: Vec<Arc<Group>>,
+    /// The group of each case.
+    homes: HashMap<CaseId, usize>,
+}
+
+impl Caseload {
+    /// Forgets what was computed for the cases that changed. Nothing is altered if the database fails.
+    pub async fn refresh(&mut self, context: &CouncilContext) -> Result<(), ServiceError> {
+        let day = context.services.today();
+        let (since, coverage) = (self.seq.filter(|_| self.day == day), self.coverage.clone());
+        let read = context.work().list(async move |conn, caller| {
+            let mut mark = changes_since(conn, &caller.council, since, &APART).await?;
+            if mark.coverage != coverage {
+                mark.changed = Changed::All;
+            }
+            let cases = match &mark.changed {
+                Changed::Cases(ids) if ids.is_empty() => Vec::new(),
+                Changed::Cases(ids) => filed_cases(conn, &caller.council, Some(ids)).await?,
+                Changed::All => filed_cases(conn, &caller.council, None).await?,
+            };
+            Ok::<_, StoreError>((mark, cases))
+        });
+        let (mark, cases) = read.await?;
+        match mark.changed {
+            Changed::Cases(ids) => ids.into_iter().for_each(|id| self.remove(id)),
+            Changed::All => *self = Self::default(),
+        }
+        for (id, kind, filed) in cases {
+            self.insert(id, kind, filed);
+        }
+        (self.day, self.seq, self.coverage) = (day, Some(mark.seq), mark.coverage);
+        Ok(())
+    }
+
+    /// The cases in a scope that a question is about. `heard` are those of the scope's person. With `has_closed`, also the
+    /// cases that may have been open on one of the days in question.
+    pub fn select(
+        &self,
+        (scope, heard): (&CaseScope, &[CaseId]),
+        question: &WeeklyQuestion,
+        has_closed: bool,
+    ) -> Vec<Arc<Group>> {
+        let named: HashSet<&CaseId> = scope.cases.iter().chain(heard).collect();
+        let hidden: HashSet<&CaseId> = scope.hidden.iter().collect();
+        let [with_named, with_hidden] = [&named, &hidden]
+            .map(|ids| ids.iter().filter_map(|id| self.homes.get(*id)).collect::<HashSet<_>>());
+        let first = question.since.unwrap_or(question.window.as_of);
+        // The end of care is often recorded days after it.
+        let then = question.since.map(end_of);
+        let was_open = |case: &Filed| {
+            case.closed_on.is_some_and(|day| day > first)
+                || then.is_some_and(|then| case.created_at < then && then <= case.updated_at)
+        };
+        let mut found = Vec::new();
+        for (index, group) in self.groups.iter().enumerate() {
+            let Kind { team, is_open, .. } = &group.kind;
+            let sees_all = scope.all || is_among(team.as_ref(), &scope.teams);
+            let sees_some = sees_all
+                || with_named.contains(&index)
+                || scope.worker.as_ref().is_some_and(|worker| group.has_worker(worker));
+            let is_asked = question.team.is_empty() || is_among(team.as_ref(), &question.team);
+            if !(sees_some && is_asked && (*is_open || has_closed)) {
+                continue;
+            }
+            let workers = &question.social_worker;
+            if sees_all && *is_open && workers.is_empty() && !with_hidden.contains(&index) {
+                found.push(Arc::clone(group));
+                continue;
+            }
+            let places = group.places.iter().filter(|(id, Place { filed, .. })| {
+                let is_own = filed.worker.is_some() && filed.worker == scope.worker;
+                (*is_open || was_open(filed))
+                    && (workers.is_empty() || is_among(filed.worker.as_ref(), workers))
+                    && (sees_all || is_own || named.contains(id))
+                    && !hidden.contains(id)
+            });
+            found.push(Group::of(places.map(|(id, place)| (*id, place.clone()))));
+        }
+        found
+    }
+
+    fn remove(&mut self, id: CaseId) {
+        if let Some(places) = self.homes.remove(&id).and_then(|index| self.edit(index)) {
+            places.remove(&id);
+        }
+    }
+
+    fn insert(&mut self, id: CaseId, kind: Kind, filed: Filed) {
+        let has_room = |group: &Arc<Group>| group.places.len() < MAX_GROUP && group.kind == kind;
+        let index = self.groups.iter().rposition(has_room).unwrap_or(self.groups.len());
+        if index == self.groups.len() {
+            self.groups.push(Arc::new(Group { kind, ..Group::default() }));
+        }
+        self.homes.insert(id, index);
+        if let Some(places) = self.edit(index) {
+            places.insert(id, Place { filed, ..Place::default() });
+        }
+    }
+
+    /// A request that uses the group keeps it as it was.
+    fn edit(&mut self, index: usize) -> Option<&mut BTreeMap<CaseId, Place>> {
+        let group = Arc::make_mut(self.groups.get_mut(index)?);
+        group.sums = Sums::default();
+        Some(&mut group.places)
+    }
+}
+
+fn is_among(value: Option<&String>, all: &[String]) -> bool {
+    value.is_some_and(|value| all.contains(value))
+}

@@ -1,0 +1,72 @@
+//! Reads the little of each case that decides on whose lists it is.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _};
+use permanence_cases::record::CaseStatus;
+use permanence_core::CouncilCode;
+use permanence_store::ids::CaseId;
+use permanence_store::schema::{attendance, bookings, cases};
+use permanence_store::{CaseScope, Conn, Moment, StoreError, on, within_scope};
+
+/// What the cases of a group have in common. Most callers see all of them or none.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub(super) struct Kind {
+    pub team: Option<String>,
+    pub is_open: bool,
+    pub is_restricted: bool,
+}
+
+/// What else decides whether a request is about a case.
+#[derive(Clone, Default)]
+pub(super) struct Filed {
+    pub worker: Option<String>,
+    pub closed_on: Option<NaiveDate>,
+    pub created_at: DateTime<Utc>,
+    pub updated_at: DateTime<Utc>,
+}
+
+/// All cases of a council, or those of some that still exist. Cases of one kind are together.
+pub(super) async fn filed_cases(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    only: Option<&[CaseId]>,
+) -> Result<Vec<(CaseId, Kind, Filed)>, StoreError> {
+    type Shared = (Option<String>, String, bool);
+    type Row = (CaseId, Shared, Option<String>, Option<NaiveDate>, Moment, Moment);
+    let rows: Vec<Row> = on!(
+        conn,
+        load({
+            let mut query = cases::table
+                .filter(cases::council.eq(council.as_str()))
+                .order((cases::team, cases::status, cases::restricted))
+                .select((
+                    cases::id,
+                    (cases::team, cases::status, cases::restricted),
+                    cases::social_worker,
+                    cases::closed_on,
+                    cases::created_at,
+                    cases::updated_at,
+                ))
+                .into_boxed::<Db>();
+            if let Some(ids) = only {
+                query = query.filter(cases::id.eq_any(ids));
+            }
+            query
+        })
+    )?;
+    let read = |(id, (team, status, is_restricted), worker, closed_on, created, updated): Row| {
+        let kind = Kind { team, is_open: status == CaseStatus::Open.as_str(), is_restricted };
+        let (created_at, updated_at) = (created.utc(), updated.utc());
+        (id, kind, Filed { worker, closed_on, created_at, updated_at })
+    };
+    Ok(rows.into_iter().map(read).collect())
+}
+
+/// The cases that are in a scope because its person attends their sittings.
+pub(super) async fn heard_cases(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+) -> Result<Vec<CaseId>, StoreError> {
+    Ok(on!(conn, load(within_scope!(@heard council, scope)))?)
+}
