@@ -4,6 +4,7 @@ mod kinds;
 pub mod mail;
 pub mod routes;
 pub mod routes_audit;
+pub mod secrets;
 mod service;
 pub(crate) mod views;
 mod views_description;

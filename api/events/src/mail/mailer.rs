@@ -1,5 +1,6 @@
 //! The configured way out for messages: a mail server, or a folder.
 
+use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -11,6 +12,7 @@ use lettre::transport::smtp::client::Certificate;
 use permanence_core::CouncilCode;
 use permanence_panel::mail::{Message, Sender};
 use permanence_service::config::{ConfigError, Mail, MailRoute};
+use permanence_store::private;
 use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject as _;
 
@@ -90,8 +92,10 @@ impl Mailer {
             Target::Folder(folder) => {
                 let folder = folder.clone();
                 tokio::task::spawn_blocking(move || {
-                    let write = |(_, content)| std::fs::write(folder.join(file), content);
-                    std::fs::create_dir_all(&folder)
+                    let write = |(_, content): (_, Vec<u8>)| {
+                        private::create_file(&folder.join(file))?.write_all(&content)
+                    };
+                    private::create_folder(&folder)
                         .and_then(|()| message.map_or(Ok(()), write))
                         .map_err(|cause| unusable("not_reached:connection", &cause))
                 })

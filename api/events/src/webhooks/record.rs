@@ -25,7 +25,7 @@ pub enum WebhookStatus {
     Disabled,
 }
 
-/// A key that signs deliveries. It is not printed.
+/// A key that signs deliveries. It is not printed. As read from the database, it can be encrypted.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Secret(pub String);
 

@@ -69,10 +69,12 @@ pub async fn create(
         updated_at: work.now,
     };
     let since = new.since;
-    work.create(once, async move |unit| {
+    let secret = webhook.secret.sealed(&services.secrets, &caller.council, webhook.id)?;
+    let stored = Webhook { secret, ..webhook.clone() };
+    work.create(once.with_secret(&services.secrets), async move |unit| {
         checked?;
         let latest = audit_head(unit.tx, unit.council).await?.map_or(0, |head| head.seq);
-        webhook_create_in_txn(unit.tx, unit.council, &webhook, since.unwrap_or(latest)).await?;
+        webhook_create_in_txn(unit.tx, unit.council, &stored, since.unwrap_or(latest)).await?;
         unit.audit(&webhook, None)?;
         Ok(webhook)
     })
@@ -138,11 +140,12 @@ pub async fn rotate(
     let fresh = Secret::generate()?;
     // Deliveries are signed at the real time, even if the service's clock is fixed.
     let until = Clock::System.now() + BOTH_KEYS;
-    change(services, caller, id, admits, move |webhook| {
-        let former = std::mem::replace(&mut webhook.secret, fresh);
+    let stored = fresh.sealed(&services.secrets, &caller.council, id)?;
+    let changed = change(services, caller, id, admits, move |webhook| {
+        let former = std::mem::replace(&mut webhook.secret, stored);
         webhook.former = Some((former, until));
-    })
-    .await
+    });
+    Ok(Webhook { secret: fresh, ..changed.await? })
 }
 
 async fn change(

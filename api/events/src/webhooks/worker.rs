@@ -48,6 +48,7 @@ pub async fn deliver_forever(services: Services) {
         server: ServerId::generate(),
         busy: RefCell::default(),
         examined: RefCell::default(),
+        unreadable: RefCell::default(),
     });
     let mut is_failing = false;
     loop {
@@ -71,6 +72,8 @@ struct Worker {
     busy: RefCell<HashSet<WebhookId>>,
     /// Up to where the audit trail has nothing for a webhook.
     examined: RefCell<HashMap<WebhookId, i64>>,
+    /// Webhooks whose keys this server cannot decrypt, so that the log names each once.
+    unreadable: RefCell<HashSet<WebhookId>>,
 }
 
 struct Next {
@@ -89,6 +92,7 @@ impl Worker {
             let read = async |conn: &mut Conn| webhook_list_active(conn, &council).await;
             let active = self.services.store.read::<_, StoreError, _>(read).await?;
             for (webhook, state) in active {
+                let Some(webhook) = self.opened(&council, webhook) else { continue };
                 let is_paused = state.paused_until.is_some_and(|until| until > now);
                 let is_claimed =
                     state.claim.is_some_and(|(server, until)| server != self.server && until > now);
@@ -106,6 +110,16 @@ impl Worker {
             }
         }
         Ok(())
+    }
+
+    /// The webhook with keys that can sign. Another server may have encrypted them with a key that this one lacks.
+    fn opened(&self, council: &CouncilCode, stored: Webhook) -> Option<Webhook> {
+        let id = stored.id;
+        let opened = stored.opened(&self.services.secrets, council).ok();
+        if opened.is_none() && self.unreadable.borrow_mut().insert(id) {
+            tracing::error!(target: LOG_TARGET, webhook = %id, "this server cannot sign for the webhook; give all servers the same `secrets.key_file`, and restart");
+        }
+        opened
     }
 
     /// Sends what there is for a webhook, until there is no more or an attempt fails.

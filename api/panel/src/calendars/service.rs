@@ -52,7 +52,7 @@ pub async fn create(
     let key = URL_SAFE_NO_PAD.encode(random);
     let of = whose(context, &new).await;
     let (work, description) = (context.work(), new.description);
-    work.create(once, async move |unit| {
+    work.create(once.with_secret(&context.services.secrets), async move |unit| {
         let feed = CalendarFeed {
             id: CalendarFeedId::generate(),
             key_hash: hash(&key),
