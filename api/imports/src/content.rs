@@ -5,6 +5,7 @@
 use std::fs::{DirBuilder, File};
 use std::io;
 use std::io::Write as _;
+use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 
 use base64::Engine as _;
@@ -15,11 +16,12 @@ use permanence_core::care::CollectionYear;
 use permanence_returns::{Declared, SourceFile};
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::ids::ImportId;
-use permanence_store::{Conn, StoreError, Tx};
+use permanence_store::{Conn, StoreError, Tx, private};
 use sha2::{Digest as _, Sha256};
 
-use crate::record::{Import, ImportFile};
+use crate::record::{Import, ImportFile, ImportStatus};
 use crate::service::SSDA903;
+use crate::store::import_get;
 use crate::store_chunks::{
     CHUNK, import_chunk_add_in_txn, import_chunk_get, import_chunks_left,
     import_chunks_remove_in_txn,
@@ -208,7 +210,20 @@ pub(crate) async fn remove(
         if removed == 0 {
             return Ok(());
         }
+        services.imports.note_traces();
     }
+}
+
+/// Empties the log of the database, which still has the files that were removed. While a read needs it, a later call does so.
+pub(crate) async fn overwrite_removed(services: &Services) -> Result<(), StoreError> {
+    if !services.imports.take_traces() {
+        return Ok(());
+    }
+    let emptied = services.store.empty_log().await;
+    if !matches!(emptied, Ok(true)) {
+        services.imports.note_traces();
+    }
+    emptied.map(drop)
 }
 
 /// Removes the remains of abandoned uploads and stopped workers from the database and from this disk.
@@ -232,11 +247,27 @@ pub(crate) async fn tidy(services: &Services) -> Result<(), StoreError> {
         let id = name.to_str().and_then(|name| name.strip_prefix(FOLDER)?.parse::<ImportId>().ok());
         let touched = entry.metadata().and_then(|about| about.modified()).ok();
         let is_old = touched.is_some_and(|at| chrono::DateTime::<chrono::Utc>::from(at) < before);
-        if id.is_some() && is_old {
+        if let Some(id) = id
+            && (is_old || has_ended(services, id).await?)
+        {
             std::fs::remove_dir_all(entry.path())?;
         }
     }
     Ok(())
+}
+
+/// Whether an import has ended, and this process no longer works on it.
+async fn has_ended(services: &Services, id: ImportId) -> Result<bool, StoreError> {
+    if services.imports.held().iter().any(|(_, held)| *held == id) {
+        return Ok(false);
+    }
+    for council in services.latest().councils.iter() {
+        let read = async |conn: &mut Conn| import_get(conn, council.code(), id).await;
+        if let Some(import) = services.store.read(read).await? {
+            return Ok(matches!(import.status, ImportStatus::Succeeded | ImportStatus::Failed));
+        }
+    }
+    Ok(false)
 }
 
 /// The folder of one import on the worker's disk; it is removed when this value is dropped.
@@ -250,9 +281,7 @@ impl Folder {
             std::fs::remove_dir_all(&path)?;
         }
         let mut builder = DirBuilder::new();
-        #[cfg(unix)]
-        std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-        builder.create(&path)?;
+        builder.mode(0o700).create(&path)?;
         Ok(Self(path))
     }
 
@@ -297,7 +326,7 @@ pub(crate) async fn unpack(
     let mut unpacked = Vec::with_capacity(import.files.len());
     for (place, file) in (0_i64..).zip(&import.files) {
         let path = folder.path().join(place.to_string());
-        let mut out = File::create(&path)?;
+        let mut out = private::create_file(&path)?;
         match &file.content {
             Some(text) => {
                 let content = STANDARD

@@ -2,6 +2,7 @@
 //!
 //! The files in a folder are imported together once nothing has changed between two scans.
 //! They are then moved to `imported/<import id>`, and `report.txt` is added there when the import has ended.
+//! With `keep_days` they are deleted later.
 //! No state is lost on a restart: the same files give the same import.
 
 use std::collections::HashMap;
@@ -22,6 +23,7 @@ use permanence_store::ids::ImportId;
 use permanence_store::{Conn, StoreError};
 use tokio::sync::oneshot;
 
+use crate::folders_expiry::expire;
 use crate::record::{ImportIssue, ImportStatus, IssueFilter};
 use crate::service;
 use crate::service::{Arriving, ImportResult};
@@ -33,7 +35,7 @@ const LOG_TARGET: &str = "permanence_api::imports::folders";
 pub const ACTOR: &str = "system:import_folder";
 /// Folder for files that have been imported.
 const DONE: &str = "imported";
-const REPORT: &str = "report.txt";
+pub(crate) const REPORT: &str = "report.txt";
 /// A file of this name, with or without `.txt`, confirms the import of the files beside it.
 const CONFIRM: &str = "confirm";
 /// Number of issues read at a time.
@@ -85,9 +87,13 @@ struct Found {
 
 impl Found {
     fn is_confirmation(&self) -> bool {
-        let name = self.name.to_string_lossy().to_ascii_lowercase();
-        name.strip_suffix(".txt").unwrap_or(&name) == CONFIRM
+        is_confirmation(&self.name)
     }
+}
+
+pub(crate) fn is_confirmation(name: &Path) -> bool {
+    let name = name.to_string_lossy().to_ascii_lowercase();
+    name.strip_suffix(".txt").unwrap_or(&name) == CONFIRM
 }
 
 /// A folder and its content at the last scan.
@@ -96,6 +102,7 @@ struct Folder {
     council: CouncilCode,
     path: PathBuf,
     declared: Declared,
+    keep_days: Option<u16>,
     seen: Vec<Found>,
     /// Imports whose report has not been written yet, with their folder.
     open: HashMap<ImportId, PathBuf>,
@@ -105,7 +112,8 @@ impl Folder {
     fn new(folder: ImportFolder) -> Self {
         let open = unreported(&folder.path.join(DONE));
         let declared = Declared { complete: folder.complete, store_names: folder.store_names };
-        Self { council: folder.council, path: folder.path, declared, seen: Vec::new(), open }
+        let ImportFolder { council, path, keep_days, .. } = folder;
+        Self { council, path, declared, keep_days, seen: Vec::new(), open }
     }
 
     async fn look(&mut self, services: &Services) {
@@ -127,6 +135,14 @@ impl Folder {
         }
         if let Err(cause) = self.report(services, &caller).await {
             self.warn("report of an import folder not written; the next scan will retry", &cause);
+        }
+        if let Some(days) = self.keep_days
+            && let Err(cause) = expire(services, &self.council, &self.path.join(DONE), days).await
+        {
+            self.warn(
+                "expired files of an import folder not deleted; the next scan will retry",
+                &cause.into(),
+            );
         }
     }
 

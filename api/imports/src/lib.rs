@@ -2,6 +2,7 @@
 
 pub(crate) mod content;
 pub mod folders;
+mod folders_expiry;
 pub(crate) mod progress;
 pub(crate) mod queue;
 pub mod record;

@@ -17,7 +17,7 @@ use permanence_store::{Conn, StoreError, Tx};
 use tokio::sync::oneshot;
 use tokio::task::{LocalSet, spawn_local};
 
-use crate::content::tidy;
+use crate::content::{overwrite_removed, tidy};
 use crate::progress::Progress;
 use crate::record::{ImportStatus, ImportTask};
 use crate::store::{import_get, import_update_in_txn};
@@ -69,9 +69,11 @@ impl Worker {
 }
 
 async fn work_forever(services: &Services, every: Duration) {
+    // The last process may have ended just after an import.
+    services.imports.note_traces();
     loop {
         begin_all(services).await;
-        if let Err(cause) = tidy(services).await {
+        if let Err(cause) = tidy(services).await.and(overwrite_removed(services).await) {
             tracing::warn!(target: LOG_TARGET,
                 error = &cause as &dyn std::error::Error,
                 "files of finished imports not removed; will retry"

@@ -77,6 +77,14 @@ pub async fn import_chunks_remove_in_txn(
         let row = import_chunks::table.find((council.as_str(), import_id, file, seq));
         on!(tx, execute(Prepared(diesel::delete(row))))?;
     }
+    // SQLite can leave a copy of a moved row in the table's first page. Deleting without a condition overwrites that page.
+    if matches!(tx.either(), Conn::Sqlite(_)) {
+        let any: Vec<i64> =
+            on!(tx, load(import_chunks::table.select(import_chunks::seq).limit(1)))?;
+        if any.is_empty() && !last.is_empty() {
+            on!(tx, execute(diesel::delete(import_chunks::table)))?;
+        }
+    }
     Ok(last.len())
 }
 
