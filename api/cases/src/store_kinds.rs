@@ -28,7 +28,7 @@ impl Absent {
 }
 
 macro_rules! kinds {
-    ($($kind:ident in $table:ident,)+) => {
+    ($($kind:ident in $table:ident by $key:ident,)+) => {
         /// A kind of record from which facts about a child follow.
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
         pub(crate) enum Kind {
@@ -42,9 +42,11 @@ macro_rules! kinds {
             id: CaseId,
         ) -> Result<Option<(Case, Absent)>, StoreError> {
             let council = council.as_str();
-            let has = ($(diesel::dsl::exists(
-                $table::table.filter($table::council.eq(council)).filter($table::case_id.eq(id)).select($table::case_id)
-            ),)+);
+            // Not `EXISTS`: without statistics, only the order makes PostgreSQL choose the index of the case.
+            let has = ($({
+                let of_case = $table::table.filter($table::council.eq(council)).filter($table::case_id.eq(id));
+                of_case.order($table::$key).select($table::$key).single_value().is_not_null()
+            },)+);
             let stored = cases::table.find((council, id));
             let found: Option<(CaseRow, ($(kinds!(@answer $table),)+))> =
                 on!(conn, get_result(stored.select((CaseRow::as_select(), has)))).optional()?;
@@ -58,15 +60,15 @@ macro_rules! kinds {
 }
 
 kinds! {
-    CareEvent in care_events,
-    Fact in case_facts,
-    ListedFacts in source_facts,
-    Form in form_submissions,
-    Booking in bookings,
-    Decision in decisions,
-    Paper in paperwork,
-    Advice in legal_advice,
-    FollowUp in follow_ups,
-    TrackerEntry in tracker_entries,
-    Report in exception_reports,
+    CareEvent in care_events by id,
+    Fact in case_facts by name,
+    ListedFacts in source_facts by source,
+    Form in form_submissions by id,
+    Booking in bookings by id,
+    Decision in decisions by id,
+    Paper in paperwork by id,
+    Advice in legal_advice by id,
+    FollowUp in follow_ups by id,
+    TrackerEntry in tracker_entries by id,
+    Report in exception_reports by id,
 }

@@ -125,6 +125,7 @@ pub(super) async fn bookings_of_closed_cases(
                     .filter(cases::status.eq(CaseStatus::Closed.as_str()))
                     .filter(sittings::status.eq(SittingStatus::Scheduled.as_str()))
                     .filter(cases::closed_on.le(sittings::held_on.nullable()))
+                    .order(bookings::id.asc())
                     .select(bookings::id)
                     .into_boxed::<Db>();
             if let Some(case_id) = filter.case_id {

@@ -27,11 +27,12 @@ pub(super) async fn cases_changed_by(
         .filter(audit_events::document.is_not_null())
         .filter(among!(audit_events::case_id, &cases))
         .filter(audit_events::request_id.eq(&caller.request_id))
-        .filter(audit_events::actor.eq(&caller.actor.id))
         .filter(audit_events::operation.eq(caller.operation))
-        .select(audit_events::case_id);
-    let found: Vec<Option<CaseId>> = on!(conn, load(changed))?;
-    Ok(found.into_iter().flatten().collect())
+        .select((audit_events::case_id, audit_events::actor));
+    let found: Vec<(Option<CaseId>, String)> = on!(conn, load(changed))?;
+    // Not in the query: without statistics, PostgreSQL would go through all events of the actor.
+    let own = found.into_iter().filter(|(_, actor)| *actor == caller.actor.id);
+    Ok(own.filter_map(|(case, _)| case).collect())
 }
 
 pub(super) async fn cases_of_records(
