@@ -134,7 +134,7 @@ const GROUPS: &[Group] = &[
         about: "Restricted cases, who changed and read what, and subject access requests.",
         operations: "setCaseRestriction getCaseRestriction grantCaseAccess takeEmergencyAccess listCaseAccess
             revokeCaseAccess getCaseHistory getCaseAsOf listAuditEvents verifyAuditChain exportCase
-            exportCasePage",
+            exportCasePage createHold listHolds releaseHold",
     },
     Group {
         name: "Policy questions",

@@ -21,6 +21,7 @@ pub fn configure(routes: &mut Routes) {
         .configure(cases::routes_external::configure)
         .configure(reports::overview::routes::configure)
         .configure(cases::access::routes::configure)
+        .configure(cases::holds::routes::configure)
         .configure(reports::history::routes::configure)
         .configure(reports::export::routes::configure)
         .configure(reports::datasets::routes::configure)

@@ -22,6 +22,9 @@ use crate::child::Child;
 use crate::facts::store_sources::source_facts_list_for_cases;
 use crate::record::Case;
 
+/// The reason for which an import or a sync closes the case of a child who left care.
+pub const LEFT_CARE: &str = "left_care";
+
 /// The reason for closing a case whose import was undone.
 pub const IMPORT_UNDONE: &str = "import_undone";
 

@@ -51,6 +51,12 @@ pub fn duplicates(case: &Case) -> Vec<Duplicate> {
     listed.and_then(|listed| Vec::deserialize(listed).ok()).unwrap_or_default()
 }
 
+/// The ids of a case and of its duplicates.
+#[must_use]
+pub fn with_duplicates(case: &Case) -> Vec<CaseId> {
+    [case.id].into_iter().chain(duplicates(case).iter().map(|it| it.id)).collect()
+}
+
 /// Whether a duplicate of the case has or had this reference.
 #[must_use]
 pub fn is_of_duplicate(case: &Case, reference: &str) -> bool {

@@ -16,6 +16,8 @@ use permanence_service::{Caller, ServiceError};
 use uuid::Uuid;
 
 use crate::record::{Case, CaseStatus};
+use crate::retention::service::{self as retention, RetentionFilter};
+use crate::retention::views::tag;
 use crate::service;
 use crate::service::{CaseChanges, CaseQuestion, NewCase};
 use crate::store::{CaseCursor, CaseFilter, CaseSort};
@@ -57,6 +59,11 @@ pub struct ListCases {
     /// Only cases changed at or after this time. A new or changed record, such as a booking, a paper or a decision, is a change of
     /// its case.
     pub updated_from_at: Option<DateTime<Utc>>,
+    /// Only cases whose retention period has ended before this day, also those on hold. Merged duplicates are left out.
+    #[schema(example = "2027-04-01")]
+    pub disposal_due_on: Option<NaiveDate>,
+    /// Only cases whose records show an adoption, or only the others. Merged duplicates are left out.
+    pub adopted: Option<bool>,
     /// Sort order; a leading minus reverses it. Default: `createdAt`.
     #[rule(len(1, 20), pattern = "^-?(createdAt|reference|familyName|updatedAt)$")]
     #[schema(example = "familyName")]
@@ -223,6 +230,12 @@ async fn list_cases(
         descending,
         limit: query.limit,
     };
+    let wanted = RetentionFilter { due_on: query.disposal_due_on, adopted: query.adopted };
+    if wanted != RetentionFilter::default() {
+        let (cases, next) =
+            retention::list(who.services(), &who.caller(), question, wanted).await?;
+        return listing.page(cases.iter().map(|(case, it)| CaseView::new(case, it)), next);
+    }
     let (cases, next) = service::list(who.services(), &who.caller(), question).await?;
     listing.page(cases.iter().map(CaseView::from), next)
 }
@@ -240,9 +253,10 @@ async fn create_case(
 ) -> Reply<Created<CaseView>> {
     let caller = who.caller();
     let council = caller.council.clone();
+    let kept = retention::of_new_case(who.services(), &caller, body.date_of_birth).await?;
     let answer = move |case: &Case| {
         let location = format!("/v1/councils/{council}/cases/{}", case.id);
-        Ok(Created::new(CaseView::from(case), location, case.version))
+        Ok(Created::with_tag(CaseView::new(case, &kept), location, &tag(case, &kept)))
     };
     body.cleared()?;
     let new = NewCase::from(body.0);
@@ -253,11 +267,12 @@ async fn create_case(
 
 /// Get a case
 ///
-/// Returns the current state of the case, with its version as `ETag`.
+/// Returns the current state of the case and how long it must be kept. The `ETag` changes with either.
 #[op(get "/v1/councils/{council}/cases/{caseId}", tag = "Cases")]
 async fn get_case(who: Authz<scope::CasesRead>, path: Path<CasePath>) -> Reply<Tagged<CaseView>> {
-    let case = service::get(who.services(), &who.caller(), path.case_id.into()).await?;
-    Ok(CaseView::tagged(&case))
+    let caller = who.caller();
+    let case = service::get(who.services(), &caller, path.case_id.into()).await?;
+    CaseView::tagged(who.services(), &caller, &case).await
 }
 
 /// Update a case
@@ -278,7 +293,7 @@ async fn update_case(
     let (changes, why, admits) = (CaseChanges::from(&body), body.why, admits(version));
     let case = service::update(who.services(), &caller, id, admits, changes, why).await;
     let case = case.map_err(|error| with_the_first(error, &caller))?;
-    Ok(CaseView::tagged(&case))
+    CaseView::tagged(who.services(), &caller, &case).await
 }
 
 /// Converts an error; if another case has the reference, adds that case's address as `Location`.

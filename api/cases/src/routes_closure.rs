@@ -52,7 +52,7 @@ async fn close_case(
     let admits = admits(version);
     let id = path.case_id.into();
     let case = closure::close(who.services(), &who.caller(), id, admits, closed_on, reason).await?;
-    Ok(CaseView::tagged(&case))
+    CaseView::tagged(who.services(), &who.caller(), &case).await
 }
 
 /// Reopen a case
@@ -68,5 +68,5 @@ async fn reopen_case(
 ) -> Reply<Tagged<CaseView>> {
     let (id, reason) = (path.case_id.into(), body.0.reason);
     let case = closure::reopen(who.services(), &who.caller(), id, admits(version), reason).await?;
-    Ok(CaseView::tagged(&case))
+    CaseView::tagged(who.services(), &who.caller(), &case).await
 }

@@ -23,7 +23,7 @@ async fn get_external_case(
     path: Path<ExternalPath>,
 ) -> Reply<Tagged<CaseView>> {
     let case = external::get(who.services(), &who.caller(), &path.key()?).await?;
-    Ok(CaseView::tagged(&case))
+    CaseView::tagged(who.services(), &who.caller(), &case).await
 }
 
 /// Create or update a case by its id in another system
@@ -43,5 +43,6 @@ async fn put_external_case(
     let (caller, key) = (who.caller(), path.key()?);
     let (cleared, new, admits) = (body.cleared()?, NewCase::from(body.0), version.admits());
     let case = external::put_clearing(who.services(), &caller, &key, admits, new, &cleared).await;
-    Ok(CaseView::tagged(&case.map_err(|error| with_the_first(error, &caller))?))
+    let case = case.map_err(|error| with_the_first(error, &caller))?;
+    CaseView::tagged(who.services(), &caller, &case).await
 }

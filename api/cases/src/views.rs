@@ -2,13 +2,16 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
-use permanence_http::{Operations, Tagged};
+use permanence_http::{Operations, Reply, Tagged};
 use permanence_service::external::record::ExternalRef;
 use permanence_service::rights::Right;
+use permanence_service::{Caller, Services};
 use uuid::Uuid;
 
 use crate::merged::{duplicates, merged_into};
 use crate::record::{Case, CaseStatus};
+use crate::retention::views::{CaseRetention, tag};
+use crate::retention::{self, Retention};
 
 /// The child whom a record is about.
 #[dto]
@@ -105,6 +108,8 @@ pub struct CaseView {
     pub created_at: DateTime<Utc>,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
+    /// How long the case must be kept. In a list it is null, unless `disposalDueOn` or `adopted` filters the list.
+    pub retention: Option<CaseRetention>,
 }
 
 impl From<&Case> for CaseView {
@@ -130,14 +135,20 @@ impl From<&Case> for CaseView {
             duplicate_ids: duplicates(case).iter().map(|it| it.id.into()).collect(),
             created_at: case.created_at,
             updated_at: case.updated_at,
+            retention: None,
         }
     }
 }
 
 impl CaseView {
-    /// The current state of the case, with its version.
-    pub fn tagged(case: &Case) -> Tagged<Self> {
-        Tagged::new(Self::from(case), case.version)
+    pub fn new(case: &Case, retention: &Retention) -> Self {
+        Self { retention: Some(retention.into()), ..Self::from(case) }
+    }
+
+    /// The current state of the case, with its retention and its version.
+    pub async fn tagged(services: &Services, caller: &Caller, case: &Case) -> Reply<Tagged<Self>> {
+        let retention = retention::service::get(services, caller, case).await?;
+        Ok(Tagged::with_tag(Self::new(case, &retention), tag(case, &retention)))
     }
 }
 

@@ -24,6 +24,7 @@ pub(crate) const KINDS: &[Kind] = &[
     kind("care_event", "/cases/{caseId}/care-events/{id}", "An episode, a review or another event of a child's care."),
     kind("case_fact", "/cases/{caseId}/facts", "A fact that was set on a case, or withdrawn."),
     kind("source_facts", "/cases/{caseId}/facts", "The facts of an imported list about a case."),
+    kind("hold", "/cases/{caseId}", "A hold on a case, or without `caseId` on the council. See `retention.onHold` of a case."),
     kind("form_submission", "/form-submissions/{id}", "A submitted form."),
     kind("exception_report", "/exception-reports/{id}", "A report on an overdue child."),
     kind("tracker_entry", "/tracker-entries/{id}", "A child's entry on a tracker."),

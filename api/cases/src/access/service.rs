@@ -17,6 +17,9 @@ use crate::service::case_of;
 
 pub use super::emergency::take;
 
+/// The operation in the audit log that sets or lifts a restriction.
+pub const RESTRICT: &str = "setCaseRestriction";
+
 /// A case with the people who have access to it.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Restriction {

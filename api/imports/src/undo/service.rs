@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, HashMap};
 use chrono::{DateTime, Utc};
 use permanence_cases::imported::SOURCE_FACTS;
 use permanence_cases::merged::has_left;
+use permanence_core::contract::code::task::SEAL_CASE;
 use permanence_service::{Caller, Fault, ServiceError, Services};
 use permanence_store::audit::imports::{
     audit_cases_changed_after, audit_cases_of_import, audit_changes_of_cases,
@@ -367,13 +368,15 @@ fn content(event: &AuditEvent) -> Option<Value> {
 /// Whether a record depends on its case: it is still active and not a fact.
 fn is_in_use(event: &AuditEvent) -> bool {
     let record = content(event).unwrap_or_default();
-    let ended = ["withdrawnOn", "leftOn"]
+    let ended = ["withdrawnOn", "leftOn", "releasedAt"]
         .iter()
         .any(|name| record.get(name).is_some_and(|day| !day.is_null()));
     let status = record.get("status").and_then(Value::as_str);
     let is_over = matches!(status, Some("withdrawn" | "removed_from_list" | "cancelled"));
     let is_fact = ["case_fact", SOURCE_FACTS].contains(&event.subject_kind.as_str());
-    !is_fact && !ended && !is_over && !has_left(event)
+    // The server proposes this by itself, and cancels it when the adoption is gone.
+    let is_proposal = record.get("code").is_some_and(|code| code == SEAL_CASE);
+    !is_fact && !is_proposal && !ended && !is_over && !has_left(event)
 }
 
 /// A timestamp shared by all records of one transaction.

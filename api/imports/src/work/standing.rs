@@ -5,7 +5,7 @@
 use chrono::{Months, NaiveDate};
 use permanence_cases::closure::is_reopened;
 use permanence_cases::facts::record::ListedFacts;
-use permanence_cases::imported::IMPORT_UNDONE;
+use permanence_cases::imported::{IMPORT_UNDONE, LEFT_CARE};
 use permanence_cases::record::CaseStatus;
 use permanence_core::care::{ADULT_AGE, EndReason, Episode, EpisodeStart, LegalStatus, Teller};
 use permanence_core::contract::fact;
@@ -15,8 +15,6 @@ use permanence_returns::{Behind, left_care_on};
 
 use super::changes::Update;
 
-/// The reason for closing the case of a child who left care.
-const LEFT_CARE: &str = "left_care";
 /// The reason for closing the case of an adult who is only in the header of the return.
 const CARE_LEAVER: &str = "care_leaver";
 

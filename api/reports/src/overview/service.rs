@@ -5,6 +5,7 @@ use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::service::list_events;
 use permanence_cases::child::child_of;
 use permanence_cases::record::Case;
+use permanence_cases::retention::{self, Retention};
 use permanence_cases::service as cases;
 use permanence_core::{Answer, Capability};
 use permanence_drift::exception_reports::record::{ExceptionReport, ReportFilter};
@@ -41,6 +42,7 @@ pub(super) struct Readers {
 pub(super) struct Overview {
     pub today: NaiveDate,
     pub case: Case,
+    pub retention: Retention,
     pub facts: Vec<KnownFact>,
     pub events: Vec<CareEvent>,
     pub panel: Option<PanelRecords>,
@@ -72,9 +74,11 @@ pub(super) async fn overview(
 ) -> Result<Overview, ServiceError> {
     let today = services.today();
     let case = cases::get(services, caller, id).await?;
+    let retention = retention::service::get(services, caller, &case).await?;
     let (facts, _) = list_facts(services, caller, id, None, MAX_ENTRIES).await?;
     let (events, _) = list_events(services, caller, id, Vec::new(), None, MAX_ENTRIES).await?;
-    let mut all = Overview { today, case, facts, events, panel: None, drift: None, forms: None };
+    let mut all =
+        Overview { today, case, retention, facts, events, panel: None, drift: None, forms: None };
     if let Some(context) = &readers.panel {
         all.panel = Some(panel_records(context, id, today).await?);
     }

@@ -58,9 +58,9 @@ pub struct CaseOverview {
 
 impl CaseOverview {
     pub(super) fn of(found: Overview) -> Reply<Self> {
-        let Overview { today, case, facts, events, panel, drift, forms } = found;
+        let Overview { today, case, retention, facts, events, panel, drift, forms } = found;
         let mut view = Self {
-            case: CaseView::from(&case),
+            case: CaseView::new(&case, &retention),
             facts: facts.iter().map(CaseFactView::from).collect(),
             care_events: events.iter().map(CareEventView::of).collect::<Reply<Vec<_>>>()?,
             bookings: None,

@@ -1,7 +1,7 @@
 //! Follow-ups that exist while their cause lasts: each is created once for an occasion, and cancelled when the cause is gone.
 
 use chrono::{DateTime, Days, NaiveDate, Utc};
-use permanence_core::contract::code::task::OBTAIN_DECISION;
+use permanence_core::contract::code::task::{OBTAIN_DECISION, SEAL_CASE};
 use permanence_core::contract::record::RecordKind;
 use permanence_service::fact_sheet::local_day;
 
@@ -101,10 +101,10 @@ pub(super) fn create(tasks: &mut Vec<FollowUp>, wanted: &[Wanted], now: DateTime
 
 /// Cancels the open follow-ups of this sort that are not wanted any more.
 pub(super) fn cancel_others(tasks: &mut [FollowUp], wanted: &[Wanted], file: &File) {
-    let because = if file.is_open() { NO_LONGER_NEEDED } else { CASE_CLOSED };
     for one in tasks.iter_mut().filter(|one| one.status == FollowUpState::Open) {
         if one.details().occasion_on.is_some() && !wanted.iter().any(|it| it.is(one)) {
-            cancel(one, because);
+            let is_closure = !file.is_open() && one.code != *SEAL_CASE;
+            cancel(one, if is_closure { CASE_CLOSED } else { NO_LONGER_NEEDED });
         }
     }
 }

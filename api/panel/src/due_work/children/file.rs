@@ -5,6 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 use chrono::NaiveDate;
 use permanence_cases::child::{Child, children_load};
 use permanence_cases::record::{Case, CaseStatus};
+use permanence_cases::retention::sealing::{Unsealed, unsealed};
 use permanence_cases::store_list::case_list_by_ids;
 use permanence_core::Code;
 use permanence_service::{CouncilContext, ServiceError};
@@ -31,6 +32,7 @@ pub(super) struct File {
     pub(super) follow_ups: Vec<FollowUp>,
     /// Loaded only if the rulebook can start or complete one of the child's tasks.
     pub(super) child: Option<Child>,
+    pub(super) unsealed: Option<Unsealed>,
 }
 
 /// The records to which several files refer.
@@ -70,7 +72,7 @@ impl Shared {
 /// Loads the files of those cases that can have a task.
 pub(super) async fn load(
     context: &CouncilContext,
-    mut ids: Vec<CaseId>,
+    ids: Vec<CaseId>,
 ) -> Result<(Vec<File>, Shared), ServiceError> {
     let today = context.services.today();
     let policy = context.policy(today)?;
@@ -78,6 +80,7 @@ pub(super) async fn load(
     let recommends = policy.rulebook.panels.iter().any(|panel| panel.recommends.is_some());
     let completed: Vec<Code> =
         policy.rulebook.recorded.iter().flat_map(|entry| entry.completes.clone()).collect();
+    let settings = context.services.retention(&context.caller.council);
     let work = context.work();
     work.list(async move |conn, caller| {
         let council = &caller.council;
@@ -88,8 +91,13 @@ pub(super) async fn load(
         let assignees: Vec<PersonId> = distinct(follow_ups.iter().filter_map(|it| it.assignee_id));
         let mut bookings = by_case(bookings, |booking| Some(booking.case_id));
         let mut follow_ups = by_case(follow_ups, |one| one.case_id);
-        ids.retain(|id| has_occasions || bookings.contains_key(id) || follow_ups.contains_key(id));
-        let cases = case_list_by_ids(conn, council, &ids).await?;
+        let mut cases = case_list_by_ids(conn, council, &ids).await?;
+        let unsealed = unsealed(conn, council, &cases, settings, today).await?;
+        let has_work = |id: &CaseId| {
+            bookings.contains_key(id) || follow_ups.contains_key(id) || unsealed.contains_key(id)
+        };
+        cases.retain(|case| has_occasions || has_work(&case.id));
+        let ids: Vec<CaseId> = cases.iter().map(|case| case.id).collect();
         let workers = distinct(cases.iter().filter_map(|case| case.social_worker.clone()));
         let shared = Shared {
             today,
@@ -120,6 +128,7 @@ pub(super) async fn load(
             bookings: bookings.remove(&case.id).unwrap_or_default(),
             follow_ups: follow_ups.remove(&case.id).unwrap_or_default(),
             child: children.remove(&case.id),
+            unsealed: unsealed.get(&case.id).copied(),
             case,
         };
         Ok::<_, StoreError>((cases.into_iter().map(file).collect::<Vec<File>>(), shared))

@@ -8,8 +8,10 @@ mod caused;
 mod completion;
 mod file;
 mod occasions;
+mod sealing;
 mod waiting;
 
+use permanence_cases::retention::sealing::seal;
 use permanence_cases::store::case_lock_in_txn;
 use permanence_service::store::changes_since;
 use permanence_service::{CouncilContext, ServiceError};
@@ -96,7 +98,17 @@ async fn settle_page(
 ) -> Result<Vec<CaseId>, ServiceError> {
     let (files, shared) = file::load(context, ids.to_vec()).await?;
     let mut changed = Vec::new();
-    for file in files {
+    for mut file in files {
+        if file.unsealed.take_if(|it| it.is_automatic).is_some() {
+            changed.push(file.case.id);
+            match seal(&context.services, &context.caller, &file.case).await {
+                // The case has changed. The next request looks again.
+                Err(ServiceError::Stale | ServiceError::Busy(_) | ServiceError::ConflictAt(_)) => {
+                    continue;
+                }
+                other => other?,
+            }
+        }
         let tasks = match planned(context, &file, &shared).await {
             Err(ServiceError::Invalid(_) | ServiceError::Refused(_)) => {
                 tracing::warn!(target: LOG_TARGET, council = %context.caller.council, "the tasks of a child were left out: their facts cannot be read");
@@ -126,6 +138,7 @@ async fn planned(
     let (policy, now) = (context.policy(shared.today)?, context.services.now());
     let mut tasks = file.follow_ups.clone();
     let mut wanted = occasions::wanted(context, file, shared.today).await?;
+    wanted.extend(sealing::wanted(file));
     caused::create(&mut tasks, &wanted, now);
     // A record that completes a task often removes its cause too, so completion comes before cancellation.
     completion::follow_records(&mut tasks, file, shared, policy);

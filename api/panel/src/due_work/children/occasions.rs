@@ -16,7 +16,7 @@ use crate::follow_ups::record::{FollowUp, FollowUpState};
 use crate::follow_ups::service::{Draft, Origin};
 
 /// Without `steps_tracked_from`, an occasion is history if it was longer than this before the case was entered.
-const HISTORY: Days = Days::new(60);
+pub(super) const HISTORY: Days = Days::new(60);
 
 pub(super) fn rules_with_occasion(policy: &Policy) -> impl Iterator<Item = (&Rule, &Creates)> {
     let rules = policy.rulebook.rules.iter();

@@ -38,6 +38,11 @@ impl Panel<'_> {
         if let Some(given) = self.post(&format!("/cases/{open}/access"), body).await? {
             self.own("revokeCaseAccess", "accessId", at(&given, "/id"));
         }
+        let hold = json!({ "caseId": open, "reason": "An inquiry has asked for the records." });
+        self.body("createHold", hold.clone());
+        if let Some(placed) = self.post("/holds", hold).await? {
+            self.own("releaseHold", "holdId", at(&placed, "/id"));
+        }
         let Some(hidden) = self.spare() else { return Ok(()) };
         let path = format!("{}/cases/{hidden}/restriction", self.base);
         let body = json!({ "restricted": true, "people": [], "reason": "The child's aunt works for the council." });

@@ -1,0 +1,72 @@
+//! Stores holds.
+//!
+//! Table `holds`. A hold that has ended is kept.
+
+use chrono::NaiveDate;
+use diesel::prelude::*;
+use permanence_core::CouncilCode;
+use permanence_store::ids::{CaseId, HoldId};
+use permanence_store::schema::holds;
+use permanence_store::{Conn, StoreError, on, page_by_id, row};
+
+use super::record::{Hold, HoldFilter};
+
+row! {
+    Hold in holds {
+        key { id }
+        fields {
+            case_id, reason, until_on, placed_by, released_by, released_at, version, created_at,
+            updated_at,
+        }
+    }
+    create hold_create_in_txn;
+    get hold_get(HoldId);
+    update hold_update_in_txn;
+}
+
+/// The condition that a hold is in force on a day.
+macro_rules! in_force {
+    ($day:expr) => {
+        holds::released_at.is_null().and(holds::until_on.is_null().or(holds::until_on.ge($day)))
+    };
+}
+
+pub(crate) use in_force;
+
+/// Lists holds, oldest first, without those on hidden cases.
+pub async fn hold_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    hidden: &[CaseId],
+    filter: &HoldFilter,
+    after: Option<HoldId>,
+    limit: i64,
+) -> Result<Vec<Hold>, StoreError> {
+    Ok(on!(
+        conn,
+        load({
+            let mut query = page_by_id!(holds, Hold, council, after, limit);
+            if let Some(cases) = &filter.cases {
+                query = query.filter(holds::case_id.is_null().or(holds::case_id.eq_any(cases)));
+            }
+            if let Some(day) = filter.in_force_on {
+                query = query.filter(in_force!(day));
+            }
+            if !hidden.is_empty() {
+                query = query.filter(holds::case_id.is_null().or(holds::case_id.ne_all(hidden)));
+            }
+            query
+        })
+    )?)
+}
+
+/// A hold on the council or on one of these cases. Name a case together with its duplicates.
+pub async fn hold_in_force(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[CaseId],
+    today: NaiveDate,
+) -> Result<Option<HoldId>, StoreError> {
+    let filter = HoldFilter { cases: Some(cases.to_vec()), in_force_on: Some(today) };
+    Ok(hold_list(conn, council, &[], &filter, None, 1).await?.first().map(|hold| hold.id))
+}

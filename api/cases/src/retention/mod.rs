@@ -1,0 +1,13 @@
+//! How long each case is kept, and which cases of adopted children are not sealed.
+//!
+//! Both follow from the records as they are, so imports, corrections and merges need no code of their own.
+
+mod record;
+pub mod sealing;
+pub mod service;
+mod store;
+pub mod views;
+
+pub use crate::holds::store::hold_in_force;
+pub use record::Retention;
+pub use service::kept_until;

@@ -1,0 +1,135 @@
+//! The retention of one case, and the cases that are due for disposal.
+
+use std::slice::from_ref;
+
+use chrono::NaiveDate;
+use permanence_core::CouncilCode;
+use permanence_core::retention::{Life, RetentionSettings};
+use permanence_service::pages::page;
+use permanence_service::{Caller, ServiceError, Services};
+use permanence_store::ids::CaseId;
+use permanence_store::{Conn, StoreError};
+
+use super::record::{HOLD, Retention, Sign, life};
+use super::store::signs_of_cases;
+use crate::holds::store::hold_in_force;
+use crate::merged::{merged_into, with_duplicates};
+use crate::record::{Case, CaseCursor, CasePage};
+use crate::service::CaseQuestion;
+use crate::store::{case_find_by_reference, case_list, case_remaining};
+
+/// Number of cases examined at a time.
+const PAGE: u16 = 500;
+
+/// Conditions on the retention of a case; an empty member does not restrict the list.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct RetentionFilter {
+    /// Its period has ended before this day.
+    pub due_on: Option<NaiveDate>,
+    pub adopted: Option<bool>,
+}
+
+impl RetentionFilter {
+    fn admits(self, case: &Case, Retention { life, period, .. }: &Retention) -> bool {
+        merged_into(case).is_none()
+            && self.due_on.is_none_or(|day| period.until.is_some_and(|until| until < day))
+            && self.adopted.is_none_or(|wanted| wanted == life.adopted.is_some())
+    }
+}
+
+/// The retention of each case, in their order.
+pub(super) async fn of_cases(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[Case],
+    settings: RetentionSettings,
+    today: NaiveDate,
+) -> Result<Vec<Retention>, StoreError> {
+    let ids: Vec<CaseId> = cases.iter().flat_map(with_duplicates).collect();
+    let signs = signs_of_cases(conn, council, &ids, today).await?;
+    let of = |id: Option<CaseId>| signs.get(&id).map(Vec::as_slice).unwrap_or_default();
+    let is_held = |id: Option<CaseId>| of(id).iter().any(|sign: &Sign| sign.kind == HOLD);
+    let retention = |case: &Case| {
+        let life = life(case, of(Some(case.id)));
+        let on_hold = is_held(None) || with_duplicates(case).into_iter().map(Some).any(is_held);
+        Retention { life, period: life.period(settings), on_hold }
+    };
+    Ok(cases.iter().map(retention).collect())
+}
+
+/// A merged duplicate has the retention of the case that remains.
+async fn of_case(
+    conn: &mut Conn,
+    services: &Services,
+    council: &CouncilCode,
+    case: &Case,
+) -> Result<Retention, ServiceError> {
+    let remaining = match merged_into(case) {
+        Some(_) => case_remaining(conn, council, Some(case.clone())).await?,
+        None => None,
+    };
+    let cases = from_ref(remaining.as_ref().unwrap_or(case));
+    let found = of_cases(conn, council, cases, services.retention(council), services.today());
+    found.await?.pop().ok_or(ServiceError::NotFound)
+}
+
+/// The retention of a case that the caller has read.
+pub async fn get(
+    services: &Services,
+    caller: &Caller,
+    case: &Case,
+) -> Result<Retention, ServiceError> {
+    let read = async |conn: &mut Conn| of_case(conn, services, &caller.council, case).await;
+    services.store.read(read).await
+}
+
+/// The retention of a case that has no records yet.
+pub async fn of_new_case(
+    services: &Services,
+    caller: &Caller,
+    born_on: Option<NaiveDate>,
+) -> Result<Retention, ServiceError> {
+    let (council, life) = (&caller.council, Life { born_on, ..Life::default() });
+    let read = async |conn: &mut Conn| hold_in_force(conn, council, &[], services.today()).await;
+    let on_hold = services.store.read(read).await?.is_some();
+    Ok(Retention { life, period: life.period(services.retention(council)), on_hold })
+}
+
+/// The last day on which a case must be kept; `None` if it is kept without end.
+pub async fn kept_until(
+    conn: &mut Conn,
+    services: &Services,
+    council: &CouncilCode,
+    case: &Case,
+) -> Result<Option<NaiveDate>, ServiceError> {
+    Ok(of_case(conn, services, council, case).await?.period.until)
+}
+
+/// Lists the cases whose retention meets a filter. Also returns the cursor of the next page, if there is one.
+pub async fn list(
+    services: &Services,
+    caller: &Caller,
+    question: CaseQuestion,
+    wanted: RetentionFilter,
+) -> Result<(Vec<(Case, Retention)>, Option<CaseCursor>), ServiceError> {
+    let CaseQuestion { mut filter, sort, descending, mut after, limit } = question;
+    let (settings, today) = (services.retention(&caller.council), services.today());
+    let found = services.work(caller).list(async move |conn, caller| {
+        let (council, mut found) = (&caller.council, Vec::new());
+        if let Some(reference) = &mut filter.reference
+            && let Some(case) = case_find_by_reference(conn, council, reference).await?
+        {
+            *reference = case.reference;
+        }
+        while found.len() <= usize::from(limit) {
+            let page = CasePage { sort, descending, after: after.as_ref(), limit: PAGE.into() };
+            let cases = case_list(conn, council, &caller.scope, &filter, page).await?;
+            let Some(last) = cases.last() else { break };
+            after = Some(CaseCursor::at(last, sort));
+            let all = of_cases(conn, council, &cases, settings, today).await?;
+            found.extend(cases.into_iter().zip(all).filter(|(case, it)| wanted.admits(case, it)));
+        }
+        Ok::<_, StoreError>(found)
+    });
+    Ok(page(found.await?, limit, |(last, _)| CaseCursor::at(last, sort)))
+}
