@@ -1,11 +1,14 @@
 //! `permanence backup` and `permanence restore`: copies of an SQLite database with its read journal.
 //!
-//! A backup is a folder with the file `permanence.db` and the folder `reads`.
+//! A backup is a folder with the file `permanence.db` and the folder `reads`, or that folder as one encrypted file.
+
+mod encrypted;
+mod tar;
 
 use std::fs;
-use std::fs::File;
+use std::fs::{File, Permissions};
 use std::io::{ErrorKind, Write};
-use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
+use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 
 use chrono::{DateTime, Utc};
@@ -14,10 +17,12 @@ use permanence_service::config::Config;
 use permanence_store::audit::recovery::recovery_record_in_txn;
 use permanence_store::causes::with_causes;
 use permanence_store::clock::Clock;
-use permanence_store::{Location, Store, Tx, copies};
+use permanence_store::{Location, Store, Tx, copies, private};
 
+use self::encrypted::PlainCopy;
 use super::{Failure, verify};
 
+pub(super) use self::encrypted::encryption;
 pub use super::verify::verify;
 
 const DATABASE: &str = "permanence.db";
@@ -26,21 +31,31 @@ const READS: &str = "reads";
 /// Options of `permanence backup`.
 #[derive(Debug, Args)]
 pub struct BackupOptions {
-    /// New folder for the backup
+    /// New folder for the backup, or new file if it is encrypted
+    #[arg(value_name = "PATH")]
     folder: PathBuf,
+    /// Encrypt it for this public key of age, beside those of the configuration; can be repeated
+    #[arg(long, value_name = "RECIPIENT")]
+    encrypt_to: Vec<String>,
+    /// Encrypt it for the public keys in this file, one on each line; can be repeated
+    #[arg(long, value_name = "FILE")]
+    recipients_file: Vec<PathBuf>,
 }
 
 /// Options of `permanence restore`.
 #[derive(Debug, Args)]
 pub struct RestoreOptions {
-    /// Folder with the backup
-    #[arg(required_unless_present = "record_only")]
+    /// Folder with the backup, or its encrypted file
+    #[arg(value_name = "PATH", required_unless_present = "record_only")]
     folder: Option<PathBuf>,
+    /// File with the private key for an encrypted backup, as `age-keygen` writes it
+    #[arg(long, value_name = "FILE")]
+    identity: Option<PathBuf>,
     /// Replace an existing database; it is kept beside the new one
     #[arg(long)]
     replace: bool,
     /// Only record that the database was put back by other means, such as a snapshot of its disk
-    #[arg(long, conflicts_with_all = ["folder", "replace"])]
+    #[arg(long, conflicts_with_all = ["folder", "replace", "identity"])]
     record_only: bool,
 }
 
@@ -51,33 +66,51 @@ pub fn back_up(
     out: &mut impl Write,
 ) -> Result<(), Failure> {
     let database = file_of(config)?;
+    let encryption = encryption(config, &options.encrypt_to, &options.recipients_file)?;
     // Without a slash at its end, which would put the unfinished backup inside the folder.
-    let folder = &options.folder.components().collect::<PathBuf>();
-    if folder.exists() {
-        return Err(format!("{} exists; a backup needs a new folder", folder.display()).into());
+    let target = &options.folder.components().collect::<PathBuf>();
+    if target.exists() {
+        let kind = if encryption.is_some() { "file" } else { "folder" };
+        return Err(format!("{} exists; a backup needs a new {kind}", target.display()).into());
     }
     // An interrupted backup does not get the name of a complete one.
-    let unfinished = PathBuf::from(format!("{}.unfinished", folder.display()));
-    if unfinished.exists() {
-        fs::remove_dir_all(&unfinished)?;
-    }
+    let unfinished = PathBuf::from(format!("{}.unfinished", target.display()));
+    drop(copies::Unfinished(unfinished.clone()));
     let _unfinished = copies::Unfinished(unfinished.clone());
-    private_folder(&unfinished.join(READS))?;
+    let unwritable = |cause| explain(&format!("{} cannot be written", target.display()), &cause);
+    private::create_folder(target.parent().unwrap_or(target)).map_err(unwritable)?;
+    let size = match encryption {
+        None => {
+            write_folder(&database, config, &unfinished)?;
+            fs::metadata(unfinished.join(DATABASE))?.len()
+        }
+        // SQLite can only write a plain copy, which stays on the disk of the server.
+        Some(encryptor) => {
+            let plain = PlainCopy::create(config)?;
+            write_folder(&database, config, plain.path())?;
+            encrypted::encrypt(plain.path(), encryptor, &unfinished).map_err(unwritable)?;
+            fs::metadata(&unfinished)?.len()
+        }
+    };
+    fs::rename(&unfinished, target)?;
+    writeln!(out, "Backed up {} to {} ({size} bytes).", database.display(), target.display())?;
+    Ok(())
+}
+
+/// Writes the files of a backup into an empty folder.
+fn write_folder(database: &Path, config: &Config, folder: &Path) -> Result<(), Failure> {
+    private::create_folder(&folder.join(READS))?;
     // The server can remove a journal whose lines are in the database. An open file stays complete.
     let before = journals(&config.database.reads_folder())?;
-    let copy = unfinished.join(DATABASE);
-    copies::copy(&database, &copy).map_err(|cause| explain("backup failed", &cause))?;
+    let copy = folder.join(DATABASE);
+    copies::copy(database, &copy).map_err(|cause| explain("backup failed", &cause))?;
     let after = journals(&config.database.reads_folder())?;
     for (name, mut journal) in before.into_iter().chain(after) {
-        let mut file = private_file(&unfinished.join(READS).join(name))?;
+        let mut file = private::create_file(&folder.join(READS).join(name))?;
         std::io::copy(&mut journal, &mut file)?;
         file.sync_all()?;
     }
-    File::open(&unfinished)?.sync_all()?;
-    fs::rename(&unfinished, folder)?;
-    let size = fs::metadata(folder.join(DATABASE))?.len();
-    writeln!(out, "Backed up {} to {} ({size} bytes).", database.display(), folder.display())?;
-    Ok(())
+    Ok(File::open(folder)?.sync_all()?)
 }
 
 /// Puts a backup in the place of the configured database, and verifies its audit trail.
@@ -90,13 +123,16 @@ pub fn restore(
     config: &Config,
     out: &mut impl Write,
 ) -> Result<(), Failure> {
-    let Some(backup) = options.folder.as_deref().filter(|_| !options.record_only) else {
+    let Some(given) = options.folder.as_deref().filter(|_| !options.record_only) else {
         return record_recovery(config, out);
     };
     let database = file_of(config)?;
+    let decrypt = || encrypted::decrypt(given, options.identity.as_deref(), config);
+    let plain = given.is_file().then(decrypt).transpose()?;
+    let backup = plain.as_ref().map_or(given, PlainCopy::path);
     let copy = backup.join(DATABASE);
     if !copy.is_file() {
-        return Err(format!("{} is not a backup: it has no {DATABASE}", backup.display()).into());
+        return Err(format!("{} is not a backup: it has no {DATABASE}", given.display()).into());
     }
     copies::check(&copy).map_err(|cause| explain("the backup cannot be used", &cause))?;
     if database.exists() && !options.replace {
@@ -104,7 +140,7 @@ pub fn restore(
     }
     let now = Clock::System.now();
     if let Some(folder) = database.parent() {
-        fs::create_dir_all(folder)?;
+        private::create_folder(folder)?;
     }
     let former = copies::put_back(&copy, &database, &aside(&database, now))
         .map_err(|cause| match cause.is_damage() {
@@ -113,18 +149,20 @@ pub fn restore(
         })?;
     if let Some(former) = former {
         writeln!(out, "The former database is now {}.", former.display())?;
+        make_private(&former, 0o600, out)?;
     }
     let reads = config.database.reads_folder();
     if reads.exists() {
         fs::rename(&reads, aside(&reads, now))?;
+        make_private(&aside(&reads, now), 0o700, out)?;
     }
-    private_folder(&reads)?;
+    private::create_folder(&reads)?;
     for (name, mut journal) in journals(&backup.join(READS))? {
-        let mut file = private_file(&reads.join(name))?;
+        let mut file = private::create_file(&reads.join(name))?;
         std::io::copy(&mut journal, &mut file)?;
         file.sync_all()?;
     }
-    writeln!(out, "Restored {} from {}.", database.display(), backup.display())?;
+    writeln!(out, "Restored {} from {}.", database.display(), given.display())?;
     verify::restored(backup, config, out)
 }
 
@@ -173,12 +211,10 @@ fn aside(path: &Path, now: DateTime<Utc>) -> PathBuf {
     PathBuf::from(format!("{}.replaced-{}", path.display(), now.format("%Y%m%dT%H%M%SZ")))
 }
 
-fn private_folder(path: &Path) -> std::io::Result<()> {
-    fs::DirBuilder::new().recursive(true).mode(0o700).create(path)
-}
-
-fn private_file(path: &Path) -> std::io::Result<File> {
-    File::options().write(true).create(true).truncate(true).mode(0o600).open(path)
+/// Only the owner can change a mode, and the restore must not stop half way for that.
+fn make_private(path: &Path, mode: u32, out: &mut impl Write) -> std::io::Result<()> {
+    fs::set_permissions(path, Permissions::from_mode(mode))
+        .or_else(|cause| writeln!(out, "Warning: {} keeps its mode: {cause}.", path.display()))
 }
 
 pub(super) fn explain(what: &str, cause: &dyn std::error::Error) -> String {

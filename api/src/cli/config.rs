@@ -11,7 +11,7 @@ use permanence_service::rules;
 use permanence_store::Store;
 use permanence_store::audit::read_journal::ReadJournal;
 
-use super::{Failure, rulebooks};
+use super::{Failure, backup, rulebooks, secrets};
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -33,7 +33,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
         Mode::Production => "production",
         Mode::Development => "development",
     };
-    let (mut loaded, mut warnings) = (None, Vec::new());
+    let (mut loaded, mut warnings) = (None, secrets::open_files(config));
     let parts = [
         (
             "configuration",
@@ -46,7 +46,11 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
     ];
     let mut failed = 0;
     let mail = config.mail.is_on().then(|| ("mail", mail(config)));
-    for (part, outcome) in parts.into_iter().chain(mail) {
+    let has_database = parts.iter().any(|(part, outcome)| *part == "database" && outcome.is_ok());
+    let secrets = secrets::checked(config, has_database).map(|outcome| ("secrets", outcome));
+    let backups = backup::encryption(config, &[], &[]).transpose();
+    let backups = backups.map(|found| ("backups", found.map(|_| "encrypted with age".to_owned())));
+    for (part, outcome) in parts.into_iter().chain(mail).chain(secrets).chain(backups) {
         match outcome {
             Ok(found) => writeln!(out, "ok      {part}: {found}")?,
             Err(cause) => {

@@ -67,7 +67,7 @@ pub fn run(options: &Options, file: Option<&Path>, out: &mut impl Write) -> Resu
     let folder = options.folder.clone().unwrap_or_else(|| {
         std::env::temp_dir().join(format!("permanence-demo-{}", std::process::id()))
     });
-    std::fs::create_dir_all(&folder).map_err(|cause| {
+    permanence_store::private::create_folder(&folder).map_err(|cause| {
         format!(
             "the folder {} cannot be used ({cause}); choose another with --folder",
             folder.display()

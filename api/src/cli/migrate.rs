@@ -16,6 +16,18 @@ pub fn run(database: &str, out: &mut impl Write) -> Result<(), StoreError> {
     for version in applied {
         writeln!(out, "Applied {version}.")?;
     }
+    match migrations::remove_old_traces(database) {
+        Ok(false) => {}
+        Ok(true) => {
+            writeln!(out, "Rebuilt the database file, so that it has no traces of deleted data.")?
+        }
+        Err(cause) => writeln!(
+            out,
+            "Warning: the database file still has traces of deleted data, such as imported files ({}). Removing them needs \
+            free space of its size both beside it and in the temporary folder. The next `permanence migrate` tries again.",
+            with_causes(&cause)
+        )?,
+    }
     // The caller's thread may have a runtime already.
     let recorded = std::thread::scope(|scope| scope.spawn(|| record_changes(database)).join());
     match recorded.unwrap_or(Err(StoreError::Abandoned))? {

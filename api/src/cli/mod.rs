@@ -17,6 +17,7 @@ mod remote;
 pub mod report;
 pub mod rulebook;
 pub(crate) mod rulebooks;
+pub mod secrets;
 pub mod serve;
 pub mod token;
 pub mod verify;
@@ -69,6 +70,8 @@ enum Command {
     Restore(backup::RestoreOptions),
     /// Work on a council's rulebook
     Rulebook(rulebook::Options),
+    /// Work on the secrets that `secrets.key_file` protects
+    Secrets(secrets::Options),
     /// Start the server; SIGHUP reloads the councils' rules
     Serve(Rulebooks),
     /// Perform scheduled tasks
@@ -129,6 +132,7 @@ fn run(cli: &Cli) -> Result<(), Failure> {
         Command::Report(options) => report::run(options, config()?, &mut stdout()),
         Command::Restore(options) => backup::restore(options, &config()?, &mut stdout()),
         Command::Rulebook(options) => rulebook::run(options, config()?, &mut stdout()),
+        Command::Secrets(options) => secrets::run(options, &config()?, &mut stdout()),
         Command::Serve(rulebooks) => {
             let config = config()?;
             if !rulebooks.files.is_empty() && !config.is_development() {

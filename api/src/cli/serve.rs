@@ -10,7 +10,7 @@ use tokio::signal::unix::{SignalKind, signal};
 use tracing_subscriber::EnvFilter;
 
 use super::rulebooks::compile;
-use super::{Failure, reload};
+use super::{Failure, reload, secrets};
 use crate::server::build_server;
 
 /// Serves requests until SIGTERM or SIGINT, then lets open requests finish and moves their reads to the audit trail.
@@ -42,6 +42,7 @@ pub(super) fn run_with(
             );
         }
         let services = state.services.clone();
+        secrets::protect(&state.config, &services).await?;
         actix_web::rt::spawn(reload::on_signal(hangup, services.clone(), state.config.clone(), read));
         let server = build_server(state, listener)?;
         permanence_service::return_free_memory();
