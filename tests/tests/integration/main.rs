@@ -35,6 +35,7 @@ mod recorded;
 mod reference;
 mod rulebook_commands;
 mod rulebook_files;
+mod secrets;
 mod several_panels;
 mod ssd_extracts;
 mod store;

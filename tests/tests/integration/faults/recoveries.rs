@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 use super::postgres_cluster::{Cluster, programs};
 use crate::databases::TestDatabase;
 use crate::panel_journey::Day;
+use crate::support::receiver::Receiver;
 use crate::support::{NOW, Process, TestApp, councils, wait_until};
-use crate::systems::receiver::Receiver;
 
 const PRIVATE: (&str, &str) = ("PERMANENCE__WEBHOOKS__ALLOW_PRIVATE_ADDRESSES", "true");
 const RECOVERY: &str = "permanence.recovery.created";

@@ -9,8 +9,8 @@ use serde_json::{Map, Value, json};
 use super::{items, text};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
+use crate::support::receiver::Receiver;
 use crate::support::{NOW, TestApp, councils};
-use crate::systems::receiver::Receiver;
 
 const DERBY: &str = "/v1/councils/derby";
 

@@ -7,6 +7,7 @@ mod demo;
 mod pdf;
 mod process;
 mod random;
+pub mod receiver;
 mod request;
 pub mod smtp;
 mod spec;

@@ -11,9 +11,9 @@ use serde_json::{Value, json};
 use standardwebhooks::Webhook;
 
 use super::provider::Provider;
-use super::receiver::{Delivered, Receiver};
 use crate::faults::postgres_cluster::Cluster;
 use crate::panel_journey::the_return;
+use crate::support::receiver::{Delivered, Receiver};
 use crate::support::{Asked, Process, Random, wait_until};
 
 /// The papers that Derby requires for a match.

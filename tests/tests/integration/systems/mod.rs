@@ -7,5 +7,4 @@ mod external_refs;
 mod journey;
 mod provider;
 mod proxies;
-pub mod receiver;
 mod webhooks;

@@ -13,8 +13,8 @@ use reqwest::Method;
 use rustls::pki_types::PrivateKeyDer;
 use serde_json::{Value, json};
 
-use super::receiver::Receiver;
 use crate::auth::provider::{Provider, SigningKey};
+use crate::support::receiver::Receiver;
 use crate::support::{Answered, Process, wait_until};
 
 /// A server that handles each connection like this.

@@ -7,10 +7,10 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use standardwebhooks::Webhook;
 
-use super::receiver::{Delivered, Receiver};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
 use crate::panel_journey::Day;
+use crate::support::receiver::{Delivered, Receiver};
 use crate::support::{NOW, Process, TestApp, councils, wait_until};
 
 const PRIVATE: (&str, &str) = ("PERMANENCE__WEBHOOKS__ALLOW_PRIVATE_ADDRESSES", "true");
