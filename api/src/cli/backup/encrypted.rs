@@ -56,6 +56,7 @@ pub(crate) fn encryption(
 }
 
 /// The error does not quote the text, because it can be a private key.
+#[allow(deprecated, reason = "the `age` of Debian has only keys of this kind")]
 fn recipient(text: &str, place: &str) -> Result<Box<dyn Recipient>, String> {
     if let Ok(key) = text.parse::<age::x25519::Recipient>() {
         return Ok(Box::new(key));

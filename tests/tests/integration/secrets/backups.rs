@@ -1,4 +1,5 @@
 //! Backups that are encrypted with `age`.
+#![allow(deprecated, reason = "the `age` of Debian has only keys of this kind")]
 
 use std::path::Path;
 
