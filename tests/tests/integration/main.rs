@@ -33,6 +33,7 @@ mod policy;
 mod recommending;
 mod recorded;
 mod reference;
+mod retention;
 mod rulebook_commands;
 mod rulebook_files;
 mod secrets;

@@ -6,8 +6,8 @@ use serde_json::Value;
 
 use crate::history::service::pointer_to;
 
-/// Records that may be withheld as a whole: legal advice, and who has access to a restricted case.
-const RESTRICTED_KINDS: [&str; 2] = ["legal_advice", "case_access"];
+/// Records that may be withheld as a whole: legal advice, who has access to a restricted case, and holds.
+const RESTRICTED_KINDS: [&str; 3] = ["legal_advice", "case_access", "hold"];
 
 /// Members that may be withheld.
 const RESTRICTED: [&str; 2] = ["advice", "privileged"];

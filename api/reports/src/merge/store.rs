@@ -1,6 +1,6 @@
 //! Reads every record of a case, and notes which case a duplicate belongs to.
 //!
-//! A test requires each table with a `case_id` here. Only the audit log and the issues of imports keep the duplicate's id.
+//! A test requires each table with a `case_id` here. Only the audit log, holds, redactions and the issues of imports keep the duplicate's id.
 
 use diesel::prelude::*;
 use diesel::sql_types::{Bool, Text};

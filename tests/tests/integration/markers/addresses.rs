@@ -51,6 +51,7 @@ async fn follow(council: &str, get: impl Fn(&str) -> Asked) -> BTreeSet<String> 
                     && record["items"].is_array()
             }
             "calendar_feed" | "webhook" => record["items"].is_array(),
+            "hold" => record["retention"].is_object() || record["plugin"].is_object(),
             "letter_template" => record["text"].is_string(),
             "rulebook" | "recovery" | "emergency_access" => record["plugin"].is_object(),
             _ => path.ends_with(id) && answer.text.contains(id),

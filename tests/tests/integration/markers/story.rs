@@ -196,7 +196,7 @@ impl Planter<'_> {
             Some(Right::LegalAdvice) => Some(Right::PrivilegedRead),
             Some(Right::ExceptionsWrite | Right::TrackersWrite) => Some(Right::ExceptionsRead),
             Some(Right::FormsWrite) => Some(Right::FormsRead),
-            Some(Right::AccessManage) => Some(Right::AccessManage),
+            Some(right @ (Right::AccessManage | Right::RetentionManage)) => Some(right),
             _ => None,
         };
         let word = format!("Mark{child}{}", self.world.markers.len());

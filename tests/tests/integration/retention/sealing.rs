@@ -1,0 +1,142 @@
+use permanence_api::auth::Role;
+use serde_json::{Value, json};
+
+use super::{CLIENT, Council, HEAD, NEXT_WEEK, episode, id};
+use crate::on_both_databases;
+use crate::support::NOW;
+
+const AUTOMATIC: &[(&str, &str)] = &[("SEALING", "automatic")];
+const ADOPTED: Option<(&str, &str)> = Some(("2026-02-10", "E11"));
+
+const HEADER: &str = "CHILD,SEX,DOB\nOLD,1,01/02/2019\nNEW,2,01/02/2021\n";
+const EPISODES: &str = "CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC\n\
+    OLD,01/05/2024,S,E1,N1,A6,PR1,05/06/2025,E11\nNEW,01/05/2024,S,E1,N1,A6,PR1,10/02/2026,E12\n";
+const DECISIONS: &str = "CHILD,DATE_PLACED,DATE_PLACED_CEASED,REASON_PLACED_CEASED\n\
+    OLD,01/05/2024,,\nNEW,01/05/2024,,\n";
+const RETURN: [(&str, &str); 3] =
+    [("header.csv", HEADER), ("episodes.csv", EPISODES), ("placed_for_adoption.csv", DECISIONS)];
+
+/// The cases whose sealing is proposed to this role.
+async fn proposed(council: &Council, role: Role) -> Vec<Value> {
+    let tasks = council.items(role, "/tasks?mine=true&limit=200").await;
+    let own = tasks.iter().map(|task| &task["followUp"]);
+    own.filter(|it| it["code"] == "seal_adopted_case").map(|it| it["caseId"].clone()).collect()
+}
+
+async fn is_restricted(council: &Council, case: &str) -> bool {
+    let found = council.get(HEAD, &format!("/cases/{case}/restriction")).await;
+    found.expect(200).json()["restricted"] == true
+}
+
+on_both_databases!(
+    async fn a_task_proposes_sealing_while_it_is_needed(database: &TestDatabase) {
+        let council = Council::new(database).await;
+        let case = council.case("CH-1", Some("2020-05-04")).await;
+        // This restriction and its end had nothing to do with the adoption.
+        let earlier = Council::with(database, "2025-09-01T09:00:00Z", &[]).await;
+        earlier.restrict(&case, true).await;
+        earlier.restrict(&case, false).await;
+        let wrong = council.episode(&case, "2024-01-10", ADOPTED).await;
+        assert_eq!(proposed(&council, HEAD).await, [case.as_str()]);
+        assert!(proposed(&council, Role::SocialWorker).await.is_empty());
+        council.withdraw(&wrong).await;
+        assert!(proposed(&council, HEAD).await.is_empty());
+
+        council.episode(&case, "2024-01-11", ADOPTED).await;
+        council.put(&format!("/cases/{case}/closure"), json!({ "reason": "Left care." })).await;
+        assert_eq!(proposed(&council, HEAD).await, [case.as_str()]);
+        council.restrict(&case, true).await;
+        let actions = council.items(Role::SocialWorker, &format!("/actions?caseId={case}")).await;
+        let own = actions.iter().filter(|it| it["code"] == "seal_adopted_case");
+        let ends: Vec<&Value> = own.map(|it| &it["details"]["cancelledBecause"]).collect();
+        assert_eq!(ends, ["no_longer_needed"; 2]);
+
+        council.restrict(&case, false).await;
+        let later = Council::with(database, NEXT_WEEK, &[]).await;
+        assert!(proposed(&later, HEAD).await.is_empty());
+    }
+
+    async fn automatic_sealing_leaves_doubtful_cases_to_a_person(database: &TestDatabase) {
+        let council = Council::with(database, NOW, &[("SEALING", "off")]).await;
+        let case = council.case("CH-1", Some("2020-05-04")).await;
+        council.episode(&case, "2024-01-10", ADOPTED).await;
+        let back = council.case("CH-2", Some("2015-05-04")).await;
+        council.episode(&back, "2016-01-10", Some(("2018-02-12", "E12"))).await;
+        council.episode(&back, "2025-11-10", None).await;
+        let undated = council.case("CH-3", Some("2020-05-04")).await;
+        council.put(&format!("/cases/{undated}/closure"), json!({ "reason": "Adopted." })).await;
+        assert!(proposed(&council, HEAD).await.is_empty());
+        assert!(!is_restricted(&council, &case).await);
+
+        let council = Council::with(database, NOW, AUTOMATIC).await;
+        let mut found = proposed(&council, HEAD).await;
+        found.sort_by_key(Value::to_string);
+        assert_eq!(found, [back, undated]);
+        let history = format!("/cases/{case}/history");
+        council.get(Role::PanelAdministrator, &history).await.expect(404);
+        council.get(Role::SocialWorker, &history).await.expect(200);
+        let events = council.items(CLIENT, &format!("/events?caseId={case}")).await;
+        assert_eq!(events.last().unwrap()["data"]["restricted"], true);
+
+        council.restrict(&case, false).await;
+        let later = Council::with(database, NEXT_WEEK, AUTOMATIC).await;
+        assert_eq!(proposed(&later, HEAD).await.len(), 2);
+        assert!(!is_restricted(&later, &case).await);
+    }
+
+    async fn a_first_import_proposes_only_recent_adoptions(database: &TestDatabase) {
+        let council = Council::new(database).await;
+        let import = council.import(&RETURN).await;
+        let new = id(&council.items(HEAD, "/cases?reference=NEW").await[0]);
+        assert_eq!(proposed(&council, HEAD).await, [new]);
+        assert_eq!(council.references(HEAD, "adopted=true").await, ["NEW", "OLD"]);
+
+        let reason = json!({ "reason": "The wrong files." });
+        council.post(CLIENT, &format!("{import}/undo"), reason).await.expect(202);
+        council.succeeds(&import, "/undo/status").await;
+        assert!(proposed(&council, HEAD).await.is_empty());
+    }
+
+    async fn a_sealed_child_is_still_counted_and_imported(database: &TestDatabase) {
+        let council = Council::with(database, NOW, AUTOMATIC).await;
+        council.import(&RETURN).await;
+        let figures = async || {
+            let report = council.get(HEAD, "/reports/national_measures").await.expect(200).json();
+            let groups = report["groups"].as_array().unwrap().iter();
+            let all = groups.flat_map(|group| group["figures"].as_array().unwrap());
+            all.map(|figure| json!([figure["code"], figure["value"]])).collect::<Vec<_>>()
+        };
+        let before = figures().await;
+        assert!(before.iter().any(|figure| figure[1] == 2), "{before:?}");
+
+        assert!(proposed(&council, HEAD).await.is_empty());
+        assert!(council.references(HEAD, "adopted=true").await.is_empty());
+        assert_eq!(figures().await, before);
+        assert_eq!(council.get(CLIENT, "/exports/csc-adoptions").await.json()["complete"], false);
+        let rows = council.get(CLIENT, "/exports/ssd-permanence").await;
+        assert_eq!(rows.header("export-complete"), "false");
+
+        let more = format!("{HEADER}NEXT,1,01/02/2022\n");
+        let episodes = format!("{EPISODES}NEXT,01/02/2026,S,C2,N1,U6,PR1,,\n");
+        council.import(&[("header.csv", &more), ("episodes.csv", &episodes)]).await;
+        assert_eq!(council.references(HEAD, "").await, ["NEXT"]);
+    }
+
+    async fn a_synced_adoption_is_sealed(database: &TestDatabase) {
+        let council = Council::with(database, NOW, AUTOMATIC).await;
+        let sync = async |end| {
+            let mut event = episode("2024-01-10", end);
+            event["id"] = json!("311");
+            let child = json!({ "id": "5230", "reference": "CH-1", "dateOfBirth": "2020-05-04", "careEvents": [event] });
+            let path = "/external/case_system/cases";
+            council.post(CLIENT, path, json!({ "cases": [child] })).await.expect(200);
+            proposed(&council, HEAD).await;
+        };
+        sync(None).await;
+        let case = id(&council.items(HEAD, "/cases").await[0]);
+        for _ in 0..2 {
+            sync(ADOPTED).await;
+            assert!(is_restricted(&council, &case).await);
+        }
+    }
+);
