@@ -20,17 +20,18 @@ use crate::sittings::waiting::fill_places_in_txn;
 /// The reason for the status of these bookings, and for the cancellation of tasks.
 pub(super) const CASE_CLOSED: &str = "case_closed";
 
-/// Defers the bookings of closed cases, for the case and the sitting of a filter.
+/// Defers the bookings of closed cases, for the case and the sitting of a filter. Returns whether there were any.
 pub(super) async fn settle(
     context: &CouncilContext,
     filter: &BookingFilter,
-) -> Result<(), ServiceError> {
+) -> Result<bool, ServiceError> {
     let council = &context.caller.council;
     let read = async |conn: &mut Conn| bookings_of_closed_cases(conn, council, filter).await;
-    for id in context.services.store.read(read).await? {
-        defer(context, id).await?;
+    let ids = context.services.store.read(read).await?;
+    for id in &ids {
+        defer(context, *id).await?;
     }
-    Ok(())
+    Ok(!ids.is_empty())
 }
 
 /// Whether a booking was deferred because its case was closed.

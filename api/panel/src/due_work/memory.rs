@@ -15,6 +15,20 @@ use crate::bookings::record::Booking;
 /// Number of bookings on past sittings that are kept.
 const MAX_FINAL: usize = 100_000;
 
+/// Records of the council on which the due work of no booking depends.
+pub(super) const APART: [&str; 10] = [
+    "calendar_feed",
+    "emergency_access",
+    "hold",
+    "import",
+    "import_undo",
+    "letter_template",
+    "panel_member",
+    "person",
+    "redaction",
+    "webhook",
+];
+
 pub(super) struct Memory<'a> {
     context: &'a CouncilContext,
     as_of: NaiveDate,
@@ -33,7 +47,9 @@ impl<'a> Memory<'a> {
         let since = context.services.settled.seq(&context.caller.council, as_of);
         let mark = context
             .work()
-            .list(async move |conn, caller| changes_since(conn, &caller.council, since, &[]).await)
+            .list(async move |conn, caller| {
+                changes_since(conn, &caller.council, since, &APART).await
+            })
             .await?;
         Ok(Self { context, as_of, mark: Some(mark) })
     }

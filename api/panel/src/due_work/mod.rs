@@ -11,6 +11,7 @@ pub(crate) mod item;
 mod memory;
 mod minutes;
 pub(crate) mod overdue;
+mod status;
 mod store;
 
 use chrono::NaiveDate;
@@ -69,6 +70,7 @@ pub async fn catch_up(
         Extent::Status | Extent::All => context.services.today(),
     };
     let (case_id, sitting_id) = match about {
+        About::Council if extent == Extent::Status => return status::settle(context).await,
         About::Council => (None, None),
         About::Case(id) => (Some(id), None),
         About::Sitting(id) => (None, Some(id)),

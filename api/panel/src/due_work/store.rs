@@ -33,6 +33,24 @@ pub(super) async fn case_ids(
     Ok(on!(conn, load(cases::table.filter(cases::council.eq(council.as_str())).select(cases::id)))?)
 }
 
+/// Those of these cases that have an active booking.
+pub(super) async fn booked_cases(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[CaseId],
+) -> Result<Vec<CaseId>, StoreError> {
+    if ids.is_empty() {
+        return Ok(Vec::new());
+    }
+    let booked = bookings::table
+        .filter(bookings::council.eq(council.as_str()))
+        .filter(bookings::case_id.eq_any(ids))
+        .filter(is_active())
+        .select(bookings::case_id)
+        .distinct();
+    Ok(on!(conn, load(booked))?)
+}
+
 /// The day and the status of these sittings.
 pub(super) async fn sitting_days(
     conn: &mut Conn,
