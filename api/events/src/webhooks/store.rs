@@ -4,7 +4,7 @@ use chrono::{DateTime, Utc};
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::{ServerId, WebhookId};
-use permanence_store::schema::{webhook_states, webhooks};
+use permanence_store::schema::{audit_heads, webhook_deliveries, webhook_states, webhooks};
 use permanence_store::{
     Conn, Moment, Prepared, Row as _, StoreError, Tx, code_fields, on, page_by_id, row,
 };
@@ -140,6 +140,44 @@ pub async fn webhook_list_active(
         )
     )?;
     Ok(rows.into_iter().map(|(webhook, state)| (webhook, state.into())).collect())
+}
+
+/// How far an active webhook has got.
+#[derive(diesel::Queryable)]
+pub(super) struct Progress {
+    pub council: String,
+    pub id: WebhookId,
+    pub position: i64,
+    /// The end of its council's audit trail.
+    pub head: i64,
+    /// Whether a delivery is to be repeated now.
+    pub repeats: bool,
+}
+
+/// The active webhooks of all councils, in one query.
+pub(super) async fn webhook_progress(
+    conn: &mut Conn,
+    now: DateTime<Utc>,
+) -> Result<Vec<Progress>, StoreError> {
+    let due = webhook_deliveries::table
+        .filter(webhook_deliveries::council.eq(webhooks::council))
+        .filter(webhook_deliveries::webhook_id.eq(webhooks::id))
+        .filter(webhook_deliveries::next_at.le(Moment::new(now)));
+    let of_webhook = webhook_states::council
+        .eq(webhooks::council)
+        .and(webhook_states::webhook_id.eq(webhooks::id));
+    let active = webhooks::table
+        .inner_join(webhook_states::table.on(of_webhook))
+        .inner_join(audit_heads::table.on(audit_heads::council.eq(webhooks::council)))
+        .filter(webhooks::status.eq(WebhookStatus::Active.as_str()))
+        .select((
+            webhooks::council,
+            webhooks::id,
+            webhook_states::position,
+            audit_heads::seq,
+            diesel::dsl::exists(due),
+        ));
+    Ok(on!(conn, load(active))?)
 }
 
 /// The state of a webhook, if this server has claimed it.

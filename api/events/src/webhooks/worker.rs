@@ -25,8 +25,8 @@ use super::record::{Delivery, DeliveryStatus, Webhook, WebhookState, WebhookStat
 use super::sender::{Outcome, Sender};
 use super::service::withhold;
 use super::store::{
-    webhook_get, webhook_list_active, webhook_state_in_txn, webhook_state_update_in_txn,
-    webhook_update_in_txn,
+    webhook_get, webhook_list_active, webhook_progress, webhook_state_in_txn,
+    webhook_state_update_in_txn, webhook_update_in_txn,
 };
 use super::store_deliveries::{delivery_next_due, delivery_put_in_txn};
 use crate::views::EventView;
@@ -85,9 +85,7 @@ struct Next {
 impl Worker {
     /// Starts a task for each webhook that has something to do.
     async fn look(self: &Rc<Self>) -> Result<(), ServiceError> {
-        let councils: Vec<CouncilCode> =
-            self.services.latest().councils.iter().map(|council| council.code().clone()).collect();
-        for council in councils {
+        for council in self.councils_with_work().await? {
             let now = Clock::System.now();
             let read = async |conn: &mut Conn| webhook_list_active(conn, &council).await;
             let active = self.services.store.read::<_, StoreError, _>(read).await?;
@@ -120,6 +118,18 @@ impl Worker {
             tracing::error!(target: LOG_TARGET, webhook = %id, "this server cannot sign for the webhook; give all servers the same `secrets.key_file`, and restart");
         }
         opened
+    }
+
+    /// The councils of this server with a webhook that has a new event to examine or a delivery to repeat.
+    async fn councils_with_work(&self) -> Result<HashSet<CouncilCode>, ServiceError> {
+        let read = async |conn: &mut Conn| webhook_progress(conn, Clock::System.now()).await;
+        let all = self.services.store.read::<_, StoreError, _>(read).await?;
+        let (councils, examined) = (self.services.latest().councils, self.examined.borrow());
+        let with_work = all.iter().filter(|it| {
+            it.repeats
+                || it.head > it.position.max(examined.get(&it.id).copied().unwrap_or_default())
+        });
+        Ok(with_work.filter_map(|it| Some(councils.get(&it.council)?.code().clone())).collect())
     }
 
     /// Sends what there is for a webhook, until there is no more or an attempt fails.
