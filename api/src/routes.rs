@@ -28,6 +28,7 @@ pub fn configure(routes: &mut Routes) {
         .configure(cases::care_events::routes::configure)
         .configure(reports::facts::routes::configure)
         .configure(events::routes_audit::configure)
+        .configure(reports::verification::routes::configure)
         .configure(events::routes::configure)
         .configure(events::webhooks::routes::configure)
         .configure(events::webhooks::routes_deliveries::configure)

@@ -3,15 +3,15 @@
 use chrono::{DateTime, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
-use permanence_http::{About, Json, Listing, Page, Query, Reply, Routes};
+use permanence_http::{About, Listing, Page, Query, Reply, Routes};
+use permanence_service::audit::checkpoint::hex;
 use permanence_service::audit::service;
-use permanence_service::audit::service::ChainCheck;
 use permanence_store::audit::AuditFilter;
 use permanence_store::audit::record::AuditEvent;
 use uuid::Uuid;
 
 pub fn configure(routes: &mut Routes) {
-    routes.add(list_audit_events).add(verify_audit_chain);
+    routes.add(list_audit_events);
 }
 
 /// Filters for audit events.
@@ -84,23 +84,6 @@ pub struct AuditEventView {
     pub hash: String,
 }
 
-/// Result of verifying a hash chain.
-#[dto]
-pub struct AuditChainView {
-    /// Whether no event is missing or altered.
-    pub intact: bool,
-    /// Number of valid events from the start of the chain.
-    #[schema(minimum = 0, example = 4711)]
-    pub good_count: i64,
-    /// Position of the first missing or altered event; null if there is none.
-    #[schema(minimum = 1, example = 4712)]
-    pub broken_at_seq: Option<i64>,
-    /// Hash of the last valid event, in hexadecimal. Store it elsewhere to compare it with later results.
-    #[rule(len(64, 64))]
-    #[schema(example = "2c26b46b68ffc68ff99b453c1d30413413422d706483bfa0f98a5e886266e7ae")]
-    pub head_hash: Option<String>,
-}
-
 impl From<AuditEvent> for AuditEventView {
     fn from(event: AuditEvent) -> Self {
         Self {
@@ -116,17 +99,6 @@ impl From<AuditEvent> for AuditEventView {
             case_id: event.case_id.map(Into::into),
             request_id: event.request_id,
             hash: hex(&event.hash),
-        }
-    }
-}
-
-impl From<ChainCheck> for AuditChainView {
-    fn from(check: ChainCheck) -> Self {
-        Self {
-            intact: check.broken_at.is_none(),
-            good_count: check.good,
-            broken_at_seq: check.broken_at,
-            head_hash: check.head.map(|head| hex(&head.hash)),
         }
     }
 }
@@ -156,18 +128,4 @@ async fn list_audit_events(
         service::list(who.services(), &who.caller(), filter, after, newest_first, query.limit)
             .await?;
     listing.page(events.into_iter().map(AuditEventView::from), next).map(About::no_case)
-}
-
-/// Verify the audit chain
-///
-/// Recomputes every hash of the council's chain.
-/// If an event was altered outside the service, the first event that does not match is reported.
-#[op(get "/v1/councils/{council}/audit-chain", tag = "Audit")]
-async fn verify_audit_chain(who: Authz<scope::AuditRead>) -> Reply<Json<AuditChainView>> {
-    let check = service::verify(who.services(), &who.caller()).await?;
-    Ok(Json(check.into()))
-}
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }

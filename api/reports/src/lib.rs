@@ -9,3 +9,4 @@ pub mod history;
 pub mod merge;
 pub mod overview;
 pub mod pack;
+pub mod verification;

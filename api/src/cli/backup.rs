@@ -100,6 +100,7 @@ pub fn back_up(
 /// Writes the files of a backup into an empty folder.
 fn write_folder(database: &Path, config: &Config, folder: &Path) -> Result<(), Failure> {
     private::create_folder(&folder.join(READS))?;
+    verify::add_checkpoints(database, folder)?;
     // The server can remove a journal whose lines are in the database. An open file stays complete.
     let before = journals(&config.database.reads_folder())?;
     let copy = folder.join(DATABASE);

@@ -158,6 +158,7 @@ fn configuration(options: &Options, file: Option<&Path>, folder: &Path) -> Resul
         ("MODE", "development".to_owned()),
         ("DATABASE__URL", options.database.clone().unwrap_or_else(|| own("permanence.db"))),
         ("DATABASE__READS", own("reads")),
+        ("DATABASE__CHECKPOINTS", String::new()),
         ("AUTH__DEVELOPMENT_KEY", own("development-key.pem")),
         ("SERVER__PORT", options.port.to_string()),
         // The due work would change the records that people look at.

@@ -49,6 +49,8 @@ enum Command {
     AppendPaper { first: u32 },
     /// Copy an SQLite database, also while the server works
     Backup(backup::BackupOptions),
+    /// Print a checkpoint of each council's audit trail, to keep elsewhere
+    Checkpoint,
     /// Check the configuration and everything that it names
     Config(config::Options),
     /// Read the workbook on standard input; the program starts this itself
@@ -84,8 +86,8 @@ enum Command {
     Plugin(plugin::Options),
     /// Create an access token with the development key
     Token(token::Options),
-    /// Verify the audit trail of every council in the database
-    Verify,
+    /// Verify the audit trail and the records of every council in the database
+    Verify(verify::Options),
 }
 
 /// Loads the configuration and applies the settings of the whole process, such as bank holidays.
@@ -122,6 +124,7 @@ fn run(cli: &Cli) -> Result<(), Failure> {
     match &cli.command {
         Command::AppendPaper { first } => isolated::paper(*first),
         Command::Backup(options) => backup::back_up(options, &config()?, &mut stdout()),
+        Command::Checkpoint => verify::checkpoint(&config()?, &mut stdout()),
         Command::Config(options) => config::run(options, &config()?, &mut stdout()),
         Command::ConvertWorkbook => isolated::workbook(),
         Command::Coverage(options) => coverage::run(options, &config()?, &mut stdout()),
@@ -149,6 +152,6 @@ fn run(cli: &Cli) -> Result<(), Failure> {
         Command::Openapi(options) => openapi::run(options),
         Command::Plugin(options) => plugin::run(options, &mut stdout()),
         Command::Token(options) => token::run(options, &config()?, &mut stdout()),
-        Command::Verify => verify::verify(&config()?, &mut stdout()),
+        Command::Verify(options) => verify::run(options, &config()?, &mut stdout()),
     }
 }

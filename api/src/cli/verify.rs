@@ -1,27 +1,235 @@
-//! `permanence verify`: checks the audit trail of every council in the database.
+//! `permanence verify` and `permanence checkpoint`: the audit trail of every council in the database.
 
+use std::collections::BTreeSet;
 use std::io::Write;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-use permanence_service::audit::service::verify_chain;
+use clap::Args;
+use permanence_core::CouncilCode;
+use permanence_reports::verification::record::{RowFault, Verified};
+use permanence_reports::verification::service::{self, Wanted};
+use permanence_service::audit::checkpoint::{Checkpoint, Found};
 use permanence_service::config::Config;
-use permanence_store::audit::audit_councils;
-use permanence_store::{Conn, Location, Store, StoreError};
+use permanence_store::audit::bounds::audit_councils_to_verify;
+use permanence_store::audit::{audit_councils, audit_head};
+use permanence_store::clock::Clock;
+use permanence_store::{Conn, Location, Store, StoreError, contents};
 
 use super::Failure;
 use super::backup::explain;
+
+/// The file in a backup with the checkpoints of that moment.
+const CHECKPOINTS: &str = "checkpoints.txt";
+
+/// Options of `permanence verify`.
+#[derive(Debug, Default, Args)]
+pub struct Options {
+    /// Also check that every checkpoint in this file is in the audit trail; can be repeated
+    #[arg(long, value_name = "FILE")]
+    checkpoint: Vec<PathBuf>,
+    /// Verify only the events since the last checkpoint in this file, and no records; then add a checkpoint to it
+    #[arg(long = "continue", value_name = "FILE")]
+    continued: Option<PathBuf>,
+}
 
 /// The schema of the database is not that of this program.
 #[derive(Debug, thiserror::Error)]
 #[error("the audit trail was not verified: {0}")]
 struct OtherVersion(String);
 
-/// Verifies the audit trail of every council in the database.
+/// Verifies the audit trail and the records of every council in the database.
 ///
 /// # Errors
 ///
-/// If events are missing or altered, or the database does not exist, has another version or cannot be used.
+/// If events or records are missing or altered, or the database does not exist, has another version or cannot be used.
 pub fn verify(config: &Config, out: &mut impl Write) -> Result<(), Failure> {
+    run(&Options::default(), config, out)
+}
+
+/// The same with checkpoints.
+pub(super) fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(), Failure> {
+    let faults = check(options, config, out)?;
+    broken(faults.councils)
+}
+
+/// Verifies the database that was just restored from a folder. Only a broken chain is an error: the backup may be the best there is.
+pub(super) fn restored(
+    backup: &Path,
+    config: &Config,
+    out: &mut impl Write,
+) -> Result<(), Failure> {
+    let own = Some(backup.join(CHECKPOINTS)).filter(|file| file.exists());
+    if let Some(Err(why)) = own.as_deref().map(read) {
+        writeln!(out, "Warning: {why}.")?;
+    }
+    let checkpoint = own.into_iter().filter(|file| read(file).is_ok()).collect();
+    match check(&Options { checkpoint, continued: None }, config, out) {
+        Ok(faults) if faults.chains == 0 && faults.councils > 0 => Ok(writeln!(
+            out,
+            "Warning: the backup was restored with these faults; see docs/audit.md."
+        )?),
+        Ok(faults) => broken(faults.chains),
+        // The backup of another version is restored all the same.
+        Err(failure) => {
+            let other = failure.downcast::<OtherVersion>()?;
+            Ok(writeln!(out, "The audit trail was not verified: {}.", other.0)?)
+        }
+    }
+}
+
+fn broken(councils: usize) -> Result<(), Failure> {
+    match councils {
+        0 => Ok(()),
+        count => Err(format!("the audit trail of {count} council(s) is broken").into()),
+    }
+}
+
+#[derive(Default)]
+struct Faults {
+    /// Number of councils with any fault.
+    councils: usize,
+    /// Number of councils with a missing or altered event.
+    chains: usize,
+}
+
+fn check(options: &Options, config: &Config, out: &mut impl Write) -> Result<Faults, Failure> {
+    let mut kept = Vec::new();
+    for file in &options.checkpoint {
+        kept.extend(read(file)?);
+    }
+    let earlier = options.continued.as_deref().filter(|file| file.exists()).map(read);
+    let earlier = earlier.transpose()?.unwrap_or_default();
+    kept.extend_from_slice(&earlier);
+    with_store(config, async |store| {
+        let all = async |conn: &mut Conn| audit_councils_to_verify(conn).await;
+        let councils = store.read::<_, StoreError, _>(all).await?;
+        let mut faults = Faults::default();
+        let named = kept.iter().map(|it| &it.council).filter(|it| !councils.contains(it));
+        for council in named.collect::<BTreeSet<_>>() {
+            faults.councils += 1;
+            writeln!(out, "{council}: has a checkpoint, but is not in the database")?;
+        }
+        for council in &councils {
+            let checkpoints: Vec<_> =
+                kept.iter().filter(|it| it.council == *council).cloned().collect();
+            let (count, records) = (checkpoints.len(), options.continued.is_none());
+            let from = earlier.iter().rfind(|it| it.council == *council).cloned();
+            let found =
+                service::verify(store, council, Wanted { checkpoints, from, records }).await?;
+            for line in lines(&found, count) {
+                writeln!(out, "{council}: {line}")?;
+            }
+            faults.councils += usize::from(!found.is_intact());
+            faults.chains +=
+                usize::from(found.chain.broken_at.is_some() && !found.chain.beyond_head);
+            if let (Some(file), Some(head), true) =
+                (&options.continued, &found.chain.head, found.is_intact())
+            {
+                let added = Checkpoint::of(council, head, Clock::System.now()).append_to(file);
+                added.map_err(|cause| format!("{} cannot be written: {cause}", file.display()))?;
+            }
+        }
+        Ok(faults)
+    })
+}
+
+/// What was found in one council. An intact trail without checkpoints and redactions has one line.
+fn lines(found: &Verified, checkpoints: usize) -> Vec<String> {
+    let Verified { chain, continued_from, unmet, records } = found;
+    let state = if unmet.is_empty() { "is intact" } else { "agrees only with itself" };
+    let mut lines = vec![match (chain.broken_at, continued_from) {
+        (Some(at), _) if chain.beyond_head => format!(
+            "the head of the audit trail is missing or was moved back: the events from {at} lie beyond it"
+        ),
+        (Some(at), _) => format!("event {at} of the audit trail is missing or altered"),
+        (None, Some(from)) => {
+            format!("the audit trail {state} from event {from}, {} events", chain.good)
+        }
+        (None, None) => format!("the audit trail {state}, {} events", chain.good),
+    }];
+    if chain.redacted > 0 {
+        lines.push(format!("redactions have changed the content of {} events", chain.redacted));
+    }
+    if checkpoints > 0 && unmet.is_empty() {
+        lines.push(format!("{checkpoints} checkpoint(s) are in the audit trail"));
+    }
+    for (checkpoint, place) in unmet {
+        let name = checkpoint.position.map_or_else(|| checkpoint.hash.clone(), |it| it.to_string());
+        let time = checkpoint.at.map(|at| format!(" of {at}")).unwrap_or_default();
+        let why = match place {
+            Found::Event(_) | Found::Other => "is not in the audit trail".to_owned(),
+            Found::End => "lies beyond the end of the audit trail: events were removed, or the database was restored and has had no change since".to_owned(),
+            Found::Gap { recovered_at, last_kept } => format!(
+                "lies in the gap of a recovery: a restore or a failover before {} lost the events after {last_kept}",
+                recovered_at.format("%F %T UTC")
+            ),
+        };
+        lines.push(format!("checkpoint {name}{time} {why}"));
+    }
+    for row in records.iter().flat_map(|records| &records.differences) {
+        let fault = match row.fault {
+            RowFault::Changed => "differs from its last event",
+            RowFault::Inserted => "is not in the audit trail",
+            RowFault::Deleted => "is missing from the table",
+        };
+        lines.push(format!("{} {} {fault}", row.table, row.id));
+    }
+    lines
+}
+
+/// Reads a file of checkpoints, without its empty lines and comments.
+fn read(file: &Path) -> Result<Vec<Checkpoint>, String> {
+    let name = file.display();
+    let text =
+        std::fs::read_to_string(file).map_err(|cause| format!("{name} cannot be read: {cause}"))?;
+    let lines = text.lines().map(str::trim).zip(1..);
+    let lines = lines.filter(|(line, _)| !line.is_empty() && !line.starts_with('#'));
+    let checkpoints: Vec<Checkpoint> = lines
+        .map(|(line, number)| line.parse().map_err(|why| format!("{name}, line {number}: {why}")))
+        .collect::<Result<_, _>>()?;
+    match checkpoints.is_empty() {
+        true => Err(format!("{name} has no checkpoint")),
+        false => Ok(checkpoints),
+    }
+}
+
+/// Prints a checkpoint of each council.
+pub(super) fn checkpoint(config: &Config, out: &mut impl Write) -> Result<(), Failure> {
+    with_store(config, async |store| {
+        let all = async |conn: &mut Conn| audit_councils(conn).await;
+        for council in store.read::<_, StoreError, _>(all).await? {
+            let head = async |conn: &mut Conn| audit_head(conn, &council).await;
+            if let Some(head) = store.read(head).await?.filter(|head| head.seq > 0) {
+                writeln!(out, "{}", Checkpoint::of(&council, &head, Clock::System.now()))?;
+            }
+        }
+        Ok(())
+    })
+}
+
+/// Writes the checkpoints of an SQLite file of any format to the folder of its backup. Call it before the copy, which then has
+/// their events.
+pub(super) fn add_checkpoints(database: &Path, backup: &Path) -> Result<(), Failure> {
+    let runtime = tokio::runtime::Builder::new_current_thread().build()?;
+    let heads = match runtime.block_on(contents::heads(database)) {
+        Ok(heads) => heads,
+        Err(cause) => {
+            let warning = explain("Warning: the backup gets no checkpoints", &cause);
+            return Ok(writeln!(std::io::stderr(), "{warning}")?);
+        }
+    };
+    for (council, head) in heads.into_iter().filter(|(_, head)| head.seq > 0) {
+        let Ok(council) = CouncilCode::new(council) else { continue };
+        Checkpoint::of(&council, &head, Clock::System.now())
+            .append_to(&backup.join(CHECKPOINTS))?;
+    }
+    Ok(())
+}
+
+fn with_store<T>(
+    config: &Config,
+    work: impl AsyncFnOnce(&Store) -> Result<T, Failure>,
+) -> Result<T, Failure> {
     if let Location::Sqlite(file) = Location::parse(&config.database.url)?
         && !file.exists()
     {
@@ -29,43 +237,9 @@ pub fn verify(config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     }
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     runtime.block_on(async {
-        let store = match Store::connect(&config.database.url).await {
-            Err(StoreError::SchemaBehind(why)) => return Err(Failure::from(OtherVersion(why))),
-            other => other.map_err(|cause| explain("database", &cause))?,
-        };
-        let all = async |conn: &mut Conn| audit_councils(conn).await;
-        let mut broken = 0;
-        for council in store.read::<_, StoreError, _>(all).await? {
-            let check = verify_chain(&store, &council).await?;
-            match check.broken_at {
-                None => {
-                    writeln!(out, "{council}: the audit trail is intact, {} events", check.good)?
-                }
-                Some(at) => {
-                    broken += 1;
-                    writeln!(
-                        out,
-                        "{council}: event {at} of the audit trail is missing or altered"
-                    )?;
-                }
-            }
+        match Store::connect(&config.database.url).await {
+            Err(StoreError::SchemaBehind(why)) => Err(Failure::from(OtherVersion(why))),
+            other => work(&other.map_err(|cause| explain("database", &cause))?).await,
         }
-        match broken {
-            0 => Ok(()),
-            count => Err(format!("the audit trail of {count} council(s) is broken").into()),
-        }
-    })
-}
-
-/// Verifies the database that was just restored from the folder `_backup`.
-pub(super) fn restored(
-    _backup: &Path,
-    config: &Config,
-    out: &mut impl Write,
-) -> Result<(), Failure> {
-    // The backup of another version is restored all the same.
-    verify(config, out).or_else(|failure| match failure.downcast::<OtherVersion>() {
-        Ok(other) => Ok(writeln!(out, "The audit trail was not verified: {}.", other.0)?),
-        Err(failure) => Err(failure),
     })
 }

@@ -1,4 +1,4 @@
-//! The work that a server does beside requests: moving reads to the audit trail, due work, webhooks, mail, imports, and watched folders.
+//! The work that a server does beside requests: moving reads to the audit trail, checkpoints, due work, webhooks, mail, imports, and watched folders.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,6 +9,7 @@ use permanence_events::webhooks::worker::deliver_forever;
 use permanence_host::plugins::Council;
 use permanence_imports::folders::Watcher;
 use permanence_imports::service::Worker;
+use permanence_service::audit::checkpoint::write_checkpoint;
 use permanence_service::config::Config;
 use permanence_service::{Caller, LastSuccess, Services};
 
@@ -21,6 +22,10 @@ const FIRST_JOBS_AFTER: Duration = Duration::from_secs(60);
 /// Interval at which the queue is checked for imports that another process did not finish.
 const LOOK_FOR_IMPORTS_EVERY: Duration = Duration::from_secs(3);
 
+/// Interval between two checkpoints of the audit trail, and after one that could not be written.
+const CHECKPOINT_EVERY: Duration = Duration::from_secs(24 * 3600);
+const CHECKPOINT_AGAIN_AFTER: Duration = Duration::from_secs(3600);
+
 /// Starts the work; it stops with this runtime.
 pub(crate) fn start(config: &Config, services: &Services) -> std::io::Result<()> {
     let Services { reads, store, last_success, .. } = services.clone();
@@ -32,6 +37,7 @@ pub(crate) fn start(config: &Config, services: &Services) -> std::io::Result<()>
         let every = Duration::from_secs(config.jobs.run_every_minutes.saturating_mul(60));
         actix_web::rt::spawn(run_jobs(services.clone(), every));
     }
+    actix_web::rt::spawn(write_checkpoints(services.clone()));
     actix_web::rt::spawn(deliver_forever(services.clone()));
     if config.mail.is_on() {
         actix_web::rt::spawn(send_forever(services.clone()));
@@ -48,6 +54,20 @@ pub(crate) fn start(config: &Config, services: &Services) -> std::io::Result<()>
         std::future::pending::<()>().await;
     });
     Ok(())
+}
+
+/// Writes a checkpoint of each council at the start, and then once a day.
+async fn write_checkpoints(services: Services) {
+    loop {
+        let mut pause = CHECKPOINT_EVERY;
+        for council in services.latest().councils.iter() {
+            if let Err(cause) = write_checkpoint(&services, council.code()).await {
+                pause = CHECKPOINT_AGAIN_AFTER;
+                tracing::error!(council = %council.code(), error = &cause as &dyn std::error::Error, "the checkpoint could not be written; check database.checkpoints");
+            }
+        }
+        tokio::time::sleep(pause).await;
+    }
 }
 
 /// Evaluates the caseload, so that the first person who asks for the overdue children does not wait for it.

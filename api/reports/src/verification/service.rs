@@ -1,0 +1,45 @@
+//! The verification that the command and the API share.
+
+use permanence_core::CouncilCode;
+use permanence_service::audit::checkpoint::{Checkpoint, Found};
+use permanence_service::audit::service::verify_chain_from;
+use permanence_store::{Store, StoreError};
+
+use super::record::Verified;
+use super::records::compare;
+
+pub use super::records::{NOT_RECORDS, is_compared};
+
+/// What is verified beside the chain.
+#[derive(Debug, Clone, Default)]
+pub struct Wanted {
+    pub checkpoints: Vec<Checkpoint>,
+    /// Leaves out the events before this checkpoint. If it is not in the chain, all are verified.
+    pub from: Option<Checkpoint>,
+    /// Whether to compare the records with their last events. Events of a broken chain prove nothing, so then they are not.
+    pub records: bool,
+}
+
+pub async fn verify(
+    store: &Store,
+    council: &CouncilCode,
+    wanted: Wanted,
+) -> Result<Verified, StoreError> {
+    let (mut unmet, mut continued_from) = (Vec::new(), None);
+    let others = wanted.checkpoints.iter().filter(|it| wanted.from.as_ref() != Some(it));
+    for checkpoint in others.chain(&wanted.from) {
+        match checkpoint.find(store).await? {
+            Found::Event(at) if wanted.from.as_ref() == Some(checkpoint) => {
+                continued_from = Some(at);
+            }
+            Found::Event(_) => {}
+            other => unmet.push((checkpoint.clone(), other)),
+        }
+    }
+    let chain = verify_chain_from(store, council, continued_from.unwrap_or(1)).await?;
+    let records = match wanted.records && chain.broken_at.is_none() {
+        true => Some(compare(store, council).await?),
+        false => None,
+    };
+    Ok(Verified { chain, continued_from, unmet, records })
+}
