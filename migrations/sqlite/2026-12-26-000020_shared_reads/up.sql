@@ -31,16 +31,17 @@ BEGIN
   SELECT RAISE(ABORT, 'audit_events is append-only');
 END;
 
--- Queries of changes do not pass over reads.
-CREATE INDEX audit_events_changes ON audit_events (council, seq) WHERE document IS NOT NULL;
-CREATE INDEX audit_events_case_changes ON audit_events (council, case_id, seq) WHERE document IS NOT NULL;
-DROP INDEX audit_events_subject;
-CREATE INDEX audit_events_subject ON audit_events (council, subject_kind, subject_id, seq) WHERE document IS NOT NULL;
-
 -- The filters of the audit list. The expression is the number of the day in UTC.
 CREATE INDEX audit_events_refused ON audit_events (council, seq) WHERE subject_kind = 'refused_attempt';
 CREATE INDEX audit_events_operation ON audit_events (council, operation, seq);
 CREATE INDEX audit_events_day ON audit_events (council, (occurred_at / 86400000000), seq);
+
+-- Queries of changes do not pass over reads.
+CREATE INDEX audit_events_changes ON audit_events (council, seq) WHERE document IS NOT NULL;
+CREATE INDEX audit_events_case_changes ON audit_events (council, case_id, seq) WHERE document IS NOT NULL AND case_id IS NOT NULL;
+DROP INDEX audit_events_subject;
+CREATE INDEX audit_events_subject ON audit_events (council, subject_kind, subject_id, seq)
+  WHERE document IS NOT NULL AND subject_id IS NOT NULL;
 
 -- No query finds an event by its id.
 DROP INDEX audit_events_id;
