@@ -30,6 +30,7 @@ mod panel_journey;
 mod papers;
 mod plugins;
 mod policy;
+mod reads;
 mod recommending;
 mod recorded;
 mod reference;

@@ -62,6 +62,7 @@ fn named() -> Vec<String> {
     let tables = concat!(
         include_str!("../../../../api/store/src/schema/children.rs"),
         include_str!("../../../../api/store/src/schema/panels.rs"),
+        include_str!("../../../../api/store/src/schema/retention.rs"),
         include_str!("../../../../api/store/src/schema/service.rs"),
     );
     for line in tables.lines().map(str::trim) {
