@@ -134,7 +134,8 @@ const GROUPS: &[Group] = &[
         about: "Restricted cases, who changed and read what, and subject access requests.",
         operations: "setCaseRestriction getCaseRestriction grantCaseAccess takeEmergencyAccess listCaseAccess
             revokeCaseAccess getCaseHistory getCaseAsOf listAuditEvents verifyAuditChain exportCase
-            exportCasePage createHold listHolds releaseHold",
+            exportCasePage createHold listHolds releaseHold createRedaction listRedactions getRedaction
+            decideRedaction",
     },
     Group {
         name: "Policy questions",

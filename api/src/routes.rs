@@ -18,6 +18,7 @@ pub fn configure(routes: &mut Routes) {
         .configure(cases::routes::configure)
         .configure(cases::routes_closure::configure)
         .configure(reports::merge::routes::configure)
+        .configure(reports::redactions::routes::configure)
         .configure(cases::routes_external::configure)
         .configure(reports::overview::routes::configure)
         .configure(cases::access::routes::configure)

@@ -1,4 +1,4 @@
-//! What spans subjects: all that is known of a child, the merge of two cases, and figures on a council.
+//! What spans subjects: all that is known of a child, the merge of two cases, redactions, and figures on a council.
 
 pub mod comparisons;
 pub mod council;
@@ -10,3 +10,4 @@ pub mod merge;
 pub mod overview;
 pub mod pack;
 pub mod verification;
+pub mod redactions;

@@ -164,6 +164,7 @@ pub fn restore(
         file.sync_all()?;
     }
     writeln!(out, "Restored {} from {}.", database.display(), given.display())?;
+    writeln!(out, "If data was removed after the backup, run `permanence redactions apply` now.")?;
     verify::restored(backup, config, out)
 }
 

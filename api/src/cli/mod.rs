@@ -12,6 +12,7 @@ pub mod jobs;
 pub mod migrate;
 pub mod openapi;
 pub mod plugin;
+mod redactions;
 mod reload;
 mod remote;
 pub mod report;
@@ -66,6 +67,8 @@ enum Command {
     Demo(demo::Options),
     /// Import files into a running service
     Import(import::Options),
+    /// Write the destruction log, or apply it again after a restore
+    Redactions(redactions::Options),
     /// Write the list of overdue children from a council's files, without a server
     Report(report::Options),
     /// Put a backup of an SQLite database in its place
@@ -132,6 +135,7 @@ fn run(cli: &Cli) -> Result<(), Failure> {
         Command::Invent(options) => invent::run(options, &config()?, &mut stdout()),
         Command::Demo(options) => demo::run(options, cli.config.as_deref(), &mut stdout()),
         Command::Import(options) => import::run(options, &mut stdout()),
+        Command::Redactions(options) => redactions::run(options, &config()?, &mut stdout()),
         Command::Report(options) => report::run(options, config()?, &mut stdout()),
         Command::Restore(options) => backup::restore(options, &config()?, &mut stdout()),
         Command::Rulebook(options) => rulebook::run(options, config()?, &mut stdout()),

@@ -13,6 +13,7 @@ use permanence_core::CouncilCode;
 use permanence_events::webhooks::store_deliveries::delivery_forget_in_txn;
 use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_panel::papers::content;
+use permanence_reports::redactions;
 use permanence_service::{Caller, CouncilContext, ServiceError, Services};
 use permanence_store::clock::Clock;
 use permanence_store::idempotency::idempotency_forget_in_txn;
@@ -63,6 +64,7 @@ pub async fn run(
         let context = services.context(Caller::of_jobs(council.code()))?;
         let done = catch_up(&context, About::Council, Extent::AllAsOf(as_of)).await?;
         content::tidy(&services.store, council.code()).await?;
+        redactions::log::tidy(services, council.code()).await?;
         let papers_sent = done.notices.iter().filter(|code| **code == *PAPERS_TO_CHAIR).count();
         reports.push(Report {
             council: council.code().to_string(),

@@ -33,6 +33,7 @@ mod policy;
 mod reads;
 mod recommending;
 mod recorded;
+mod redactions;
 mod reference;
 mod retention;
 mod rulebook_commands;

@@ -2,9 +2,9 @@
 
 mod choice;
 mod details;
-mod moves;
+pub(crate) mod moves;
 mod protection;
 pub mod record;
 pub mod routes;
 pub mod service;
-mod store;
+pub(crate) mod store;

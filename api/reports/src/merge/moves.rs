@@ -110,12 +110,15 @@ pub(super) async fn facts_back(
 }
 
 /// Both take the stored version, or 0.
-async fn put_fact(unit: &mut Unit<'_>, fact: CaseFact) -> Result<(), ServiceError> {
+pub(crate) async fn put_fact(unit: &mut Unit<'_>, fact: CaseFact) -> Result<(), ServiceError> {
     let stored = case_fact_put_in_txn(unit.tx, unit.council, fact).await?;
     unit.audit(&stored.ok_or(ServiceError::Stale)?, None)
 }
 
-async fn put_list(unit: &mut Unit<'_>, mut list: ListedFacts) -> Result<(), ServiceError> {
+pub(crate) async fn put_list(
+    unit: &mut Unit<'_>,
+    mut list: ListedFacts,
+) -> Result<(), ServiceError> {
     list.version += 1;
     source_facts_replace_in_txn(unit.tx, unit.council, std::slice::from_ref(&list)).await?;
     unit.audit(&list, None)

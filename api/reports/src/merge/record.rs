@@ -82,18 +82,18 @@ impl Item {
 
 /// All records of one case, also withdrawn ones.
 #[derive(Debug)]
-pub(super) struct File {
-    pub(super) case_id: CaseId,
-    pub(super) events: Vec<CareEvent>,
-    pub(super) facts: Vec<CaseFact>,
-    pub(super) lists: Vec<ListedFacts>,
-    pub(super) access: Vec<CaseAccess>,
-    pub(super) bookings: Vec<Booking>,
-    pub(super) papers: Vec<Paper>,
-    pub(super) advice: Vec<LegalAdvice>,
-    pub(super) decisions: Vec<Decision>,
-    pub(super) follow_ups: Vec<FollowUp>,
-    pub(super) forms: Vec<FormSubmission>,
-    pub(super) entries: Vec<TrackerEntry>,
-    pub(super) reports: Vec<ExceptionReport>,
+pub(crate) struct File {
+    pub(crate) case_id: CaseId,
+    pub(crate) events: Vec<CareEvent>,
+    pub(crate) facts: Vec<CaseFact>,
+    pub(crate) lists: Vec<ListedFacts>,
+    pub(crate) access: Vec<CaseAccess>,
+    pub(crate) bookings: Vec<Booking>,
+    pub(crate) papers: Vec<Paper>,
+    pub(crate) advice: Vec<LegalAdvice>,
+    pub(crate) decisions: Vec<Decision>,
+    pub(crate) follow_ups: Vec<FollowUp>,
+    pub(crate) forms: Vec<FormSubmission>,
+    pub(crate) entries: Vec<TrackerEntry>,
+    pub(crate) reports: Vec<ExceptionReport>,
 }

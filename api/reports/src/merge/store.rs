@@ -24,7 +24,7 @@ use permanence_store::{Conn, Prepared, Row, StoreError, Tx, on};
 
 use super::record::File;
 
-pub(super) async fn file_load(
+pub(crate) async fn file_load(
     conn: &mut Conn,
     council: &CouncilCode,
     case_id: CaseId,

@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 use super::judge::World;
 use super::story;
 use crate::on_both_databases;
+use crate::redactions::redact;
 use crate::support::{Asked, Process, Spec, wait_until};
 
 const CLIENT: Role = Role::IntegrationClient;
@@ -53,7 +54,9 @@ async fn follow(council: &str, get: impl Fn(&str) -> Asked) -> BTreeSet<String> 
             "calendar_feed" | "webhook" => record["items"].is_array(),
             "hold" => record["retention"].is_object() || record["plugin"].is_object(),
             "letter_template" => record["text"].is_string(),
-            "rulebook" | "recovery" | "emergency_access" => record["plugin"].is_object(),
+            "rulebook" | "recovery" | "emergency_access" | "redaction" => {
+                record["plugin"].is_object()
+            }
             _ => path.ends_with(id) && answer.text.contains(id),
         };
         assert!(is_there, "{event}: {record}");
@@ -93,6 +96,10 @@ on_both_databases!(
                 json!({ "reference": world.values["R.reference"], "reason": "Missing tonight." });
             let administrator = app.token(council, Role::PanelAdministrator);
             post("/emergency-access").token(&administrator).json(&take).send().await.expect(201);
+            let name = json!({
+                "caseId": world.values["S.caseId"], "scope": "text", "text": world.values["S.familyName"], "reason": "wrong_child"
+            });
+            redact(app, council, &name).await;
             let list = json!({ "kind": "ssda903", "files": [{ "name": "list 8 2026-01-10.csv", "content": LIST_8 }] });
             let sent = post("/imports").token(&token).json(&list).send().await.expect(202);
             wait_until(60, async || {

@@ -7,6 +7,7 @@
 //! A new operation is called with the ids of the stories and its own example. If that never succeeds, the test fails: add a step.
 
 mod addresses;
+mod disposal;
 mod judge;
 mod kept;
 mod limits;

@@ -128,7 +128,7 @@ fn parameters(operation: &Operation) -> impl Iterator<Item = &Value> {
 }
 
 /// An operation for each child, in each format, and with each value of a parameter that selects what it returns.
-fn variants(world: &World, spec: &Spec, operation: &Operation) -> Vec<Request> {
+pub fn variants(world: &World, spec: &Spec, operation: &Operation) -> Vec<Request> {
     let (mut required, mut queries) = (Vec::new(), vec![None]);
     for parameter in parameters(operation).filter(|one| one["in"] == "query") {
         let name = parameter["name"].as_str().expect("a name");

@@ -32,6 +32,7 @@ impl Panel<'_> {
             self.own("reopenCase", "caseId", &closed["id"]);
         }
         self.merges().await?;
+        self.redactions().await?;
         let Some(open) = self.spare() else { return Ok(()) };
         self.own("closeCase", "caseId", &json!(open));
         let body = json!({ "person": USER, "reason": "Takes over the case." });
@@ -68,6 +69,27 @@ impl Panel<'_> {
         self.body("mergeCases", merge(ids.first(), ids.get(1)));
         if let Some(merged) = self.post("/case-merges", merge(ids.get(2), ids.get(3))).await? {
             self.own("undoCaseMerge", "caseId", at(&merged, "/duplicateId"));
+        }
+        Ok(())
+    }
+
+    /// A text to remove, and a request to reject: the demo has one user, and an approval needs two.
+    async fn redactions(&self) -> Result<(), Failure> {
+        let mut requests = Vec::new();
+        for reference in ["WRONG-1", "WRONG-2"] {
+            let Some(case) = self.post("/cases", json!({ "reference": reference })).await? else {
+                return Ok(());
+            };
+            let path = format!("{}/cases/{}/closure", self.base, text(&case, "/id"));
+            let closure = json!({ "reason": "Not in care. Her aunt spoke of the move." });
+            self.remote.attempt(Method::PUT, &path, &closure).await?;
+            requests.push(json!({
+                "caseId": at(&case, "/id"), "scope": "text", "text": "Her aunt spoke of the move.", "reason": "wrong_child",
+            }));
+        }
+        self.body("createRedaction", requests.pop().unwrap_or_default());
+        if let Some(asked) = self.post("/redactions", requests.pop().unwrap_or_default()).await? {
+            self.value("redactionId", at(&asked, "/id"));
         }
         Ok(())
     }

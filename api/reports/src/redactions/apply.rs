@@ -1,0 +1,233 @@
+//! Stores the edited pieces. Each changed record gets a new version with an event, so that caches, other systems and writers who
+//! read it earlier notice.
+
+use chrono::{DateTime, Utc};
+use permanence_cases::access::record::CaseAccess;
+use permanence_cases::care_events::record::CareEvent;
+use permanence_cases::holds::record::Hold;
+use permanence_drift::exception_reports::record::ExceptionReport;
+use permanence_drift::trackers::record::TrackerEntry;
+use permanence_panel::forms::record::FormSubmission;
+use permanence_panel::legal_advice::record::LegalAdvice;
+use permanence_panel::letters::record::{ISSUED_DIGEST, IssuedLetter};
+use permanence_panel::minutes::record::Minutes;
+use permanence_panel::papers::record::Paper;
+use permanence_service::audit::kinds::OF_CASES;
+use permanence_service::audit::seal::SEAL;
+use permanence_service::records::{Booking, Case, Decision, FollowUp, Sitting};
+use permanence_service::{ServiceError, Subject, Unit};
+use permanence_store::StoreError;
+use permanence_store::audit::record::Event;
+use permanence_store::audit::redaction::{Changes, REDACTION, audit_redact_in_txn};
+use permanence_store::ids::{AnyId, CaseId};
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+
+use super::gather::Gathered;
+use super::piece::{Ids, Piece, Place, State, Table, id_at};
+use super::record::{Redaction, Removed};
+use super::store::{files_delete_in_txn, links_delete_in_txn, response_put_in_txn};
+use super::store_records::{attendance_put_in_txn, letter_put_in_txn, record_delete_in_txn};
+use crate::merge::moves::{put_fact, put_list};
+
+/// Stores the records and responses, and returns the edited rows of the log.
+pub(super) async fn records(
+    unit: &mut Unit<'_>,
+    all: &mut Gathered,
+) -> Result<(Removed, Vec<Changes>), ServiceError> {
+    all.edit_dependent(unit.now)?;
+    let mut changed: Vec<&Piece> = all.changed().collect();
+    changed.sort_by_key(|piece| piece.place);
+    let deleted = || changed.iter().filter(|it| it.is_record() && it.state == State::Removed);
+    let cases: Vec<CaseId> =
+        all.cases.iter().copied().filter(|id| deleted().any(|it| it.id == id.untyped())).collect();
+    let ids: Vec<AnyId> = deleted().map(|it| it.id).collect();
+    links_delete_in_txn(unit.tx, unit.council, &ids, &cases).await?;
+    files_delete_in_txn(unit.tx, unit.council, &all.unused_files()).await?;
+
+    let mut removed = Removed::default();
+    for piece in &changed {
+        match (piece.place, piece.state) {
+            (Place::Record(table), State::Removed) => {
+                record_delete_in_txn(unit.tx, unit.council, table, piece).await?;
+                // One event for a case stands for all its records.
+                if table == Table::Cases || (cases.is_empty() && table != Table::Attendance) {
+                    note_removal(unit, piece)?;
+                }
+                removed.deleted_records += 1;
+            }
+            (Place::Record(table), _) => {
+                update(unit, table, piece).await?;
+                removed.edited_records += 1;
+            }
+            (Place::Response(index), state) => {
+                let body = piece.document.get("body").filter(|_| state == State::Edited);
+                if let Some(response) = all.responses.get(index) {
+                    let body = body.map(Value::to_string);
+                    response_put_in_txn(unit.tx, unit.council, response, body).await?;
+                }
+            }
+            (Place::Event(..) | Place::Reason(_), _) => {}
+        }
+    }
+    Ok((removed, all.edited_rows()))
+}
+
+/// Stores the edited rows of the log, with the event of the approved redaction.
+pub(super) async fn log(
+    unit: &mut Unit<'_>,
+    redaction: &Redaction,
+    rows: &[Changes],
+) -> Result<(), ServiceError> {
+    let event = Event {
+        council: unit.council.clone(),
+        occurred_at: unit.now,
+        actor: unit.caller.actor.clone(),
+        operation: unit.caller.operation.to_owned(),
+        subject_kind: REDACTION,
+        subject_id: Some(redaction.id.untyped()),
+        subject_version: Some(redaction.version),
+        case_id: Some(redaction.case_id),
+        after_document: Some(serde_json::to_value(redaction).map_err(StoreError::from)?),
+        why: None,
+        request_id: unit.caller.request_id.clone(),
+    };
+    match audit_redact_in_txn(unit.tx, event, rows).await? {
+        None => Ok(()),
+        Some(seq) => {
+            let message = format!(
+                "Event {seq} of the audit log was altered outside the service, and a redaction would hide that."
+            );
+            Err(ServiceError::conflict_at("", "chain_broken", message))
+        }
+    }
+}
+
+fn note_removal(unit: &mut Unit<'_>, piece: &Piece) -> Result<(), ServiceError> {
+    let Some((kind, _)) = OF_CASES.iter().find(|(kind, _)| *kind == piece.kind) else {
+        return Ok(());
+    };
+    let (id, version) = (piece.id, piece.version + 1);
+    let case = id_at(&piece.document, "/caseId").unwrap_or(id);
+    let subject = Subject { kind, id, version, case_id: Some(CaseId::from(*case.as_uuid())) };
+    unit.audit_as(subject, &json!({ "id": id, "version": version, "removed": true }), None)
+}
+
+async fn update(unit: &mut Unit<'_>, table: Table, piece: &Piece) -> Result<(), ServiceError> {
+    let document = &piece.document;
+    macro_rules! update {
+        ($record:ty) => {
+            unit.update(typed::<$record>(document)?, None).await.map(drop)
+        };
+    }
+    match table {
+        Table::FollowUps => update!(FollowUp),
+        Table::Decisions => update!(Decision),
+        Table::LegalAdvice => update!(LegalAdvice),
+        Table::Papers => update!(Paper),
+        Table::Forms => update!(FormSubmission),
+        Table::Bookings => update!(Booking),
+        Table::CareEvents => update!(CareEvent),
+        Table::TrackerEntries => update!(TrackerEntry),
+        Table::ExceptionReports => update!(ExceptionReport),
+        Table::Access => update!(CaseAccess),
+        Table::Holds => update!(Hold),
+        Table::Minutes => update!(Minutes),
+        Table::Sittings => update!(Sitting),
+        Table::Cases => update!(Case),
+        Table::Facts => put_fact(unit, typed(document)?).await,
+        Table::Lists => put_list(unit, typed(document)?).await,
+        Table::Attendance => {
+            Ok(attendance_put_in_txn(unit.tx, unit.council, &typed(document)?).await?)
+        }
+        Table::IssuedLetters => {
+            let content = typed(document.get("content").unwrap_or(&Value::Null))?;
+            Ok(letter_put_in_txn(unit.tx, unit.council, piece.id, &content).await?)
+        }
+    }
+}
+
+/// An edit that would leave a record unreadable undoes the whole redaction.
+fn typed<T: DeserializeOwned>(document: &Value) -> Result<T, ServiceError> {
+    let message = "The text is part of a code. Correct the record, or remove it as a whole.";
+    T::deserialize(document).map_err(|_| ServiceError::conflict_at("/text", "in_use", message))
+}
+
+impl Gathered {
+    fn changed(&self) -> impl Iterator<Item = &Piece> {
+        self.pieces.iter().filter(|piece| piece.state != State::Kept)
+    }
+
+    /// Edits what follows from the edited pieces.
+    fn edit_dependent(&mut self, now: DateTime<Utc>) -> Result<(), ServiceError> {
+        let of = |table| self.changed().filter(move |it| it.place == Place::Record(table));
+        // The version of a sitting changes with its attendance.
+        let sittings: Ids =
+            of(Table::Attendance).filter_map(|it| id_at(&it.document, "/sittingId")).collect();
+        // With the old digest of privileged text, a guess of it could be confirmed.
+        let sealed: Ids =
+            of(Table::LegalAdvice).chain(of(Table::Minutes)).map(|it| it.id).collect();
+        // A follow-up has the digest of its issued letter.
+        let mut digests = Vec::new();
+        for letter in of(Table::IssuedLetters).filter(|it| it.state == State::Edited) {
+            let member = |name| letter.document.get(name).unwrap_or(&Value::Null);
+            let (follow_up_id, content) = (typed(member("followUpId"))?, typed(member("content"))?);
+            let id = (*letter.id.as_uuid()).into();
+            let edited = IssuedLetter { id, follow_up_id, content, issued_at: now };
+            let digest = edited.digest().map_err(StoreError::from)?;
+            digests.push((follow_up_id.untyped(), member("sha256").clone(), digest));
+        }
+        let pointer = format!("/details/{ISSUED_DIGEST}");
+        for piece in &mut self.pieces {
+            let mut is_edited = piece.is_record() && sittings.contains(&piece.id);
+            if let Some(members) =
+                piece.document.as_object_mut().filter(|_| sealed.contains(&piece.id))
+            {
+                is_edited |= members.shift_remove(SEAL).is_some();
+            }
+            for (_, old, new) in digests.iter().filter(|(id, ..)| *id == piece.id) {
+                if let Some(digest) = piece.document.pointer_mut(&pointer).filter(|it| *it == old) {
+                    (*digest, is_edited) = (new.as_str().into(), true);
+                }
+            }
+            if is_edited {
+                piece.note_edit();
+            }
+        }
+        Ok(())
+    }
+
+    /// The files of the removed papers that no other paper has.
+    fn unused_files(&self) -> Vec<AnyId> {
+        let of = |is_removed: bool| -> Ids {
+            let papers = self.pieces.iter().filter(|it| {
+                it.place == Place::Record(Table::Papers)
+                    && (it.state == State::Removed) == is_removed
+            });
+            let files = papers.filter_map(|it| it.document.pointer("/details/files")?.as_array());
+            files.flatten().filter_map(|file| id_at(file, "/id")).collect()
+        };
+        of(true).difference(&of(false)).copied().collect()
+    }
+
+    fn edited_rows(&self) -> Vec<Changes> {
+        let mut rows = std::collections::BTreeMap::new();
+        for piece in self.changed() {
+            let (Place::Event(at, _) | Place::Reason(at)) = piece.place else { continue };
+            let Some(stored) = self.rows.get(at) else { continue };
+            let row = rows.entry(at).or_insert_with(|| stored.clone());
+            let left = Some(&piece.document).filter(|_| piece.state == State::Edited);
+            match (piece.place, left) {
+                (Place::Event(_, index), left) => match (row.events.get_mut(index), left) {
+                    (Some(event), Some(left)) => event.document = Some(left.to_string()),
+                    (Some(event), None) => event.remove_record(),
+                    (None, _) => {}
+                },
+                (_, left) => {
+                    row.why = left.and_then(|it| it.get("reason")?.as_str()).map(str::to_owned);
+                }
+            }
+        }
+        rows.into_values().collect()
+    }
+}

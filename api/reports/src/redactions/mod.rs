@@ -1,0 +1,17 @@
+//! Removes a text, a record or a whole case from the records, their history and every copy.
+//!
+//! Every place that can have data of a child becomes a [`piece::Piece`] of JSON. A [`plan`] edits the pieces in memory, so the
+//! preview and the removal are the same code. [`apply`] stores them in one transaction.
+
+mod apply;
+mod gather;
+pub mod log;
+mod piece;
+mod plan;
+pub mod record;
+pub mod routes;
+pub mod service;
+mod store;
+mod store_records;
+mod text;
+mod views;

@@ -1,0 +1,178 @@
+//! One place that can have data of a child, as JSON: a record, a version of it in the audit log, or a stored response.
+
+use std::collections::BTreeSet;
+
+use permanence_store::ids::{AnyId, CaseId};
+use serde_json::Value;
+
+pub(super) type Ids = BTreeSet<AnyId>;
+
+/// The tables with records about a child. A table comes before those that it refers to, so rows are deleted in this order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Table {
+    IssuedLetters,
+    FollowUps,
+    Decisions,
+    LegalAdvice,
+    Papers,
+    Forms,
+    Attendance,
+    Bookings,
+    CareEvents,
+    Facts,
+    Lists,
+    TrackerEntries,
+    ExceptionReports,
+    Access,
+    Holds,
+    Minutes,
+    Sittings,
+    Cases,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Place {
+    Record(Table),
+    /// The document of an event, by the indexes of its row and of the event in the row.
+    Event(usize, usize),
+    /// The reason in a row of the log, as the member `reason`.
+    Reason(usize),
+    /// A response that is stored under an idempotency key, by its index.
+    Response(usize),
+}
+
+/// Whom a piece, or a part of one, is about.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum About {
+    /// The child of the redaction.
+    Child,
+    /// A whole sitting. It can have parts about single children.
+    Sitting,
+    Other(Option<CaseId>),
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum State {
+    Kept,
+    Edited,
+    Removed,
+}
+
+#[derive(Debug, Clone)]
+pub(super) struct Piece {
+    pub(super) place: Place,
+    pub(super) about: About,
+    /// The record, as the audit log names it.
+    pub(super) kind: String,
+    pub(super) id: AnyId,
+    pub(super) version: i64,
+    pub(super) document: Value,
+    pub(super) state: State,
+}
+
+/// A text in a piece.
+pub(super) struct Leaf<'a> {
+    pub(super) text: &'a mut String,
+    /// The names of the members that lead to it.
+    pub(super) path: &'a [String],
+    pub(super) about: About,
+}
+
+/// The members by which a part of a shared record names what it belongs to.
+const OWNERS: [&str; 4] = ["caseId", "bookingId", "decisionId", "id"];
+
+pub(super) fn id_at(document: &Value, pointer: &str) -> Option<AnyId> {
+    document.pointer(pointer)?.as_str()?.parse().ok()
+}
+
+impl Piece {
+    pub(super) fn is_record(&self) -> bool {
+        matches!(self.place, Place::Record(_))
+    }
+
+    /// Visits each text. `own` are the ids of the child's records; `edit` returns whether it has changed the text.
+    pub(super) fn visit(&mut self, own: &Ids, mut edit: impl FnMut(Leaf<'_>) -> bool) {
+        // The event of an attendance names one booking, but its entries are those of the sitting.
+        let skips_root = self.kind == "attendance" && !self.is_record();
+        let about = if skips_root { self.about } else { owner(&self.document, self.about, own) };
+        if walk(&mut self.document, &mut Vec::new(), about, own, &mut edit) {
+            self.note_edit();
+        }
+    }
+
+    /// Removes the parts below a member that belong to these records, such as an item of minutes or a declared interest.
+    pub(super) fn remove_parts(&mut self, below: &str, of: &Ids) {
+        if self.document.pointer_mut(below).is_some_and(|member| prune(member, of)) {
+            self.note_edit();
+        }
+    }
+
+    pub(super) fn note_edit(&mut self) {
+        if self.state == State::Kept {
+            self.state = State::Edited;
+        }
+    }
+}
+
+fn owner(part: &Value, within: About, own: &Ids) -> About {
+    let case = id_at(part, "/caseId");
+    match case.or_else(|| id_at(part, "/bookingId")).filter(|_| within == About::Sitting) {
+        Some(id) if own.contains(&id) => About::Child,
+        Some(_) => About::Other(case.map(|id| CaseId::from(*id.as_uuid()))),
+        None => within,
+    }
+}
+
+fn walk(
+    value: &mut Value,
+    path: &mut Vec<String>,
+    about: About,
+    own: &Ids,
+    edit: &mut dyn FnMut(Leaf<'_>) -> bool,
+) -> bool {
+    let mut is_edited = false;
+    match value {
+        Value::String(text) => is_edited = edit(Leaf { text, path, about }),
+        Value::Array(items) => {
+            for item in items {
+                let about = owner(item, about, own);
+                is_edited |= walk(item, path, about, own, edit);
+            }
+        }
+        Value::Object(members) => {
+            for (name, member) in members {
+                let about = owner(member, about, own);
+                path.push(name.clone());
+                is_edited |= walk(member, path, about, own, edit);
+                path.pop();
+            }
+        }
+        Value::Null | Value::Bool(_) | Value::Number(_) => {}
+    }
+    is_edited
+}
+
+pub(super) fn belongs_to(part: &Value, ids: &Ids) -> bool {
+    let id = |name: &&str| part.get(name)?.as_str()?.parse::<AnyId>().ok();
+    OWNERS.iter().filter_map(id).any(|id| ids.contains(&id))
+}
+
+fn prune(value: &mut Value, of: &Ids) -> bool {
+    let mut is_edited = false;
+    match value {
+        Value::Array(items) => {
+            is_edited = items.extract_if(.., |item| belongs_to(item, of)).count() > 0;
+            items.iter_mut().for_each(|item| is_edited |= prune(item, of));
+        }
+        Value::Object(members) => {
+            for member in members.values_mut() {
+                if belongs_to(member, of) {
+                    (*member, is_edited) = (Value::Null, true);
+                }
+                is_edited |= prune(member, of);
+            }
+        }
+        _ => {}
+    }
+    is_edited
+}

@@ -1,0 +1,299 @@
+//! Decides what a redaction removes, by editing the gathered pieces in memory.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use permanence_core::panel::{BookingStatus, SittingStatus};
+use permanence_service::ServiceError;
+use permanence_store::ids::{AnyId, CaseId};
+use serde_json::Value;
+
+use super::gather::Gathered;
+use super::piece::{About, Ids, Leaf, Piece, Place, State, Table, belongs_to, id_at};
+use super::record::{Affected, RedactionEffect, Remaining, Target};
+use super::text::{has, is_free, is_name, part_with, remove};
+
+/// The members by which a record belongs to another, and so is removed with it.
+const PARENTS: [&str; 5] =
+    ["/bookingId", "/decisionId", "/followUpId", "/details/followUpId", CARRIED_FROM];
+const CARRIED_FROM: &str = "/details/carriedFrom";
+
+/// The members in which the server keeps what it has read in other records.
+const COPIES: [&str; 5] = ["facts", "finding", "findings", "quorum", "results"];
+
+/// A shorter text of a removed record is too common to be recognised in a copy, unless it is a name.
+const MIN_COPIED: usize = 8;
+
+type Texts = BTreeSet<String>;
+
+impl Gathered {
+    /// Edits the pieces, and returns the texts that should now be gone.
+    ///
+    /// # Errors
+    /// [`ServiceError::ConflictAt`] if other records or rules still depend on the data.
+    pub(super) fn plan(&mut self, target: Target, text: &str) -> Result<Texts, ServiceError> {
+        match target {
+            Target::Text => self.remove_text(text),
+            Target::Case => Ok(self.remove_case()),
+            Target::Record { record_id } => {
+                let ids = self.with_dependants(record_id);
+                self.refuse_counting(&ids)?;
+                self.remove_records(&ids);
+                Ok(self.remove_copies(record_id))
+            }
+            Target::EarlierVersions { record_id, before_version } => {
+                let Some(record) = self.record(record_id) else { return Ok(Texts::new()) };
+                if record.version < before_version {
+                    return Err(conflict("not_corrected", "Correct the record first."));
+                }
+                let kind = record.kind.clone();
+                self.mark(|it| {
+                    it.id == record_id && it.kind == kind && it.version < before_version
+                });
+                self.remove_responses(&Ids::from([record_id]));
+                Ok(self.remove_copies(record_id))
+            }
+        }
+    }
+
+    /// The text with this fingerprint, if a piece has it.
+    pub(super) fn text_with(&mut self, key: &[u8], fingerprint: &str) -> Option<String> {
+        let texts = self.texts(|_| true, |leaf| is_free(leaf.path, leaf.text));
+        texts.iter().find_map(|text| part_with(text, key, fingerprint)).map(str::to_owned)
+    }
+
+    fn remove_text(&mut self, text: &str) -> Result<Texts, ServiceError> {
+        let is_key = |leaf: &Leaf<'_>| {
+            leaf.path == ["reference"] || leaf.path.iter().any(|name| name == "externalRefs")
+        };
+        let keys = self.texts(|it| it.is_record() && it.about == About::Child, is_key);
+        if keys.iter().any(|key| has(key, text)) {
+            let message = "The text is in the current reference of the case, or in an id of another system. Correct that first.";
+            return Err(ServiceError::conflict_at("/text", "in_use", message));
+        }
+        let texts = Texts::from([text.to_owned()]);
+        self.edit(&texts, |_, leaf| !matches!(leaf.about, About::Other(_)));
+        Ok(texts)
+    }
+
+    fn remove_case(&mut self) -> Texts {
+        let mut names = Texts::new();
+        let mut given_names = Texts::new();
+        for case in self.pieces.iter().filter(|it| it.about == About::Child && it.kind == "case") {
+            let member = |name: &str| case.document.get(name).and_then(Value::as_str);
+            let (given, family) = (member("givenName"), member("familyName"));
+            names.extend(given.zip(family).map(|(given, family)| format!("{given} {family}")));
+            // A shorter one could be any number.
+            names.extend(member("reference").filter(|it| it.len() > 3).map(str::to_owned));
+            given_names.extend(given.map(str::to_owned));
+        }
+        let records = self.pieces.iter().filter(|it| it.is_record() && it.about == About::Child);
+        let ids: Ids = records.map(|it| it.id).collect();
+        self.mark(|piece| piece.about == About::Child);
+        self.remove_records(&ids);
+        self.edit(&names, |_, leaf| leaf.about == About::Sitting);
+        names.into_iter().chain(given_names).collect()
+    }
+
+    /// A record with those that belong to it. All copies of a paper count as one.
+    fn with_dependants(&self, mut id: AnyId) -> Ids {
+        let original = |id| self.record(id_at(&self.record(id)?.document, CARRIED_FROM)?);
+        while let Some(paper) = original(id).filter(|paper| paper.id < id) {
+            id = paper.id;
+        }
+        let mut ids = Ids::from([id]);
+        loop {
+            let belongs = |it: &&Piece| {
+                let mut parents = PARENTS.iter().filter_map(|parent| id_at(&it.document, parent));
+                it.is_record() && it.about == About::Child && parents.any(|id| ids.contains(&id))
+            };
+            let more: Ids = self.pieces.iter().filter(belongs).map(|it| it.id).collect();
+            if more.is_subset(&ids) {
+                return ids;
+            }
+            ids.extend(more);
+        }
+    }
+
+    /// The operations that withdraw a decision or a booking also put right what followed from it. A redaction does not.
+    fn refuse_counting(&self, ids: &Ids) -> Result<(), ServiceError> {
+        let status =
+            |piece: &Piece| piece.document.get("status").and_then(Value::as_str).map(str::to_owned);
+        let is_to_come = |id: Option<AnyId>| {
+            let mut sittings =
+                self.pieces.iter().filter(|it| it.place == Place::Record(Table::Sittings));
+            sittings.any(|it| {
+                Some(it.id) == id
+                    && status(it).as_deref() == Some(SittingStatus::Scheduled.as_str())
+            })
+        };
+        for piece in self.pieces.iter().filter(|it| ids.contains(&it.id)) {
+            let counts = match piece.place {
+                Place::Record(Table::Decisions) => {
+                    piece.document.get("withdrawnOn").is_none_or(Value::is_null)
+                }
+                Place::Record(Table::Bookings) => {
+                    status(piece).as_deref() == Some(BookingStatus::Listed.as_str())
+                        && is_to_come(id_at(&piece.document, "/sittingId"))
+                }
+                _ => false,
+            };
+            if counts {
+                let message = format!("Withdraw the {} {} first.", piece.kind, piece.id);
+                return Err(conflict("not_withdrawn", &message));
+            }
+        }
+        Ok(())
+    }
+
+    /// Removes these records, their events, their parts of shared records, and the stored responses that name them.
+    fn remove_records(&mut self, ids: &Ids) {
+        self.remove_responses(ids);
+        self.mark(|piece| match piece.place {
+            Place::Record(Table::Attendance) => belongs_to(&piece.document, ids),
+            _ => ids.contains(&piece.id),
+        });
+        for piece in self.pieces.iter_mut().filter(|it| it.state != State::Removed) {
+            match piece.about {
+                About::Sitting => piece.remove_parts("", ids),
+                About::Other(_) => piece.remove_parts("/details/mergedFrom", ids),
+                About::Child => {}
+            }
+        }
+    }
+
+    fn remove_responses(&mut self, naming: &Ids) {
+        let ids: Vec<String> = naming.iter().map(ToString::to_string).collect();
+        let names = |response: String| ids.iter().any(|id| response.contains(id));
+        self.mark(|it| matches!(it.place, Place::Response(_)) && names(it.document.to_string()));
+    }
+
+    /// Removes the texts of the removed pieces from letters, minutes and the facts of other records, unless another record gave
+    /// them too.
+    fn remove_copies(&mut self, record: AnyId) -> Texts {
+        let is_own = |it: &Piece| it.about == About::Child && !is_copy(it);
+        let is_typed = |leaf: &Leaf<'_>| is_free(leaf.path, leaf.text) && !is_in_copy(leaf);
+        let is_telling = |leaf: &Leaf<'_>| {
+            is_typed(leaf) && leaf.text.len() >= if is_name(leaf.path) { 3 } else { MIN_COPIED }
+        };
+        let mut gone = self.texts(|it| is_own(it) && it.state == State::Removed, is_telling);
+        let current = self.texts(|it| it.id == record && it.state != State::Removed, is_typed);
+        gone.retain(|text| !current.iter().any(|kept| has(kept, text)));
+        let kept = self.texts(|it| is_own(it) && it.state != State::Removed, is_typed);
+        let mut copied = gone.clone();
+        copied.retain(|text| !kept.iter().any(|kept| has(kept, text)));
+        self.edit(&copied, |is_copy, leaf| {
+            leaf.about == About::Child && (is_copy || is_in_copy(leaf))
+        });
+        gone
+    }
+
+    fn mark(&mut self, is_removed: impl Fn(&Piece) -> bool) {
+        let rows = &self.rows;
+        // The events of a shared row have one reason, which stays as long as the case does.
+        let is_shared = |piece: &Piece| matches!(piece.place, Place::Reason(row) if rows.get(row).is_some_and(|it| it.events.len() > 1));
+        let whole_case =
+            self.pieces.iter().any(|it| it.place == Place::Record(Table::Cases) && is_removed(it));
+        for piece in &mut self.pieces {
+            if is_removed(piece) && (whole_case || !is_shared(piece)) {
+                piece.state = State::Removed;
+            }
+        }
+    }
+
+    fn texts(&mut self, of: impl Fn(&Piece) -> bool, wanted: impl Fn(&Leaf<'_>) -> bool) -> Texts {
+        let mut texts = Texts::new();
+        for piece in self.pieces.iter_mut().filter(|piece| of(piece)) {
+            piece.visit(&self.own, |leaf| {
+                texts.extend(wanted(&leaf).then(|| leaf.text.clone()));
+                false
+            });
+        }
+        texts
+    }
+
+    /// Replaces the texts where `within` allows it; its first argument says whether the whole piece is a copy.
+    fn edit(&mut self, texts: &Texts, within: impl Fn(bool, &Leaf<'_>) -> bool) {
+        let mut parts: Vec<&str> = texts.iter().map(String::as_str).collect();
+        parts.sort_by_key(|part| std::cmp::Reverse(part.len()));
+        // A letter has each line of a text on its own.
+        let lines = parts.iter().flat_map(|part| part.lines()).map(str::trim);
+        let lines: Vec<&str> = lines.filter(|line| line.len() >= MIN_COPIED).collect();
+        for piece in self.pieces.iter_mut().filter(|it| it.state != State::Removed) {
+            let is_copy = is_copy(piece);
+            let lines = lines.iter().filter(|_| piece.place == Place::Record(Table::IssuedLetters));
+            let parts: Vec<&str> = parts.iter().chain(lines).copied().collect();
+            piece.visit(&self.own, |leaf| {
+                within(is_copy, &leaf)
+                    && is_free(leaf.path, leaf.text)
+                    && parts.iter().filter(|part| remove(leaf.text, part)).count() > 0
+            });
+        }
+    }
+
+    /// The records that the plan changes.
+    pub(super) fn affected(&self) -> Vec<Affected> {
+        let mut effects = BTreeMap::new();
+        for piece in self.pieces.iter().filter(|it| it.state != State::Kept) {
+            let effect = match (piece.place, piece.state) {
+                (Place::Response(_), _) => continue,
+                (Place::Record(_), State::Removed) => RedactionEffect::Deleted,
+                (Place::Record(_), _) => RedactionEffect::Edited,
+                _ if is_of_other_child(piece) => continue,
+                _ => RedactionEffect::HistoryEdited,
+            };
+            let known = effects.entry((piece.kind.clone(), piece.id)).or_insert(effect);
+            if piece.is_record() {
+                *known = effect;
+            }
+        }
+        effects.into_iter().map(|((kind, id), effect)| Affected { kind, id, effect }).collect()
+    }
+
+    /// The members that still have one of the texts, in any case of letters. Those of hidden cases are left out.
+    pub(super) fn remaining(&mut self, texts: &Texts, hidden: &[CaseId]) -> Vec<Remaining> {
+        let texts: Vec<String> = texts.iter().map(|text| text.to_lowercase()).collect();
+        let mut found = BTreeSet::new();
+        let is_left = |it: &&mut Piece| {
+            let is_listed = it.is_record() || it.about == About::Child || it.kind != "attendance";
+            is_listed && it.state != State::Removed && !matches!(it.place, Place::Response(_))
+        };
+        for piece in self.pieces.iter_mut().filter(is_left) {
+            let (kind, id) = (piece.kind.clone(), piece.id);
+            piece.visit(&self.own, |leaf| {
+                let case_id = match leaf.about {
+                    About::Other(Some(case)) if hidden.contains(&case) => return false,
+                    About::Other(None) if !hidden.is_empty() => return false,
+                    About::Other(case) => case,
+                    About::Child | About::Sitting => None,
+                };
+                let lower = leaf.text.to_lowercase();
+                if texts.iter().any(|text| has(&lower, text)) {
+                    let (kind, member) = (kind.clone(), leaf.path.join("."));
+                    found.insert(Remaining { kind, id, case_id, member });
+                }
+                false
+            });
+        }
+        found.into_iter().collect()
+    }
+}
+
+/// Whether the server made the whole piece from other records.
+fn is_copy(piece: &Piece) -> bool {
+    piece.kind == "minutes"
+        || matches!(piece.place, Place::Record(Table::IssuedLetters) | Place::Response(_))
+}
+
+/// Whether it is in the log of another child, who may be hidden from the caller.
+fn is_of_other_child(piece: &Piece) -> bool {
+    matches!(piece.about, About::Other(_))
+        || (piece.about == About::Sitting && piece.kind == "attendance" && !piece.is_record())
+}
+
+fn is_in_copy(leaf: &Leaf<'_>) -> bool {
+    leaf.path.iter().any(|name| COPIES.contains(&name.as_str()))
+}
+
+fn conflict(code: &str, message: &str) -> ServiceError {
+    ServiceError::conflict_at("/recordId", code, message)
+}

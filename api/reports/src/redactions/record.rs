@@ -1,0 +1,164 @@
+//! The record of a redaction, and its preview.
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_api_macros::dto;
+use permanence_service::{Audited, Subject};
+use permanence_store::audit::redaction::REDACTION;
+use permanence_store::ids::{AnyId, CaseId, RedactionId};
+use serde::{Deserialize, Serialize};
+
+/// What a redaction removes.
+#[dto(code)]
+pub enum RedactionScope {
+    /// A text, wherever it is in the records of the case.
+    Text,
+    /// One record with its history, its files and the records that belong to it.
+    Record,
+    /// The earlier versions of one record; the current one stays.
+    EarlierVersions,
+    /// The whole case: this is its disposal.
+    Case,
+}
+
+/// Why data is removed. It is a code, because the destruction log outlives the case.
+#[dto(code)]
+pub enum RedactionReason {
+    /// It is about another child, or about a child of another council.
+    WrongChild,
+    /// It is untrue, or should never have been recorded.
+    EnteredInError,
+    /// A court, the Information Commissioner or a right to erasure requires it.
+    LegalObligation,
+    /// The time for which the case had to be kept has ended.
+    RetentionEnded,
+}
+
+/// Status of a redaction.
+#[dto(code)]
+pub enum RedactionStatus {
+    /// It waits for a second person.
+    Pending,
+    /// A second person approved it, and the data is removed.
+    Approved,
+    /// It was rejected, and nothing is removed.
+    Rejected,
+}
+
+/// A request to remove data. The audit log stores its JSON form, which has no text of a child.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Redaction {
+    pub id: RedactionId,
+    pub case_id: CaseId,
+    pub target: Target,
+    /// The text to remove, until the request is decided.
+    #[serde(skip)]
+    pub text: Option<String>,
+    /// Finds that text again in a restored database.
+    #[serde(skip)]
+    pub fingerprint: Option<String>,
+    pub reason: RedactionReason,
+    pub status: RedactionStatus,
+    pub requested_by: String,
+    pub decided_by: Option<String>,
+    pub decided_at: Option<DateTime<Utc>>,
+    pub removed: Removed,
+    /// When the last traces left the files of the database. It is not a change of the record.
+    #[serde(skip)]
+    pub overwritten_at: Option<DateTime<Utc>>,
+    pub version: i64,
+    pub created_at: DateTime<Utc>,
+    pub updated_at: DateTime<Utc>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "scope", rename_all = "snake_case", rename_all_fields = "camelCase")]
+pub enum Target {
+    Text,
+    Record { record_id: AnyId },
+    EarlierVersions { record_id: AnyId, before_version: i64 },
+    Case,
+}
+
+impl Target {
+    #[must_use]
+    pub fn scope(self) -> RedactionScope {
+        match self {
+            Self::Text => RedactionScope::Text,
+            Self::Record { .. } => RedactionScope::Record,
+            Self::EarlierVersions { .. } => RedactionScope::EarlierVersions,
+            Self::Case => RedactionScope::Case,
+        }
+    }
+
+    #[must_use]
+    pub fn record_id(self) -> Option<AnyId> {
+        match self {
+            Self::Record { record_id } | Self::EarlierVersions { record_id, .. } => Some(record_id),
+            Self::Text | Self::Case => None,
+        }
+    }
+}
+
+/// What an approved redaction did.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct Removed {
+    /// The merged duplicates of the case, which it covered too.
+    pub duplicate_ids: Vec<CaseId>,
+    pub deleted_records: usize,
+    pub edited_records: usize,
+}
+
+/// Filters for redactions; an empty one matches all.
+#[derive(Debug, Clone, Default)]
+pub struct RedactionFilter {
+    pub status: Option<RedactionStatus>,
+    pub cases: Vec<CaseId>,
+    /// Not those of these cases.
+    pub hidden: Vec<CaseId>,
+}
+
+/// What a pending redaction would do.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Preview {
+    pub reference: String,
+    /// `None` if the case is kept without end.
+    pub retain_until: Option<NaiveDate>,
+    pub records: Vec<Affected>,
+    pub remaining: Vec<Remaining>,
+}
+
+/// What happens to a record.
+#[dto(code)]
+pub enum RedactionEffect {
+    /// The record and its history are deleted.
+    Deleted,
+    /// A part of the record is removed, also from its history.
+    Edited,
+    /// Only its history has the data.
+    HistoryEdited,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Affected {
+    pub kind: String,
+    pub id: AnyId,
+    pub effect: RedactionEffect,
+}
+
+/// A member that still has a removed text, or the child's name or reference.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Remaining {
+    pub kind: String,
+    pub id: AnyId,
+    pub case_id: Option<CaseId>,
+    pub member: String,
+}
+
+impl Audited for Redaction {
+    fn subject(&self) -> Subject {
+        let (id, case_id) = (self.id.untyped(), Some(self.case_id));
+        Subject { kind: REDACTION, id, version: self.version, case_id }
+    }
+}

@@ -1,0 +1,161 @@
+//! Redactions and the destruction log. Permission: `records.redact`.
+
+use permanence_api_macros::{dto, op};
+use permanence_core::FactName;
+use permanence_core::code::snake;
+use permanence_http::auth::{Authz, scope};
+use permanence_http::outcome::{created, once};
+use permanence_http::{
+    About, Created, Idempotency, Json, Listing, Page, Path, Query, Reply, Routes,
+};
+use permanence_service::ServiceError;
+use uuid::Uuid;
+
+use super::record::{RedactionFilter, RedactionReason, RedactionScope, RedactionStatus};
+use super::service::{self, Named, Previewed, Wanted};
+use super::views::{RedactionCreate, RedactionDecision, RedactionVerdict, RedactionView};
+
+pub fn configure(routes: &mut Routes) {
+    routes.add(create_redaction).add(list_redactions).add(get_redaction).add(decide_redaction);
+}
+
+/// Path of a redaction.
+#[dto(path)]
+pub struct RedactionPath {
+    /// Id of the redaction.
+    pub redaction_id: Uuid,
+}
+
+/// Filters for redactions.
+#[dto(query, paged)]
+pub struct ListRedactions {
+    /// Only those with this status. The approved ones are the destruction log.
+    pub status: Option<RedactionStatus>,
+    /// Only those of this case.
+    pub case_id: Option<Uuid>,
+}
+
+/// Ask for the removal of data
+///
+/// Returns a preview, and removes nothing until a second person approves with `decideRedaction`. The scope `case` is the
+/// disposal of a closed case with its merged duplicates. A 409 has the code `on_hold`, `still_retained`, `case_open`,
+/// `case_merged`, `already_pending` or `import_running`; `not_withdrawn` for a decision or a booking that still counts; or
+/// `in_use` for a text in the case's current reference.
+#[op(
+    post "/v1/councils/{council}/redactions",
+    tag = "Audit",
+    also(409),
+    example({
+        "caseId": "01980f0e-8a70-7c55-9d36-1b1f5a8f0c11", "scope": "text", "text": "Her aunt spoke of the move.",
+        "reason": "wrong_child"
+    })
+)]
+async fn create_redaction(
+    who: Authz<scope::RecordsRedact>,
+    key: Idempotency,
+    body: Json<RedactionCreate>,
+) -> Reply<Created<RedactionView>> {
+    let (caller, body) = (who.caller(), body.0);
+    let request = (body.case_id.into(), wanted(&body)?, body.reason);
+    let council = caller.council.clone();
+    let answer = move |(redaction, preview): &Previewed| {
+        let location = format!("/v1/councils/{council}/redactions/{}", redaction.id);
+        let view = RedactionView::new(redaction.clone(), preview.clone());
+        Ok(Created::new(view, location, redaction.version))
+    };
+    let once = once(&key, &caller, answer.clone());
+    created(service::create(who.services(), &caller, request, once).await?, answer)
+}
+
+fn wanted(body: &RedactionCreate) -> Result<Wanted, ServiceError> {
+    let invalid = ServiceError::invalid;
+    let scope = body.scope;
+    let of_record = matches!(scope, RedactionScope::Record | RedactionScope::EarlierVersions);
+    for (pointer, is_sent, is_used) in [
+        ("/text", body.text.is_some(), scope == RedactionScope::Text),
+        ("/recordId", body.record_id.is_some(), of_record),
+        ("/fact", body.fact.is_some(), of_record && body.record_id.is_none()),
+        ("/reason", body.reason == RedactionReason::RetentionEnded, scope == RedactionScope::Case),
+    ] {
+        if is_sent && !is_used {
+            return Err(invalid(
+                pointer,
+                "not_allowed",
+                "It does not go with the scope and the other members.",
+            ));
+        }
+    }
+    let named = || match (body.record_id, &body.fact) {
+        (Some(id), _) => Ok(Named::Id(id.into())),
+        (None, Some(name)) => FactName::new(snake(name))
+            .map(Named::Fact)
+            .map_err(|_| invalid("/fact", "not_found", "The case has no such record.")),
+        (None, None) => Err(invalid("/recordId", "required", "Send `recordId` or `fact`.")),
+    };
+    match scope {
+        RedactionScope::Case => Ok(Wanted::Case),
+        RedactionScope::Record => named().map(Wanted::Record),
+        RedactionScope::EarlierVersions => named().map(Wanted::EarlierVersions),
+        RedactionScope::Text => {
+            let text = body.text.as_deref().map(str::trim);
+            let text = text
+                .filter(|text| text.chars().count() > 2 && text.contains(char::is_alphanumeric));
+            let required = || invalid("/text", "required", "Send the words to remove.");
+            text.map(|text| Wanted::Text(text.to_owned())).ok_or_else(required)
+        }
+    }
+}
+
+/// List redactions
+///
+/// Returns the requests in the order in which they were made, without their previews. The approved ones are the destruction
+/// log: who removed what kind of data from which case, when and why. It has no name and no removed text.
+#[op(get "/v1/councils/{council}/redactions", tag = "Audit")]
+async fn list_redactions(
+    who: Authz<scope::RecordsRedact>,
+    query: Query<ListRedactions>,
+    listing: Listing,
+) -> Reply<About<Page<RedactionView>>> {
+    let after = listing.after(&query.0)?;
+    let cases = query.case_id.map(Into::into).into_iter().collect();
+    let filter = RedactionFilter { status: query.status, cases, hidden: Vec::new() };
+    let (found, next) =
+        service::list(who.services(), &who.caller(), filter, after, query.limit).await?;
+    let cases: Vec<_> = found.iter().map(|redaction| redaction.case_id).collect();
+    let page = listing.page(found.into_iter().map(|one| RedactionView::new(one, None)), next)?;
+    Ok(About::cases(cases, page))
+}
+
+/// Get a redaction
+///
+/// While it is pending, `preview` has the text to remove and the records that an approval would change now.
+#[op(get "/v1/councils/{council}/redactions/{redactionId}", tag = "Audit")]
+async fn get_redaction(
+    who: Authz<scope::RecordsRedact>,
+    path: Path<RedactionPath>,
+) -> Reply<Json<RedactionView>> {
+    let (redaction, preview) =
+        service::get(who.services(), &who.caller(), path.redaction_id.into()).await?;
+    Ok(Json(RedactionView::new(redaction, preview)))
+}
+
+/// Approve or reject a redaction
+///
+/// An approval removes the data from the records, their history and every copy, in one transaction, and cannot be undone. No
+/// hash of the audit log changes. It must come from another person than the request, or the 409 has the code `same_person`.
+/// The checks of `createRedaction` apply again. Anyone with the permission can reject. Repeating a decision changes nothing.
+#[op(
+    post "/v1/councils/{council}/redactions/{redactionId}/decision",
+    tag = "Audit",
+    also(409),
+    example({"status": "rejected"})
+)]
+async fn decide_redaction(
+    who: Authz<scope::RecordsRedact>,
+    path: Path<RedactionPath>,
+    body: Json<RedactionDecision>,
+) -> Reply<Json<RedactionView>> {
+    let (id, approve) = (path.redaction_id.into(), body.0.status == RedactionVerdict::Approved);
+    let redaction = service::decide(who.services(), &who.caller(), id, approve).await?;
+    Ok(Json(RedactionView::new(redaction, None)))
+}

@@ -1,0 +1,301 @@
+//! Asks for a redaction, shows what it would do, and lets a second person decide.
+
+use permanence_cases::merged::{duplicates, merged_into};
+use permanence_cases::retention::{hold_in_force, kept_until};
+use permanence_cases::service::case_of;
+use permanence_core::FactName;
+use permanence_core::case::CaseStatus;
+use permanence_service::pages::{one_more, page};
+use permanence_service::records::Case;
+use permanence_service::{Caller, Creation, Idempotent, ServiceError, Services, Unit};
+use permanence_store::Conn;
+use permanence_store::audit::redaction::{Changes, audit_lock_in_txn};
+use permanence_store::ids::{AnyId, CaseId, RedactionId};
+use permanence_store::keyed::Update as _;
+use serde_json::Value;
+
+use super::gather::{Gathered, gather};
+use super::piece::{About, Place, Table};
+use super::record::{
+    Preview, Redaction, RedactionFilter, RedactionReason, RedactionStatus, Removed, Target,
+};
+use super::store::{import_is_running, redaction_get, redaction_list};
+use super::text::fingerprint;
+use super::{apply, log};
+
+/// What a request asks to remove.
+#[derive(Clone)]
+pub enum Wanted {
+    Text(String),
+    Record(Named),
+    EarlierVersions(Named),
+    Case,
+}
+
+#[derive(Clone)]
+pub enum Named {
+    Id(AnyId),
+    /// A fact has no id in the API.
+    Fact(FactName),
+}
+
+/// A redaction, with its preview while it is pending and can be done.
+pub type Previewed = (Redaction, Option<Preview>);
+
+pub async fn create(
+    services: &Services,
+    caller: &Caller,
+    (case_id, wanted, reason): (CaseId, Wanted, RedactionReason),
+    once: Idempotent<Previewed>,
+) -> Result<Creation<Previewed>, ServiceError> {
+    let (work, services) = (services.work(caller), services.clone());
+    work.create(once, async move |unit| {
+        audit_lock_in_txn(unit.tx, unit.council).await?;
+        let case = case_of(unit.tx, unit.caller, case_id).await?;
+        let all = gather(unit.tx, unit.council, with_duplicates(&case)).await?;
+        let (target, text) = match wanted {
+            Wanted::Text(text) => (Target::Text, Some(text)),
+            Wanted::Record(named) => (all.target(&named, false)?, None),
+            Wanted::EarlierVersions(named) => (all.target(&named, true)?, None),
+            Wanted::Case => (Target::Case, None),
+        };
+        let redaction = Redaction {
+            id: RedactionId::generate(),
+            case_id,
+            target,
+            text,
+            fingerprint: None,
+            reason,
+            status: RedactionStatus::Pending,
+            requested_by: unit.caller.actor.id.clone(),
+            decided_by: None,
+            decided_at: None,
+            removed: Removed::default(),
+            overwritten_at: None,
+            version: 1,
+            created_at: unit.now,
+            updated_at: unit.now,
+        };
+        refuse(unit.tx, &services, unit.caller, &case, &redaction).await?;
+        let preview = preview(unit.tx, &services, unit.caller, &case, &redaction, all).await?;
+        unit.create(&redaction, None).await?;
+        Ok((redaction, Some(preview)))
+    })
+    .await
+}
+
+pub async fn get(
+    services: &Services,
+    caller: &Caller,
+    id: RedactionId,
+) -> Result<Previewed, ServiceError> {
+    let (work, services) = (services.work(caller), services.clone());
+    work.list(async move |conn, caller| {
+        let redaction = visible(conn, caller, id).await?;
+        if redaction.status != RedactionStatus::Pending {
+            return Ok((redaction, None));
+        }
+        let case = case_of(conn, caller, redaction.case_id).await?;
+        let all = gather(conn, &caller.council, with_duplicates(&case)).await?;
+        match preview(conn, &services, caller, &case, &redaction, all).await {
+            Ok(preview) => Ok((redaction, Some(preview))),
+            // The records have changed. An approval says how.
+            Err(ServiceError::ConflictAt(_) | ServiceError::Invalid(_)) => Ok((redaction, None)),
+            Err(fault) => Err(fault),
+        }
+    })
+    .await
+}
+
+pub async fn list(
+    services: &Services,
+    caller: &Caller,
+    filter: RedactionFilter,
+    after: Option<RedactionId>,
+    limit: u16,
+) -> Result<(Vec<Redaction>, Option<RedactionId>), ServiceError> {
+    let filter = RedactionFilter { hidden: caller.scope.hidden.clone(), ..filter };
+    let found = services.work(caller).list(async move |conn, caller| {
+        redaction_list(conn, &caller.council, &filter, after, one_more(limit)).await
+    });
+    Ok(page(found.await?, limit, |redaction| redaction.id))
+}
+
+/// Approves a redaction and carries it out, or rejects it. Repeating a decision changes nothing.
+pub async fn decide(
+    services: &Services,
+    caller: &Caller,
+    id: RedactionId,
+    approve: bool,
+) -> Result<Redaction, ServiceError> {
+    let (work, within) = (services.work(caller), services.clone());
+    let status = if approve { RedactionStatus::Approved } else { RedactionStatus::Rejected };
+    work.write(async move |unit| {
+        audit_lock_in_txn(unit.tx, unit.council).await?;
+        let mut redaction = visible(unit.tx, unit.caller, id).await?;
+        match redaction.status {
+            RedactionStatus::Pending => {}
+            decided if decided == status => return Ok(()),
+            _ => return Err(conflict("already_decided", "The redaction is already decided.")),
+        }
+        redaction.status = status;
+        redaction.decided_by = Some(unit.caller.actor.id.clone());
+        redaction.decided_at = Some(unit.now);
+        let text = redaction.text.take();
+        if !approve {
+            return unit.update(redaction, None).await.map(drop);
+        }
+        if redaction.requested_by == unit.caller.actor.id {
+            return Err(conflict("same_person", "Another person must approve your request."));
+        }
+        let case = case_of(unit.tx, unit.caller, redaction.case_id).await?;
+        refuse(unit.tx, &within, unit.caller, &case, &redaction).await?;
+        let mut all = gather(unit.tx, unit.council, with_duplicates(&case)).await?;
+        redaction.fingerprint = text.as_ref().map(|text| fingerprint(&all.key(case.id), text));
+        all.plan(redaction.target, text.as_deref().unwrap_or_default())?;
+        all.refuse_empty(redaction.target)?;
+        let rows = carry_out(unit, &mut redaction, all).await?;
+        let stored = redaction.update(unit.tx, unit.council, unit.now).await?;
+        apply::log(unit, &stored.ok_or(ServiceError::Stale)?, &rows).await
+    })
+    .await?;
+    if approve {
+        log::finish(services, &caller.council).await;
+    }
+    services.store.read(async |conn: &mut Conn| visible(conn, caller, id).await).await
+}
+
+/// Stores the records of a plan, and notes in the redaction what it did. Returns the edited rows of the log.
+pub(super) async fn carry_out(
+    unit: &mut Unit<'_>,
+    redaction: &mut Redaction,
+    mut all: Gathered,
+) -> Result<Vec<Changes>, ServiceError> {
+    let (removed, rows) = apply::records(unit, &mut all).await?;
+    let duplicate_ids = all.cases.into_iter().filter(|id| *id != redaction.case_id).collect();
+    redaction.removed = Removed { duplicate_ids, ..removed };
+    Ok(rows)
+}
+
+pub(super) fn with_duplicates(case: &Case) -> Vec<CaseId> {
+    [case.id].into_iter().chain(duplicates(case).into_iter().map(|it| it.id)).collect()
+}
+
+/// Every role with the permission covers the whole council, so only hidden cases are outside its scope.
+async fn visible(
+    conn: &mut Conn,
+    caller: &Caller,
+    id: RedactionId,
+) -> Result<Redaction, ServiceError> {
+    let found = redaction_get(conn, &caller.council, id).await?;
+    found.filter(|it| !caller.scope.hidden.contains(&it.case_id)).ok_or(ServiceError::NotFound)
+}
+
+/// The checks of a request, which its approval repeats.
+async fn refuse(
+    conn: &mut Conn,
+    services: &Services,
+    caller: &Caller,
+    case: &Case,
+    redaction: &Redaction,
+) -> Result<(), ServiceError> {
+    let (council, cases, today) = (&caller.council, with_duplicates(case), services.today());
+    if merged_into(case).is_some() {
+        let message = "The case was merged into another one. Ask for the redaction of that case, which covers this one.";
+        return Err(conflict("case_merged", message));
+    }
+    if let Some(hold) = hold_in_force(conn, council, &cases, today).await? {
+        return Err(conflict("on_hold", &format!("The hold {hold} forbids removing any data.")));
+    }
+    // A pending request has a copy of its text, which another redaction would miss.
+    let pending = RedactionFilter { status: Some(RedactionStatus::Pending), cases, hidden: vec![] };
+    let pending = redaction_list(conn, council, &pending, None, 2).await?;
+    if let Some(other) = pending.iter().find(|other| other.id != redaction.id) {
+        let message = format!("Approve or reject the redaction {} of this case first.", other.id);
+        return Err(conflict("already_pending", &message));
+    }
+    if import_is_running(conn, council).await? {
+        let message = "An import is in progress, and its files may have the data. Try again when it has ended.";
+        return Err(conflict("import_running", message));
+    }
+    if redaction.target == Target::Case && case.status != CaseStatus::Closed {
+        return Err(conflict("case_open", "Close the case first."));
+    }
+    if redaction.reason == RedactionReason::RetentionEnded {
+        let message = match kept_until(conn, services, council, case).await? {
+            Some(last) if last < today => return Ok(()),
+            Some(_) => "The case must still be kept: see its `retention`.",
+            None => "A date is missing, so the case is kept without end: see its `retention`.",
+        };
+        return Err(ServiceError::conflict_at("/reason", "still_retained", message));
+    }
+    Ok(())
+}
+
+async fn preview(
+    conn: &mut Conn,
+    services: &Services,
+    caller: &Caller,
+    case: &Case,
+    redaction: &Redaction,
+    mut all: Gathered,
+) -> Result<Preview, ServiceError> {
+    let texts = all.plan(redaction.target, redaction.text.as_deref().unwrap_or_default())?;
+    all.refuse_empty(redaction.target)?;
+    Ok(Preview {
+        reference: case.reference.clone(),
+        retain_until: kept_until(conn, services, &caller.council, case).await?,
+        records: all.affected(),
+        remaining: all.remaining(&texts, &caller.scope.hidden),
+    })
+}
+
+fn conflict(code: &str, message: &str) -> ServiceError {
+    ServiceError::conflict_at("", code, message)
+}
+
+impl Gathered {
+    fn target(&self, named: &Named, earlier_versions: bool) -> Result<Target, ServiceError> {
+        let (pointer, found) = match named {
+            Named::Id(id) => ("/recordId", self.record(*id)),
+            Named::Fact(name) => {
+                let mut facts = self.pieces.iter().filter(|it| {
+                    it.place == Place::Record(Table::Facts) && it.about == About::Child
+                });
+                let name = Some(name.as_str());
+                ("/fact", facts.find(|it| it.document.get("name").and_then(Value::as_str) == name))
+            }
+        };
+        let refused = |code, message| Err(ServiceError::invalid(pointer, code, message));
+        let Some(record) = found else {
+            return refused("not_found", "The case has no such record.");
+        };
+        let (record_id, before_version) = (record.id, record.version);
+        match record.place {
+            Place::Record(Table::Access | Table::Holds) => refused(
+                "not_allowed",
+                "Only a text can be removed from a record of access or a hold.",
+            ),
+            _ if earlier_versions => Ok(Target::EarlierVersions { record_id, before_version }),
+            Place::Record(Table::Cases) => {
+                refused("not_allowed", "Use the scope `case` to remove a whole case.")
+            }
+            _ => Ok(Target::Record { record_id }),
+        }
+    }
+
+    fn refuse_empty(&self, target: Target) -> Result<(), ServiceError> {
+        let (pointer, message) = match target {
+            _ if !self.affected().is_empty() => return Ok(()),
+            Target::Text => (
+                "/text",
+                "No free text of this case has these words. Copy them exactly. A code, a date or the content of a file can be removed only with its record.",
+            ),
+            _ => (
+                "/recordId",
+                "The record has no earlier version, or no longer belongs to the case.",
+            ),
+        };
+        Err(ServiceError::invalid(pointer, "not_found", message))
+    }
+}

@@ -1,0 +1,190 @@
+//! Stores redactions, and reaches the copies that are not records: stored responses, ids of other systems and import issues.
+
+use chrono::{DateTime, Utc};
+use diesel::prelude::*;
+use permanence_core::CouncilCode;
+use permanence_store::ids::{AnyId, CaseId, RedactionId, SittingId};
+use permanence_store::schema::{
+    audit_events, external_refs, file_chunks, idempotency_keys, import_chunks, import_issues,
+    redactions,
+};
+use permanence_store::{Conn, Moment, StoreError, Tx, code_fields, on, page_by_id, row};
+
+use super::piece::Ids;
+use super::record::{Redaction, RedactionFilter, RedactionReason, RedactionStatus};
+
+row! {
+    Redaction in redactions {
+        key { id }
+        fields {
+            case_id, target, text, fingerprint, reason, status, requested_by, decided_by,
+            decided_at, removed, overwritten_at, version, created_at, updated_at,
+        }
+    }
+    create redaction_create_in_txn;
+    get redaction_get(RedactionId);
+    update redaction_update_in_txn;
+}
+
+code_fields!(RedactionReason, RedactionStatus);
+
+/// Lists redactions in the order of their requests.
+pub(super) async fn redaction_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    filter: &RedactionFilter,
+    after: Option<RedactionId>,
+    limit: i64,
+) -> Result<Vec<Redaction>, StoreError> {
+    Ok(on!(
+        conn,
+        load({
+            let mut query = page_by_id!(redactions, Redaction, council, after, limit);
+            if let Some(status) = filter.status {
+                query = query.filter(redactions::status.eq(status.as_str()));
+            }
+            if !filter.cases.is_empty() {
+                query = query.filter(redactions::case_id.eq_any(&filter.cases));
+            }
+            if !filter.hidden.is_empty() {
+                query = query.filter(redactions::case_id.ne_all(&filter.hidden));
+            }
+            query
+        })
+    )?)
+}
+
+/// The approved redactions whose traces may still be in the files of the database.
+pub(super) async fn redaction_list_not_overwritten(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<RedactionId>, StoreError> {
+    let waiting = redactions::table
+        .filter(redactions::council.eq(council.as_str()))
+        .filter(redactions::status.eq(RedactionStatus::Approved.as_str()))
+        .filter(redactions::overwritten_at.is_null());
+    Ok(on!(conn, load(waiting.select(redactions::id)))?)
+}
+
+pub(super) async fn redaction_note_overwritten_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    ids: &[RedactionId],
+    at: DateTime<Utc>,
+) -> Result<(), StoreError> {
+    let rows = redactions::table
+        .filter(redactions::council.eq(council.as_str()))
+        .filter(redactions::id.eq_any(ids));
+    on!(tx, execute(diesel::update(rows).set(redactions::overwritten_at.eq(Moment::new(at)))))?;
+    Ok(())
+}
+
+/// The bookings for which an attendance at this sitting was ever recorded.
+pub(super) async fn attendance_subjects(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    sitting: SittingId,
+) -> Result<Vec<AnyId>, StoreError> {
+    let events = audit_events::table
+        .filter(audit_events::council.eq(council.as_str()))
+        .filter(audit_events::subject_kind.eq("attendance"))
+        .filter(audit_events::document.is_not_null())
+        .filter(audit_events::document.like(format!("%{sitting}%")));
+    let ids: Vec<Option<AnyId>> =
+        on!(conn, load(events.select(audit_events::subject_id).distinct()))?;
+    Ok(ids.into_iter().flatten().collect())
+}
+
+/// A response that is stored under an idempotency key.
+#[derive(Queryable)]
+pub(super) struct StoredResponse {
+    caller: String,
+    operation: String,
+    key: String,
+    pub(super) location: Option<String>,
+    pub(super) body: String,
+}
+
+/// The stored responses that name one of these ids.
+pub(super) async fn response_list_naming(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &Ids,
+) -> Result<Vec<StoredResponse>, StoreError> {
+    use idempotency_keys::dsl;
+    Ok(on!(
+        conn,
+        load({
+            let columns =
+                (dsl::caller, dsl::operation, dsl::key, dsl::location, dsl::body.assume_not_null());
+            let mut query = dsl::idempotency_keys.select(columns).into_boxed::<Db>();
+            for part in ids.iter().map(|id| format!("%{id}%")) {
+                query = query.or_filter(dsl::body.like(part.clone()).or(dsl::location.like(part)));
+            }
+            query.filter(dsl::council.eq(council.as_str())).filter(dsl::body.is_not_null())
+        })
+    )?)
+}
+
+/// Replaces the body of a stored response; without one, forgets its key.
+pub(super) async fn response_put_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    of: &StoredResponse,
+    body: Option<String>,
+) -> Result<(), StoreError> {
+    let row = idempotency_keys::table.find((council.as_str(), &of.caller, &of.operation, &of.key));
+    match body {
+        Some(body) => on!(tx, execute(diesel::update(row).set(idempotency_keys::body.eq(body))))?,
+        None => on!(tx, execute(diesel::delete(row)))?,
+    };
+    Ok(())
+}
+
+/// Deletes what only points to these records: their ids in other systems and, for cases, import issues and fingerprints.
+pub(super) async fn links_delete_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    records: &[AnyId],
+    cases: &[CaseId],
+) -> Result<(), StoreError> {
+    let council = council.as_str();
+    let refs = external_refs::table
+        .filter(external_refs::council.eq(council))
+        .filter(external_refs::record_id.eq_any(records));
+    on!(tx, execute(diesel::delete(refs)))?;
+    if cases.is_empty() {
+        return Ok(());
+    }
+    let issues = import_issues::table
+        .filter(import_issues::council.eq(council))
+        .filter(import_issues::case_id.eq_any(cases));
+    on!(tx, execute(diesel::delete(issues)))?;
+    let earlier = redactions::table
+        .filter(redactions::council.eq(council))
+        .filter(redactions::case_id.eq_any(cases));
+    on!(tx, execute(diesel::update(earlier).set(redactions::fingerprint.eq(None::<String>))))?;
+    Ok(())
+}
+
+pub(super) async fn files_delete_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    files: &[AnyId],
+) -> Result<(), StoreError> {
+    let chunks = file_chunks::table
+        .filter(file_chunks::council.eq(council.as_str()))
+        .filter(file_chunks::file_id.eq_any(files));
+    on!(tx, execute(diesel::delete(chunks)))?;
+    Ok(())
+}
+
+/// Whether the database has the files of an import, which it does until that ends.
+pub(super) async fn import_is_running(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<bool, StoreError> {
+    let chunks = import_chunks::table.filter(import_chunks::council.eq(council.as_str()));
+    let found: Vec<i64> = on!(conn, load(chunks.select(import_chunks::seq).limit(1)))?;
+    Ok(!found.is_empty())
+}

@@ -1,0 +1,147 @@
+//! Finds and replaces a text, and tells free text from the codes, dates and ids on which a record depends.
+
+use chrono::{DateTime, NaiveDate, NaiveTime};
+use sha2::{Digest as _, Sha256};
+use uuid::Uuid;
+
+/// What takes the place of a removed text.
+pub(super) const REMOVED: &str = "[removed]";
+
+/// Members that identify staff, rules or files. Access and verification depend on them.
+const FIXED: &str = "personRef socialWorker team service system sha256 requestHash edition pluginId pluginVersion \
+    pluginDigest sourceKey operation clauses";
+
+/// Members that people type, even if their whole text looks like a code.
+const TYPED: &str = "note reason reasons rationale plan advice discussion privileged interest interests description \
+    conditions timescale opening closing postponed reference formerReferences plain bold title footer";
+
+/// Whether a text may be edited. `path` has the names of the members that lead to it.
+pub(super) fn is_free(path: &[String], text: &str) -> bool {
+    let name = path.last().map_or("", String::as_str);
+    let is_in = |names: &str| names.split_whitespace().any(|known| known == name);
+    if is_in(FIXED) || name.ends_with("By") || path == ["person"] {
+        return false;
+    }
+    is_in(TYPED) || is_name(path) || name.ends_with("Reason") || !(is_code(text) || is_value(text))
+}
+
+pub(super) fn is_name(path: &[String]) -> bool {
+    path.last().is_some_and(|name| name.ends_with("Name") || name.ends_with("Names"))
+}
+
+/// Such as `adoption_review` or `E11`.
+fn is_code(text: &str) -> bool {
+    text.bytes().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit() || it == b'_')
+        || (text.len() <= 5
+            && text.bytes().all(|it| it.is_ascii_uppercase() || it.is_ascii_digit()))
+}
+
+fn is_value(text: &str) -> bool {
+    text.parse::<NaiveDate>().is_ok()
+        || text.parse::<NaiveTime>().is_ok()
+        || DateTime::parse_from_rfc3339(text).is_ok()
+        || Uuid::parse_str(text).is_ok()
+}
+
+/// Whether this position is not inside a word, so that removing "Ava" leaves "Available".
+fn is_boundary(text: &str, at: usize) -> bool {
+    let is_word = |it: char| it.is_alphanumeric() || it == '_';
+    text.split_at_checked(at)
+        .is_some_and(|(before, after)| !(before.ends_with(is_word) && after.starts_with(is_word)))
+}
+
+/// The places at which a text has this part as whole words.
+fn places<'a>(text: &'a str, part: &'a str) -> impl Iterator<Item = usize> + 'a {
+    let mut from = 0;
+    std::iter::from_fn(move || {
+        loop {
+            let at = from + text.get(from..).filter(|_| !part.is_empty())?.find(part)?;
+            if is_boundary(text, at) && is_boundary(text, at + part.len()) {
+                from = at + part.len();
+                return Some(at);
+            }
+            from = text.ceil_char_boundary(at + 1);
+        }
+    })
+}
+
+pub(super) fn has(text: &str, part: &str) -> bool {
+    places(text, part).next().is_some()
+}
+
+/// Returns whether the text had the part.
+pub(super) fn remove(text: &mut String, part: &str) -> bool {
+    let found: Vec<usize> = places(text, part).collect();
+    for at in found.iter().rev() {
+        text.replace_range(*at..at + part.len(), REMOVED);
+    }
+    !found.is_empty()
+}
+
+/// The length and a digest of a text. Without the key, which is not in the destruction log, a guess cannot be checked.
+pub(super) fn fingerprint(key: &[u8], text: &str) -> String {
+    let digest = Sha256::new().chain_update(key).chain_update(text).finalize();
+    let hex: String = digest.iter().map(|byte| format!("{byte:02x}")).collect();
+    format!("{}:{hex}", text.len())
+}
+
+/// The part of a text that has this fingerprint.
+pub(super) fn part_with<'a>(text: &'a str, key: &[u8], wanted: &str) -> Option<&'a str> {
+    let length: usize = wanted.split_once(':')?.0.parse().ok()?;
+    let starts = (0..=text.len().checked_sub(length)?)
+        .filter(|at| is_boundary(text, *at) && is_boundary(text, at + length));
+    starts.filter_map(|at| text.get(at..at + length)).find(|part| fingerprint(key, part) == wanted)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_whole_words_are_removed() {
+        for (text, part, left) in [
+            (
+                "Ava is available, said Ava's aunt",
+                "Ava",
+                "[removed] is available, said [removed]'s aunt",
+            ),
+            ("Avalon", "Ava", "Avalon"),
+            ("Zoë, not Zoëy", "Zoë", "[removed], not Zoëy"),
+            ("Éno no no", "no no", "Éno [removed]"),
+            ("a(b)c", "(b)", "a[removed]c"),
+            ("anything", "", "anything"),
+        ] {
+            let mut edited = text.to_owned();
+            assert_eq!(remove(&mut edited, part), text != left);
+            assert_eq!(edited, left);
+        }
+    }
+
+    #[test]
+    fn codes_dates_and_the_ids_of_staff_are_not_free_text() {
+        let free = |path: &str, text| {
+            is_free(&path.split('/').map(String::from).collect::<Vec<_>>(), text)
+        };
+        assert!(free("details/note", "approved") && free("content/anything", "Seen at home"));
+        assert!(free("givenName", "JO") && free("details/person", "Her aunt"));
+        for (path, text) in [
+            ("outcome", "approved"),
+            ("details/end", "E11"),
+            ("dateOfBirth", "2017-05-04"),
+            ("createdAt", "2026-03-02T09:00:00Z"),
+            ("slotStartsAt", "09:30:00"),
+            ("person", "Sam Invented"),
+            ("bookedBy", "Sam Invented"),
+        ] {
+            assert!(!free(path, text), "{path}");
+        }
+    }
+
+    #[test]
+    fn a_fingerprint_finds_its_text_only_with_the_key() {
+        let (text, print) = ("Née Finch; her aunt spoke.", fingerprint(b"key", "her aunt"));
+        assert_eq!(part_with(text, b"key", &print), Some("her aunt"));
+        assert_eq!(part_with(text, b"other", &print), None);
+        assert_eq!(part_with("short", b"key", &print), None);
+    }
+}

@@ -1,0 +1,57 @@
+//! A restore brings removed data back, and the destruction log removes it again.
+
+use super::*;
+
+#[tokio::test]
+async fn the_log_removes_again_what_a_backup_brought_back() {
+    let home = tempfile::tempdir().expect("a folder");
+    let settings = [("PERMANENCE__DATABASE__CHECKPOINTS", "elsewhere")];
+    let run = |arguments: &[&str]| {
+        let done = Process::command(home.path(), arguments, &settings).output().expect("it starts");
+        let said = String::from_utf8_lossy(&[done.stdout, done.stderr].concat()).into_owned();
+        (done.status.success(), said)
+    };
+    let server = Process::start(home.path(), &settings);
+    let ((noted, _), (gone, _)) = (server.child("CH-1").await, server.child("GONE-1").await);
+    let (third, event) = server.child("CH-3").await;
+    server.close(&gone).await;
+    let pending = id(&server.request(&of_text(&noted, "Zillah Quibble")).await.expect(201));
+    assert!(run(&["backup", "copy"]).0);
+
+    server.decide(HEAD, &pending, "approved").await.expect(200);
+    server.redact(&of_case(&gone, "wrong_child")).await;
+    let record =
+        json!({ "caseId": third, "scope": "record", "recordId": event, "reason": "wrong_child" });
+    server.redact(&record).await;
+    let (later, _) = server.child("CH-4").await;
+    server.redact(&of_text(&later, NOTE)).await;
+    let log = "elsewhere/derby.destruction.jsonl";
+    let kept = std::fs::read_to_string(home.path().join(log)).expect("the log");
+    assert_eq!(run(&["redactions", "export"]).1, kept);
+    assert!(kept.lines().count() == 4 && !kept.contains("Quibble") && !kept.contains("GONE"));
+
+    server.kill();
+    std::fs::remove_dir_all(home.path().join("data")).expect("the disk is lost");
+    let (is_restored, said) = run(&["restore", "copy"]);
+    assert!(is_restored && said.contains("permanence redactions apply"), "{said}");
+    assert!(bytes_in(&home.path().join("data")).contains("quibble"));
+
+    std::fs::write(home.path().join("damaged"), "{\"council\": \"Quib\n").expect("a file");
+    let (is_done, said) = run(&["redactions", "apply", "damaged", log]);
+    assert!(!is_done && said.contains("damaged, line 1: NOT APPLIED"), "{said}");
+    assert_eq!(
+        (said.matches(": applied").count(), said.matches("nothing to remove").count()),
+        (3, 1)
+    );
+    let left = bytes_in(&home.path().join("data"));
+    assert!(
+        !left.contains("quibble")
+            && !left.contains("gone-1")
+            && left.contains("her aunt [removed] spoke")
+    );
+
+    let (is_done, said) = run(&["redactions", "apply", log]);
+    assert!(is_done && said.matches("already applied").count() == 4, "{said}");
+    let (is_intact, said) = run(&["verify"]);
+    assert!(is_intact, "{said}");
+}
