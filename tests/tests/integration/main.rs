@@ -49,3 +49,4 @@ mod support;
 mod sync;
 mod systems;
 mod weekly;
+mod work_done;

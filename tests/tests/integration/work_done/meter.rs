@@ -1,0 +1,191 @@
+//! Counts the statements and rows between a server and PostgreSQL, by reading their messages on the way.
+
+use std::collections::{HashMap, HashSet, VecDeque};
+use std::io;
+use std::net::SocketAddr;
+use std::sync::{Arc, Mutex};
+
+use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWriteExt as _, BufReader};
+use tokio::net::{TcpListener, TcpStream};
+
+use crate::databases::TestDatabase;
+
+/// What the database did for a request.
+#[derive(Debug, Default)]
+pub struct Work {
+    /// The text of each statement, including `BEGIN` and `COMMIT`.
+    pub statements: Vec<String>,
+    /// The number of rows that they returned or changed.
+    pub rows: usize,
+    /// The number of statements that their connection had to prepare a second time.
+    pub prepared: usize,
+}
+
+/// A network to a database. It ends with the test's runtime.
+pub struct Meter {
+    database: TestDatabase,
+    done: Arc<Mutex<Vec<Statement>>>,
+}
+
+#[derive(Default)]
+struct Statement {
+    text: String,
+    rows: usize,
+    is_prepared_again: bool,
+}
+
+/// What is known of one connection.
+#[derive(Default)]
+struct Session {
+    /// The prepared statements by name, each with whether it repeats an earlier one.
+    named: HashMap<String, (String, bool)>,
+    texts: HashSet<String>,
+    bound: Option<Statement>,
+    /// One entry for each answer that is still to come; none if it only prepares or closes a statement.
+    sent: VecDeque<Option<Statement>>,
+    transaction: Vec<Statement>,
+}
+
+impl Meter {
+    pub async fn before(database: &TestDatabase) -> Self {
+        let server = database.address();
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+        let database = database.at(listener.local_addr().expect("an address"));
+        let done = Arc::default();
+        let meter = Self { database, done: Arc::clone(&done) };
+        tokio::spawn(async move {
+            while let Ok((client, _)) = listener.accept().await {
+                tokio::spawn(carry(client, server, Arc::clone(&done)));
+            }
+        });
+        meter
+    }
+
+    /// The database at the other end.
+    pub fn database(&self) -> TestDatabase {
+        self.database.clone()
+    }
+
+    /// Runs a request, and counts its work without what the server does by the clock.
+    pub async fn count<T>(&self, request: impl Future<Output = T>) -> (T, Work) {
+        self.done.lock().unwrap().clear();
+        let answer = request.await;
+        let mut work = Work::default();
+        for statement in self.done.lock().unwrap().drain(..) {
+            work.rows += statement.rows;
+            work.prepared += usize::from(statement.is_prepared_again);
+            work.statements.push(statement.text);
+        }
+        (answer, work)
+    }
+}
+
+/// Whether a statement belongs to the work beside requests, or renews a key.
+fn is_background(text: &str) -> bool {
+    let is_coverage = text.starts_with(r#"SELECT "imports"."result" FROM"#);
+    let tables = ["\"read_journals\"", "\"webhook", "\"import", "\"cursor_keys\""];
+    !is_coverage && tables.iter().any(|table| text.contains(table))
+}
+
+/// Whether a connection sends a statement when it is new, or has been idle.
+fn is_upkeep(text: &str) -> bool {
+    text.starts_with("SET ") || text.contains("claim_recovery")
+}
+
+impl Session {
+    fn client_sent(&mut self, kind: u8, body: &[u8]) {
+        let mut texts = body.split(|byte| *byte == 0).map(String::from_utf8_lossy);
+        let mut next = || texts.next().unwrap_or_default().into_owned();
+        match kind {
+            // Parse: a name and a text.
+            b'P' => {
+                let (name, text) = (next(), next());
+                let is_again = !self.texts.insert(text.clone());
+                self.named.insert(name, (text, is_again));
+            }
+            // Bind: a portal and the name of a statement.
+            b'B' => {
+                let (_, name) = (next(), next());
+                let (text, is_prepared_again) = self.named[&name].clone();
+                self.bound = Some(Statement { text, rows: 0, is_prepared_again });
+            }
+            // Sync, and a query without parameters.
+            b'S' => self.sent.push_back(self.bound.take()),
+            b'Q' => self.sent.push_back(Some(Statement { text: next(), ..Statement::default() })),
+            _ => {}
+        }
+    }
+
+    /// Returns the statements of a transaction when it has ended.
+    fn server_sent(&mut self, kind: u8, body: &[u8]) -> Vec<Statement> {
+        match (kind, self.sent.front_mut()) {
+            // A statement is complete, such as `INSERT 0 1`.
+            (b'C', Some(Some(statement))) => {
+                let tag = String::from_utf8_lossy(body);
+                let last = tag.trim_end_matches('\0').rsplit(' ').next();
+                statement.rows += last.and_then(|rows| rows.parse().ok()).unwrap_or(0);
+            }
+            // The server is ready for the next one, with or without an open transaction.
+            (b'Z', _) => self.transaction.extend(self.sent.pop_front().flatten()),
+            _ => {}
+        }
+        if (kind, body) != (b'Z', b"I") {
+            return Vec::new();
+        }
+        let mut ended = std::mem::take(&mut self.transaction);
+        let is_of_request = !ended.iter().any(|statement| is_background(&statement.text));
+        ended.retain(|statement| is_of_request && !is_upkeep(&statement.text));
+        ended
+    }
+}
+
+async fn carry(
+    mut client: TcpStream,
+    server: SocketAddr,
+    done: Arc<Mutex<Vec<Statement>>>,
+) -> io::Result<()> {
+    const ASKS_FOR_TLS: [u8; 8] = [0, 0, 0, 8, 4, 210, 22, 47];
+    let mut server = TcpStream::connect(server).await?;
+    client.set_nodelay(true)?;
+    server.set_nodelay(true)?;
+    let mut start = sized(&mut client).await?;
+    if start == ASKS_FOR_TLS {
+        client.write_all(b"N").await?;
+        start = sized(&mut client).await?;
+    }
+    server.write_all(&start).await?;
+    let session = Mutex::new(Session::default());
+    let ((from_client, to_client), (from_server, to_server)) = (client.split(), server.split());
+    let there = pass(from_client, to_server, |kind, body| {
+        session.lock().unwrap().client_sent(kind, body);
+    });
+    let back = pass(from_server, to_client, |kind, body| {
+        done.lock().unwrap().extend(session.lock().unwrap().server_sent(kind, body));
+    });
+    tokio::try_join!(there, back).map(drop)
+}
+
+/// Passes messages on until the connection ends. Each is noted first, so it is counted before the request is answered.
+async fn pass(
+    from: impl AsyncRead + Unpin,
+    mut to: tokio::net::tcp::WriteHalf<'_>,
+    note: impl Fn(u8, &[u8]),
+) -> io::Result<()> {
+    let mut from = BufReader::new(from);
+    loop {
+        let kind = from.read_u8().await?;
+        let mut message = sized(&mut from).await?;
+        note(kind, &message[4..]);
+        message.insert(0, kind);
+        to.write_all(&message).await?;
+    }
+}
+
+/// Reads a length of four bytes, which includes itself, and what follows it.
+async fn sized(from: &mut (impl AsyncRead + Unpin)) -> io::Result<Vec<u8>> {
+    let length = from.read_u32().await?;
+    let mut message = length.to_be_bytes().to_vec();
+    message.resize(usize::try_from(length).expect("a length"), 0);
+    from.read_exact(&mut message[4..]).await?;
+    Ok(message)
+}

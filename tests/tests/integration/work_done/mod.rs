@@ -1,0 +1,4 @@
+//! The work of frequent requests on PostgreSQL has a fixed limit, and does not grow with the council.
+
+pub mod meter;
+mod requests;

@@ -1,0 +1,137 @@
+//! The statements and rows of a new booking, of one case, and of a list of cases.
+
+use permanence_api::auth::Role;
+use serde_json::{Value, json};
+use uuid::Uuid;
+
+use super::meter::{Meter, Work};
+use crate::databases::TestDatabase;
+use crate::support::{Asked, TestApp};
+
+/// A Tuesday and a last Wednesday of a month, long after the day of the tests.
+const BRADFORD: (&str, &str) = ("bradford", "2026-06-02");
+const DERBY: (&str, &str) = ("derby", "2026-06-24");
+
+struct Council {
+    app: TestApp,
+    meter: Meter,
+    code: &'static str,
+    day: &'static str,
+    token: String,
+}
+
+impl Council {
+    async fn new((code, day): (&'static str, &'static str)) -> Self {
+        let meter = Meter::before(&TestDatabase::postgres()).await;
+        let app = TestApp::on(meter.database()).await;
+        let token = app.token(code, Role::PanelAdministrator);
+        Self { app, meter, code, day, token }
+    }
+
+    fn get(&self, path: &str) -> Asked {
+        self.app.get(&format!("/v1/councils/{}/{path}", self.code)).token(&self.token)
+    }
+
+    fn post(&self, path: &str, body: &Value) -> Asked {
+        let asked = self.app.post(&format!("/v1/councils/{}/{path}", self.code));
+        asked.token(&self.token).key(&Uuid::now_v7().to_string()).json(body)
+    }
+
+    async fn case(&self) -> String {
+        let body = json!({ "reference": Uuid::now_v7(), "dateOfBirth": "2017-05-04" });
+        let case = self.post("cases", &body).send().await.expect(201).json();
+        case["id"].as_str().expect("an id").to_owned()
+    }
+
+    async fn sitting(&self, capacity: Option<u16>) -> String {
+        let body = json!({ "heldOn": self.day, "capacity": capacity });
+        let made = self.post("sittings", &body).send().await.expect(201).json();
+        made["made"][0]["id"].as_str().expect("an id").to_owned()
+    }
+
+    /// Books a new case, and returns the status of its booking.
+    async fn book(&self, sitting: &str) -> (Value, Work) {
+        let body = json!({
+            "caseId": self.case().await,
+            "sittingId": sitting,
+            "requestType": "permanent_fostering_match",
+            "requestedBy": "social_worker",
+            "waitIfFull": true,
+        });
+        let (answer, work) = self.meter.count(self.post("bookings", &body).send()).await;
+        (answer.expect(201).json()["booking"]["status"].clone(), work)
+    }
+
+    async fn read(&self, path: &str) -> Work {
+        let (answer, work) = self.meter.count(self.get(path).send()).await;
+        answer.expect(200);
+        work
+    }
+
+    /// Adds copies of the first case.
+    async fn grow(&self, cases: u32) {
+        let copy = format!(
+            "CREATE TEMPORARY TABLE copies AS SELECT first.* FROM (SELECT * FROM cases LIMIT 1) first, generate_series(1, {cases}); \
+             UPDATE copies SET id = gen_random_uuid(), reference = gen_random_uuid(); INSERT INTO cases SELECT * FROM copies"
+        );
+        self.app.database().run(&copy).await;
+    }
+}
+
+#[track_caller]
+fn assert_work(work: &Work, statements: usize, rows: usize) {
+    let counted = (work.statements.len(), work.rows, work.prepared);
+    assert_eq!(counted, (statements, rows, 0), "{:#?}", work.statements);
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test"]
+async fn a_booking_does_not_read_the_others_of_a_sitting_without_a_limit() {
+    let council = Council::new(BRADFORD).await;
+    let sitting = council.sitting(None).await;
+    for _ in 0..10 {
+        let (status, work) = council.book(&sitting).await;
+        assert_eq!(status, "listed");
+        assert_work(&work, 18, 11);
+        council.grow(200).await;
+    }
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test"]
+async fn a_booking_reads_the_places_of_a_full_sitting_and_not_its_waiting_list() {
+    // Derby removes bookings whose papers are late, so its due work also looks at the list.
+    for (council, statements, times) in [(BRADFORD, 18, 2), (DERBY, 19, 3)] {
+        let council = Council::new(council).await;
+        let sitting = council.sitting(Some(2)).await;
+        for before in 0..10 {
+            let (status, work) = council.book(&sitting).await;
+            assert_eq!(status, if before < 2 { "listed" } else { "deferred" });
+            assert_work(&work, statements, 11 + times * before.min(2));
+        }
+    }
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test"]
+async fn a_case_and_a_page_of_cases_cost_the_same_in_a_large_council() {
+    let council = Council::new(BRADFORD).await;
+    let case = format!("cases/{}", council.case().await);
+    for more in [60, 5_000] {
+        council.grow(more).await;
+        assert_work(&council.read(&case).await, 3, 1);
+        // One more row tells whether there is a next page.
+        assert_work(&council.read("cases?limit=50").await, 2, 51);
+    }
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test"]
+async fn a_seat_is_looked_up_only_if_it_widens_the_scope() {
+    let mut council = Council::new(BRADFORD).await;
+    for (other, statements) in [(Role::HeadOfService, 2), (Role::SocialWorker, 3)] {
+        let roles = [Role::PanelChair, other];
+        council.token = council.app.mint("chair", &[council.code], &roles, &[], 3600);
+        assert_work(&council.read("cases").await, statements, 0);
+    }
+}
