@@ -103,7 +103,7 @@ fn secrets([webhook, feed]: &[Answered; 2]) -> [String; 2] {
 }
 
 async fn rotate(server: &Process, webhook: &Answered) -> String {
-    let path = format!("/webhooks/{}/secret-rotation", text(&webhook.json()["id"]));
+    let path = format!("/webhooks/{}/secret-rotation", text(&webhook.json()["webhook"]["id"]));
     let rotated =
         server.ask(Role::IntegrationClient, Method::POST, &path).if_match("*").send().await;
     text(&rotated.expect(200).json()["signingKey"]).to_owned()
@@ -182,7 +182,7 @@ crate::on_both_databases!(
 
         let server = site.start("b");
         assert_eq!(server.get(made[1].header("location")).await.status, 200);
-        let path = format!("/webhooks/{}", text(&made[0].json()["id"]));
+        let path = format!("/webhooks/{}", text(&made[0].json()["webhook"]["id"]));
         let webhook = server.ask(Role::IntegrationClient, Method::GET, &path).send().await.json();
         assert!(webhook["status"] == "disabled" && text(&webhook["statusReason"]).contains("lost"));
         let key = rotate(&server, &made[0]).await;

@@ -86,7 +86,7 @@ async fn no_postcode_stays_however_an_import_ends() {
     vanish(home).await;
 
     let id = import(&server, &request(&files, false), "succeeded").await;
-    assert_eq!(until(&server, &id, "/status", "succeeded").await["casesCreated"], 400);
+    assert_eq!(until(&server, &id, "/status", "succeeded").await["result"]["casesCreated"], 400);
     vanish(home).await;
 
     let undo = server.ask(Role::IntegrationClient, Method::POST, &format!("/imports/{id}/undo"));
