@@ -1,16 +1,17 @@
 //! Finds the records for which work may be due.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 
 use chrono::NaiveDate;
+use diesel::dsl::sql;
 use diesel::prelude::*;
-use permanence_cases::record::CaseStatus;
+use diesel::sql_types::Bool;
 use permanence_core::CouncilCode;
 use permanence_core::panel::DecisionDetails;
 use permanence_service::records::RecordIds;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId};
 use permanence_store::schema::{bookings, cases, decisions, sittings};
-use permanence_store::{Conn, Document, StoreError, on};
+use permanence_store::{Conn, Document, Prepared, StoreError, on};
 
 use crate::bookings::record::BookingFilter;
 use crate::bookings::store::is_active;
@@ -125,34 +126,37 @@ pub(super) async fn bookings_of_closed_cases(
     council: &CouncilCode,
     filter: &BookingFilter,
 ) -> Result<Vec<BookingId>, StoreError> {
-    Ok(on!(
+    let rows: Vec<(BookingId, SittingId, Option<NaiveDate>)> = on!(
         conn,
         load({
-            let mut query =
-                bookings::table
-                    .inner_join(
-                        sittings::table.on(sittings::council
-                            .eq(bookings::council)
-                            .and(sittings::id.eq(bookings::sitting_id))),
-                    )
-                    .inner_join(cases::table.on(
-                        cases::council.eq(bookings::council).and(cases::id.eq(bookings::case_id)),
-                    ))
-                    .filter(bookings::council.eq(council.as_str()))
-                    .filter(is_active())
-                    .filter(cases::status.eq(CaseStatus::Closed.as_str()))
-                    .filter(sittings::status.eq(SittingStatus::Scheduled.as_str()))
-                    .filter(cases::closed_on.le(sittings::held_on.nullable()))
-                    .order(bookings::id.asc())
-                    .select(bookings::id)
-                    .into_boxed::<Db>();
+            let of_booking =
+                cases::council.eq(bookings::council).and(cases::id.eq(bookings::case_id));
+            let mut query = bookings::table
+                .inner_join(cases::table.on(of_booking))
+                .filter(bookings::council.eq(council.as_str()))
+                .filter(is_active())
+                // With the status as a parameter, PostgreSQL would plan the join for each request.
+                .filter(sql::<Bool>("cases.status = 'closed'"))
+                .order(bookings::id.asc())
+                .select((bookings::id, bookings::sitting_id, cases::closed_on))
+                .into_boxed::<Db>();
             if let Some(case_id) = filter.case_id {
                 query = query.filter(bookings::case_id.eq(case_id));
             }
             if let Some(sitting_id) = filter.sitting_id {
                 query = query.filter(bookings::sitting_id.eq(sitting_id));
             }
-            query
+            Prepared(query)
         })
-    )?)
+    )?;
+    if rows.is_empty() {
+        return Ok(Vec::new());
+    }
+    let sittings: BTreeSet<SittingId> = rows.iter().map(|(_, sitting, _)| *sitting).collect();
+    let days = sitting_days(conn, council, &Vec::from_iter(sittings)).await?;
+    let leaves = |(id, sitting, closed_on): (BookingId, SittingId, Option<NaiveDate>)| {
+        let (held_on, status) = *days.get(&sitting)?;
+        (status == SittingStatus::Scheduled && closed_on? <= held_on).then_some(id)
+    };
+    Ok(rows.into_iter().filter_map(leaves).collect())
 }
