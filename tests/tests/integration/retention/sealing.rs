@@ -99,25 +99,34 @@ on_both_databases!(
 
     async fn a_sealed_child_is_still_counted_and_imported(database: &TestDatabase) {
         let council = Council::with(database, NOW, AUTOMATIC).await;
-        council.import(&RETURN).await;
-        let figures = async || {
+        // A report hides numbers below five from a caller who cannot see the children.
+        let six = |file: &str| {
+            let (heading, rows) = file.split_once('\n').unwrap();
+            let copy = |to: &str| {
+                rows.replace("OLD", &format!("OLD{to}")).replace("NEW", &format!("NEW{to}"))
+            };
+            format!("{heading}\n{}", ["A", "B", "C"].map(copy).concat())
+        };
+        let [header, episodes, decisions] = [HEADER, EPISODES, DECISIONS].map(six);
+        let placed = ("placed_for_adoption.csv", decisions.as_str());
+        council.import(&[("header.csv", &header), ("episodes.csv", &episodes), placed]).await;
+        let counted = async || {
             let report = council.get(HEAD, "/reports/national_measures").await.expect(200).json();
             let groups = report["groups"].as_array().unwrap().iter();
-            let all = groups.flat_map(|group| group["figures"].as_array().unwrap());
-            all.map(|figure| json!([figure["code"], figure["value"]])).collect::<Vec<_>>()
+            let mut all = groups.flat_map(|group| group["figures"].as_array().unwrap());
+            all.find(|figure| figure["code"] == "a10_counted").unwrap()["count"].clone()
         };
-        let before = figures().await;
-        assert!(before.iter().any(|figure| figure[1] == 2), "{before:?}");
+        assert_eq!(counted().await, 6);
 
         assert!(proposed(&council, HEAD).await.is_empty());
         assert!(council.references(HEAD, "adopted=true").await.is_empty());
-        assert_eq!(figures().await, before);
+        assert_eq!(counted().await, 6);
         assert_eq!(council.get(CLIENT, "/exports/csc-adoptions").await.json()["complete"], false);
         let rows = council.get(CLIENT, "/exports/ssd-permanence").await;
         assert_eq!(rows.header("export-complete"), "false");
 
-        let more = format!("{HEADER}NEXT,1,01/02/2022\n");
-        let episodes = format!("{EPISODES}NEXT,01/02/2026,S,C2,N1,U6,PR1,,\n");
+        let more = format!("{header}NEXT,1,01/02/2022\n");
+        let episodes = format!("{episodes}NEXT,01/02/2026,S,C2,N1,U6,PR1,,\n");
         council.import(&[("header.csv", &more), ("episodes.csv", &episodes)]).await;
         assert_eq!(council.references(HEAD, "").await, ["NEXT"]);
     }
