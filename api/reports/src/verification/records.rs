@@ -23,20 +23,11 @@ use super::attendance::Lists;
 use super::record::{Compared, Difference, RowFault};
 use super::store::{Stored, TABLES, Table, file_piece, is_bad_value, issued_letter_text};
 
-/// The kinds of event that have no record in a table.
-pub const NOT_RECORDS: [&str; 3] = ["emergency_access", "recovery", "rulebook"];
-
 /// Number of events in one database read.
 const STRIDE: i64 = 500;
 
 /// How often a comparison starts. A redaction changes old events, so one that ran beside it starts again.
 const ATTEMPTS: u8 = 3;
-
-/// Whether the records of a kind of event are compared.
-#[must_use]
-pub fn is_compared(kind: &str) -> bool {
-    kind == "attendance" || table_of(kind).is_some()
-}
 
 fn table_of(kind: &str) -> Option<&'static Table> {
     TABLES.iter().find(|table| table.kinds.contains(&kind))

@@ -8,8 +8,6 @@ use permanence_store::{Store, StoreError};
 use super::record::Verified;
 use super::records::compare;
 
-pub use super::records::{NOT_RECORDS, is_compared};
-
 /// What is verified beside the chain.
 #[derive(Debug, Clone, Default)]
 pub struct Wanted {

@@ -32,6 +32,8 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use crate::redactions::record::Redaction;
+
 /// Number of keys in a page.
 const PAGE: i64 = 500;
 
@@ -96,6 +98,7 @@ tables! {
     calendar_feeds by id: CalendarFeed, "calendar_feed";
     webhooks by id: Hook, "webhook";
     imports by id: Upload, "import";
+    redactions by id: Redaction, "redaction";
 }
 
 fn as_today<T: Serialize + DeserializeOwned>(document: &Value) -> Option<Value> {
