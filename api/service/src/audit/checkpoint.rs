@@ -15,6 +15,8 @@ use permanence_store::{Conn, Store, StoreError};
 
 use crate::{ServiceError, Services};
 
+const LOG_TARGET: &str = "permanence_api::audit::checkpoint";
+
 /// The first word of a checkpoint, by which it is also found in a log.
 const WORD: &str = "permanence-checkpoint";
 
@@ -147,7 +149,7 @@ pub async fn write_checkpoint(
     let head = services.store.read(async |conn: &mut Conn| audit_head(conn, council).await).await?;
     let Some(head) = head.filter(|head| head.seq > 0) else { return Ok(()) };
     let checkpoint = Checkpoint::of(council, &head, services.now());
-    tracing::info!(target: "permanence_api::audit::checkpoint", "{checkpoint}");
+    tracing::info!(target: LOG_TARGET, "{checkpoint}");
     let Some(folder) = &services.checkpoints else { return Ok(()) };
     let made = DirBuilder::new().recursive(true).mode(0o700).create(folder);
     let file = folder.join(format!("{council}.checkpoints"));
