@@ -18,6 +18,7 @@ mod front_end;
 mod history;
 mod http;
 mod imports;
+mod kept_findings;
 mod law;
 mod mail_sending;
 mod markers;
