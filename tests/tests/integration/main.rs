@@ -45,6 +45,7 @@ mod ssd_extracts;
 mod store;
 mod stories;
 mod structure;
+mod subject_access;
 mod supplied;
 mod support;
 mod sync;

@@ -8,6 +8,7 @@ use permanence_panel::papers::record::Paper;
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::StoreError;
 use serde::Deserialize as _;
+use serde_json::Value;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
@@ -16,8 +17,9 @@ use super::service::CaseExport;
 /// The papers of an export whose files the caller may read.
 pub(super) fn papers(export: &CaseExport, privileged: bool) -> Result<Vec<Paper>, StoreError> {
     let records = export.records.iter().filter(|one| one.record.kind == "paperwork");
-    // The events of early releases have other members, and no files.
-    let records = records.filter(|one| one.record.document.pointer("/details/files").is_some());
+    // The events of early releases have other members, and no files. Files that are left out are a text.
+    let records = records
+        .filter(|one| one.record.document.pointer("/details/files").is_some_and(Value::is_array));
     let papers = records.map(|one| Paper::deserialize(&one.record.document));
     let mut papers = papers.collect::<Result<Vec<Paper>, _>>()?;
     papers.retain(|paper| privileged || !paper.is_privileged());

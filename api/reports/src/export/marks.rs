@@ -1,10 +1,18 @@
 //! Marks in a record what has to be checked before it is given to the child or their representative.
+//!
+//! A text is marked unless it is known to be a code, a date, an id or the child's own name.
 
-use chrono::{DateTime, NaiveDate};
+use chrono::{DateTime, NaiveDate, NaiveTime};
+use permanence_core::Code;
+use permanence_core::code::snake;
+use permanence_core::rulebook::Policy;
 use permanence_panel::papers::record::PRIVILEGED_DOCUMENT;
 use serde_json::Value;
+use uuid::Uuid;
 
-use crate::history::service::pointer_to;
+use super::glossary::{STAFF, TECHNICAL, care_label};
+use super::wording::is_own_format;
+use crate::history::service::{StandingRecord, pointer_to};
 
 /// Records that may be withheld as a whole: legal advice, who has access to a restricted case, and holds.
 const RESTRICTED_KINDS: [&str; 3] = ["legal_advice", "case_access", "hold"];
@@ -12,30 +20,29 @@ const RESTRICTED_KINDS: [&str; 3] = ["legal_advice", "case_access", "hold"];
 /// Members that may be withheld.
 const RESTRICTED: [&str; 2] = ["advice", "privileged"];
 
-/// Members about other people.
-const OTHERS: [&str; 18] = [
-    "approvedBy",
-    "assigneeId",
-    "carer",
-    "carers",
-    "completedBy",
-    "files",
-    "interests",
-    "livesWithChild",
-    "person",
-    "personId",
-    "personName",
-    "personRef",
-    "present",
-    "recipient",
-    "relationship",
-    "siblings",
-    "signedBy",
-    "socialWorker",
+/// Members about other people, beside those of [`STAFF`].
+#[rustfmt::skip]
+const OTHERS: [&str; 12] = [
+    "carer", "carers", "files", "interests", "livesWithChild", "paragraphs", "personId", "personName", "present", "recipient",
+    "relationship", "siblings",
 ];
 
-/// Members with text about the child.
-const OWN: [&str; 4] = ["givenName", "familyName", "childName", "reference"];
+/// Members of a case with text about the child.
+#[rustfmt::skip]
+pub(super) const OWN: [&str; 8] =
+    ["givenName", "familyName", "childName", "reference", "references", "formerReferences", "otherReference", "id"];
+
+/// Members in which a single word is a code, although it is in no list of the council.
+#[rustfmt::skip]
+const CODES: [&str; 21] = [
+    "about", "capacity", "code", "decidedBy", "document", "form", "kind", "list", "minutesStatus", "mode", "panel", "role",
+    "service", "session", "sex", "source", "state", "status", "system", "team", "tracker",
+];
+
+/// A shorter sentence of a restricted text can be in another text by chance.
+const MIN_QUOTED_WORDS: usize = 4;
+/// The same for a whole text.
+const MIN_QUOTED_LETTERS: usize = 8;
 
 /// Parts of a record that have to be checked, as JSON Pointers. The empty pointer is the whole record.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -46,43 +53,143 @@ pub struct Marks {
     pub third_party: Vec<String>,
 }
 
-impl Marks {
-    #[must_use]
-    pub fn of(kind: &str, document: &Value) -> Self {
-        let mut marks = Self::default();
-        let is_advice = document.get("document").is_some_and(|code| code == PRIVILEGED_DOCUMENT);
-        if RESTRICTED_KINDS.contains(&kind) || (kind == "paperwork" && is_advice) {
+/// Marks the records of one child.
+pub(super) struct Marker<'a> {
+    policy: &'a Policy,
+    /// The restricted texts and their sentences, as [`plain`] gives them.
+    withheld: Vec<String>,
+}
+
+impl<'a> Marker<'a> {
+    pub fn new(policy: &'a Policy) -> Self {
+        Self { policy, withheld: Vec::new() }
+    }
+
+    /// Marks each text that quotes this one as restricted.
+    pub fn withhold(&mut self, text: &str) {
+        let sentences = text.split(['.', '!', '?', ';', '\n']).map(plain);
+        self.withheld
+            .extend(sentences.filter(|it| it.split_whitespace().count() >= MIN_QUOTED_WORDS));
+        self.withheld.extend(Some(plain(text)).filter(|it| it.len() >= MIN_QUOTED_LETTERS));
+    }
+
+    /// The same for the reasons for which a case is restricted, or a person has access to it.
+    pub fn learn(&mut self, record: &StandingRecord) {
+        if is_restricted(record) {
+            texts_of(&record.document, &["reason"]).into_iter().for_each(|it| self.withhold(it));
+        }
+    }
+
+    pub fn of(&self, record: &StandingRecord) -> Marks {
+        let mut marks = Marks::default();
+        let has = |pointer: &str| record.document.pointer(pointer).is_some_and(|it| !is_empty(it));
+        if is_restricted(record) {
             marks.restricted.push(String::new());
         }
-        marks.examine("", "", document);
+        // A paper is often withdrawn because it is about another child.
+        if has("/withdrawnOn") && has("/details/files") {
+            marks.restricted.push("/details/files".to_owned());
+        }
+        let is_of_child = ["case", "minutes_item"].contains(&record.kind.as_str());
+        self.examine(&mut marks, is_of_child, ("", ""), &record.document, false);
         marks
     }
 
-    fn examine(&mut self, pointer: &str, name: &str, value: &Value) {
+    /// `within` is whether the value is inside a part about other people.
+    fn examine(
+        &self,
+        marks: &mut Marks,
+        is_of_child: bool,
+        (pointer, name): (&str, &str),
+        value: &Value,
+        within: bool,
+    ) {
         if is_empty(value) {
             return;
         }
-        if RESTRICTED.contains(&name) {
-            self.restricted.push(pointer.to_owned());
+        let is_own = name == "childName" || (is_of_child && OWN.contains(&name));
+        let typed = value.as_str().filter(|text| !is_own && !self.is_code(pointer, name, text));
+        if RESTRICTED.contains(&name) || typed.is_some_and(|text| self.is_quote(text)) {
+            marks.restricted.push(pointer.to_owned());
         }
-        let is_free_text = value.as_str().is_some_and(is_prose) && !OWN.contains(&name);
-        if OTHERS.contains(&name) || is_free_text {
-            self.third_party.push(pointer.to_owned());
-            return;
+        let is_others = is_about_others(name) || typed.is_some();
+        if is_others && !within {
+            marks.third_party.push(pointer.to_owned());
         }
+        let mut examine = |pointer: String, name, value| {
+            self.examine(marks, is_of_child, (&pointer, name), value, within || is_others);
+        };
         match value {
             Value::Object(members) => {
-                for (member, value) in members {
-                    self.examine(&pointer_to(pointer, member), member, value);
-                }
+                members.iter().for_each(|(it, value)| examine(pointer_to(pointer, it), it, value));
             }
             Value::Array(values) => {
-                for (index, value) in values.iter().enumerate() {
-                    self.examine(&format!("{pointer}/{index}"), name, value);
-                }
+                (0..)
+                    .zip(values)
+                    .for_each(|(at, value)| examine(format!("{pointer}/{at}"), name, value));
             }
             _ => {}
         }
+    }
+
+    fn is_quote(&self, text: &str) -> bool {
+        let text = plain(text);
+        self.withheld.iter().any(|part| text.contains(part))
+    }
+
+    /// Whether no person can have typed a name into this text.
+    fn is_code(&self, pointer: &str, name: &str, text: &str) -> bool {
+        let dictionary = self.policy.dictionary();
+        let is_listed = |code: Code| {
+            text.contains('_')
+                || dictionary
+                    .vocabulary()
+                    .lists()
+                    .iter()
+                    .any(|(_, list)| list.codes.contains_key(&code))
+        };
+        let is_word = !text.trim().contains(char::is_whitespace);
+        let is_named =
+            TECHNICAL.contains(&name) || (CODES.contains(&name) && Code::new(text).is_ok());
+        (is_word && is_named && !is_own_format(pointer))
+            || Code::new(text).is_ok_and(is_listed)
+            || dictionary.get(&snake(text)).is_some()
+            || care_label(name, text).is_some()
+            || text.parse::<Uuid>().is_ok()
+            || text.parse::<NaiveDate>().is_ok()
+            || text.parse::<NaiveTime>().is_ok()
+            || DateTime::parse_from_rfc3339(text).is_ok()
+    }
+}
+
+/// Whether a record, or a change of one, may be withheld as a whole.
+fn is_restricted(record: &StandingRecord) -> bool {
+    let is = |name: &str, code: &str| record.document.get(name).is_some_and(|it| it == code);
+    let is_advice = is("document", PRIVILEGED_DOCUMENT) || is("about", PRIVILEGED_DOCUMENT);
+    RESTRICTED_KINDS.contains(&record.kind.as_str())
+        || (record.kind == "paperwork" && is_advice)
+        || is("operation", "setCaseRestriction")
+}
+
+pub(super) fn is_about_others(member: &str) -> bool {
+    OTHERS.contains(&member) || STAFF.contains(&member)
+}
+
+/// The words of a text in lower case, with a space on both sides of each.
+fn plain(text: &str) -> String {
+    let words = text.split(|letter: char| !letter.is_alphanumeric()).filter(|it| !it.is_empty());
+    format!(" {} ", words.collect::<Vec<_>>().join(" ").to_lowercase())
+}
+
+/// The texts of the members with these names, at any depth.
+pub(super) fn texts_of<'a>(value: &'a Value, names: &[&str]) -> Vec<&'a str> {
+    match value {
+        Value::Object(members) => {
+            let own = names.iter().filter_map(|name| members.get(*name)?.as_str());
+            own.chain(members.values().flat_map(|value| texts_of(value, names))).collect()
+        }
+        Value::Array(values) => values.iter().flat_map(|value| texts_of(value, names)).collect(),
+        _ => Vec::new(),
     }
 }
 
@@ -94,39 +201,5 @@ pub(super) fn is_empty(value: &Value) -> bool {
         Value::Array(values) => values.is_empty(),
         Value::Object(members) => members.is_empty(),
         _ => false,
-    }
-}
-
-/// Whether a text was written by a person: codes, ids and dates have no spaces.
-fn is_prose(text: &str) -> bool {
-    text.trim().contains(char::is_whitespace)
-        && text.parse::<NaiveDate>().is_err()
-        && DateTime::parse_from_rfc3339(text).is_err()
-}
-
-#[cfg(test)]
-mod tests {
-    use serde_json::json;
-
-    use super::*;
-
-    #[test]
-    fn text_and_people_are_marked_but_codes_and_the_child_are_not() {
-        let decision = json!({
-            "reference": "CH 1", "givenName": "Wren Ada", "outcome": "approved", "decidedOn": "2026-03-02",
-            "rationale": "Her aunt agrees.", "dissent": [{ "role": "chair", "view": "Too soon." }], "conditions": [],
-            "socialWorker": "sw-1", "assigneeId": null,
-        });
-        let marks = Marks::of("decision", &decision);
-        assert_eq!(marks.restricted, Vec::<String>::new());
-        assert_eq!(marks.third_party, ["/rationale", "/dissent/0/view", "/socialWorker"]);
-    }
-
-    #[test]
-    fn privileged_parts_are_marked() {
-        let item = json!({ "privileged": "The lawyer said.", "discussion": null });
-        assert_eq!(Marks::of("minutes_item", &item).restricted, ["/privileged"]);
-        let advice = json!({ "advice": "Wait.", "givenBy": "lawyer" });
-        assert_eq!(Marks::of("legal_advice", &advice).restricted, ["", "/advice"]);
     }
 }

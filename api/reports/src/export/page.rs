@@ -1,95 +1,277 @@
-//! The export of a case as a document, to read, to check and to print.
+//! The export of a case as a document for the person whom it is about.
 
-use permanence_pages::{Document, Text};
-use permanence_panel::sittings::page::day_text;
-use permanence_service::codes::words;
+use std::collections::BTreeSet;
+
+use chrono::NaiveDate;
+use permanence_cases::retention::kept_until;
+use permanence_cases::store::case_get;
+use permanence_core::calendar::london;
+use permanence_pages::{Block, Document, Text};
+use permanence_panel::people::names::Names;
+use permanence_panel::sittings::page::date_text;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::Conn;
+use permanence_store::ids::{PersonId, SittingId};
 use serde_json::Value;
+use uuid::Uuid;
 
-use super::marks::{Marks, is_empty};
+use super::glossary::{ANY_RECORD, COPIED_LISTS, LISTS, STAFF, STORY, WITHDRAWN, look_up};
+use super::leaving_out::LeftOut;
+use super::marks::texts_of;
+use super::opening::Opening;
 use super::service::{CaseExport, ExportedRecord, Readers};
-use crate::history::service::pointer_to;
+use super::wording::{Wording, as_sentence, bold, cleaned, day_of, paragraph};
+use crate::history::readable::Readable;
 
-/// Members of a record that say nothing about the child. Members with such a name further down do, so they are written.
-const LEFT_OUT: [&str; 3] = ["id", "caseId", "version"];
+/// What the rules looked at for a decision, and what they found. It is written apart from the story.
+const CHECKS: [&str; 3] = ["/findings", "/details/results", "/facts"];
 
-pub(super) fn page(council: &str, export: &CaseExport) -> Document {
-    let day = day_text(export.at.date_naive());
-    let title = format!("Records of one child, {day}");
-    let footer = format!("Confidential. {council}, {day}");
+/// Without `left_out` the page shows the marks.
+pub(super) async fn page(
+    context: &CouncilContext,
+    readable: &Readable,
+    export: &CaseExport,
+    left_out: Option<&LeftOut>,
+) -> Result<Document, ServiceError> {
+    let (services, caller) = (&context.services, &context.caller);
+    let read = async |conn: &mut Conn| {
+        let case = case_get(conn, &caller.council, &caller.scope, readable.case_id).await?;
+        let case = case.ok_or(ServiceError::NotFound)?;
+        Ok::<_, ServiceError>((
+            kept_until(conn, services, &caller.council, &case).await?,
+            case.full_name(),
+        ))
+    };
+    let (kept_until, name) = services.store.read(read).await?;
+    let documents = export.records.iter().chain(&export.changes).map(|one| &one.record.document);
+    let users: BTreeSet<String> =
+        documents.flat_map(|it| texts_of(it, &STAFF)).map(str::to_owned).collect();
+    let people: Vec<PersonId> =
+        users.iter().filter_map(|it| it.parse::<Uuid>().ok()).map(PersonId::from).collect();
+    let names = Names::load(context, [], people, users).await?;
+
+    let (council, day) = (&context.council.policy().council.name, date_text(services.today()));
+    let (title, footer) =
+        (format!("Records of one child, {day}"), format!("Confidential. {council}, {day}"));
     let mut document = Document { title, footer, blocks: Vec::new() };
     document
-        .heading(1, "Records of one child")
-        .paragraph(format!("{council}, {day}"))
-        .paragraph(Text::bold("Check the marked parts before you give this document to anybody."))
-        .paragraph(
-            "\"Restricted\" may be withheld, such as legal advice. \"Others\" is about other people, or is free text that may name them.",
-        );
-    for record in &export.records {
-        let head = format!(
-            "{}, {}",
-            words(&record.record.kind),
-            day_text(record.record.since.date_naive())
-        );
-        document.heading(2, head);
-        document.table(&["Member", "Value", "Check"], rows(record));
+        .heading(1, format!("Your record: {}", cleaned(&name)))
+        .paragraph(format!("{council}, {day}"));
+    Opening { council, readable, kept_until, left_out }.write(&mut document, export);
+    let plain =
+        Wording { export, policy: context.policy(services.today())?, names: &names, marks: None };
+    let mut page = Page { document, plain, shows_marks: left_out.is_none() };
+    page.records();
+    page.changes();
+    page.letters();
+    page.checks();
+    page.readers();
+    Ok(page.document)
+}
+
+struct Page<'a> {
+    document: Document,
+    plain: Wording<'a>,
+    shows_marks: bool,
+}
+
+impl<'a> Page<'a> {
+    fn wording(&self, one: &'a ExportedRecord) -> Wording<'a> {
+        Wording { marks: self.shows_marks.then_some(&one.marks), ..self.plain }
     }
-    if !export.readers.is_empty() {
-        document.heading(2, "Who read these records");
-        let line = |one: &Readers| -> Vec<Text> {
-            let role = one.role.as_deref().map_or_else(|| "Other".to_owned(), words);
-            let last = day_text(one.last_at.date_naive());
-            vec![
-                role.into(),
-                one.people.to_string().into(),
-                one.reads.to_string().into(),
-                last.into(),
-            ]
+
+    fn section(&mut self, heading: &str, introduction: &str, entries: Vec<Text>) {
+        if !entries.is_empty() {
+            self.document.heading(2, heading).paragraph(introduction).list(entries);
+        }
+    }
+
+    fn records(&mut self) {
+        let Some((case, records)) = self.plain.export.records.split_first() else { return };
+        let mut details = self.wording(case).details("", &case.record.document);
+        let mut seen = BTreeSet::new();
+        // Imports keep copies of the members.
+        details.retain(|detail| seen.insert(detail.clone()));
+        let opened = self.plain.sentence(
+            "This record was opened on {createdAt}.",
+            "",
+            &mut case.record.document.clone(),
+        );
+        self.document.heading(2, "About you").paragraph(paragraph(&opened, &details));
+
+        let is_listed = |one: &&ExportedRecord| {
+            LISTS.iter().any(|(_, kinds)| look_up(kinds, &one.record.kind).is_some())
         };
-        document
-            .table(&["Role", "People", "Reads", "Last"], export.readers.iter().map(line).collect());
+        let mut story: Vec<_> = records
+            .iter()
+            .filter(|one| !is_listed(one))
+            .map(|one| self.entry(STORY, one))
+            .collect();
+        story.sort_by_key(|(place, _)| *place);
+        if !story.is_empty() {
+            self.document.heading(2, "What happened");
+            self.document.blocks.extend(story.into_iter().map(|(_, text)| Block::Paragraph(text)));
+        }
+        for (heading, kinds) in LISTS {
+            let own = records.iter().filter(|one| look_up(kinds, &one.record.kind).is_some());
+            let mut entries: Vec<_> = own.map(|one| self.entry(kinds, one)).collect();
+            entries.sort_by_key(|(place, _)| *place);
+            self.section(heading, "", entries.into_iter().map(|(_, text)| text).collect());
+        }
     }
-    document
-}
 
-fn rows(record: &ExportedRecord) -> Vec<Vec<Text>> {
-    let mut rows = Vec::new();
-    spread("", &record.record.document, &record.marks, &mut rows);
-    rows
-}
-
-fn spread(pointer: &str, value: &Value, marks: &Marks, rows: &mut Vec<Vec<Text>>) {
-    if is_empty(value) {
-        return;
+    /// A record in words, with its day and its place within that day.
+    fn entry(
+        &self,
+        sentences: &[(&str, &str)],
+        one: &'a ExportedRecord,
+    ) -> ((NaiveDate, usize), Text) {
+        let (wording, mut rest) = (self.wording(one), one.record.document.clone());
+        let mut kind = one.record.kind.clone();
+        // The member `kind` of a follow-up repeats the kind of its record.
+        if let Some(own) = rest.get_mut("kind").filter(|own| kind == "care_event" || **own == kind)
+        {
+            kind = own.take().as_str().unwrap_or_default().to_owned();
+        }
+        for pointer in CHECKS.iter().filter(|_| kind == "decision") {
+            rest.pointer_mut(pointer).map(Value::take);
+        }
+        let found = sentences.iter().enumerate().find(|(_, (name, _))| *name == kind);
+        let unknown = format!("{ANY_RECORD} Its kind: {}.", wording.code(&kind));
+        let (rank, pattern) =
+            found.map_or((sentences.len(), unknown.as_str()), |(rank, it)| (rank, it.1));
+        let day =
+            self.day(pattern, &rest).unwrap_or_else(|| london::local(one.record.since).date());
+        let mut sentence = wording.sentence(pattern, "", &mut rest);
+        if sentences == STORY {
+            sentence = sentence.replacen(&date_text(day), &bold(&date_text(day)), 1);
+        }
+        let withdrawn = wording.sentence(WITHDRAWN, "", &mut rest);
+        let withdrawn = if withdrawn.is_empty() { withdrawn } else { bold(&withdrawn) };
+        let sentence = as_sentence(&sentence) + &withdrawn + &wording.mark("");
+        let mut details = wording.details("", &rest);
+        details.dedup();
+        ((day, rank), paragraph(&sentence, &details))
     }
-    match value {
-        Value::Object(members) => {
-            for (name, value) in members {
-                if !pointer.is_empty() || !LEFT_OUT.contains(&name.as_str()) {
-                    spread(&pointer_to(pointer, name), value, marks, rows);
-                }
+
+    /// The first date that a sentence names.
+    fn day(&self, pattern: &str, document: &Value) -> Option<NaiveDate> {
+        pattern.split(['{', '}']).skip(1).step_by(2).find_map(|path| {
+            let text = document.pointer(&format!("/{path}"))?.as_str()?;
+            let sitting =
+                || self.plain.export.sittings.get(&SittingId::from(text.parse::<Uuid>().ok()?));
+            day_of(text).or_else(|| sitting().map(|(_, on)| *on))
+        })
+    }
+
+    fn changes(&mut self) {
+        let entries = self.plain.export.changes.iter().filter_map(|one| self.change(one)).collect();
+        self.section(
+            "Changes and corrections",
+            "The council keeps what a record said before it was changed.",
+            entries,
+        );
+    }
+
+    fn change(&self, one: &'a ExportedRecord) -> Option<Text> {
+        let (wording, change) = (self.wording(one), &one.record.document);
+        let differences = wording.differences("", change.get("before")?, change.get("after")?);
+        let reason = wording.value("/reason", change.get("reason")?);
+        if differences.is_empty() && reason.is_none() {
+            return None;
+        }
+        let filled = |pattern: &str| wording.sentence(pattern, "", &mut change.clone());
+        let kind = look_up(
+            &[("case_fact", "fact"), ("paperwork", "paper"), ("care_event", "entry")],
+            &one.record.kind,
+        );
+        let kind = kind.map_or_else(|| wording.code(&one.record.kind), str::to_owned);
+        let record = format!("the {kind}{}", filled("[ “{about}”][ of {startedOn}]"));
+        let operation = wording.label(change.get("operation")?.as_str()?);
+        let what = match (one.record.kind.as_str(), differences.join(", and ")) {
+            ("case", all) if all.is_empty() => format!(" your record was changed ({operation})"),
+            (_, all) if all.is_empty() && change.get("withdrawnOn")?.is_string() => {
+                format!(" {record} was withdrawn")
+            }
+            (_, all) if all.is_empty() => format!(" {record} was changed ({operation})"),
+            ("case", all) => format!(" {all}"),
+            (_, all) => format!(", in {record}, {all}"),
+        };
+        let day = date_text(london::local(one.record.since).date());
+        let sentence = as_sentence(&format!("On {day}{what}"))
+            + &filled("[ The {role} did this.]")
+            + &wording.mark("");
+        Some(paragraph(
+            &sentence,
+            reason.map(|it| format!("the reason given was: {it}")).as_slice(),
+        ))
+    }
+
+    fn letters(&mut self) {
+        for one in &self.plain.export.letters {
+            let (wording, mut letter) = (self.wording(one), one.record.document.clone());
+            let heading = wording.sentence("{code}, issued on {issuedAt}", "", &mut letter);
+            self.document.heading(2, as_sentence(&heading).trim_end_matches('.'));
+            self.document.paragraph(wording.mark("/paragraphs").replace(char::is_control, ""));
+            let paragraphs = letter.get("paragraphs").cloned().unwrap_or_default();
+            // A letter that is left out is one text.
+            let paragraphs = paragraphs.as_array().cloned().unwrap_or_else(|| vec![paragraphs]);
+            for (place, text) in paragraphs.iter().filter_map(Value::as_str).enumerate() {
+                let mark =
+                    wording.mark(&format!("/paragraphs/{place}")).replace(char::is_control, "");
+                self.document.paragraph(cleaned(text) + &mark);
             }
         }
-        Value::Array(values) => {
-            for (index, value) in values.iter().enumerate() {
-                spread(&format!("{pointer}/{index}"), value, marks, rows);
+    }
+
+    fn checks(&mut self) {
+        let (mut seen, mut entries) = (BTreeSet::new(), Vec::new());
+        for one in self.plain.export.records.iter().filter(|one| one.record.kind == "decision") {
+            let (wording, mut decision) = (self.wording(one), one.record.document.clone());
+            if let Some(facts) = decision.get_mut("facts").and_then(Value::as_object_mut) {
+                facts.retain(|name, _| {
+                    !COPIED_LISTS.contains(&name.as_str()) && name != "rationale"
+                });
+            }
+            let mut details = Vec::new();
+            for (pointer, value) in CHECKS.iter().filter_map(|it| Some((it, decision.pointer(it)?)))
+            {
+                let findings = value.as_array().into_iter().flatten().enumerate();
+                details
+                    .extend(findings.filter_map(|(place, it)| {
+                        wording.value(&format!("{pointer}/{place}"), it)
+                    }));
+                details.extend(wording.details(pointer, value));
+            }
+            details.retain(|detail| seen.insert(detail.clone()));
+            if !details.is_empty() {
+                let sentence =
+                    wording.sentence("For the decision of {decidedOn}.", "", &mut decision);
+                entries.push(paragraph(&bold(&sentence), &details));
             }
         }
-        _ => {
-            let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-            let name = pointer.trim_start_matches('/').replace('/', ", ");
-            let within = |all: &Vec<String>| {
-                all.iter().any(|mark| {
-                    pointer
-                        .strip_prefix(mark)
-                        .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-                })
-            };
-            let check = match (within(&marks.restricted), within(&marks.third_party)) {
-                (true, _) => "Restricted",
-                (false, true) => "Others",
-                (false, false) => "",
-            };
-            rows.push(vec![words(&name).into(), text.into(), check.into()]);
-        }
+        let introduction = "What the system found when a decision was recorded, and the facts that it used. A line that is the same for a later decision is not repeated.";
+        self.section("Checks against the council’s rules", introduction, entries);
     }
+
+    fn readers(&mut self) {
+        let line = |one: &Readers| {
+            let role = one
+                .role
+                .as_deref()
+                .map_or_else(|| "others".to_owned(), |role| self.plain.code(role));
+            let (people, reads) = (
+                counted(one.people, "person or system", "people or systems"),
+                counted(one.reads, "time", "times"),
+            );
+            let last = date_text(london::local(one.last_at).date());
+            paragraph(&format!("{role}: {people}, {reads}, last on {last}"), &[])
+        };
+        let entries = self.plain.export.readers.iter().map(line).collect();
+        self.section("Who has looked at this record", "", entries);
+    }
+}
+
+fn counted(number: usize, one: &str, several: &str) -> String {
+    format!("{number} {}", if number == 1 { one } else { several })
 }

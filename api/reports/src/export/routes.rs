@@ -9,7 +9,9 @@ use permanence_http::auth::{Authz, scope};
 use permanence_http::openapi::{Answers, Sketch};
 use permanence_http::problem::Problem;
 use permanence_http::values::number;
-use permanence_http::{About, Download, Json, Path, Printed, Reply, Restrict, Routes, preferred};
+use permanence_http::{
+    About, Download, Json, Path, Printed, Query, Reply, Restrict, Routes, preferred,
+};
 use permanence_pages::html;
 use permanence_service::ServiceError;
 use permanence_service::rights::Right;
@@ -18,8 +20,11 @@ use utoipa::openapi::Content;
 use uuid::Uuid;
 
 use super::archive::{archive, on_disk, papers};
+use super::leaving_out::{ExportLeaveOut, LeftOut, LeftOutKind, leave_out};
+use super::page::page;
 use super::service;
 use super::service::{CaseExport, ExportedRecord, Readers};
+use crate::history::readable::Readable;
 use crate::history::routes::readable;
 
 const ZIP: &str = "application/zip";
@@ -39,6 +44,34 @@ pub struct CaseExportView {
     /// Who read the records, by role.
     #[rule(items(0, 50))]
     pub readers: Vec<ReadersView>,
+    /// Each letter as it was issued, oldest first. Its document has `letterId`, `code`, `issuedAt` and `paragraphs`.
+    #[rule(items(0, 10000))]
+    pub letters: Vec<ExportedRecordView>,
+    /// Changes that replaced a value or have a reason, oldest first, each with the kind and id of its record. Its document has
+    /// the replaced members in `before`, their new values in `after`, and `reason`, `operation` and the user's `role`.
+    #[rule(items(0, 100000))]
+    pub changes: Vec<ExportedRecordView>,
+    /// What `leaveOut` took out of this copy.
+    #[rule(items(0, 5))]
+    pub left_out: Vec<LeftOutView>,
+}
+
+/// The parts of one kind that a copy leaves out.
+#[dto]
+pub struct LeftOutView {
+    /// Kind of the parts.
+    pub kind: LeftOutKind,
+    /// Number of the parts.
+    #[schema(minimum = 1, example = 2)]
+    pub count: u32,
+}
+
+/// Which copy of an export is requested.
+#[dto(query)]
+pub struct ExportCase {
+    /// The marked parts to leave out. A whole record is omitted, and a part of one is replaced with a note such as
+    /// `[left out: free text]`. Default: nothing is left out.
+    pub leave_out: Option<ExportLeaveOut>,
 }
 
 /// A record of a child, with the parts that have to be checked before the child or their representative gets it.
@@ -106,21 +139,47 @@ impl From<Readers> for ReadersView {
     }
 }
 
-impl From<CaseExport> for CaseExportView {
-    fn from(export: CaseExport) -> Self {
+impl CaseExportView {
+    fn of(export: CaseExport, left_out: Option<&LeftOut>) -> Self {
+        let views =
+            |all: Vec<ExportedRecord>| all.into_iter().map(ExportedRecordView::from).collect();
+        let counted = |(kind, count): (&&str, &usize)| {
+            Some(LeftOutView { kind: LeftOutKind::from_code(kind)?, count: number(*count) })
+        };
         Self {
             exported_at: export.at,
-            records: export.records.into_iter().map(ExportedRecordView::from).collect(),
+            records: views(export.records),
             readers: export.readers.into_iter().map(ReadersView::from).collect(),
+            letters: views(export.letters),
+            changes: views(export.changes),
+            left_out: left_out.into_iter().flatten().filter_map(counted).collect(),
         }
     }
 }
 
+impl From<CaseExport> for CaseExportView {
+    fn from(export: CaseExport) -> Self {
+        Self::of(export, None)
+    }
+}
+
+/// The export of a case, and what was left out of it if the query asks for that.
+async fn exported(
+    who: &Authz<scope::CasesExport>,
+    readable: &Readable,
+    query: &ExportCase,
+) -> Reply<(CaseExport, Option<LeftOut>)> {
+    let mut export = service::readable_export(who.services(), &who.caller(), readable).await?;
+    let left_out = query.leave_out.map(|parts| leave_out(&mut export, parts));
+    Ok((export, left_out))
+}
+
 /// Export everything that is held on a child
 ///
-/// For a subject access request: the case with all its records and its part of the minutes, and who read them, by role. Parts that
-/// may be withheld and parts about other people are marked; a member of staff has to check them before the child or their representative
-/// gets the records. Legally privileged text is included only for callers who may read it.
+/// For a subject access request: the case with all its records and its part of the minutes, the issued letters, earlier values, and
+/// who read the records, by role. Parts that may be withheld and parts about other people are marked; a member of staff has to check
+/// them before the child or their representative gets the records. `leaveOut` gives a copy without them. Legally privileged text is
+/// included only for callers who may read it.
 ///
 /// Send `Accept: application/zip` to get the files of the child's papers too: the zip file has `records.json`, `records.html` and
 /// a folder for each paper with every version of its file.
@@ -128,20 +187,23 @@ impl From<CaseExport> for CaseExportView {
 async fn export_case(
     who: Authz<scope::CasesExport>,
     path: Path<CasePath>,
+    query: Query<ExportCase>,
     request: HttpRequest,
 ) -> Reply<About<Exported>> {
     let readable = readable(&who, path.case_id).await?;
-    let (services, caller) = (who.services(), who.caller());
-    let export = service::readable_export(services, &caller, &readable).await?;
+    let (export, left_out) = exported(&who, &readable, &query).await?;
+    let left_out = left_out.as_ref();
     if preferred(&request, Exported::PRODUCES) != Some(ZIP) {
-        return Ok(About::cases([readable.case_id], Exported::Records(export.into())));
+        let view = CaseExportView::of(export, left_out);
+        return Ok(About::cases([readable.case_id], Exported::Records(view)));
     }
     let papers =
         papers(&export, readable.has(Right::PrivilegedRead)).map_err(ServiceError::from)?;
-    let page = html(&super::page::page(&who.context()?.council.policy().council.name, &export));
-    let records = serde_json::to_vec(&CaseExportView::from(export)).map_err(Problem::internal)?;
+    let page = html(&page(&who.context()?, &readable, &export, left_out).await?);
+    let records =
+        serde_json::to_vec(&CaseExportView::of(export, left_out)).map_err(Problem::internal)?;
     let texts = [("records.json", records), ("records.html", page.into_bytes())];
-    let file = archive(services, &caller, texts, &papers).await?;
+    let file = archive(who.services(), &who.caller(), texts, &papers).await?;
     let file = Download::of_file("records-of-one-child.zip", ZIP, file).map_err(on_disk)?;
     Ok(About::cases([readable.case_id], Exported::Archive(file)))
 }
@@ -178,17 +240,16 @@ impl Answers for Exported {
 
 /// Export everything that is held on a child, as a page
 ///
-/// Returns what `exportCase` returns as a page to read, check and print.
+/// Returns what `exportCase` returns as a document for the child or care leaver: why the record is held and their rights, a chronology
+/// in sentences, corrections and letters. Without `leaveOut` it is the copy for staff, which shows the marks.
 #[op(get "/v1/councils/{council}/cases/{caseId}/export/page", tag = "Cases")]
 async fn export_case_page(
     who: Authz<scope::CasesExport>,
     path: Path<CasePath>,
+    query: Query<ExportCase>,
 ) -> Reply<About<Printed>> {
     let readable = readable(&who, path.case_id).await?;
-    let export = service::readable_export(who.services(), &who.caller(), &readable).await?;
-    let council = who.context()?.council.policy().council.name.clone();
-    Ok(About::cases(
-        [path.case_id.into()],
-        Printed::new("records-of-one-child", super::page::page(&council, &export)),
-    ))
+    let (export, left_out) = exported(&who, &readable, &query).await?;
+    let page = page(&who.context()?, &readable, &export, left_out.as_ref()).await?;
+    Ok(About::cases([readable.case_id], Printed::new("records-of-one-child", page)))
 }

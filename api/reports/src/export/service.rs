@@ -2,23 +2,33 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use chrono::{DateTime, Utc};
-use permanence_core::CouncilCode;
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_cases::merged::{has_left, is_by_merge};
+use permanence_core::{Code, CouncilCode};
+use permanence_pages::{Block, Text};
 use permanence_panel::legal_advice::store::legal_advice_list_of_case;
+use permanence_panel::minutes::record::Minutes;
 use permanence_panel::minutes::store::minutes_list_of_sitting;
+use permanence_panel::sittings::store::sitting_get;
 use permanence_service::rights::Right;
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::audit::AuditFilter;
 use permanence_store::audit::read_journal::ReadKind;
 use permanence_store::audit::record::AuditEvent;
-use permanence_store::ids::{CaseId, SittingId};
+use permanence_store::ids::{AnyId, CaseId, SittingId};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Value, json};
+use uuid::Uuid;
 
-use super::marks::Marks;
-use crate::history::readable::Readable;
+use super::earlier::{Version, changes};
+use super::marks::{Marker, Marks, texts_of};
+use super::store::issues_of;
+use crate::history::readable::{Readable, own_document};
 use crate::history::service::{StandingRecord, readable_as_of};
 use crate::history::store::for_each_event;
+
+const MINUTES_ITEM: &str = "minutes_item";
+const ISSUED_LETTER: &str = "issued_letter";
 
 /// A record with the parts that have to be checked.
 #[derive(Debug, Clone, PartialEq)]
@@ -47,7 +57,18 @@ pub struct CaseExport {
     /// The case first, then its records, grouped by kind.
     pub records: Vec<ExportedRecord>,
     pub readers: Vec<Readers>,
+    /// Each letter as it was issued.
+    pub letters: Vec<ExportedRecord>,
+    /// The earlier values of the records and the reasons for changes, oldest first.
+    pub changes: Vec<ExportedRecord>,
+    /// The panel and the day of each sitting that the records name.
+    pub(super) sittings: BTreeMap<SittingId, (Code, NaiveDate)>,
+    /// The role in which each user last changed a record.
+    pub(super) roles: BTreeMap<String, String>,
 }
+
+/// The versions of each record by its kind and id, oldest first.
+type Logs = BTreeMap<(String, AnyId), Vec<Version>>;
 
 /// Exports the records of a child. Without the permission for privileged text it is left out.
 pub async fn export(
@@ -67,49 +88,210 @@ pub(crate) async fn readable_export(
     readable: &Readable,
 ) -> Result<CaseExport, ServiceError> {
     let at = services.now();
-    let (cases, privileged) = (readable.cases.clone(), readable.has(Right::PrivilegedRead));
     let mut records = readable_as_of(services, caller, readable, at).await?;
-    let sittings: BTreeSet<SittingId> =
-        records.iter().flat_map(|record| sittings_in(&record.document)).collect();
+    let own = readable.clone();
     let read = async move |conn: &mut Conn, caller: &Caller| {
-        let council = &caller.council;
-        let mut advice = Vec::new();
-        for case_id in cases.iter().filter(|_| privileged) {
-            advice.extend(legal_advice_list_of_case(conn, council, *case_id).await?);
-        }
-        let mut minutes = Vec::new();
-        for sitting in sittings {
-            minutes.extend(minutes_list_of_sitting(conn, council, sitting).await?);
-        }
-        Ok::<_, StoreError>((advice, minutes, readers_of(conn, council, &cases).await?))
+        let logs = logs_of(conn, &caller.council, &own).await?;
+        let beside = beside(conn, &caller.council, &own, &logs).await?;
+        Ok::<_, StoreError>((logs, beside, readers_of(conn, &caller.council, &own.cases).await?))
     };
-    let (advice, minutes, readers) = services.work(caller).list(read).await?;
-    // The audit trail has legal advice without its text.
-    for one in advice {
-        if let Some(record) = records.iter_mut().find(|record| record.id == one.id.untyped()) {
-            record.document = json!(one);
+    let (logs, mut beside, readers) = services.work(caller).list(read).await?;
+    records.retain(|record| {
+        let last = logs.get(&(record.kind.clone(), record.id)).and_then(|log| log.last());
+        last.is_some_and(|last| !is_left_by_merge(last))
+    });
+    if records.first().is_none_or(|first| first.kind != "case") {
+        return Err(ServiceError::NotFound);
+    }
+    // The audit log has legal advice without its text.
+    for record in &mut records {
+        if let Some(advice) = beside.advice.remove(&record.id) {
+            record.document = advice;
         }
     }
-    for one in minutes {
-        let (id, version, since) = (one.id.untyped(), one.version, one.updated_at);
-        let status = one.status;
-        let items =
-            one.content.items.into_iter().filter(|item| readable.cases.contains(&item.case_id));
-        for mut item in items {
-            item.privileged = item.privileged.filter(|_| privileged);
+    records.extend(beside.minutes);
+    let mut earlier = beside.changes;
+    earlier.extend(logs.iter().flat_map(|((kind, _), versions)| changes(kind, versions)));
+    earlier.sort_by_key(|change| change.since);
+
+    let context = services.context(caller.clone())?;
+    let mut marker = Marker::new(context.policy(services.today())?);
+    beside.privileged.iter().for_each(|text| marker.withhold(text));
+    records.iter().chain(&earlier).for_each(|record| marker.learn(record));
+    let marked = |records: Vec<StandingRecord>| -> Vec<ExportedRecord> {
+        records
+            .into_iter()
+            .map(|record| ExportedRecord { marks: marker.of(&record), record })
+            .collect()
+    };
+    let actors = logs.values().flatten().map(|version| &version.event.actor);
+    Ok(CaseExport {
+        at,
+        records: marked(records),
+        readers,
+        letters: marked(beside.letters),
+        changes: marked(earlier),
+        sittings: beside.sittings,
+        roles: actors.filter_map(|it| Some((it.id.clone(), it.role.clone()?))).collect(),
+    })
+}
+
+/// Reads the logs of the records that the case has now, without the events that a redaction has removed.
+async fn logs_of(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    readable: &Readable,
+) -> Result<Logs, StoreError> {
+    let mut events = Vec::new();
+    for case_id in &readable.cases {
+        let filter =
+            AuditFilter { case_id: Some(*case_id), changes_only: true, ..AuditFilter::default() };
+        for_each_event(conn, council, &filter, |event| events.push(event)).await?;
+    }
+    events.sort_by_key(|event| event.seq);
+    let (mut logs, mut gone) = (Logs::new(), BTreeSet::new());
+    for event in events {
+        let Some(id) = event.subject_id else { continue };
+        let key = (event.subject_kind.clone(), id);
+        if event.is_removed() {
+            logs.remove(&key);
+            continue;
+        }
+        // The attendance for a booking has the booking's id, and leaves with it.
+        match has_left(&event) {
+            true => gone.insert(id),
+            false => gone.remove(&id),
+        };
+        let event = readable.shown(event);
+        if let Some(document) = own_document(&event)? {
+            logs.entry(key).or_default().push(Version { event, document });
+        }
+    }
+    logs.retain(|(_, id), _| !gone.contains(id));
+    Ok(logs)
+}
+
+/// Whether this is the copy of a fact that stays behind when a merge, or its undo, gives the fact to the other case.
+fn is_left_by_merge(Version { event, document }: &Version) -> bool {
+    let is_withdrawn = document.get("withdrawnOn").is_some_and(Value::is_string);
+    event.subject_kind == "case_fact" && is_by_merge(event) && is_withdrawn
+}
+
+/// What is held on a child outside the log of the case.
+#[derive(Default)]
+struct Beside {
+    advice: BTreeMap<AnyId, Value>,
+    minutes: Vec<StandingRecord>,
+    /// Those of the minutes.
+    changes: Vec<StandingRecord>,
+    letters: Vec<StandingRecord>,
+    sittings: BTreeMap<SittingId, (Code, NaiveDate)>,
+    /// Also if the caller may not read it: its copies in other texts must be marked.
+    privileged: Vec<String>,
+}
+
+async fn beside(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    readable: &Readable,
+    logs: &Logs,
+) -> Result<Beside, StoreError> {
+    let mut found = Beside::default();
+    for case_id in &readable.cases {
+        for advice in legal_advice_list_of_case(conn, council, *case_id).await? {
+            found.advice.insert(advice.id.untyped(), json!(advice));
+            found
+                .privileged
+                .extend(advice.advice.into_iter().chain(advice.details.exceptional_reason));
+        }
+    }
+    let documents = logs.values().flatten().map(|version| &version.document);
+    let named = documents.flat_map(|document| texts_of(document, &["sittingId", "movedFrom"]));
+    let sittings: BTreeSet<Uuid> = named.filter_map(|id| id.parse().ok()).collect();
+    for id in sittings.into_iter().map(SittingId::from) {
+        let sitting = sitting_get(conn, council, id).await?;
+        found.sittings.extend(sitting.map(|it| (id, (it.panel, it.held_on))));
+        for minutes in minutes_list_of_sitting(conn, council, id).await? {
+            found.changes.extend(changes_of_minutes(conn, council, readable, &minutes).await?);
+            found.add_minutes(readable, minutes);
+        }
+    }
+    for ((_, id), versions) in logs.iter().filter(|((kind, _), _)| kind == "letter") {
+        let code = versions.last().and_then(|last| last.document.get("code"));
+        for (issue, since, letter) in issues_of(conn, council, Uuid::from(*id).into()).await? {
+            let paragraphs: Vec<String> = letter.blocks.iter().flat_map(paragraphs).collect();
+            let document = json!({ "letterId": id, "code": code, "issuedAt": since, "paragraphs": paragraphs });
+            let kind = ISSUED_LETTER.to_owned();
+            found.letters.push(StandingRecord { kind, id: issue, version: 1, since, document });
+        }
+    }
+    found.letters.sort_by_key(|letter| (letter.since, letter.id));
+    Ok(found)
+}
+
+impl Beside {
+    fn add_minutes(&mut self, readable: &Readable, minutes: Minutes) {
+        let (id, version, since) = (minutes.id.untyped(), minutes.version, minutes.updated_at);
+        let items = minutes.content.items.into_iter();
+        for mut item in items.filter(|item| readable.cases.contains(&item.case_id)) {
+            self.privileged.extend(item.privileged.clone());
+            item.privileged = item.privileged.filter(|_| readable.has(Right::PrivilegedRead));
             let mut document = json!(item);
             if let Some(members) = document.as_object_mut() {
-                members.insert("minutesStatus".to_owned(), json!(status));
+                members.insert("minutesStatus".to_owned(), json!(minutes.status));
+                members.insert("sittingId".to_owned(), json!(minutes.sitting_id));
+                members.insert("sentTo".to_owned(), json!(minutes.details.sent_to));
             }
-            let kind = "minutes_item".to_owned();
-            records.push(StandingRecord { kind, id, version, since, document });
+            let kind = MINUTES_ITEM.to_owned();
+            self.minutes.push(StandingRecord { kind, id, version, since, document });
         }
     }
-    let marked = |record: StandingRecord| ExportedRecord {
-        marks: Marks::of(&record.kind, &record.document),
-        record,
-    };
-    Ok(CaseExport { at, records: records.into_iter().map(marked).collect(), readers })
+}
+
+/// The changes of the child's items while the minutes were a draft.
+async fn changes_of_minutes(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    readable: &Readable,
+    minutes: &Minutes,
+) -> Result<Vec<StandingRecord>, StoreError> {
+    let subject = Some(("minutes".to_owned(), minutes.id.untyped()));
+    let filter = AuditFilter { subject, changes_only: true, ..AuditFilter::default() };
+    let mut events = Vec::new();
+    for_each_event(conn, council, &filter, |event| events.push(event)).await?;
+    let own = minutes.content.items.iter().filter(|item| readable.cases.contains(&item.case_id));
+    let mut logs: Vec<(Value, Vec<Version>)> =
+        own.map(|item| (json!(item.booking_id), Vec::new())).collect();
+    for event in events {
+        let whole = own_document(&event)?.unwrap_or_default();
+        let items = whole.pointer("/content/items").and_then(Value::as_array);
+        for item in items.into_iter().flatten() {
+            let log = logs.iter_mut().find(|(booking, _)| item.get("bookingId") == Some(booking));
+            if let Some((_, versions)) = log {
+                // The reason for a revision is about the whole sitting.
+                let event = AuditEvent { why: None, document: None, ..event.clone() };
+                versions.push(Version { event, document: item.clone() });
+            }
+        }
+    }
+    Ok(logs.iter().flat_map(|(_, versions)| changes(MINUTES_ITEM, versions)).collect())
+}
+
+/// A part of a letter as plain text.
+fn paragraphs(block: &Block) -> Vec<String> {
+    let row = |cells: &Vec<Text>| cells.iter().map(Text::plain).collect::<Vec<_>>().join(" – ");
+    match block {
+        Block::Heading(_, text) | Block::Paragraph(text) => vec![text.plain()],
+        Block::List { numbered, entries } => {
+            let entry = |(number, text): (usize, &Text)| match numbered {
+                true => format!("{number}. {}", text.plain()),
+                false => format!("• {}", text.plain()),
+            };
+            (1..).zip(entries).map(entry).collect()
+        }
+        Block::Table { head, rows } => [head].into_iter().chain(rows).map(row).collect(),
+        Block::Chart { .. } | Block::PageBreak => Vec::new(),
+    }
 }
 
 async fn readers_of(
@@ -138,21 +320,4 @@ async fn readers_of(
         last_at,
     });
     Ok(readers.collect())
-}
-
-/// The sittings that a record refers to.
-fn sittings_in(document: &Value) -> Vec<SittingId> {
-    match document {
-        Value::Object(members) => {
-            let mut found = Vec::new();
-            for (name, value) in members {
-                let id = value.as_str().filter(|_| name == "sittingId" || name == "movedFrom");
-                found.extend(id.and_then(|id| id.parse::<uuid::Uuid>().ok()).map(SittingId::from));
-                found.extend(sittings_in(value));
-            }
-            found
-        }
-        Value::Array(values) => values.iter().flat_map(sittings_in).collect(),
-        _ => Vec::new(),
-    }
 }

@@ -72,7 +72,7 @@ impl Readable {
     }
 
     /// An event without the content that the caller may not read.
-    pub(super) fn shown(&self, mut event: AuditEvent) -> AuditEvent {
+    pub(crate) fn shown(&self, mut event: AuditEvent) -> AuditEvent {
         if !OF_CASES.iter().any(|(kind, right)| *kind == event.subject_kind && self.has(*right)) {
             (event.document, event.why) = (None, None);
         }
@@ -87,7 +87,7 @@ impl Readable {
 }
 
 /// The record in an event, without what it has copied from records that have other readers.
-pub(super) fn own_document(event: &AuditEvent) -> Result<Option<Value>, StoreError> {
+pub(crate) fn own_document(event: &AuditEvent) -> Result<Option<Value>, StoreError> {
     let Some(text) = event.document.as_ref().filter(|_| !event.is_removed()) else {
         return Ok(None);
     };

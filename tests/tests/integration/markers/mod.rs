@@ -8,12 +8,12 @@
 
 mod addresses;
 mod disposal;
-mod judge;
+pub mod judge;
 mod kept;
 mod limits;
 mod mail;
 mod sitting;
-mod story;
+pub mod story;
 mod sweep;
 
 use std::collections::BTreeSet;

@@ -1,0 +1,113 @@
+//! What the audit log has beyond the current records: the values that changes replaced, and the reasons for changes.
+
+use permanence_cases::merged::{MERGE, UNDO_MERGE};
+use permanence_panel::sittings::texts::ON_WHOLE_SITTINGS;
+use permanence_store::audit::record::AuditEvent;
+use serde_json::{Map, Value, json};
+
+use super::marks::is_empty;
+use crate::history::service::StandingRecord;
+
+/// Members that change with each version or each import, and say nothing about the child.
+#[rustfmt::skip]
+const BOOKKEEPING: [&str; 11] = [
+    "caseId", "createdAt", "dueKey", "file", "imported", "knownOn", "line", "minutesStatus", "recordedAt", "updatedAt", "version",
+];
+
+/// The first status of a record. Its end is in the record itself.
+const FIRST_STATES: [&str; 3] = ["open", "listed", "awaiting_signatures"];
+
+/// Members that say which record of its kind this is.
+const ABOUT: [&str; 9] =
+    ["name", "code", "document", "form", "tracker", "requestType", "list", "outcome", "kind"];
+
+/// A record as one event left it.
+pub(super) struct Version {
+    pub event: AuditEvent,
+    pub document: Value,
+}
+
+/// The changes among the versions of one record, which are oldest first.
+pub(super) fn changes(kind: &str, versions: &[Version]) -> Vec<StandingRecord> {
+    // A merge that was undone can have joined two children.
+    let undone = versions.iter().rposition(|it| it.event.operation == UNDO_MERGE);
+    let mut changes = Vec::new();
+    let mut previous = &Value::Null;
+    for (place, Version { event, document }) in versions.iter().enumerate() {
+        let operation = event.operation.as_str();
+        if [MERGE, UNDO_MERGE].contains(&operation) && Some(place) <= undone {
+            continue;
+        }
+        let (before, after) = replaced(previous, document);
+        let withdrawn_on =
+            document.get("withdrawnOn").filter(|on| Some(*on) != previous.get("withdrawnOn"));
+        previous = document;
+        // The reason for a change to a whole sitting can be about any child on it.
+        let reason = event.why.as_ref().filter(|_| !ON_WHOLE_SITTINGS.contains(&operation));
+        let Some(id) = event.subject_id.filter(|_| !is_empty(&before) || reason.is_some()) else {
+            continue;
+        };
+        let document = json!({
+            "about": ABOUT.iter().find_map(|name| document.get(name)),
+            "startedOn": document.get("startedOn").or_else(|| document.get("decidedOn")),
+            "withdrawnOn": withdrawn_on,
+            "operation": operation,
+            "role": event.actor.role,
+            "reason": reason,
+            "before": before,
+            "after": after,
+        });
+        let (version, since) = (event.subject_version.unwrap_or_default(), event.occurred_at);
+        changes.push(StandingRecord { kind: kind.to_owned(), id, version, since, document });
+    }
+    changes
+}
+
+/// The parts of `before` that `after` no longer has, and what it has in their place.
+fn replaced(before: &Value, after: &Value) -> (Value, Value) {
+    match (before, after) {
+        (Value::Object(members), _) => {
+            let (mut old, mut new) = (Map::new(), Map::new());
+            for (name, value) in members {
+                let is_progress = name == "status" && FIRST_STATES.iter().any(|it| value == it);
+                let pair = replaced(value, after.get(name).unwrap_or(&Value::Null));
+                if !is_empty(&pair.0) && !is_progress && !BOOKKEEPING.contains(&name.as_str()) {
+                    old.insert(name.clone(), pair.0);
+                    new.insert(name.clone(), pair.1);
+                }
+            }
+            (old.into(), new.into())
+        }
+        (Value::Array(old), Value::Array(new)) => (only_in(old, new), only_in(new, old)),
+        _ if before == after => (Value::Null, Value::Null),
+        _ => (before.clone(), after.clone()),
+    }
+}
+
+fn only_in(entries: &[Value], others: &[Value]) -> Value {
+    let is_same = |one: &Value, other: &Value| match replaced(one, other).0 {
+        // The entries of an attendance list get new ids whenever it is saved.
+        Value::Object(lost) => lost.keys().all(|name| name == "id" && one.get("role").is_some()),
+        lost => is_empty(&lost),
+    };
+    let is_day_of_list = |entry: &Value| {
+        entry.get("name").and_then(Value::as_str).is_some_and(|it| it.ends_with("_known_to"))
+    };
+    let is_lost = |it: &&Value| !is_day_of_list(it) && !others.iter().any(|one| is_same(it, one));
+    entries.iter().filter(is_lost).cloned().collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_what_was_replaced_is_an_earlier_value() {
+        let before = json!({ "name": "A", "note": null, "status": "open", "version": 1, "list": [1, 2], "grown": [1] });
+        let after = json!({ "name": "B", "note": "New.", "status": "closed", "version": 2, "list": [2, 3], "grown": [1, 2] });
+        assert_eq!(
+            replaced(&before, &after),
+            (json!({ "name": "A", "list": [1] }), json!({ "name": "B", "list": [3] }))
+        );
+    }
+}

@@ -1,0 +1,159 @@
+//! The sentences and words of the page. A member that is not here is written with a label made from its name.
+//!
+//! In a sentence, `{a/b}` is a member, and `{a=x}` is no text but requires that value. Of the choices in `[one|other]`, the
+//! first that has all its members is written, or none. The first date gives a record its place in the chronology.
+
+use permanence_returns::format::Format;
+
+/// Sentences by the kind of record, or of care event. Records of one day are in this order.
+#[rustfmt::skip]
+pub(super) const STORY: &[(&str, &str)] = &[
+    ("previous_permanence", "Before this time in care you had a permanent home: {details/option}.[ The order was made in {details/ordered}.]"),
+    ("episode", "On {startedOn} [{details/start=S}you came into care|your care changed: {details/start}|a period of your care began].\
+        [ Your legal status was “{details/legalStatus}”.][ Your placement was “{details/placement}”.][ This lasted until {endedOn}.]\
+        [{details/end=X1}| It ended for this reason: {details/end}.]"),
+    ("social_worker", "On {startedOn} a social worker began to work with you[, until {endedOn}]."),
+    ("review", "On {startedOn} there was a review of your care.[{details/participation=PN0} You were under four.| Your part in it: {details/participation}.]"),
+    ("planning_meeting", "On {startedOn} there was a meeting to plan a permanent home for you.[ It was attended by: {details/attended}.]"),
+    ("permanence_plan", "On {startedOn} a plan for your permanent home was agreed: {details/option}.[ It applied until {endedOn}.]"),
+    ("assessment", "[On {startedOn} there|There] was an assessment: {details/assessment}.[ It ended on {endedOn}.]"),
+    ("placed_for_adoption", "On {startedOn} the council decided that you should be placed for adoption.[ This decision was reversed on {endedOn}.]"),
+    ("adoption", "Your adoption is recorded[, following the decision of {startedOn}].[ You were matched with your adopters on {details/matchedOn}.]"),
+    ("missing", "From {startedOn}[ to {endedOn}] you were recorded as away from where you lived."),
+    ("liberty_order", "From {startedOn}[ to {endedOn}] a court order limited your freedom (a deprivation of liberty order)."),
+    ("asylum_status", "You were recorded as a child who came alone to seek asylum[, from {startedOn}][, until {endedOn}]."),
+    ("connected_person", "On {createdAt} staff noted a person who is connected to you[: {details/relationship}]."),
+    ("sibling", "On {createdAt} staff noted that you have a brother or sister."),
+    ("case", "On {createdAt} a second record about you was opened. It was later joined with this one."),
+    ("tracker_entry", "On {joinedOn} you were put on the list “{tracker}”[ by the {addedBy}], so that staff could follow your plan.[ You left it on {leftOn}.]"),
+    ("exception_report", "On {createdAt} staff wrote a report because a step for you was late[: {finding/message}|.][\nTheir reasons: {reasons}][\nTheir plan: {plan}]"),
+    ("form_submission", "On {createdAt} the form “{form}” was filled in[ by {submittedBy}]."),
+    ("booking", "On {bookedOn} the {bookedBy} asked the panel to consider “{requestType}”[, at {sittingId}].\
+        [{status=decided} The result was: {statusReason}.|{status=decided}|{status=listed} It is on the agenda.|{status=withdrawn} The request was withdrawn.| Its status is: {status}.]"),
+    ("paperwork", "On {receivedAt} the panel received the paper “{document}”[ from {submittedBy}]."),
+    ("legal_advice", "On {givenOn} the {givenBy} gave the council legal advice[: {advice}|.]"),
+    ("attendance", "These people took part in your item at {sittingId}: [{attendance}|no one is recorded]."),
+    ("decision", "On {decidedOn} [{kind=recommendation}the panel made a recommendation|{kind=urgent}the {decidedBy} made an urgent decision|the {decidedBy} made a decision]\
+        [ on “{details/requestType}”]: {outcome}.[\nThe reasons were: {rationale}][{kind=panel}|{kind=chair}][{decidedBy=panel}]"),
+    ("minutes_item", "The minutes of {sittingId} have an item about you: “{requestType}”.[{minutesStatus=draft} They are a draft.\
+        |{minutesStatus=superseded} They were later replaced by corrected minutes.|{minutesStatus=approved}|{minutesStatus=distributed}]\
+        [ They record the outcome: {decision}.][\nWhat was said: {discussion}]"),
+];
+
+const TASK: &str = "{code}[, for the {responsibleRole}], set on {createdAt}[ and due on {dueOn}]. \
+    [{status=open}Not recorded as done.|{status=cancelled}Cancelled.|{status=completed}Done on {completedOn}.][ Recorded by {completedBy}.]\
+    [ It is about the {details/kind} “{details/code}”, which was due on {details/dueOn}.][{details/status=open}]";
+
+/// The lists after the chronology, each with its heading and the sentences of its kinds of record.
+#[rustfmt::skip]
+pub(super) const LISTS: &[(&str, &[(&str, &str)])] = &[
+    ("Other facts that were noted about you", &[
+        ("case_fact", "{name}: [{value}|none].[ This applies from {datedOn}.] Noted on {recordedAt}."),
+        ("source_facts", "[{knownOn=1970-01-01}A list was imported and then taken out again.|A list of {knownOn} says: {facts}.]"),
+    ]),
+    ("What staff had to do", &[("action", TASK)]),
+    ("Letters, records and reminders that were due", &[("letter", TASK), ("record", TASK), ("distribution", TASK), ("notice", TASK)]),
+    ("How your record is protected", &[
+        ("hold", "On {createdAt} the council put your record on hold, so that nothing can be removed from it[ until {untilOn}]."),
+        ("case_access", "On {createdAt} {person} was [{excluded=true}barred from|given access to] your record."),
+    ]),
+];
+
+/// For a kind of record without a sentence.
+pub(super) const ANY_RECORD: &str = "On {createdAt} a record was made.";
+
+/// Follows the sentence of every record.
+pub(super) const WITHDRAWN: &str =
+    "[ This record was withdrawn on {withdrawnOn}, and no longer counts.]";
+
+/// The words for an object, by the name of its member.
+#[rustfmt::skip]
+pub(super) const PARTS: &[(&[&str], &str)] = &[
+    (&["externalRefs", "mergedIds"], "{id} in {system}"),
+    (&["attendance", "away"], "[{personRef}, ]{role}[{capacity=member}| as {capacity}]"),
+    (&["chair", "decidedBy", "signatures"], "[{name}, ]{role}"),
+    (&["interests"], "[{interest}][{standsDown=true}, and so took no part|{standsDown=false}]"),
+    (&["dissent", "memberViews"], "the {role}[{dissents=true} disagreed|{dissents=false}][: {view}]"),
+    (&["feedback"], "on {givenOn} from the {givenBy}: {text}"),
+    (&["onBehalf"], "[by {recordedBy} ]for the {post}"),
+    (&["findings"], "{message}"),
+    (&["files"], "version {version} of {uploadedAt}"),
+    (&["facts"], "[{name}: {value}|{name}: none]"),
+    (&["ordered"], "{year}"),
+];
+
+/// Labels that are better than the name of their member.
+#[rustfmt::skip]
+pub(super) const LABELS: &[(&str, &str)] = &[
+    ("assigneeId", "given to"), ("away", "people who took no part"), ("cc", "copies to"), ("childName", "your name"),
+    ("contingency", "plan if this fails"), ("dissent", "views of panel members"), ("externalRefs", "ids in other systems"),
+    ("files", "its file"), ("findings", "found"), ("home", "mark that tells your homes apart"), ("interests", "declared interest"),
+    ("livesWithChild", "lives with you"), ("mergedFrom", "records joined with this one"),
+    ("need", "main reason for your care"), ("number", "number on the agenda"), ("onBehalf", "recorded"),
+    ("placementChange", "why the placement changed"), ("privileged", "legally privileged"), ("provider", "provider of the placement"),
+    ("provision", "Ofsted’s number for the provider"), ("rationale", "reasons"), ("sentBy", "to be sent by"), ("sentTo", "recipients"), ("sittingId", "meeting"),
+    ("closedOn", "date of closing"), ("closedReason", "reason for closing"), ("completedOn", "date of completion"),
+    ("completedBy", "person who recorded it"), ("restricted", "limit on who can read your record"), ("startedOn", "date"),
+    ("endedOn", "end date"), ("statusReason", "reason for its status"),
+];
+
+/// Members that name a member of staff or another person by an id.
+#[rustfmt::skip]
+pub(super) const STAFF: [&str; 16] = [
+    "approvedBy", "assigneeId", "by", "cancelledBy", "completedBy", "draftedBy", "dueSetBy", "grantedBy", "person", "personRef",
+    "placedBy", "recordedBy", "releasedBy", "signedBy", "socialWorker", "submittedBy",
+];
+
+/// Members that say how the program and the council's rules work, and nothing about the child. The page says that it omits them.
+#[rustfmt::skip]
+pub(super) const TECHNICAL: &[&str] = &[
+    "accepted", "because", "byClause", "certainty", "clauses", "complete", "completeKinds", "completedByRecord", "createdAt", "dueKey",
+    "edition", "effect", "error", "factsKnownTo", "file", "fileType", "followsWorker", "knownTo", "line", "merge",
+    "minutesRequired", "missingFields", "missingRecipients", "occasionOn", "operation",
+    "outcomes", "permitted", "pluginDigest", "pluginId", "pluginVersion", "issuedSha256", "quorum", "recordedAt", "requestHash",
+    "setByPanel", "severity", "sha256", "silent", "size", "sourceKey", "table", "updatedAt", "version",
+];
+
+/// Flags that are only written if they are set.
+pub(super) const FLAGS: [&str; 6] =
+    ["emergency", "excluded", "maintainedByChair", "nonWorkingDay", "restricted", "setAside"];
+
+/// Facts of a decision that list records which have their own sentences.
+#[rustfmt::skip]
+pub(super) const COPIED_LISTS: [&str; 7] =
+    ["attended", "documents", "memberViews", "panelDecisions", "panelHearings", "present", "reviews"];
+
+/// Where records come from, by their `source`.
+#[rustfmt::skip]
+pub(super) const SOURCES: [(&str, &str); 6] = [
+    ("api", "what staff entered, here or in another system of the council"),
+    ("ssda903", "the council’s yearly return to the Department for Education"),
+    ("ssd", "an extract of the council’s main social care system"),
+    ("csc_api", "data that the council prepared for the Department for Education"),
+    ("annex_a", "lists that the council prepared for Ofsted"),
+    ("imported_table", "tables that staff kept"),
+];
+
+/// The label of a code of the statutory return.
+pub(super) fn care_label(member: &str, code: &str) -> Option<&'static str> {
+    let columns: &[&str] = match member {
+        "start" => &["RNE"],
+        "legalStatus" => &["LS"],
+        "placement" => &["PLACE"],
+        "provider" => &["PLACE_PROVIDER"],
+        "end" => &["REC"],
+        "placementChange" => &["REASON_PLACE_CHANGE"],
+        "need" => &["CIN"],
+        "participation" => &["REVIEW_CODE"],
+        "reversalReason" => &["REASON_PLACED_CEASED"],
+        "option" => &["PREV_PERM"],
+        "kind" => &["MISSING", "SW_REASON"],
+        "sex" => &["SEX"],
+        _ => &[],
+    };
+    columns.iter().find_map(|column| Format::get().label(column, code))
+}
+
+pub(super) fn look_up(table: &[(&str, &'static str)], key: &str) -> Option<&'static str> {
+    table.iter().find(|(name, _)| *name == key).map(|(_, text)| *text)
+}

@@ -1,0 +1,122 @@
+//! What a reader has to know before the records: who holds them, why and for how long, and their rights.
+
+use std::collections::BTreeSet;
+
+use chrono::NaiveDate;
+use permanence_pages::{Document, Text};
+use permanence_panel::sittings::page::date_text;
+use permanence_service::rights::Right;
+
+use super::glossary::{SOURCES, look_up};
+use super::leaving_out::{LeftOut, LeftOutKind};
+use super::marks::texts_of;
+use super::service::CaseExport;
+use super::wording::{bold, paragraph};
+use crate::history::readable::Readable;
+
+const FOR_OFFICER: &str = "Parts marked [Restricted] may be withheld, such as legal advice. Parts marked [Others] are about other people, \
+    or are free text that may name them. The marks do not show whether anything could cause serious harm: a person has to decide that.";
+
+const WELCOME: &str = "This is what the council holds about you in its system for planning permanent homes. Staff wrote it for their work, \
+    so some words may seem cold, and some things may be hard to read. Take your time. You can ask the council for a person to go through it with you.";
+
+const WHY: &str = "The council has a legal duty to look after children in its care and to keep a record of that care. It uses this record to plan \
+    a permanent home for you, to prepare and record the decisions of its panels, and to check that nothing is delayed. A panel is a group of people \
+    who meet to consider the plans for children.";
+
+const RECEIVERS: &str = "Staff and panel members who need it for their work, and the people to whom letters and minutes were sent. The council can \
+    also pass it to its other computer systems, and use it for the information that it must give to the Department for Education and to Ofsted.";
+
+const RIGHTS: &str = "You can ask the council to correct anything that is wrong, and to add your own view. You can also ask it to delete information \
+    or to limit its use, and you can object to its use. It may have to refuse, because the law makes it keep care records, but it must say why. \
+    Write to the council’s data protection officer. You can complain to the council, and to the Information Commissioner’s Office (ICO) at \
+    ico.org.uk/make-a-complaint or on 0303 123 1113.";
+
+const COMPUTER: &str = "The system checks dates and papers against the council’s rules, and sets tasks for staff. People make the decisions about you. \
+    This document omits computer ids and technical details of these checks, and shows copied details once. You can ask for the data file, which has them.";
+
+/// The records that need a permission of their own.
+const NEEDS: [(Right, &str); 6] = [
+    (Right::PanelRead, "the work of panels"),
+    (Right::FormsRead, "forms"),
+    (Right::ExceptionsRead, "trackers and reports on delays"),
+    (Right::PrivilegedRead, "legal advice"),
+    (Right::AccessManage, "special access to the record"),
+    (Right::RetentionManage, "holds that stop its removal"),
+];
+
+const LEFT_OUT: [(LeftOutKind, &str); 5] = [
+    (LeftOutKind::Restricted, "parts that the council may withhold, such as legal advice"),
+    (LeftOutKind::OtherPeople, "names of other people and details about them"),
+    (LeftOutKind::FreeText, "free text, which may name other people"),
+    (LeftOutKind::Letter, "the text of letters"),
+    (LeftOutKind::Files, "the files of papers"),
+];
+
+/// What the opening says beyond the records.
+pub(super) struct Opening<'a> {
+    pub council: &'a str,
+    pub readable: &'a Readable,
+    /// `None` if the record is kept without an end.
+    pub kept_until: Option<NaiveDate>,
+    /// `None` for the copy with the marks.
+    pub left_out: Option<&'a LeftOut>,
+}
+
+impl Opening<'_> {
+    pub fn write(&self, document: &mut Document, export: &CaseExport) {
+        if self.left_out.is_none() {
+            let warning =
+                bold("For staff: check the marked parts before you give this document away.");
+            document.paragraph(paragraph(&format!("{warning} {FOR_OFFICER}"), &[]));
+        }
+        document.paragraph(WELCOME).heading(2, "About this record");
+        let holder = format!(
+            "{}, which is responsible for it. Your main social care file is separate, and you can ask for that too.",
+            self.council
+        );
+        let kept = match self.kept_until {
+            Some(day) => format!("At least until {}.", date_text(day)),
+            None => "No end date is set for your record.".to_owned(),
+        } + " Care records are usually kept until the 75th birthday, and records of an adoption for at least 100 years. Nothing is deleted automatically.";
+        for (question, answer) in [
+            ("Who holds it?", holder.as_str()),
+            ("Why?", WHY),
+            ("Where did it come from?", &sources(export)),
+            ("Who receives it?", RECEIVERS),
+            ("How long is it kept?", &kept),
+            ("What are your rights?", RIGHTS),
+            ("What does the computer do?", COMPUTER),
+        ] {
+            document.paragraph(paragraph(&format!("{} {answer}", bold(question)), &[]));
+        }
+        let count = |(kind, words): &(LeftOutKind, &str)| {
+            Some(format!("{words}: {}", self.left_out?.get(kind.as_str())?))
+        };
+        let unread = NEEDS.iter().filter(|(right, _)| !self.readable.has(*right));
+        let unread = unread.map(|(_, kind)| {
+            format!(
+                "any records of {kind}, because the person who made this copy may not read them"
+            )
+        });
+        let missing: Vec<Text> =
+            LEFT_OUT.iter().filter_map(count).chain(unread).map(Text::from).collect();
+        if !missing.is_empty() {
+            let question = bold("What is not in this copy?");
+            document
+                .paragraph(paragraph(
+                    &format!("{question} You can ask the council about these parts."),
+                    &[],
+                ))
+                .list(missing);
+        }
+    }
+}
+
+fn sources(export: &CaseExport) -> String {
+    let named = export.records.iter().flat_map(|one| texts_of(&one.record.document, &["source"]));
+    let known: BTreeSet<&str> = named.filter_map(|source| look_up(&SOURCES, source)).collect();
+    let all: Vec<&str> =
+        known.into_iter().chain(["the papers and meetings of panels, if there were any"]).collect();
+    format!("From {}.", all.join("; "))
+}
