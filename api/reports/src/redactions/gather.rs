@@ -123,12 +123,8 @@ impl Gathered {
 
     /// The cases with which these were ever merged. After an undo, their logs still have records of this child.
     fn merged_once(&self) -> BTreeSet<CaseId> {
-        let mut ids = self.ids_at("/details/mergedInto");
-        for piece in &self.pieces {
-            let listed = piece.document.pointer("/details/mergedFrom").and_then(Value::as_array);
-            ids.extend(listed.into_iter().flatten().filter_map(|one| id_at(one, "/id")));
-        }
-        ids.into_iter().map(|id| CaseId::from(*id.as_uuid())).collect()
+        let ids = self.pieces.iter().flat_map(Piece::merged_with);
+        ids.map(|id| CaseId::from(*id.as_uuid())).collect()
     }
 
     /// The child's current record with this id.

@@ -79,7 +79,7 @@ pub(super) struct Leaf<'a> {
 }
 
 /// The members by which a part of a shared record names what it belongs to.
-const OWNERS: [&str; 4] = ["caseId", "bookingId", "decisionId", "id"];
+const OWNERS: [&str; 3] = ["caseId", "bookingId", "decisionId"];
 
 pub(super) fn id_at(document: &Value, pointer: &str) -> Option<AnyId> {
     document.pointer(pointer)?.as_str()?.parse().ok()
@@ -100,11 +100,18 @@ impl Piece {
         }
     }
 
-    /// Removes the parts below a member that belong to these records, such as an item of minutes or a declared interest.
-    pub(super) fn remove_parts(&mut self, below: &str, of: &Ids) {
-        if self.document.pointer_mut(below).is_some_and(|member| prune(member, of)) {
+    /// Removes the parts that belong to these records, such as an item of minutes or a declared interest.
+    pub(super) fn remove_parts(&mut self, of: &Ids) {
+        if prune(&mut self.document, of) {
             self.note_edit();
         }
+    }
+
+    /// The cases with which this version of a case is merged.
+    pub(super) fn merged_with(&self) -> impl Iterator<Item = AnyId> {
+        let listed = self.document.pointer("/details/mergedFrom").and_then(Value::as_array);
+        let duplicates = listed.into_iter().flatten().filter_map(|one| id_at(one, "/id"));
+        duplicates.chain(id_at(&self.document, "/details/mergedInto"))
     }
 
     pub(super) fn note_edit(&mut self) {

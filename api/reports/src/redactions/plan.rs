@@ -88,7 +88,9 @@ impl Gathered {
         }
         let records = self.pieces.iter().filter(|it| it.is_record() && it.about == About::Child);
         let ids: Ids = records.map(|it| it.id).collect();
-        self.mark(|piece| piece.about == About::Child);
+        // Until a merge was undone, the versions of the other case had the details of both children.
+        let is_blend = |it: &Piece| !it.is_record() && it.merged_with().any(|id| ids.contains(&id));
+        self.mark(|piece| piece.about == About::Child || is_blend(piece));
         self.remove_records(&ids);
         self.edit(&names, |_, leaf| leaf.about == About::Sitting);
         names.into_iter().chain(given_names).collect()
@@ -152,13 +154,8 @@ impl Gathered {
             Place::Record(Table::Attendance) => belongs_to(&piece.document, ids),
             _ => ids.contains(&piece.id),
         });
-        for piece in self.pieces.iter_mut().filter(|it| it.state != State::Removed) {
-            match piece.about {
-                About::Sitting => piece.remove_parts("", ids),
-                About::Other(_) => piece.remove_parts("/details/mergedFrom", ids),
-                About::Child => {}
-            }
-        }
+        let shared = self.pieces.iter_mut().filter(|it| it.about == About::Sitting);
+        shared.for_each(|piece| piece.remove_parts(ids));
     }
 
     fn remove_responses(&mut self, naming: &Ids) {

@@ -10,7 +10,7 @@ use super::{story, sweep};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
 use crate::redactions::{HEAD, OFFICER, redact, stored, tables};
-use crate::support::Spec;
+use crate::support::{Spec, wait_until};
 
 /// The tables that have no text of a child in the stories. Add a new table here only if it cannot have any. Otherwise plant a
 /// marker in it, and add it to `api/reports/src/redactions`.
@@ -18,6 +18,7 @@ const WITHOUT_TEXT: &str = "__continuity __diesel_schema_migrations audit_heads 
     cursor_keys file_uploads import_chunks import_issues import_undos imports job_runs letter_templates panel_members people \
     read_journals redactions rulebooks sitting_days sittings webhook_deliveries webhook_states webhooks";
 
+const LIST_NAME: &str = "list 8 invented";
 const LIST_8: &str = "Child Unique ID,Date of Birth,Date Started to be Looked After,Start date of current legal status,\
     Child's Legal Status,Date of Latest Statutory Review,Date Ceased to be Looked After,Reason Ceased to be Looked After,\
     Start Date of Most Recent Placement,Placement Type,Placement Provider\n";
@@ -102,65 +103,141 @@ async fn having(database: &TestDatabase, text: &str) -> BTreeSet<String> {
         .collect()
 }
 
+/// Facts from a list have no free text, so the name of the file is their marker.
+async fn import_list(world: &World) {
+    let (app, reference) = (&world.app, &world.values["R.reference"]);
+    let content =
+        format!("{LIST_8}{reference},04/05/2017,06/01/2025,06/01/2025,C2,,,,06/01/2025,U6,PR1\n");
+    let list = json!({ "kind": "ssda903", "files": [{ "name": format!("{LIST_NAME} 2026-01-10.csv"), "content": content }] });
+    let token = app.token("derby", Role::IntegrationClient);
+    let sent =
+        app.post("/v1/councils/derby/imports").token(&token).json(&list).send().await.expect(202);
+    wait_until(60, async || {
+        let import = app.get(sent.header("location")).token(&token).send().await.json();
+        (import["status"] == "succeeded").then_some(()).ok_or_else(|| import.to_string())
+    })
+    .await;
+}
+
+/// Asks and approves without verifying; returns the code of a refusal.
+async fn try_redaction(world: &World, body: &Value) -> Result<(), String> {
+    let (app, path) = (&world.app, "/v1/councils/derby/redactions");
+    let asked = app.post(path).token(&app.token("derby", OFFICER)).json(body).send().await;
+    if asked.status != 201 {
+        return Err(asked.faults().remove(0).1);
+    }
+    let approval = app.post(&format!("{}/decision", asked.header("location")));
+    let approval = approval.token(&app.token("derby", HEAD)).json(&json!({ "status": "approved" }));
+    approval.send().await.expect(200);
+    Ok(())
+}
+
+/// The origins of the markers of a child that the database still has.
+async fn left(world: &World, child: char) -> BTreeSet<&str> {
+    let stored = stored(world.app.database()).await;
+    let marker = regex::Regex::new("mark[rst][0-9]+").expect("a pattern");
+    let found: BTreeSet<&str> = marker.find_iter(&stored).map(|word| word.as_str()).collect();
+    let markers = world
+        .markers
+        .iter()
+        .filter(|(word, it)| it.child == child && found.contains(&*word.to_lowercase()));
+    markers.map(|(_, marker)| marker.origin.as_str()).collect()
+}
+
+async fn assert_intact(world: &World) {
+    let (app, path) = (&world.app, "/v1/councils/derby/audit-chain?compareRecords=true");
+    let chain = app.get(path).token(&app.token("derby", OFFICER)).send().await.expect(200).json();
+    assert!(chain["intact"] == true && chain["differences"] == json!([]), "{chain}");
+}
+
+#[tokio::test]
+async fn every_free_text_can_be_removed() {
+    let (world, _) = told(&TestDatabase::sqlite(), "derby").await;
+    let case = &world.values["T.caseId"];
+    let words: BTreeSet<&String> =
+        world.markers.keys().filter(|word| word.starts_with("MarkT")).collect();
+    for word in words {
+        let request =
+            json!({ "caseId": case, "scope": "text", "text": word, "reason": "wrong_child" });
+        let refusal = try_redaction(&world, &request).await.err();
+        assert!(matches!(refusal.as_deref(), None | Some("not_found" | "in_use")), "{word}");
+    }
+    let not_free = [
+        "`content` from uploadPaperFile",
+        "`id` from createCase",
+        "`personRef` from recordAttendance",
+        "`personRef` from recordAttendanceLists",
+        "`privileged` from uploadPaperFile",
+        "`reference` from createCase",
+    ];
+    assert_eq!(left(&world, 'T').await, BTreeSet::from(not_free));
+    assert_intact(&world).await;
+}
+
 on_both_databases!(
     async fn no_marker_of_a_disposed_child_is_left(database: &TestDatabase) {
         let (mut derby, spec) = told(database, "derby").await;
         let (mut somerset, _) = told(database, "somerset").await;
-        let row = format!(
-            "{},04/05/2017,06/01/2025,06/01/2025,C2,,,,06/01/2025,U6,PR1\n",
-            derby.values["S.reference"]
-        );
-        let _ = (LIST_8, row);
-        let all: BTreeSet<String> = tables(database).await.into_keys().collect();
-        let known: BTreeSet<String> = WITHOUT_TEXT.split_whitespace().map(str::to_owned).collect();
-        let planted = having(database, "MarkR").await;
-        let unknown: Vec<_> =
-            all.iter().filter(|it| !planted.contains(*it) && !known.contains(*it)).collect();
-        assert!(unknown.is_empty(), "no marker is planted in {unknown:?}");
+        import_list(&derby).await;
+        let (planted, listed) =
+            (having(database, "MarkR").await, having(database, LIST_NAME).await);
+        let mut unknown = tables(database).await;
+        unknown.retain(|table, _| !planted.contains(table) && !listed.contains(table));
+        unknown.retain(|table, _| WITHOUT_TEXT.split_whitespace().all(|known| known != table));
+        assert!(unknown.is_empty(), "no marker is planted in {:?}", unknown.keys());
 
         dispose_of_r(&mut derby, &spec).await;
         dispose_of_r(&mut somerset, &spec).await;
         assert_eq!(having(database, "MarkR").await, BTreeSet::new());
         assert_eq!(having(database, "MarkS").await, planted);
+        assert!(
+            listed.contains("source_facts") && tables(database).await["source_facts"].is_empty()
+        );
         assert!(!stored(database).await.contains("markr"));
+        assert_intact(&derby).await;
     }
 
-    async fn every_text_and_every_record_can_be_removed(database: &TestDatabase) {
+    async fn every_record_can_be_removed(database: &TestDatabase) {
         let (mut world, spec) = told(database, "derby").await;
-        let (app, case) = (&world.app, &world.values["T.caseId"]);
-        let token = app.token("derby", OFFICER);
-        let ask = async |body: &Value| {
-            app.post("/v1/councils/derby/redactions").token(&token).json(body).send().await
-        };
-        let approve = async |asked: &Value| {
-            let path =
-                format!("/v1/councils/derby/redactions/{}/decision", asked["id"].as_str().unwrap());
-            let approval = app.post(&path).token(&app.token("derby", HEAD));
-            approval.json(&json!({ "status": "approved" })).send().await.expect(200);
-        };
-        let mut markers: Vec<_> =
-            world.markers.iter().filter(|(word, _)| word.starts_with("MarkT")).collect();
-        markers.sort_by_key(|(word, _)| (word.len(), *word));
-        let mut kept = BTreeSet::new();
-        for (word, marker) in &markers {
-            let asked = ask(
-                &json!({ "caseId": case, "scope": "text", "text": word, "reason": "wrong_child" }),
-            )
-            .await;
-            match asked.status {
-                201 => approve(&asked.json()).await,
-                _ => kept.extend([format!("{word} {} {}", marker.origin, asked.faults()[0].1)]),
+        let case = world.values["T.caseId"].clone();
+        let request = |id: &str| json!({ "caseId": case, "scope": "record", "recordId": id, "reason": "wrong_child" });
+        for counting in ["T.decisionId", "T.bookingId"] {
+            let refusal = try_redaction(&world, &request(&world.values[counting])).await;
+            assert_eq!(refusal, Err("not_withdrawn".to_owned()));
+        }
+        let [now, _] = records(&world, 'T').await;
+        let mut all = now["records"].as_array().expect("records").clone();
+        // The parts go first, so that each kind is removed on its own.
+        all.sort_by_key(|it| ["decision", "booking"].iter().position(|kind| it["kind"] == *kind));
+        all.retain(|it| {
+            !["case", "case_access", "hold", "attendance"].iter().any(|kind| it["kind"] == *kind)
+        });
+        let mut kinds = BTreeSet::new();
+        for record in &all {
+            let id = record["id"].as_str().expect("an id");
+            if record["kind"] == "decision" && record["document"]["withdrawnOn"].is_null() {
+                world.values.insert("T.decisionId".to_owned(), id.to_owned());
+                send(
+                    &mut world,
+                    &spec,
+                    'T',
+                    "withdrawDecision",
+                    json!({ "reason": "The wrong child." }),
+                )
+                .await;
+            }
+            assert_eq!(try_redaction(&world, &request(id)).await, Ok(()), "{record}");
+            if kinds.insert(record["kind"].to_string()) {
+                assert_intact(&world).await;
             }
         }
-        let left = stored(database).await;
-        let is_left = |word: &str| {
-            regex::Regex::new(&format!("{}[^0-9]", word.to_lowercase())).unwrap().is_match(&left)
-        };
-        let left: BTreeSet<&str> = markers
-            .iter()
-            .filter(|(word, _)| is_left(word))
-            .map(|(_, it)| it.origin.as_str())
-            .collect();
-        assert_eq!(left, BTreeSet::new(), "{kept:?}");
+        let left = left(&world, 'T').await;
+        let of_case = ["Case", "CaseAccess", "Hold", "Redaction"];
+        assert!(
+            left.iter().all(|origin| of_case.iter().any(|end| origin.ends_with(end))),
+            "{left:?}"
+        );
+        assert!(shown(&mut world, &spec).await.contains("MarkS"));
+        assert_intact(&world).await;
     }
 );

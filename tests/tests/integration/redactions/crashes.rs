@@ -38,7 +38,10 @@ on_both_databases!(
                     "{table} after {requests}"
                 );
             }
-            assert_eq!(Server::get(&server, OFFICER, "/audit-chain").await.json()["intact"], true);
+            assert_eq!(
+                Server::get(&server, OFFICER, "/audit-chain?compareRecords=true").await.json()["intact"],
+                true
+            );
         }
     }
 
@@ -59,7 +62,10 @@ on_both_databases!(
             server.get(OFFICER, &format!("/redactions/{asked}")).await.json()["status"],
             "pending"
         );
-        assert_eq!(server.get(OFFICER, "/audit-chain").await.json()["intact"], true);
+        assert_eq!(
+            server.get(OFFICER, "/audit-chain?compareRecords=true").await.json()["intact"],
+            true
+        );
     }
 );
 

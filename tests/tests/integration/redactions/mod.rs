@@ -65,7 +65,7 @@ trait Server {
     async fn redact(&self, body: &Value) -> Value {
         let asked = self.request(body).await.expect(201);
         self.decide(HEAD, &id(&asked), "approved").await.expect(200);
-        let chain = self.get(OFFICER, "/audit-chain").await.json();
+        let chain = self.get(OFFICER, "/audit-chain?compareRecords=true").await.json();
         assert_eq!(chain["intact"], true, "{chain}");
         asked.json()["preview"].clone()
     }
@@ -84,7 +84,7 @@ impl Server for (&TestApp, &str) {
 
 impl Server for Process {
     fn call(&self, role: Role, method: Method, path: &str) -> Asked {
-        self.ask(role, method, path)
+        self.ask_with(&self.token_of(role.as_str(), "derby", role), method, path)
     }
 }
 

@@ -46,7 +46,10 @@ on_both_databases!(
         assert!(history.contains("[removed]") && history.contains("Nothing to report."));
         assert!(!stored(database).await.contains("quibble"));
         assert!(hashes(&server).await.starts_with(&before));
-        assert_eq!(server.get(OFFICER, "/audit-chain").await.json()["intact"], true);
+        assert_eq!(
+            server.get(OFFICER, "/audit-chain?compareRecords=true").await.json()["intact"],
+            true
+        );
         assert_eq!(types_of_events(&server).await, ["permanence.redaction.changed"]);
         let log = server.get(OFFICER, "/redactions?status=approved").await.json();
         assert_eq!(log["items"], json!([done]));
@@ -115,7 +118,10 @@ on_both_databases!(
         );
 
         put().await;
-        assert_eq!(server.get(OFFICER, "/audit-chain").await.json()["intact"], true);
+        assert_eq!(
+            server.get(OFFICER, "/audit-chain?compareRecords=true").await.json()["intact"],
+            true
+        );
     }
 
     async fn a_corrected_date_of_birth_goes_with_the_earlier_versions(database: &TestDatabase) {

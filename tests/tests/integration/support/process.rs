@@ -128,10 +128,15 @@ impl Process {
 
     /// The same for another council.
     pub fn token_for(&self, council: &str, role: Role) -> String {
+        self.token_of("test", council, role)
+    }
+
+    /// The same for another person.
+    pub fn token_of(&self, subject: &str, council: &str, role: Role) -> String {
         let now = SystemTime::now().duration_since(UNIX_EPOCH).expect("after 1970").as_secs();
         let now = i64::try_from(now).expect("a moment");
         let token = self.key.mint(&Minted {
-            subject: "test",
+            subject,
             councils: &[council.to_owned()],
             roles: &[role],
             teams: &[],
