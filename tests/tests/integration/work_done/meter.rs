@@ -87,9 +87,11 @@ fn is_background(text: &str) -> bool {
     !is_coverage && tables.iter().any(|table| text.contains(table))
 }
 
-/// Whether a connection sends a statement when it is new, or has been idle.
+/// Whether a connection sends a statement when it is new, or has been idle. Also the look-up of the audit log's head, with
+/// which a server that has just started writes its checkpoints.
 fn is_upkeep(text: &str) -> bool {
-    text.starts_with("SET ") || text.contains("claim_recovery")
+    let starts = ["SET ", "SELECT claim_recovery", r#"SELECT "audit_heads"."#];
+    starts.iter().any(|start| text.starts_with(start))
 }
 
 impl Session {
