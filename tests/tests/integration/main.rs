@@ -50,5 +50,6 @@ mod supplied;
 mod support;
 mod sync;
 mod systems;
+mod verification;
 mod weekly;
 mod work_done;
