@@ -9,5 +9,5 @@ pub mod history;
 pub mod merge;
 pub mod overview;
 pub mod pack;
-pub mod verification;
 pub mod redactions;
+pub mod verification;

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use chrono::{DateTime, Utc};
 use diesel::{ExpressionMethods as _, QueryDsl as _};
 use permanence_core::CouncilCode;
+use permanence_store::audit::redaction::REDACTION;
 use permanence_store::ids::{AnyId, CaseId};
 use permanence_store::schema::audit_events;
 use permanence_store::{Conn, Moment, StoreError, among, on};
@@ -41,8 +42,12 @@ pub(super) async fn cases_of_records(
     records: &[AnyId],
 ) -> Result<Vec<CaseId>, StoreError> {
     // A case is found by its own id.
-    let kinds: Vec<&str> =
-        OF_CASES.iter().map(|(kind, _)| *kind).filter(|kind| *kind != "case").collect();
+    let kinds: Vec<&str> = OF_CASES
+        .iter()
+        .map(|(kind, _)| *kind)
+        .filter(|kind| *kind != "case")
+        .chain([REDACTION])
+        .collect();
     let events = audit_events::table
         .filter(audit_events::council.eq(council.as_str()))
         .filter(audit_events::subject_kind.eq_any(kinds))

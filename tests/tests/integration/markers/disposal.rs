@@ -208,7 +208,11 @@ on_both_databases!(
         let [now, _] = records(&world, 'T').await;
         let mut all = now["records"].as_array().expect("records").clone();
         // The parts go first, so that each kind is removed on its own.
-        all.sort_by_key(|it| ["decision", "booking"].iter().position(|kind| it["kind"] == *kind));
+        all.sort_by_key(|it| {
+            ["action", "letter", "record", "distribution", "decision", "booking"]
+                .iter()
+                .position(|kind| it["kind"] == *kind)
+        });
         all.retain(|it| {
             !["case", "case_access", "hold", "attendance"].iter().any(|kind| it["kind"] == *kind)
         });
@@ -226,7 +230,12 @@ on_both_databases!(
                 )
                 .await;
             }
-            assert_eq!(try_redaction(&world, &request(id)).await, Ok(()), "{record}");
+            let done = try_redaction(&world, &request(id)).await;
+            // A copy of a paper has gone with its original.
+            assert!(
+                done.is_ok() || record["document"]["details"]["carriedFrom"].is_string(),
+                "{record}"
+            );
             if kinds.insert(record["kind"].to_string()) {
                 assert_intact(&world).await;
             }

@@ -236,5 +236,9 @@ fn every_table_with_a_case_is_merged() {
         }
     }
     others.sort();
-    assert_eq!(others, ["audit_events", "holds", "import_issues", "redactions"], "add the table to api/reports/src/merge");
+    assert_eq!(
+        others,
+        ["audit_events", "holds", "import_issues", "redactions"],
+        "add the table to api/reports/src/merge"
+    );
 }
