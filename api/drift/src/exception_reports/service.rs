@@ -14,7 +14,7 @@ use permanence_store::ids::{CaseId, ExceptionReportId};
 use super::record::{ExceptionReport, ExceptionReportStatus, ReportFilter, SignOff};
 use super::sign_off::judge;
 use super::store::{exception_report_get, exception_report_list};
-use crate::exceptions::listing::exceptions;
+use crate::exceptions::listing::exception_page;
 use crate::exceptions::service::{ExceptionFilter, ExceptionQuestion};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -71,7 +71,7 @@ async fn plan(
     };
     let question = ExceptionQuestion::first(100, filter, today);
     let (found, _) =
-        exceptions(&context.services, &context.council, &context.caller, question).await?;
+        exception_page(&context.services, &context.council, &context.caller, question).await?;
     let mut found = found.into_iter().map(|one| one.finding).peekable();
     let message = match found.peek() {
         None => "The case has no finding with this code today.",

@@ -5,6 +5,7 @@ use std::ops::Bound;
 use std::sync::Arc;
 
 use chrono::{Datelike as _, NaiveDate};
+use permanence_cases::service::visible;
 use permanence_core::Finding;
 use permanence_host::plugins::Council;
 use permanence_panel::due_work::{About, Extent, catch_up};
@@ -21,11 +22,27 @@ use crate::caseload::{BATCH_SIZE, Selection};
 /// cursor.
 const MAX_SEARCHED: usize = 2_000;
 
-/// Lists findings of drift. Also returns the cursor of the next page, if there is one.
+/// Like [`exception_page`], with the `details` of each case.
+pub async fn exceptions(
+    services: &Services,
+    council: &Arc<Council>,
+    caller: &Caller,
+    question: ExceptionQuestion,
+) -> Result<FoundPage, ServiceError> {
+    let (mut page, next) = exception_page(services, council, caller, question).await?;
+    for case in visible(services, caller, page.iter().map(|row| row.case.id).collect()).await? {
+        for row in page.iter_mut().filter(|row| row.case.id == case.id) {
+            row.case.details.clone_from(&case.details);
+        }
+    }
+    Ok((page, next))
+}
+
+/// Lists findings of drift, with cases that have no `details`. Also returns the cursor of the next page, if there is one.
 ///
 /// # Errors
 /// Any error of the store or of the council's plugin. An incomplete list is never returned instead.
-pub async fn exceptions(
+pub async fn exception_page(
     services: &Services,
     council: &Arc<Council>,
     caller: &Caller,

@@ -222,7 +222,7 @@ async fn list_exceptions(
         after: listing.after(&query.0)?,
         limit: usize::from(query.limit),
     };
-    let (found, next) = listing::exceptions(services, council, caller, question).await?;
+    let (found, next) = listing::exception_page(services, council, caller, question).await?;
     listing.page(found.into_iter().map(|exception| view(exception, as_of)), next)
 }
 

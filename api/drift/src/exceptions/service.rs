@@ -74,7 +74,6 @@ pub struct ExceptionQuestion {
 /// A finding of drift on a case.
 #[derive(Debug, Clone, PartialEq)]
 pub struct DriftException {
-    /// The case without its `details`.
     pub case: Case,
     pub edition: Arc<str>,
     pub finding: Finding,

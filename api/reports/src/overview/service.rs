@@ -10,7 +10,7 @@ use permanence_cases::service as cases;
 use permanence_core::{Answer, Capability};
 use permanence_drift::exception_reports::record::{ExceptionReport, ReportFilter};
 use permanence_drift::exception_reports::service as exception_reports;
-use permanence_drift::exceptions::listing::exceptions;
+use permanence_drift::exceptions::listing::exception_page;
 use permanence_drift::exceptions::service::{DriftException, ExceptionFilter, ExceptionQuestion};
 use permanence_drift::trackers::lists as trackers;
 use permanence_drift::trackers::record::{EntryFilter, TrackerEntry};
@@ -119,7 +119,7 @@ async fn drift_records(
     let CouncilContext { services, caller, council } = context;
     let filter = ExceptionFilter { case_id: Some(id), ..ExceptionFilter::default() };
     let question = ExceptionQuestion::first(usize::from(MAX_ENTRIES), filter, today);
-    let (exceptions, _) = exceptions(services, council, caller, question).await?;
+    let (exceptions, _) = exception_page(services, council, caller, question).await?;
     let filter = ReportFilter { case_id: Some(id), ..ReportFilter::default() };
     let (reports, _) = exception_reports::list(context, filter, None, MAX_ENTRIES).await?;
     let names = Names::load(context, [id], [], []).await?;

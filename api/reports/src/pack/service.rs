@@ -4,7 +4,7 @@ use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::child::child_of;
 use permanence_core::Finding;
 use permanence_core::rulebook::Policy;
-use permanence_drift::exceptions::listing::exceptions;
+use permanence_drift::exceptions::listing::exception_page;
 use permanence_drift::exceptions::service::{ExceptionFilter, ExceptionQuestion};
 use permanence_pages::Document;
 use permanence_panel::bookings::lists::{self, AgendaItem};
@@ -100,7 +100,7 @@ async fn drift(reader: &Reader, id: CaseId) -> Result<Vec<Finding>, ServiceError
     };
     let filter = ExceptionFilter { case_id: Some(id), ..ExceptionFilter::default() };
     let question = ExceptionQuestion::first(usize::from(MAX_ENTRIES), filter, services.today());
-    let (found, _) = exceptions(services, council, caller, question).await?;
+    let (found, _) = exception_page(services, council, caller, question).await?;
     Ok(found.into_iter().map(|one| one.finding).collect())
 }
 
