@@ -59,7 +59,7 @@ pub struct ListCases {
     /// Only cases changed at or after this time. A new or changed record, such as a booking, a paper or a decision, is a change of
     /// its case.
     pub updated_from_at: Option<DateTime<Utc>>,
-    /// Only cases whose retention period has ended before this day, also those on hold. Merged duplicates are left out.
+    /// Only closed cases whose retention period has ended before this day, also those on hold. Merged duplicates are left out.
     #[schema(example = "2027-04-01")]
     pub disposal_due_on: Option<NaiveDate>,
     /// Only cases whose records show an adoption, or only the others. Merged duplicates are left out.

@@ -10,11 +10,11 @@ use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 
-use super::record::{HOLD, Retention, Sign, life};
+use super::record::{HOLD, Retention, Sign, is_closed_as_adopted, life};
 use super::store::signs_of_cases;
 use crate::holds::store::hold_in_force;
-use crate::merged::{merged_into, with_duplicates};
-use crate::record::{Case, CaseCursor, CasePage};
+use crate::merged::{duplicates, merged_into, with_duplicates};
+use crate::record::{Case, CaseCursor, CasePage, CaseStatus};
 use crate::service::CaseQuestion;
 use crate::store::{case_find_by_reference, case_list, case_remaining};
 
@@ -24,7 +24,7 @@ const PAGE: u16 = 500;
 /// Conditions on the retention of a case; an empty member does not restrict the list.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct RetentionFilter {
-    /// Its period has ended before this day.
+    /// It is closed, and its period has ended before this day.
     pub due_on: Option<NaiveDate>,
     pub adopted: Option<bool>,
 }
@@ -32,6 +32,7 @@ pub struct RetentionFilter {
 impl RetentionFilter {
     fn admits(self, case: &Case, Retention { life, period, .. }: &Retention) -> bool {
         merged_into(case).is_none()
+            && (self.due_on.is_none() || case.status == CaseStatus::Closed)
             && self.due_on.is_none_or(|day| period.until.is_some_and(|until| until < day))
             && self.adopted.is_none_or(|wanted| wanted == life.adopted.is_some())
     }
@@ -46,12 +47,15 @@ pub(super) async fn of_cases(
     today: NaiveDate,
 ) -> Result<Vec<Retention>, StoreError> {
     let ids: Vec<CaseId> = cases.iter().flat_map(with_duplicates).collect();
-    let signs = signs_of_cases(conn, council, &ids, today).await?;
+    // Any care event of these cases can contradict the reason for closure, or a death on another case of the child.
+    let whole = cases.iter().filter(|it| is_closed_as_adopted(it) || !duplicates(it).is_empty());
+    let whole: Vec<CaseId> = whole.flat_map(with_duplicates).collect();
+    let signs = signs_of_cases(conn, council, &ids, &whole, today).await?;
     let of = |id: Option<CaseId>| signs.get(&id).map(Vec::as_slice).unwrap_or_default();
-    let is_held = |id: Option<CaseId>| of(id).iter().any(|sign: &Sign| sign.kind == HOLD);
     let retention = |case: &Case| {
-        let life = life(case, of(Some(case.id)));
-        let on_hold = is_held(None) || with_duplicates(case).into_iter().map(Some).any(is_held);
+        let own: Vec<&Sign> = with_duplicates(case).into_iter().map(Some).flat_map(of).collect();
+        let life = life(case, &own, settings);
+        let on_hold = own.into_iter().chain(of(None)).any(|sign| sign.kind == HOLD);
         Retention { life, period: life.period(settings), on_hold }
     };
     Ok(cases.iter().map(retention).collect())

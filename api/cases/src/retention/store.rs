@@ -19,21 +19,24 @@ use super::record::{FACT, FORM, HOLD, LIST, Sign};
 use crate::access::service::RESTRICT;
 use crate::holds::store::in_force;
 
-/// An adoption, or an episode that may end with one or with a death. A later episode shows that a death is a wrong code.
+/// An adoption, or an episode that may end with one or with a death. A later care event puts a death in doubt.
 const ENDS: &str = r#"(care_events.kind = 'adoption' OR (care_events.kind = 'episode' AND (
     CAST(care_events.details AS TEXT) LIKE '%"E11"%' OR CAST(care_events.details AS TEXT) LIKE '%"E12"%'
     OR (CAST(care_events.details AS TEXT) LIKE '%"E2"%' AND NOT EXISTS (
         SELECT 1 FROM care_events AS later
-        WHERE later.council = care_events.council AND later.case_id = care_events.case_id AND later.kind = 'episode'
-            AND later.withdrawn_on IS NULL AND later.started_on > care_events.ended_on)))))"#;
+        WHERE later.council = care_events.council AND later.case_id = care_events.case_id AND later.withdrawn_on IS NULL
+            AND (later.started_on > care_events.ended_on OR (later.kind = 'episode' AND later.ended_on > care_events.ended_on)))))))"#;
 
 type SignRow = (Option<CaseId>, String, Option<NaiveDate>, Option<NaiveDate>, Document);
 
 /// The signs of up to 1,000 cases by their case; a hold on the council has none. `getCase` pays for this, so it is one statement.
+///
+/// Every care event of the cases in `whole` is a sign.
 pub(super) async fn signs_of_cases(
     conn: &mut Conn,
     council: &CouncilCode,
     cases: &[CaseId],
+    whole: &[CaseId],
     today: NaiveDate,
 ) -> Result<HashMap<Option<CaseId>, Vec<Sign>>, StoreError> {
     macro_rules! undated {
@@ -48,7 +51,7 @@ pub(super) async fn signs_of_cases(
                 .filter(care_events::council.eq(council.as_str()))
                 .filter(among!(care_events::case_id, cases))
                 .filter(care_events::withdrawn_on.is_null())
-                .filter(sql::<Bool>(ENDS))
+                .filter(sql::<Bool>(ENDS).or(among!(care_events::case_id, whole)))
                 .select((
                     care_events::case_id.nullable(),
                     care_events::kind,

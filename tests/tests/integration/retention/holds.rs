@@ -62,6 +62,7 @@ on_both_databases!(
         assert_eq!(past.faults(), [("/until".to_owned(), "in_the_past".to_owned())]);
         council.post(OFFICER, "/holds", until("2026-03-02")).await.expect(201);
         assert!(is_held(&council, &case).await);
+        council.close(&case, "Left care.").await;
         let due = council.items(OFFICER, "/cases?disposalDueOn=2026-03-02").await;
         assert_eq!(due[0]["retention"]["onHold"], true);
         let new = council.post(HEAD, "/cases", json!({ "reference": "CH-2" })).await.expect(201);

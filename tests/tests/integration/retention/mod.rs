@@ -71,6 +71,10 @@ impl Council {
         self.ask(HEAD, "PATCH", event).if_match("*").merge_patch(&body).send().await.expect(200);
     }
 
+    async fn close(&self, case: &str, reason: &str) {
+        self.put(&format!("/cases/{case}/closure"), json!({ "reason": reason })).await;
+    }
+
     async fn restrict(&self, case: &str, restricted: bool) {
         let body = json!({ "restricted": restricted, "reason": "As agreed." });
         self.put(&format!("/cases/{case}/restriction"), body).await;

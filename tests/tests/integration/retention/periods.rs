@@ -27,6 +27,10 @@ on_both_databases!(
         let later = council.episode(&case, "2025-01-10", None).await;
         assert_eq!(kept(&council, &case).await[0], "birth", "the child is in care");
         council.withdraw(&later).await;
+        let review = json!({ "kind": "review", "startedOn": "2025-01-10" });
+        let review = council.post(HEAD, &format!("{path}/care-events"), review).await.expect(201);
+        assert_eq!(kept(&council, &case).await[0], "birth", "the child had a review");
+        council.withdraw(&format!("{path}/care-events/{}", id(&review.json()))).await;
         council.withdraw(&wrong).await;
         again(second.etag()).await.expect(200);
 
@@ -57,8 +61,12 @@ on_both_databases!(
 
         let undated = json!(["adoption", null, "adoption_order_on"]);
         let closed = council.case("CH-2", Some("2017-05-04")).await;
-        council.put(&format!("/cases/{closed}/closure"), json!({ "reason": "Adopted." })).await;
+        council.close(&closed, "Adopted.").await;
         assert_eq!(kept(&council, &closed).await, undated);
+        let home = council.case("CH-4", Some("2017-05-04")).await;
+        council.episode(&home, "2020-01-10", Some(("2021-01-10", "E4A"))).await;
+        council.close(&home, "Adopted.").await;
+        assert_eq!(kept(&council, &home).await[0], "birth");
 
         let case = council.case("CH-3", Some("2017-05-04")).await;
         let event = json!({ "kind": "adoption", "startedOn": "2024-01-10" });
@@ -68,8 +76,10 @@ on_both_databases!(
         let set = fact.json(&json!({ "value": "2025-02-03" })).send().await;
         assert!(set.status < 300, "{}", set.text);
         assert_eq!(kept(&council, &case).await, json!(["adoption", "2125-02-03", null]));
-        assert!(council.references(OFFICER, "disposalDueOn=2125-02-03").await.is_empty());
-        assert_eq!(council.references(OFFICER, "disposalDueOn=2999-01-01").await, ["CH-3"]);
+        assert_eq!(council.references(OFFICER, "disposalDueOn=2999-01-01").await, ["CH-4"]);
+        council.close(&case, "Left care.").await;
+        assert_eq!(council.references(OFFICER, "disposalDueOn=2125-02-03").await, ["CH-4"]);
+        assert_eq!(council.references(OFFICER, "disposalDueOn=2999-01-01").await, ["CH-3", "CH-4"]);
     }
 
     async fn an_imported_list_gives_the_day_of_the_order(database: &TestDatabase) {
@@ -89,13 +99,19 @@ on_both_databases!(
     async fn the_officer_lists_the_cases_that_are_due(database: &TestDatabase) {
         let council = Council::new(database).await;
         let old = council.case("CH-1", Some("1950-06-01")).await;
-        council.case("CH-2", Some("1951-03-02")).await;
+        let younger = council.case("CH-2", Some("1950-03-02")).await;
+        council.merge(&younger, &council.case("CH-6", Some("1951-03-02")).await).await;
         let died = council.case("CH-3", Some("2000-01-01")).await;
         council.episode(&died, "2005-01-10", Some(("2010-06-03", "E2"))).await;
         let adopted = council.case("CH-4", Some("1950-06-01")).await;
         let twin = council.case("CH-5", Some("1950-06-01")).await;
         council.episode(&twin, "1951-01-10", Some(("1952-06-03", "E12"))).await;
+        // The duplicate's episode stays with it, because this one began on the same day.
+        council.episode(&adopted, "1951-01-10", Some(("1958-01-01", "E2"))).await;
         council.merge(&adopted, &twin).await;
+        for case in [&old, &younger, &died, &adopted] {
+            council.close(case, "Left care.").await;
+        }
         for case in [&adopted, &twin] {
             assert_eq!(kept(&council, case).await, json!(["adoption", "2052-06-03", null]));
         }

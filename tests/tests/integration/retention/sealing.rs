@@ -65,13 +65,21 @@ on_both_databases!(
         council.episode(&back, "2025-11-10", None).await;
         let undated = council.case("CH-3", Some("2020-05-04")).await;
         council.put(&format!("/cases/{undated}/closure"), json!({ "reason": "Adopted." })).await;
+        let (unborn, future) =
+            (council.case("CH-4", Some("2020-05-04")).await, council.case("CH-5", None).await);
+        for (case, day) in [(&unborn, "1925-01-05"), (&future, "2027-01-05")] {
+            let fact = council.ask(HEAD, "PUT", &format!("/cases/{case}/facts/adoptionOrderOn"));
+            assert!(fact.json(&json!({ "value": day })).send().await.status < 300);
+        }
+        assert_eq!(council.retention(&unborn).await["missing"], "adoption_order_on");
         assert!(proposed(&council, HEAD).await.is_empty());
         assert!(!is_restricted(&council, &case).await);
 
         let council = Council::with(database, NOW, AUTOMATIC).await;
         let mut found = proposed(&council, HEAD).await;
         found.sort_by_key(Value::to_string);
-        assert_eq!(found, [back, undated]);
+        assert_eq!(found, [back, undated, unborn]);
+        assert!(!is_restricted(&council, &future).await);
         let history = format!("/cases/{case}/history");
         council.get(Role::PanelAdministrator, &history).await.expect(404);
         council.get(Role::SocialWorker, &history).await.expect(200);
@@ -80,7 +88,7 @@ on_both_databases!(
 
         council.restrict(&case, false).await;
         let later = Council::with(database, NEXT_WEEK, AUTOMATIC).await;
-        assert_eq!(proposed(&later, HEAD).await.len(), 2);
+        assert_eq!(proposed(&later, HEAD).await.len(), 3);
         assert!(!is_restricted(&later, &case).await);
     }
 
