@@ -22,8 +22,8 @@ pub(super) const STORY: &[(&str, &str)] = &[
     ("missing", "From {startedOn}[ to {endedOn}] you were recorded as away from where you lived."),
     ("liberty_order", "From {startedOn}[ to {endedOn}] a court order limited your freedom (a deprivation of liberty order)."),
     ("asylum_status", "You were recorded as a child who came alone to seek asylum[, from {startedOn}][, until {endedOn}]."),
-    ("connected_person", "On {createdAt} staff noted a person who is connected to you[: {details/relationship}]."),
-    ("sibling", "On {createdAt} staff noted that you have a brother or sister."),
+    ("connected_person", "[From {startedOn} your record shows|On {createdAt} staff noted] a person who is connected to you[: {details/relationship}]."),
+    ("sibling", "[From {startedOn} your record shows|On {createdAt} staff noted] that you have a brother or sister."),
     ("case", "On {createdAt} a second record about you was opened. It was later joined with this one."),
     ("tracker_entry", "On {joinedOn} you were put on the list “{tracker}”[ by the {addedBy}], so that staff could follow your plan.[ You left it on {leftOn}.]"),
     ("exception_report", "On {createdAt} staff wrote a report because a step for you was late[: {finding/message}|.][\nTheir reasons: {reasons}][\nTheir plan: {plan}]"),
@@ -40,7 +40,7 @@ pub(super) const STORY: &[(&str, &str)] = &[
         [ They record the outcome: {decision}.][\nWhat was said: {discussion}]"),
 ];
 
-const TASK: &str = "{code}[, for the {responsibleRole}], set on {createdAt}[ and due on {dueOn}]. \
+const TASK: &str = "[{code=other}A task|{code}][, for the {responsibleRole}], set on {createdAt}[ and due on {dueOn}]. \
     [{status=open}Not recorded as done.|{status=cancelled}Cancelled.|{status=completed}Done on {completedOn}.][ Recorded by {completedBy}.]\
     [ It is about the {details/kind} “{details/code}”, which was due on {details/dueOn}.][{details/status=open}]";
 
@@ -60,11 +60,15 @@ pub(super) const LISTS: &[(&str, &[(&str, &str)])] = &[
 ];
 
 /// For a kind of record without a sentence.
-pub(super) const ANY_RECORD: &str = "On {createdAt} a record was made.";
+pub(super) const ANY_RECORD: &str =
+    "[There is a record of {startedOn}|On {createdAt} a record was made].";
 
-/// Follows the sentence of every record.
+/// Comes before the sentence of every record.
 pub(super) const WITHDRAWN: &str =
-    "[ This record was withdrawn on {withdrawnOn}, and no longer counts.]";
+    "[This record was withdrawn on {withdrawnOn}, and no longer counts. It said: ]";
+
+/// The same for a decision that another one replaces.
+pub(super) const CORRECTED: &str = "[This entry was made by mistake and was corrected on {withdrawnOn}. It does not count. It said: ]";
 
 /// The words for an object, by the name of its member.
 #[rustfmt::skip]
@@ -80,6 +84,7 @@ pub(super) const PARTS: &[(&[&str], &str)] = &[
     (&["files"], "version {version} of {uploadedAt}"),
     (&["facts"], "[{name}: {value}|{name}: none]"),
     (&["ordered"], "{year}"),
+    (&["withdrawal"], "{reason}"),
 ];
 
 /// Labels that are better than the name of their member.
@@ -94,7 +99,8 @@ pub(super) const LABELS: &[(&str, &str)] = &[
     ("provision", "Ofsted’s number for the provider"), ("rationale", "reasons"), ("sentBy", "to be sent by"), ("sentTo", "recipients"), ("sittingId", "meeting"),
     ("closedOn", "date of closing"), ("closedReason", "reason for closing"), ("completedOn", "date of completion"),
     ("completedBy", "person who recorded it"), ("restricted", "limit on who can read your record"), ("startedOn", "date"),
-    ("endedOn", "end date"), ("statusReason", "reason for its status"),
+    ("endedOn", "end date"), ("statusReason", "reason for its status"), ("withdrawal", "why it was withdrawn"),
+    ("form", "name of the council’s form that staff use"), ("proForma", "template"), ("wording", "version of the letter"),
 ];
 
 /// Members that name a member of staff or another person by an id.
@@ -134,7 +140,54 @@ pub(super) const SOURCES: [(&str, &str); 6] = [
     ("imported_table", "tables that staff kept"),
 ];
 
-/// The label of a code of the statutory return.
+/// Words for the reader, by member and code, where the label for staff is too short or unkind.
+#[rustfmt::skip]
+const PLAIN: &[(&str, &[(&str, &str)])] = &[
+    ("legalStatus", &[
+        ("C1", "interim care order (a court put you in the council’s care until it made its final decision)"),
+        ("C2", "care order (a court put you in the council’s care)"), ("D1", "freeing order (a court allowed your adoption)"),
+        ("E1", "placement order (a court allowed the council to place you for adoption)"), ("J1", "on remand (waiting for a criminal court)"),
+        ("V2", "in care by agreement, without a court order (section 20)"), ("V3", "short breaks"), ("V4", "a series of short breaks"),
+    ]),
+    ("placement", &[
+        ("U1", "with a relative or friend as long-term foster carer"), ("U3", "with a relative or friend as foster carer"),
+        ("Q1", "with a relative or friend as foster carer"), ("U4", "with long-term foster carers"), ("U6", "with foster carers"),
+        ("Q2", "with foster carers"), ("A1", "with adopters"), ("A2", "with your foster carers as adopters"),
+        ("A3", "with your foster carers as adopters, with a parent’s consent"), ("A4", "with adopters, with a parent’s consent"),
+        ("A5", "with your foster carers as adopters, under a court order"), ("A6", "with adopters, under a court order"),
+        ("T0", "temporary"), ("Z1", "of another kind"), ("Z11", "of another kind"), ("Z12", "of another kind"), ("Z13", "of another kind"),
+        ("Z14", "of another kind"),
+    ]),
+    ("provider", &[("PR4", "a private company"), ("PR5", "a charity or other voluntary body")]),
+    ("end", &[
+        ("E11", "you were adopted, and no one opposed it in court"), ("E12", "you were adopted, and the court decided this without a parent’s consent"),
+        ("E13", "you went to live with a person who did not have parental responsibility for you"),
+        ("E41", "a court decided who you would live with (a child arrangements order)"),
+    ]),
+    ("placementChange", &[
+        ("CARPL", "it was part of your care plan"), ("CLOSE", "the home closed, or the carer stopped caring"),
+        ("ALLEG", "a concern about safety was reported (an allegation)"), ("STAND", "there was a concern about the standard of care"),
+        ("APPRR", "the carer or home was no longer approved"), ("CREQO", "the carer asked for it to end"),
+        ("CREQB", "the carer asked for it to end, and said that they found some behaviour hard to manage"), ("CHILD", "you asked to move"),
+        ("LAREQ", "a council asked for it to end"), ("PLACE", "it became another kind of placement"), ("OTHER", "another reason"),
+    ]),
+    ("need", &[
+        ("N2", "needs that came from your disability"), ("N4", "your family was going through a crisis"),
+        ("N5", "your family had lasting difficulties in caring for you"), ("N6", "adults were worried about your behaviour"),
+        ("N7", "your family did not have enough money"), ("N8", "no parent was there to care for you"),
+    ]),
+    ("participation", &[
+        ("PN1", "you came and spoke for yourself"), ("PN2", "you came, and another person spoke for you"),
+        ("PN3", "you came, and showed your views without speaking"), ("PN4", "you came, but the meeting did not hear your views"),
+        ("PN5", "you were not there, and another person spoke for you"), ("PN6", "you were not there, and sent your views"),
+        ("PN7", "you were not there, and the meeting did not hear your views"),
+    ]),
+    ("kind", &[("A", "away without permission"), ("MANAGE", "work was shared out differently"), ("CHCHAN", "you asked for a change")]),
+    ("reversalReason", &[("RD1", "your needs changed")]),
+    ("cancelledBecause", &[("sitting_over", "the meeting had taken place")]),
+];
+
+/// The label of a code of the statutory return, or the plainer words for a code.
 pub(super) fn care_label(member: &str, code: &str) -> Option<&'static str> {
     let columns: &[&str] = match member {
         "start" => &["RNE"],
@@ -151,7 +204,9 @@ pub(super) fn care_label(member: &str, code: &str) -> Option<&'static str> {
         "sex" => &["SEX"],
         _ => &[],
     };
-    columns.iter().find_map(|column| Format::get().label(column, code))
+    let plain =
+        PLAIN.iter().find(|(name, _)| *name == member).and_then(|(_, it)| look_up(it, code));
+    plain.or_else(|| columns.iter().find_map(|column| Format::get().label(column, code)))
 }
 
 pub(super) fn look_up(table: &[(&str, &'static str)], key: &str) -> Option<&'static str> {

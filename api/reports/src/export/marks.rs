@@ -2,6 +2,8 @@
 //!
 //! A text is marked unless it is known to be a code, a date, an id or the child's own name.
 
+use std::collections::HashSet;
+
 use chrono::{DateTime, NaiveDate, NaiveTime};
 use permanence_core::Code;
 use permanence_core::code::snake;
@@ -19,6 +21,10 @@ const RESTRICTED_KINDS: [&str; 3] = ["legal_advice", "case_access", "hold"];
 
 /// Members that may be withheld.
 const RESTRICTED: [&str; 2] = ["advice", "privileged"];
+
+/// The facts that a decision copies from legal advice.
+const ADVICE_FACTS: [&str; 5] =
+    ["exceptionalReason", "givenBy", "givenOn", "legalAdvice", "legalAdviceConfirmedOn"];
 
 /// Members about other people, beside those of [`STAFF`].
 #[rustfmt::skip]
@@ -43,6 +49,8 @@ const CODES: [&str; 21] = [
 const MIN_QUOTED_WORDS: usize = 4;
 /// The same for a whole text.
 const MIN_QUOTED_LETTERS: usize = 8;
+/// So many words in a row are a quotation, wherever they begin.
+const RUN_OF_WORDS: usize = 8;
 
 /// Parts of a record that have to be checked, as JSON Pointers. The empty pointer is the whole record.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -58,11 +66,13 @@ pub(super) struct Marker<'a> {
     policy: &'a Policy,
     /// The restricted texts and their sentences, as [`plain`] gives them.
     withheld: Vec<String>,
+    /// Their [`runs`].
+    runs: HashSet<String>,
 }
 
 impl<'a> Marker<'a> {
     pub fn new(policy: &'a Policy) -> Self {
-        Self { policy, withheld: Vec::new() }
+        Self { policy, withheld: Vec::new(), runs: HashSet::new() }
     }
 
     /// Marks each text that quotes this one as restricted.
@@ -71,6 +81,7 @@ impl<'a> Marker<'a> {
         self.withheld
             .extend(sentences.filter(|it| it.split_whitespace().count() >= MIN_QUOTED_WORDS));
         self.withheld.extend(Some(plain(text)).filter(|it| it.len() >= MIN_QUOTED_LETTERS));
+        self.runs.extend(runs(&plain(text)));
     }
 
     /// The same for the reasons for which a case is restricted, or a person has access to it.
@@ -109,7 +120,13 @@ impl<'a> Marker<'a> {
         }
         let is_own = name == "childName" || (is_of_child && OWN.contains(&name));
         let typed = value.as_str().filter(|text| !is_own && !self.is_code(pointer, name, text));
-        if RESTRICTED.contains(&name) || typed.is_some_and(|text| self.is_quote(text)) {
+        let is_fact = pointer.contains("/facts/") || pointer.contains("/evidence/");
+        let is_paper = value.get("document").is_some_and(|it| it == PRIVILEGED_DOCUMENT);
+        let is_of_advice = is_fact && (is_paper || ADVICE_FACTS.contains(&name));
+        if RESTRICTED.contains(&name)
+            || is_of_advice
+            || typed.is_some_and(|text| self.is_quote(text))
+        {
             marks.restricted.push(pointer.to_owned());
         }
         let is_others = is_about_others(name) || typed.is_some();
@@ -135,6 +152,7 @@ impl<'a> Marker<'a> {
     fn is_quote(&self, text: &str) -> bool {
         let text = plain(text);
         self.withheld.iter().any(|part| text.contains(part))
+            || runs(&text).iter().any(|run| self.runs.contains(run))
     }
 
     /// Whether no person can have typed a name into this text.
@@ -179,6 +197,12 @@ pub(super) fn is_about_others(member: &str) -> bool {
 fn plain(text: &str) -> String {
     let words = text.split(|letter: char| !letter.is_alphanumeric()).filter(|it| !it.is_empty());
     format!(" {} ", words.collect::<Vec<_>>().join(" ").to_lowercase())
+}
+
+/// Each run of [`RUN_OF_WORDS`] words in a text.
+fn runs(text: &str) -> Vec<String> {
+    let words: Vec<&str> = text.split_whitespace().collect();
+    words.windows(RUN_OF_WORDS).map(|run| run.join(" ")).collect()
 }
 
 /// The texts of the members with these names, at any depth.

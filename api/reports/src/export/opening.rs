@@ -35,6 +35,9 @@ const RIGHTS: &str = "You can ask the council to correct anything that is wrong,
 const COMPUTER: &str = "The system checks dates and papers against the council’s rules, and sets tasks for staff. People make the decisions about you. \
     This document omits computer ids and technical details of these checks, and shows copied details once. You can ask for the data file, which has them.";
 
+const WORDS: &str = "A placement is where you lived. Permanence means a home for the rest of your childhood. Special guardianship is a court \
+    order that lets a carer bring you up. An IRO (independent reviewing officer) checks the council’s plan for you. Minutes are the notes of a meeting.";
+
 /// The records that need a permission of their own.
 const NEEDS: [(Right, &str); 6] = [
     (Right::PanelRead, "the work of panels"),
@@ -87,6 +90,7 @@ impl Opening<'_> {
             ("How long is it kept?", &kept),
             ("What are your rights?", RIGHTS),
             ("What does the computer do?", COMPUTER),
+            ("What do the words mean?", WORDS),
         ] {
             document.paragraph(paragraph(&format!("{} {answer}", bold(question)), &[]));
         }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
+use permanence_cases::care_events::history::PREVIOUS_PERMANENCE;
 use permanence_cases::retention::kept_until;
 use permanence_cases::store::case_get;
 use permanence_core::calendar::london;
@@ -15,7 +16,9 @@ use permanence_store::ids::{PersonId, SittingId};
 use serde_json::Value;
 use uuid::Uuid;
 
-use super::glossary::{ANY_RECORD, COPIED_LISTS, LISTS, STAFF, STORY, WITHDRAWN, look_up};
+use super::glossary::{
+    ANY_RECORD, COPIED_LISTS, CORRECTED, LISTS, STAFF, STORY, WITHDRAWN, look_up,
+};
 use super::leaving_out::LeftOut;
 use super::marks::texts_of;
 use super::opening::Opening;
@@ -140,15 +143,19 @@ impl<'a> Page<'a> {
         let unknown = format!("{ANY_RECORD} Its kind: {}.", wording.code(&kind));
         let (rank, pattern) =
             found.map_or((sentences.len(), unknown.as_str()), |(rank, it)| (rank, it.1));
-        let day =
-            self.day(pattern, &rest).unwrap_or_else(|| london::local(one.record.since).date());
+        let day = self.day(pattern, &rest).or_else(|| self.day("{startedOn}{endedOn}", &rest));
+        let day = day.or((kind == PREVIOUS_PERMANENCE).then_some(NaiveDate::MIN));
+        let day = day.unwrap_or_else(|| london::local(one.record.since).date());
         let mut sentence = wording.sentence(pattern, "", &mut rest);
         if sentences == STORY {
             sentence = sentence.replacen(&date_text(day), &bold(&date_text(day)), 1);
         }
-        let withdrawn = wording.sentence(WITHDRAWN, "", &mut rest);
+        let is_corrected =
+            rest.pointer("/details/withdrawal/correctedBy").is_some_and(Value::is_string);
+        let withdrawn =
+            wording.sentence(if is_corrected { CORRECTED } else { WITHDRAWN }, "", &mut rest);
         let withdrawn = if withdrawn.is_empty() { withdrawn } else { bold(&withdrawn) };
-        let sentence = as_sentence(&sentence) + &withdrawn + &wording.mark("");
+        let sentence = withdrawn + &as_sentence(&sentence) + &wording.mark("");
         let mut details = wording.details("", &rest);
         details.dedup();
         ((day, rank), paragraph(&sentence, &details))
@@ -228,9 +235,11 @@ impl<'a> Page<'a> {
         let (mut seen, mut entries) = (BTreeSet::new(), Vec::new());
         for one in self.plain.export.records.iter().filter(|one| one.record.kind == "decision") {
             let (wording, mut decision) = (self.wording(one), one.record.document.clone());
+            // The story has the facts that were sent with it, and the others are copies. An older decision does not say which are which.
+            let is_older = decision.pointer("/details/facts").is_none();
             if let Some(facts) = decision.get_mut("facts").and_then(Value::as_object_mut) {
                 facts.retain(|name, _| {
-                    !COPIED_LISTS.contains(&name.as_str()) && name != "rationale"
+                    is_older && !COPIED_LISTS.contains(&name.as_str()) && name != "rationale"
                 });
             }
             let mut details = Vec::new();
@@ -250,7 +259,7 @@ impl<'a> Page<'a> {
                 entries.push(paragraph(&bold(&sentence), &details));
             }
         }
-        let introduction = "What the system found when a decision was recorded, and the facts that it used. A line that is the same for a later decision is not repeated.";
+        let introduction = "What the system found when a decision was recorded. The data file has all the facts that it used. A line that is the same for a later decision is not repeated.";
         self.section("Checks against the council’s rules", introduction, entries);
     }
 

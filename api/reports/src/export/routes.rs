@@ -179,7 +179,7 @@ async fn exported(
 /// For a subject access request: the case with all its records and its part of the minutes, the issued letters, earlier values, and
 /// who read the records, by role. Parts that may be withheld and parts about other people are marked; a member of staff has to check
 /// them before the child or their representative gets the records. `leaveOut` gives a copy without them. Legally privileged text is
-/// included only for callers who may read it.
+/// included only for callers who may read it. Earlier wordings of privileged minutes are not kept.
 ///
 /// Send `Accept: application/zip` to get the files of the child's papers too: the zip file has `records.json`, `records.html` and
 /// a folder for each paper with every version of its file.

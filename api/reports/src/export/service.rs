@@ -6,6 +6,8 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::merged::{has_left, is_by_merge};
 use permanence_core::{Code, CouncilCode};
 use permanence_pages::{Block, Text};
+use permanence_panel::bookings::record::BookingFilter;
+use permanence_panel::bookings::store::booking_list;
 use permanence_panel::legal_advice::store::legal_advice_list_of_case;
 use permanence_panel::minutes::record::Minutes;
 use permanence_panel::minutes::store::minutes_list_of_sitting;
@@ -16,7 +18,7 @@ use permanence_store::audit::AuditFilter;
 use permanence_store::audit::read_journal::ReadKind;
 use permanence_store::audit::record::AuditEvent;
 use permanence_store::ids::{AnyId, CaseId, SittingId};
-use permanence_store::{Conn, StoreError};
+use permanence_store::{CaseScope, Conn, StoreError};
 use serde_json::{Value, json};
 use uuid::Uuid;
 
@@ -87,6 +89,7 @@ pub(crate) async fn readable_export(
     caller: &Caller,
     readable: &Readable,
 ) -> Result<CaseExport, ServiceError> {
+    services.reads.drain(&services.store).await?;
     let at = services.now();
     let mut records = readable_as_of(services, caller, readable, at).await?;
     let own = readable.clone();
@@ -197,23 +200,37 @@ async fn beside(
     logs: &Logs,
 ) -> Result<Beside, StoreError> {
     let mut found = Beside::default();
-    for case_id in &readable.cases {
-        for advice in legal_advice_list_of_case(conn, council, *case_id).await? {
-            found.advice.insert(advice.id.untyped(), json!(advice));
-            found
-                .privileged
-                .extend(advice.advice.into_iter().chain(advice.details.exceptional_reason));
-        }
-    }
     let documents = logs.values().flatten().map(|version| &version.document);
+    let items: Vec<&str> = documents.clone().flat_map(|it| texts_of(it, &["itemId"])).collect();
+    // One decision can be for all siblings of an item, and quote the privileged text on any of them.
+    let mut heard: BTreeSet<CaseId> = readable.cases.iter().copied().collect();
     let named = documents.flat_map(|document| texts_of(document, &["sittingId", "movedFrom"]));
     let sittings: BTreeSet<Uuid> = named.filter_map(|id| id.parse().ok()).collect();
     for id in sittings.into_iter().map(SittingId::from) {
         let sitting = sitting_get(conn, council, id).await?;
         found.sittings.extend(sitting.map(|it| (id, (it.panel, it.held_on))));
+        let filter = BookingFilter { sitting_id: Some(id), ..BookingFilter::default() };
+        for it in
+            booking_list(conn, council, &CaseScope::all(), &filter, None, i32::MAX.into()).await?
+        {
+            let is_with = json!(it.item_id).as_str().is_some_and(|item| items.contains(&item));
+            heard.extend(is_with.then_some(it.case_id));
+        }
         for minutes in minutes_list_of_sitting(conn, council, id).await? {
+            let of_heard = minutes.content.items.iter().filter(|it| heard.contains(&it.case_id));
+            found.privileged.extend(of_heard.filter_map(|it| it.privileged.clone()));
             found.changes.extend(changes_of_minutes(conn, council, readable, &minutes).await?);
             found.add_minutes(readable, minutes);
+        }
+    }
+    for case_id in heard {
+        for advice in legal_advice_list_of_case(conn, council, case_id).await? {
+            if readable.cases.contains(&case_id) {
+                found.advice.insert(advice.id.untyped(), json!(advice));
+            }
+            found
+                .privileged
+                .extend(advice.advice.into_iter().chain(advice.details.exceptional_reason));
         }
     }
     for ((_, id), versions) in logs.iter().filter(|((kind, _), _)| kind == "letter") {
@@ -234,7 +251,6 @@ impl Beside {
         let (id, version, since) = (minutes.id.untyped(), minutes.version, minutes.updated_at);
         let items = minutes.content.items.into_iter();
         for mut item in items.filter(|item| readable.cases.contains(&item.case_id)) {
-            self.privileged.extend(item.privileged.clone());
             item.privileged = item.privileged.filter(|_| readable.has(Right::PrivilegedRead));
             let mut document = json!(item);
             if let Some(members) = document.as_object_mut() {

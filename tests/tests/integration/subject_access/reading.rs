@@ -120,12 +120,11 @@ on_both_databases!(
                 "yearly return to the Department for Education",
                 "At least until 4 May 2092.",
                 "Information Commissioner’s Office",
-                "such as legal advice: 5",
+                "such as legal advice: 7",
                 "Social worker: Robin Invented.",
-                "On 1 May 2023 you came into care. Your legal status was “accommodated by agreement (section 20)”.",
+                "On 1 May 2023 you came into care. Your legal status was “in care by agreement, without a court order (section 20)”. Your placement was “with foster carers”.",
                 "On 20 May 2025 there was a review of your care.",
-                "On 13 January 2026 there was a meeting",
-                "This record was withdrawn on 3 May 2026",
+                "This record was withdrawn on 3 May 2026, and no longer counts. It said: On 13 January 2026 there was a meeting",
                 "was filled in by Robin Invented",
                 "Rowan Ashdown, head of service; team manager;",
                 "On 25 February 2026 the panel made a decision: deferred.",
@@ -144,9 +143,46 @@ on_both_databases!(
         assert_eq!(for_programs(&page), [""; 0], "{page}");
         assert_none(
             &page,
-            &["test-", "tm-0815", "Linnet", "4712", "challenge", "[Others", "[Restricted"],
+            &[
+                "test-",
+                "tm-0815",
+                "Linnet",
+                "4712",
+                "challenge",
+                "[Others",
+                "[Restricted",
+                "lawyer",
+                "Looked after: yes",
+            ],
         );
         assert!(page.split_whitespace().count() < 3_000, "{page}");
+
+        let mut council = council;
+        let (head, none) = (Role::HeadOfService, &Value::Null);
+        let advice = "In my view the council breached its duty by leaving both children at home.";
+        let advice = json!({ "givenBy": "local_authority_lawyer", "advice": advice });
+        council.call(Role::LegalAdviser, "POST /bookings/<other>/legal-advice", &advice).await;
+        let decisions = council.call(head, "GET /decisions?caseId=<case>", none).await.json();
+        let wrong = found(&decisions, "/items/outcome=approved/id").expect("a decision");
+        council.kept.insert("wrong".to_owned(), wrong);
+        let rationale = "Legal says the council breached its duty by leaving both children.";
+        let correction = json!({ "reason": "Mistyped.", "decision": { "outcome": "rejected", "rationale": rationale } });
+        council.call(head, "POST /decisions/<wrong>/correction", &correction).await;
+        let sibling = json!({ "kind": "sibling", "startedOn": "2024-03-01", "details": { "person": "P-78" } });
+        council.call(head, "POST /cases/<case>/care-events", &sibling).await;
+        let page = council.page(OFFICER, "?leaveOut=restricted").await;
+        assert_in_order(
+            &page,
+            &[
+                "From 1 March 2024 your record shows that you have a brother or sister.",
+                "On 20 May 2025 there was a review",
+                "made by mistake and was corrected on 3 May 2026. It does not count. It said: On 25 March 2026",
+                "Why it was withdrawn: Mistyped.",
+                "Who has looked at this record",
+                "Data protection officer: 1 person or system, 1 time",
+            ],
+        );
+        assert_none(&page, &["breached"]);
     }
 
     async fn a_marked_text_does_not_come_back_through_a_copy(database: &TestDatabase) {
@@ -176,7 +212,7 @@ on_both_databases!(
 
         assert_none(
             &council.json("?leaveOut=restricted").await.to_string(),
-            &["challenge", "legal_advice"],
+            &["challenge", "legal_advice", "lawyer"],
         );
         let copy = council.json("?leaveOut=marked").await;
         let kinds =
