@@ -11,7 +11,7 @@ use std::io::{ErrorKind, Write};
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 
-use chrono::{DateTime, Utc};
+use chrono::{DateTime, TimeDelta, Utc};
 use clap::Args;
 use permanence_service::config::Config;
 use permanence_store::audit::recovery::recovery_record_in_txn;
@@ -79,6 +79,9 @@ pub fn back_up(
     let _unfinished = copies::Unfinished(unfinished.clone());
     let unwritable = |cause| explain(&format!("{} cannot be written", target.display()), &cause);
     private::create_folder(target.parent().unwrap_or(target)).map_err(unwritable)?;
+    let form = if encryption.is_some() { "an encrypted file" } else { "a plain folder" };
+    let is_misnamed = encryption.is_none()
+        && target.extension().is_some_and(|end| end.eq_ignore_ascii_case("age"));
     let size = match encryption {
         None => {
             write_folder(&database, config, &unfinished)?;
@@ -93,7 +96,14 @@ pub fn back_up(
         }
     };
     fs::rename(&unfinished, target)?;
-    writeln!(out, "Backed up {} to {} ({size} bytes).", database.display(), target.display())?;
+    let (database, target) = (database.display(), target.display());
+    writeln!(out, "Backed up {database} to {target} ({size} bytes). It is {form}.")?;
+    if is_misnamed {
+        writeln!(
+            std::io::stderr(),
+            "Warning: {target} is NOT encrypted, despite its name. Add --encrypt-to, or set `backup.encrypt_to`."
+        )?;
+    }
     Ok(())
 }
 
@@ -139,11 +149,12 @@ pub fn restore(
     if database.exists() && !options.replace {
         return Err(format!("{} exists; add --replace to replace it", database.display()).into());
     }
-    let now = Clock::System.now();
+    let reads: PathBuf = config.database.reads_folder().components().collect();
     if let Some(folder) = database.parent() {
         private::create_folder(folder)?;
     }
-    let former = copies::put_back(&copy, &database, &aside(&database, now))
+    let [database_aside, reads_aside] = aside([&database, &reads], Clock::System.now());
+    let former = copies::put_back(&copy, &database, &database_aside)
         .map_err(|cause| match cause.is_damage() {
             true => explain("nothing was restored; stop the server, and move the database and its -wal file away", &cause),
             false => explain("nothing was restored; stop the server first", &cause),
@@ -152,10 +163,9 @@ pub fn restore(
         writeln!(out, "The former database is now {}.", former.display())?;
         make_private(&former, 0o600, out)?;
     }
-    let reads = config.database.reads_folder();
     if reads.exists() {
-        fs::rename(&reads, aside(&reads, now))?;
-        make_private(&aside(&reads, now), 0o700, out)?;
+        fs::rename(&reads, &reads_aside)?;
+        make_private(&reads_aside, 0o700, out)?;
     }
     private::create_folder(&reads)?;
     for (name, mut journal) in journals(&backup.join(READS))? {
@@ -209,8 +219,16 @@ fn journals(folder: &Path) -> Result<Vec<(std::ffi::OsString, File)>, Failure> {
     Ok(found)
 }
 
-fn aside(path: &Path, now: DateTime<Utc>) -> PathBuf {
-    PathBuf::from(format!("{}.replaced-{}", path.display(), now.format("%Y%m%dT%H%M%SZ")))
+/// Unused names with one ending for what a restore replaces. The id of the process keeps two restores at the same time apart.
+fn aside(paths: [&Path; 2], mut time: DateTime<Utc>) -> [PathBuf; 2] {
+    loop {
+        let end = format!("replaced-{}-{}", time.format("%Y%m%dT%H%M%SZ"), std::process::id());
+        let names = paths.map(|path| PathBuf::from(format!("{}.{end}", path.display())));
+        if names.iter().all(|name| name.symlink_metadata().is_err()) {
+            return names;
+        }
+        time += TimeDelta::seconds(1);
+    }
 }
 
 /// Only the owner can change a mode, and the restore must not stop half way for that.

@@ -45,7 +45,9 @@ async fn each_recipient_can_restore_a_backup_that_shows_nothing() {
     std::fs::create_dir_all(home.join("data/permanence-plain-backup-killed/reads"))
         .expect("a folder");
     let keys = ["--encrypt-to", &a, "--encrypt-to", &b, "--recipients-file", "recipients"];
-    succeeds(home, &[&["backup", "out/monday.age"], keys.as_slice()].concat(), &settings);
+    let said =
+        succeeds(home, &[&["backup", "out/monday.age"], keys.as_slice()].concat(), &settings);
+    assert!(said.contains("an encrypted file") && !said.contains("Warning"), "{said}");
     assert_eq!(below(&home.join("out")), [home.join("out/monday.age")]);
     assert!(containing(&home.join("out"), CHILD).is_empty());
     assert_no_plain_copy(home);
@@ -66,6 +68,22 @@ async fn each_recipient_can_restore_a_backup_that_shows_nothing() {
     let cases =
         server.ask(Role::HeadOfService, Method::GET, "/cases").send().await.expect(200).text;
     assert!(cases.contains(CHILD) && !cases.contains("lost"), "{cases}");
+}
+
+#[test]
+fn a_plain_backup_says_so_and_each_restore_keeps_what_it_replaces() {
+    let home = tempfile::tempdir().expect("a folder");
+    let home = home.path();
+    succeeds(home, &["migrate"], &[]);
+    let done = Process::command(home, &["backup", "monday.age"], &[]).output().expect("it runs");
+    assert!(String::from_utf8_lossy(&done.stdout).contains("a plain folder"));
+    assert!(String::from_utf8_lossy(&done.stderr).contains("monday.age is NOT encrypted"));
+    for _ in 0..4 {
+        succeeds(home, &["restore", "monday.age", "--replace"], &[]);
+    }
+    let kept = below(&home.join("data"));
+    let kept = kept.iter().filter(|path| path.to_string_lossy().contains("db.replaced-"));
+    assert_eq!(kept.count(), 4);
 }
 
 #[test]
