@@ -32,6 +32,10 @@ enum Command {
 pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     let Command::DiscardLost = options.command;
     let keys = Arc::new(SecretKeys::load(&config.secrets)?);
+    if keys.is_empty() {
+        return Err("nothing was discarded, because `secrets.key_file` is not set. Set it to the file with the key or, \
+            if that is lost, to a file with a new key".into());
+    }
     let now = Moment::new(config.clock()?.now()).utc();
     let discarded = with_store(config, async |store| {
         Ok(discard_lost(store, keys, now).await.map_err(|cause| explain("database", &cause))?)

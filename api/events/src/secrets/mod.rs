@@ -26,6 +26,11 @@ pub enum SecretsError {
         If the key is lost, run `permanence secrets discard-lost`"
     )]
     Lost(usize),
+    #[error(
+        "{0} record(s) of the database have secrets that are encrypted, but `secrets.key_file` is not set. Set it to the file \
+        with their key; see docs/operations.md"
+    )]
+    NoKey(usize),
     #[error("the secrets in the database cannot be checked or encrypted: {0}")]
     Store(#[from] StoreError),
 }
@@ -77,6 +82,7 @@ pub async fn check(store: &Store, keys: &SecretKeys) -> Result<usize, SecretsErr
     let all = store.list(async |conn: &mut Conn| secret_list(conn).await).await?;
     match all.iter().filter(|held| held.is_lost(keys)).count() {
         0 => Ok(all.iter().filter(|held| held.is_outdated(keys)).count()),
+        lost if keys.is_empty() => Err(SecretsError::NoKey(lost)),
         lost => Err(SecretsError::Lost(lost)),
     }
 }

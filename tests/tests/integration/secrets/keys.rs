@@ -170,7 +170,8 @@ crate::on_both_databases!(
         let server = site.start("a");
         let made = site.create(&server, "first").await;
         server.stop();
-        site.refuses("", "3 record(s) of the database have secrets");
+        site.refuses("", "3 record(s) of the database have secrets that are encrypted, but");
+        fails(site.home.path(), &["secrets", "discard-lost"], &site.settings(""), "is not set");
         site.refuses("b", "permanence secrets discard-lost");
         site.refuses("ax", "`secrets.key_file`: keys has no key on line 3");
         site.refuses("#", "contains no key");
