@@ -24,7 +24,7 @@ const CHECKPOINTS: &str = "checkpoints.txt";
 /// Options of `permanence verify`.
 #[derive(Debug, Default, Args)]
 pub struct Options {
-    /// Also check that every checkpoint in this file is in the audit trail; can be repeated
+    /// Also check that every checkpoint in this file or server log is in the audit trail; can be repeated
     #[arg(long, value_name = "FILE")]
     checkpoint: Vec<PathBuf>,
     /// Verify only the events since the last checkpoint in this file, and no records; then add a checkpoint to it
@@ -122,8 +122,9 @@ fn check(options: &Options, config: &Config, out: &mut impl Write) -> Result<Fau
             faults.councils += usize::from(!found.is_intact());
             faults.chains +=
                 usize::from(found.chain.broken_at.is_some() && !found.chain.beyond_head);
-            if let (Some(file), Some(head), true) =
-                (&options.continued, &found.chain.head, found.is_intact())
+            if let (Some(file), Some(head)) = (&options.continued, &found.chain.head)
+                && found.is_intact()
+                && found.continued_from != Some(head.seq)
             {
                 let added = Checkpoint::of(council, head, Clock::System.now()).append_to(file);
                 added.map_err(|cause| format!("{} cannot be written: {cause}", file.display()))?;
@@ -137,18 +138,28 @@ fn check(options: &Options, config: &Config, out: &mut impl Write) -> Result<Fau
 fn lines(found: &Verified, checkpoints: usize) -> Vec<String> {
     let Verified { chain, continued_from, unmet, records } = found;
     let state = if unmet.is_empty() { "is intact" } else { "agrees only with itself" };
+    let events = match (chain.good, continued_from) {
+        (1, Some(_)) => "no new events".to_owned(),
+        (1, None) => "1 event".to_owned(),
+        (count, _) => format!("{count} events"),
+    };
     let mut lines = vec![match (chain.broken_at, continued_from) {
         (Some(at), _) if chain.beyond_head => format!(
             "the head of the audit trail is missing or was moved back: the events from {at} lie beyond it"
         ),
         (Some(at), _) => format!("event {at} of the audit trail is missing or altered"),
         (None, Some(from)) => {
-            format!("the audit trail {state} from event {from}, {} events", chain.good)
+            format!("the audit trail {state} from event {from}, {events}")
         }
-        (None, None) => format!("the audit trail {state}, {} events", chain.good),
+        (None, None) => format!("the audit trail {state}, {events}"),
     }];
     if chain.redacted > 0 {
         lines.push(format!("redactions have changed the content of {} events", chain.redacted));
+    }
+    if let Some(count @ 1..) = records.as_ref().map(|records| records.without_digest) {
+        lines.push(format!(
+            "the privileged text or issued letter of {count} record(s) was not compared: an older version stored it without a digest"
+        ));
     }
     if checkpoints > 0 && unmet.is_empty() {
         lines.push(format!("{checkpoints} checkpoint(s) are in the audit trail"));
@@ -177,14 +188,18 @@ fn lines(found: &Verified, checkpoints: usize) -> Vec<String> {
     lines
 }
 
-/// Reads a file of checkpoints, without its empty lines and comments.
+/// Reads a file of checkpoints, without its empty lines and comments, or the checkpoints in a log of the server.
 fn read(file: &Path) -> Result<Vec<Checkpoint>, String> {
     let name = file.display();
     let text =
         std::fs::read_to_string(file).map_err(|cause| format!("{name} cannot be read: {cause}"))?;
     let lines = text.lines().map(str::trim).zip(1..);
     let lines = lines.filter(|(line, _)| !line.is_empty() && !line.starts_with('#'));
+    // Only in a log is there text before a checkpoint. In any other file, a line without one is a mistake.
+    let place = |line: &str| line.find("permanence-checkpoint ");
+    let is_log = lines.clone().any(|(line, _)| place(line).is_some_and(|at| at > 0));
     let checkpoints: Vec<Checkpoint> = lines
+        .filter(|(line, _)| !is_log || place(line).is_some())
         .map(|(line, number)| line.parse().map_err(|why| format!("{name}, line {number}: {why}")))
         .collect::<Result<_, _>>()?;
     match checkpoints.is_empty() {

@@ -19,7 +19,8 @@ pub enum RowFault {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Difference {
     pub table: &'static str,
-    /// As in the audit log. For `attendance` it is that of the sitting, and for `issued_letters` that of the follow-up.
+    /// As in the audit log. For `attendance` it is that of the sitting, for `issued_letters` that of the follow-up, and
+    /// for `external_refs` that of the record to which the row leads.
     pub id: AnyId,
     pub fault: RowFault,
 }
@@ -28,6 +29,8 @@ pub struct Difference {
 pub struct Compared {
     /// Number of rows.
     pub count: u64,
+    /// Number of records whose privileged text or issued letter is from a version without digests.
+    pub without_digest: u64,
     pub differences: Vec<Difference>,
 }
 

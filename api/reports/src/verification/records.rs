@@ -20,8 +20,11 @@ use sha2::{Digest as _, Sha256};
 use uuid::Uuid;
 
 use super::attendance::Lists;
+use super::links::Links;
 use super::record::{Compared, Difference, RowFault};
-use super::store::{Stored, TABLES, Table, file_piece, is_bad_value, issued_letter_text};
+use super::store::{
+    Stored, TABLES, Table, file_piece, is_bad_value, issued_follow_ups, issued_letter_text,
+};
 
 /// Number of events in one database read.
 const STRIDE: i64 = 500;
@@ -38,6 +41,9 @@ fn table_of(kind: &str) -> Option<&'static Table> {
 struct Logged {
     records: HashMap<(&'static str, AnyId), Last>,
     attendance: Lists,
+    links: Links,
+    /// The follow-ups whose last event has the digest of a letter.
+    letters: HashSet<AnyId>,
 }
 
 /// The last event of a record.
@@ -59,8 +65,11 @@ pub(super) async fn compare(store: &Store, council: &CouncilCode) -> Result<Comp
     loop {
         let end = async |conn: &mut Conn| audit_row_before(conn, council, i64::MAX).await;
         let began = store.read(end).await?.map_or(0, |end| end.seq);
+        let issued = async |conn: &mut Conn| issued_follow_ups(conn, council).await;
+        let issued: HashSet<_> = store.read(issued).await?.into_iter().collect();
         let mut logged = changes(store, council, 0, Logged::note).await?;
-        let mut found = Compared::default();
+        let without_digest = issued.difference(&logged.letters).map(|_| 1).sum();
+        let mut found = Compared { without_digest, ..Compared::default() };
         for table in TABLES {
             logged.compare(store, council, table, &mut found).await?;
         }
@@ -69,6 +78,7 @@ pub(super) async fn compare(store: &Store, council: &CouncilCode) -> Result<Comp
         let deleted = |(table, id)| Difference { table, id, fault: RowFault::Deleted };
         found.differences.extend(left.into_iter().map(deleted));
         logged.attendance.compare(store, council, &mut found).await?;
+        logged.links.compare(store, council, &mut found).await?;
 
         let note = |meanwhile: &mut Meanwhile, event: &AuditEvent| {
             meanwhile.changed.extend(event.subject_id);
@@ -113,6 +123,11 @@ impl Logged {
         let document = event.document.as_deref().and_then(|text| serde_json::from_str(text).ok());
         let (Some(id), Some::<Value>(document)) = (event.subject_id, document) else { return };
         self.attendance.note(event, &document);
+        self.links.note(event, id, &document);
+        match document.get("details").and_then(|details| details.get(ISSUED_DIGEST)) {
+            Some(_) => self.letters.insert(id),
+            None => self.letters.remove(&id),
+        };
         let Some(table) = table_of(&event.subject_kind) else { return };
         if event.is_removed() || event.operation == "removeWebhook" {
             self.records.remove(&(table.name, id));
@@ -152,18 +167,25 @@ impl Logged {
             }
             for (id, record) in rows {
                 contents(store, council, (id, &record), &mut files, found).await?;
-                found.add(table.name, id, self.fault_of(table, id, record));
+                let fault = self.fault_of(table, (id, record), found);
+                found.add(table.name, id, fault);
             }
         }
     }
 
-    fn fault_of(&mut self, table: &Table, id: AnyId, mut record: Value) -> Option<RowFault> {
+    fn fault_of(
+        &mut self,
+        table: &Table,
+        (id, mut record): Stored,
+        found: &mut Compared,
+    ) -> Option<RowFault> {
         let Some(last) = self.records.remove(&(table.name, id)) else {
             // The deliveries of mail belong to a webhook that has no events.
             let is_mail = record.get("url").is_some_and(|url| url == "mailto:");
             return (!is_mail).then_some(RowFault::Inserted);
         };
         let text = table.kinds.iter().find_map(|kind| take_privileged(kind, &mut record));
+        found.without_digest += u64::from(last.seal.is_none() && text.is_some());
         let is_sealed = last.seal.zip(text).is_none_or(|(seal, text)| is_seal_of(&seal, &text));
         (!is_sealed || last.digest != digest(record)).then_some(RowFault::Changed)
     }

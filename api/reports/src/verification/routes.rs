@@ -58,7 +58,8 @@ pub struct RowDifference {
     #[rule(len(1, 80))]
     #[schema(example = "decisions")]
     pub table: String,
-    /// Id of the record in the audit log. For `attendance` it is that of the sitting, for `issued_letters` that of the letter.
+    /// Id of the record in the audit log. For `attendance` it is that of the sitting, for `issued_letters` that of the letter,
+    /// and for `external_refs` that of the record to which the row leads.
     pub id: Uuid,
     /// How it differs.
     pub fault: RowFault,
@@ -97,6 +98,10 @@ pub struct AuditChainView {
     /// Number of records that were compared; null without `compareRecords`, or if the chain is broken.
     #[schema(minimum = 0, example = 1250)]
     pub compared_count: Option<u64>,
+    /// Number of records whose privileged text or issued letter was not compared, because an older version stored it without a
+    /// digest. Null if no records were compared.
+    #[schema(minimum = 0, example = 0)]
+    pub without_digest_count: Option<u64>,
     /// The first 100 rows that differ from the audit log. `permanence verify` lists all.
     #[rule(items(0, 100))]
     pub differences: Vec<RowDifference>,
@@ -162,6 +167,7 @@ async fn verify_audit_chain(
         redacted_count: verified.chain.redacted,
         checkpoint_status: sent.map(|_| status),
         compared_count: verified.records.as_ref().map(|records| records.count),
+        without_digest_count: verified.records.as_ref().map(|records| records.without_digest),
         differences: differences
             .map(|it| RowDifference { table: it.table.into(), id: it.id.into(), fault: it.fault })
             .collect(),

@@ -26,7 +26,9 @@ use permanence_panel::people::record::Person;
 use permanence_panel::sittings::store::SittingRow;
 use permanence_service::{Audited, Subject};
 use permanence_store::ids::AnyId;
-use permanence_store::schema::{self, attendance, file_chunks, imports, issued_letters, webhooks};
+use permanence_store::schema::{
+    self, attendance, external_refs, file_chunks, import_undos, imports, issued_letters, webhooks,
+};
 use permanence_store::{Conn, Row, StoreError, on, row};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -168,6 +170,36 @@ pub(super) async fn attendance_sittings(
 ) -> Result<Vec<AnyId>, StoreError> {
     let all = attendance::table.filter(attendance::council.eq(council.as_str()));
     Ok(on!(conn, load(all.select(attendance::sitting_id).distinct()))?)
+}
+
+/// The record to which an id leads, the kind of that record, the other system and the id.
+pub(super) type ExternalRow = (AnyId, String, String, String);
+
+pub(super) async fn external_rows(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<ExternalRow>, StoreError> {
+    use external_refs::{external_id, kind, record_id, system};
+    let all = external_refs::table.filter(external_refs::council.eq(council.as_str()));
+    Ok(on!(conn, load(all.select((record_id, kind, system, external_id))))?)
+}
+
+/// The imports with a request to undo them.
+pub(super) async fn undone_imports(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<AnyId>, StoreError> {
+    let all = import_undos::table.filter(import_undos::council.eq(council.as_str()));
+    Ok(on!(conn, load(all.select(import_undos::import_id)))?)
+}
+
+/// The follow-ups that have an issued letter.
+pub(super) async fn issued_follow_ups(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<AnyId>, StoreError> {
+    let all = issued_letters::table.filter(issued_letters::council.eq(council.as_str()));
+    Ok(on!(conn, load(all.select(issued_letters::follow_up_id)))?)
 }
 
 /// The stored text of a letter as it was last issued.

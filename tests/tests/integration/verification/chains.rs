@@ -71,6 +71,8 @@ on_both_servers!(
         let before = chain(app, "").await;
         let said = succeeds(home.path(), database, &daily).await;
         assert!(said.contains("is intact, 4 events"), "{said}");
+        let said = succeeds(home.path(), database, &daily).await;
+        assert!(said.contains("is intact from event 4, no new events"), "{said}");
         create_cases(app, 4..6).await;
         database.unguard().await;
         database.run("UPDATE audit_events SET actor = 'other' WHERE seq = 2").await;

@@ -77,8 +77,7 @@ async fn the_server_writes_checkpoints_to_its_log_and_its_folder() {
         wait_until(30, async || (count() == start).then_some(()).ok_or_else(|| server.log())).await;
         server.logs("permanence-checkpoint derby");
         let log = server.log();
-        let line = log.lines().find(|line| line.contains("permanence-checkpoint")).unwrap();
-        std::fs::write(home.path().join("kept"), line).unwrap();
+        std::fs::write(home.path().join("kept"), log).unwrap();
         server.stop();
     }
     let printed = succeeds(home.path(), &database, &["checkpoint"]).await;

@@ -75,6 +75,11 @@ async fn lived_in(home: &Path, database: &TestDatabase) -> Process {
     let merge = json!({ "caseId": case, "duplicateId": duplicate, "reason": "One child.", "confirm": true });
     call(head, Method::POST, "/case-merges", merge).await;
     succeeds(home, database, &["verify"]).await;
+    let rename = |from, to| format!("UPDATE external_refs SET kind = '{to}' WHERE kind = '{from}'");
+    database.run(&rename("merged_case", "other")).await;
+    let missing = format!("external_refs {} is missing", case.as_str().unwrap());
+    fails(home, database, &["verify"], &missing).await;
+    database.run(&rename("other", "merged_case")).await;
     call(head, Method::POST, &format!("/cases/{duplicate}/merge-undo"), reason).await;
 
     let path = format!("/cases/{duplicate}/history?limit=200");
@@ -135,6 +140,8 @@ fn changes(database: &TestDatabase) -> Vec<(&'static str, String)> {
         ("file_chunks", format!("UPDATE file_chunks SET content = {bytes}")),
         ("case_facts", "DELETE FROM case_facts".to_owned()),
         ("care_events", "UPDATE care_events SET kind = 'NOT A SECRET CODE'".to_owned()),
+        ("import_undos", "DELETE FROM import_undos".to_owned()),
+        ("external_refs", format!("UPDATE external_refs SET record_id = {new_id}")),
         ("imports", "UPDATE imports SET created_by = 'SECRET'".to_owned()),
     ]
 }
@@ -142,7 +149,11 @@ fn changes(database: &TestDatabase) -> Vec<(&'static str, String)> {
 async fn released(database: TestDatabase, home: &Path, file: &str) {
     database.run(&source(&format!("tests/data/released/{file}.sql"))).await;
     succeeds(home, &database, &["migrate"]).await;
-    succeeds(home, &database, &["verify"]).await;
+    let said = succeeds(home, &database, &["verify"]).await;
+    let texts = ["legal_advice", "minutes", "issued_letters"]
+        .map(|table| format!("SELECT council AS line FROM {table} WHERE council = 'derby'"));
+    let count = database.lines(&texts.join(" UNION ALL ")).await.len();
+    assert!(said.contains(&format!("letter of {count} record(s) was not compared")), "{said}");
     // Their events have no member `restricted`, or `false`.
     database.run("UPDATE cases SET restricted = true; UPDATE attendance SET role = 'other'").await;
     let said = fails(home, &database, &["verify"], "derby: cases ").await;
@@ -155,6 +166,7 @@ on_both_databases!(
         let server = lived_in(home.path(), database).await;
         let said = succeeds(home.path(), database, &["verify"]).await;
         assert!(said.contains("derby: redactions have changed the content of"), "{said}");
+        assert!(!said.contains("not compared"), "{said}");
 
         let mut changes = changes(database);
         for table in [
@@ -203,6 +215,8 @@ on_both_databases!(
         for (table, fault) in [
             ("case_access", "is not in the audit trail"),
             ("case_facts", "is missing from the table"),
+            ("external_refs", "is not in the audit trail"),
+            ("external_refs", "is missing from the table"),
         ] {
             assert!(
                 said.lines().any(|line| line.contains(table) && line.ends_with(fault)),
