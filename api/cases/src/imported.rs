@@ -28,6 +28,9 @@ pub const LEFT_CARE: &str = "left_care";
 /// The reason for closing a case whose import was undone.
 pub const IMPORT_UNDONE: &str = "import_undone";
 
+/// The member that marks a version in the audit log from which a redaction has removed the values. No undo can restore it.
+pub const BLANKED: &str = "valuesRemoved";
+
 /// Record type of a list's facts in the history.
 pub const SOURCE_FACTS: &str = "source_facts";
 

@@ -60,7 +60,7 @@ pub(crate) fn run(options: &Options, config: &Config, out: &mut impl Write) -> R
         entries.sort_by_key(|entry| entry.redaction.decided_at);
         let now = || Moment::new(Clock::System.now()).utc();
         for entry in entries {
-            let name = format!("{} {}", entry.council, entry.redaction.id);
+            let name = format!("{} {} of case {}", entry.council, entry.redaction.id, entry.redaction.case_id);
             let applied = match councils.contains(&entry.council) {
                 true => log::apply_again(&store, entry, now()).await.map_err(|it| with_causes(&it)),
                 false => Err("the database has no records of this council".to_owned()),

@@ -10,7 +10,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use chrono::{DateTime, Utc};
-use permanence_cases::imported::SOURCE_FACTS;
+use permanence_cases::imported::{BLANKED, SOURCE_FACTS};
 use permanence_cases::merged::has_left;
 use permanence_core::contract::code::task::SEAL_CASE;
 use permanence_service::{Caller, Fault, ServiceError, Services};
@@ -18,6 +18,7 @@ use permanence_store::audit::imports::{
     audit_cases_changed_after, audit_cases_of_import, audit_changes_of_cases,
 };
 use permanence_store::audit::record::{AuditEvent, CaseEvent};
+use permanence_store::audit::redaction::REDACTION;
 use permanence_store::ids::{AnyId, CaseId, ImportId};
 use permanence_store::{Conn, StoreError};
 use serde::{Deserialize, Serialize};
@@ -282,7 +283,7 @@ impl<'a> Undoing<'a> {
         let mut records: HashMap<(&str, AnyId), Vec<&CaseEvent>> = HashMap::new();
         let mut order = Vec::new();
         let mut is_done = false;
-        for event in events {
+        for event in events.iter().filter(|it| it.event.subject_kind != REDACTION) {
             let own = event.import_id == Some(import);
             is_done |= own && event.event.operation == "undoImport";
             let Some(id) = event.event.subject_id else {
@@ -350,7 +351,17 @@ impl<'a> Undoing<'a> {
             .iter()
             .filter(|event| opened && is_in_use(event))
             .map(|event| fault(event, "later_record"));
-        changed.chain(others).collect()
+        let is_blanked =
+            |event: &&AuditEvent| content(event).is_some_and(|it| it.get(BLANKED).is_some());
+        let blanked =
+            self.touched.iter().filter_map(|record| record.before.filter(is_blanked)).map(|_| {
+                Fault::new(
+                    "",
+                    "redacted",
+                    "A redaction has removed the values that the undo would restore.",
+                )
+            });
+        changed.chain(others).chain(blanked).collect()
     }
 }
 

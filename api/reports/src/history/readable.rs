@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use permanence_cases::imported::BLANKED;
 use permanence_cases::merged::duplicates;
 use permanence_cases::store::{case_get, case_is_visible};
 use permanence_core::code::camel;
@@ -94,6 +95,7 @@ pub(crate) fn own_document(event: &AuditEvent) -> Result<Option<Value>, StoreErr
     let mut document: Value = serde_json::from_str(text)?;
     if let Some(members) = document.as_object_mut() {
         members.shift_remove(SEAL);
+        members.shift_remove(BLANKED);
     }
     match event.subject_kind.as_str() {
         // Earlier versions wrote the interests in all items of a sitting into the event of each.

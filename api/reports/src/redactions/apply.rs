@@ -4,6 +4,7 @@
 use chrono::{DateTime, Utc};
 use permanence_cases::access::record::CaseAccess;
 use permanence_cases::care_events::record::CareEvent;
+use permanence_cases::facts::record::{CaseFact, ListedFacts};
 use permanence_cases::holds::record::Hold;
 use permanence_drift::exception_reports::record::ExceptionReport;
 use permanence_drift::trackers::record::TrackerEntry;
@@ -26,7 +27,7 @@ use serde_json::{Value, json};
 use super::gather::Gathered;
 use super::piece::{Ids, Piece, Place, State, Table, id_at};
 use super::record::{Redaction, Removed};
-use super::store::{files_delete_in_txn, links_delete_in_txn, response_put_in_txn};
+use super::store::{files_delete_in_txn, links_delete_in_txn, response_delete_in_txn};
 use super::store_records::{attendance_put_in_txn, letter_put_in_txn, record_delete_in_txn};
 use crate::merge::moves::{put_fact, put_list};
 
@@ -60,11 +61,9 @@ pub(super) async fn records(
                 update(unit, table, piece).await?;
                 removed.edited_records += 1;
             }
-            (Place::Response(index), state) => {
-                let body = piece.document.get("body").filter(|_| state == State::Edited);
+            (Place::Response(index), _) => {
                 if let Some(response) = all.responses.get(index) {
-                    let body = body.map(Value::to_string);
-                    response_put_in_txn(unit.tx, unit.council, response, body).await?;
+                    response_delete_in_txn(unit.tx, unit.council, response).await?;
                 }
             }
             (Place::Event(..) | Place::Reason(_), _) => {}
@@ -113,38 +112,40 @@ fn note_removal(unit: &mut Unit<'_>, piece: &Piece) -> Result<(), ServiceError> 
     unit.audit_as(subject, &json!({ "id": id, "version": version, "removed": true }), None)
 }
 
-async fn update(unit: &mut Unit<'_>, table: Table, piece: &Piece) -> Result<(), ServiceError> {
-    let document = &piece.document;
-    macro_rules! update {
-        ($record:ty) => {
-            unit.update(typed::<$record>(document)?, None).await.map(drop)
-        };
-    }
-    match table {
-        Table::FollowUps => update!(FollowUp),
-        Table::Decisions => update!(Decision),
-        Table::LegalAdvice => update!(LegalAdvice),
-        Table::Papers => update!(Paper),
-        Table::Forms => update!(FormSubmission),
-        Table::Bookings => update!(Booking),
-        Table::CareEvents => update!(CareEvent),
-        Table::TrackerEntries => update!(TrackerEntry),
-        Table::ExceptionReports => update!(ExceptionReport),
-        Table::Access => update!(CaseAccess),
-        Table::Holds => update!(Hold),
-        Table::Minutes => update!(Minutes),
-        Table::Sittings => update!(Sitting),
-        Table::Cases => update!(Case),
-        Table::Facts => put_fact(unit, typed(document)?).await,
-        Table::Lists => put_list(unit, typed(document)?).await,
-        Table::Attendance => {
-            Ok(attendance_put_in_txn(unit.tx, unit.council, &typed(document)?).await?)
+/// Defines what needs the type of each table's record.
+macro_rules! records {
+    ($($table:ident: $record:ty),+) => {
+        async fn update(unit: &mut Unit<'_>, table: Table, piece: &Piece) -> Result<(), ServiceError> {
+            let document = &piece.document;
+            match table {
+                $(Table::$table => unit.update(typed::<$record>(document)?, None).await.map(drop),)+
+                Table::Facts => put_fact(unit, typed(document)?).await,
+                Table::Lists => put_list(unit, typed(document)?).await,
+                Table::Attendance => Ok(attendance_put_in_txn(unit.tx, unit.council, &typed(document)?).await?),
+                Table::IssuedLetters => {
+                    let content = typed(document.get("content").unwrap_or(&Value::Null))?;
+                    Ok(letter_put_in_txn(unit.tx, unit.council, piece.id, &content).await?)
+                }
+            }
         }
-        Table::IssuedLetters => {
-            let content = typed(document.get("content").unwrap_or(&Value::Null))?;
-            Ok(letter_put_in_txn(unit.tx, unit.council, piece.id, &content).await?)
+
+        /// Whether this is the JSON form of a record of the table.
+        pub(super) fn is_readable(table: Table, document: &Value) -> bool {
+            match table {
+                $(Table::$table => typed::<$record>(document).is_ok(),)+
+                Table::Facts => typed::<CaseFact>(document).is_ok(),
+                Table::Lists => typed::<ListedFacts>(document).is_ok(),
+                Table::Attendance | Table::IssuedLetters => false,
+            }
         }
-    }
+    };
+}
+
+records! {
+    FollowUps: FollowUp, Decisions: Decision, LegalAdvice: LegalAdvice, Papers: Paper,
+    Forms: FormSubmission, Bookings: Booking, CareEvents: CareEvent, TrackerEntries: TrackerEntry,
+    ExceptionReports: ExceptionReport, Access: CaseAccess, Holds: Hold, Minutes: Minutes,
+    Sittings: Sitting, Cases: Case
 }
 
 /// An edit that would leave a record unreadable undoes the whole redaction.

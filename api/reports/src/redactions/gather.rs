@@ -9,8 +9,8 @@ use permanence_store::ids::{AnyId, CaseId, SittingId};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Value, json};
 
-use super::piece::{About, Ids, Piece, Place, State, Table, id_at};
-use super::store::{StoredResponse, attendance_subjects, response_list_naming};
+use super::piece::{About, Ids, Piece, Place, State, Table, id_at, names};
+use super::store::{StoredResponse, attendance_subjects, response_list_naming, sittings_naming};
 use super::store_records::{pieces_of_case, pieces_of_sitting};
 
 pub(super) struct Gathered {
@@ -38,7 +38,10 @@ pub(super) async fn gather(
     all.own.extend(all.pieces.iter().map(|piece| piece.id));
 
     // A booking forgets the sittings before its last move, but its history has them.
-    let sittings: Ids = all.ids_at("/sittingId");
+    let mut sittings: Ids = all.ids_at("/sittingId");
+    for name in names(all.pieces.iter()) {
+        sittings.extend(sittings_naming(conn, council, &name).await?);
+    }
     let mut related = all.merged_once();
     let (items, mut shared): (Ids, Vec<(&str, AnyId)>) = (all.ids_at("/itemId"), Vec::new());
     for sitting in &sittings {

@@ -4,10 +4,12 @@
 //! preview and the removal are the same code. [`apply`] stores them in one transaction.
 
 mod apply;
+mod earlier;
 mod gather;
 pub mod log;
 mod piece;
 mod plan;
+mod preview;
 pub mod record;
 pub mod routes;
 pub mod service;

@@ -5,6 +5,8 @@ use std::collections::BTreeSet;
 use permanence_store::ids::{AnyId, CaseId};
 use serde_json::Value;
 
+use super::text::REMOVED;
+
 pub(super) type Ids = BTreeSet<AnyId>;
 
 /// The tables with records about a child. A table comes before those that it refers to, so rows are deleted in this order.
@@ -119,6 +121,23 @@ impl Piece {
             self.state = State::Edited;
         }
     }
+}
+
+/// The full names and references in these versions of the child's case, also those that another system sent.
+pub(super) fn names<'a>(pieces: impl Iterator<Item = &'a Piece>) -> BTreeSet<String> {
+    let mut names = BTreeSet::new();
+    for case in pieces.filter(|it| it.about == About::Child && it.kind == "case") {
+        let synced = case.document.pointer("/details/imported/synced").and_then(Value::as_object);
+        let synced = synced.into_iter().flatten().filter_map(|(_, sent)| sent.get("members"));
+        for members in synced.chain([&case.document]) {
+            let member = |name: &str| members.get(name)?.as_str().filter(|it| *it != REMOVED);
+            let full = member("givenName").zip(member("familyName"));
+            names.extend(full.map(|(given, family)| format!("{given} {family}")));
+            // A shorter one could be any number.
+            names.extend(member("reference").filter(|it| it.len() > 3).map(str::to_owned));
+        }
+    }
+    names
 }
 
 fn owner(part: &Value, within: About, own: &Ids) -> About {

@@ -1,16 +1,16 @@
 //! Decides what a redaction removes, by editing the gathered pieces in memory.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use permanence_core::panel::{BookingStatus, SittingStatus};
 use permanence_service::ServiceError;
-use permanence_store::ids::{AnyId, CaseId};
+use permanence_store::ids::AnyId;
 use serde_json::Value;
 
 use super::gather::Gathered;
-use super::piece::{About, Ids, Leaf, Piece, Place, State, Table, belongs_to, id_at};
-use super::record::{Affected, RedactionEffect, Remaining, Target};
-use super::text::{has, is_free, is_name, part_with, remove};
+use super::piece::{About, Ids, Leaf, Piece, Place, State, Table, belongs_to, id_at, names};
+use super::record::Target;
+use super::text::{REMOVED, has, is_free, is_name, is_searched, part_with, remove};
 
 /// The members by which a record belongs to another, and so is removed with it.
 const PARENTS: [&str; 5] =
@@ -21,9 +21,9 @@ const CARRIED_FROM: &str = "/details/carriedFrom";
 const COPIES: [&str; 5] = ["facts", "finding", "findings", "quorum", "results"];
 
 /// A shorter text of a removed record is too common to be recognised in a copy, unless it is a name.
-const MIN_COPIED: usize = 8;
+const MIN_COPIED: usize = 6;
 
-type Texts = BTreeSet<String>;
+pub(super) type Texts = BTreeSet<String>;
 
 impl Gathered {
     /// Edits the pieces, and returns the texts that should now be gone.
@@ -38,26 +38,18 @@ impl Gathered {
                 let ids = self.with_dependants(record_id);
                 self.refuse_counting(&ids)?;
                 self.remove_records(&ids);
-                Ok(self.remove_copies(record_id))
+                let removed = self.typed_texts(|it| it.state == State::Removed);
+                Ok(self.remove_copies(removed))
             }
             Target::EarlierVersions { record_id, before_version } => {
-                let Some(record) = self.record(record_id) else { return Ok(Texts::new()) };
-                if record.version < before_version {
-                    return Err(conflict("not_corrected", "Correct the record first."));
-                }
-                let kind = record.kind.clone();
-                self.mark(|it| {
-                    it.id == record_id && it.kind == kind && it.version < before_version
-                });
-                self.remove_responses(&Ids::from([record_id]));
-                Ok(self.remove_copies(record_id))
+                self.remove_earlier_values(record_id, before_version)
             }
         }
     }
 
     /// The text with this fingerprint, if a piece has it.
     pub(super) fn text_with(&mut self, key: &[u8], fingerprint: &str) -> Option<String> {
-        let texts = self.texts(|_| true, |leaf| is_free(leaf.path, leaf.text));
+        let texts = self.texts(|_| true, |leaf| is_searched(leaf.path, leaf.text));
         texts.iter().find_map(|text| part_with(text, key, fingerprint)).map(str::to_owned)
     }
 
@@ -71,28 +63,24 @@ impl Gathered {
             return Err(ServiceError::conflict_at("/text", "in_use", message));
         }
         let texts = Texts::from([text.to_owned()]);
-        self.edit(&texts, |_, leaf| !matches!(leaf.about, About::Other(_)));
+        self.edit(&texts, |_, leaf| {
+            !matches!(leaf.about, About::Other(_)) && is_searched(leaf.path, leaf.text)
+        });
         Ok(texts)
     }
 
     fn remove_case(&mut self) -> Texts {
-        let mut names = Texts::new();
-        let mut given_names = Texts::new();
-        for case in self.pieces.iter().filter(|it| it.about == About::Child && it.kind == "case") {
-            let member = |name: &str| case.document.get(name).and_then(Value::as_str);
-            let (given, family) = (member("givenName"), member("familyName"));
-            names.extend(given.zip(family).map(|(given, family)| format!("{given} {family}")));
-            // A shorter one could be any number.
-            names.extend(member("reference").filter(|it| it.len() > 3).map(str::to_owned));
-            given_names.extend(given.map(str::to_owned));
-        }
+        let names = names(self.pieces.iter());
+        let is_case = |it: &Piece| it.about == About::Child && it.kind == "case";
+        let given_names =
+            self.texts(is_case, |leaf| leaf.path == ["givenName"] && leaf.text != REMOVED);
         let records = self.pieces.iter().filter(|it| it.is_record() && it.about == About::Child);
         let ids: Ids = records.map(|it| it.id).collect();
         // Until a merge was undone, the versions of the other case had the details of both children.
         let is_blend = |it: &Piece| !it.is_record() && it.merged_with().any(|id| ids.contains(&id));
         self.mark(|piece| piece.about == About::Child || is_blend(piece));
         self.remove_records(&ids);
-        self.edit(&names, |_, leaf| leaf.about == About::Sitting);
+        self.edit(&names, |_, leaf| leaf.about == About::Sitting && is_free(leaf.path, leaf.text));
         names.into_iter().chain(given_names).collect()
     }
 
@@ -141,7 +129,7 @@ impl Gathered {
             };
             if counts {
                 let message = format!("Withdraw the {} {} first.", piece.kind, piece.id);
-                return Err(conflict("not_withdrawn", &message));
+                return Err(ServiceError::conflict_at("/recordId", "not_withdrawn", message));
             }
         }
         Ok(())
@@ -158,33 +146,38 @@ impl Gathered {
         shared.for_each(|piece| piece.remove_parts(ids));
     }
 
-    fn remove_responses(&mut self, naming: &Ids) {
+    pub(super) fn remove_responses(&mut self, naming: &Ids) {
         let ids: Vec<String> = naming.iter().map(ToString::to_string).collect();
         let names = |response: String| ids.iter().any(|id| response.contains(id));
         self.mark(|it| matches!(it.place, Place::Response(_)) && names(it.document.to_string()));
     }
 
-    /// Removes the texts of the removed pieces from letters, minutes and the facts of other records, unless another record gave
-    /// them too.
-    fn remove_copies(&mut self, record: AnyId) -> Texts {
-        let is_own = |it: &Piece| it.about == About::Child && !is_copy(it);
-        let is_typed = |leaf: &Leaf<'_>| is_free(leaf.path, leaf.text) && !is_in_copy(leaf);
-        let is_telling = |leaf: &Leaf<'_>| {
-            is_typed(leaf) && leaf.text.len() >= if is_name(leaf.path) { 3 } else { MIN_COPIED }
+    /// The texts that people typed into these pieces of the child.
+    pub(super) fn typed_texts(&mut self, of: impl Fn(&Piece) -> bool) -> Texts {
+        let is_typed = |leaf: &Leaf<'_>| {
+            let least = if is_name(leaf.path) { 3 } else { MIN_COPIED };
+            leaf.text.len() >= least
+                && leaf.text != REMOVED
+                && is_free(leaf.path, leaf.text)
+                && !is_in_copy(leaf)
         };
-        let mut gone = self.texts(|it| is_own(it) && it.state == State::Removed, is_telling);
-        let current = self.texts(|it| it.id == record && it.state != State::Removed, is_typed);
-        gone.retain(|text| !current.iter().any(|kept| has(kept, text)));
-        let kept = self.texts(|it| is_own(it) && it.state != State::Removed, is_typed);
-        let mut copied = gone.clone();
-        copied.retain(|text| !kept.iter().any(|kept| has(kept, text)));
-        self.edit(&copied, |is_copy, leaf| {
-            leaf.about == About::Child && (is_copy || is_in_copy(leaf))
-        });
-        gone
+        self.texts(|it| it.about == About::Child && !is_copy(it) && of(it), is_typed)
     }
 
-    fn mark(&mut self, is_removed: impl Fn(&Piece) -> bool) {
+    /// Removes texts from letters, minutes and the facts of other records, unless a record that stays gave them too.
+    pub(super) fn remove_copies(&mut self, removed: Texts) -> Texts {
+        let kept = self.typed_texts(|it| it.state != State::Removed);
+        let mut copied = removed.clone();
+        copied.retain(|text| !kept.iter().any(|kept| has(kept, text)));
+        self.edit(&copied, |is_copy, leaf| {
+            leaf.about == About::Child
+                && (is_copy || is_in_copy(leaf))
+                && is_searched(leaf.path, leaf.text)
+        });
+        removed
+    }
+
+    pub(super) fn mark(&mut self, is_removed: impl Fn(&Piece) -> bool) {
         let rows = &self.rows;
         // The events of a shared row have one reason, which stays as long as the case does.
         let is_shared = |piece: &Piece| matches!(piece.place, Place::Reason(row) if rows.get(row).is_some_and(|it| it.events.len() > 1));
@@ -197,7 +190,11 @@ impl Gathered {
         }
     }
 
-    fn texts(&mut self, of: impl Fn(&Piece) -> bool, wanted: impl Fn(&Leaf<'_>) -> bool) -> Texts {
+    pub(super) fn texts(
+        &mut self,
+        of: impl Fn(&Piece) -> bool,
+        wanted: impl Fn(&Leaf<'_>) -> bool,
+    ) -> Texts {
         let mut texts = Texts::new();
         for piece in self.pieces.iter_mut().filter(|piece| of(piece)) {
             piece.visit(&self.own, |leaf| {
@@ -209,69 +206,23 @@ impl Gathered {
     }
 
     /// Replaces the texts where `within` allows it; its first argument says whether the whole piece is a copy.
-    fn edit(&mut self, texts: &Texts, within: impl Fn(bool, &Leaf<'_>) -> bool) {
+    pub(super) fn edit(&mut self, texts: &Texts, within: impl Fn(bool, &Leaf<'_>) -> bool) {
         let mut parts: Vec<&str> = texts.iter().map(String::as_str).collect();
         parts.sort_by_key(|part| std::cmp::Reverse(part.len()));
         // A letter has each line of a text on its own.
         let lines = parts.iter().flat_map(|part| part.lines()).map(str::trim);
         let lines: Vec<&str> = lines.filter(|line| line.len() >= MIN_COPIED).collect();
         for piece in self.pieces.iter_mut().filter(|it| it.state != State::Removed) {
-            let is_copy = is_copy(piece);
+            let (is_copy, is_response) =
+                (is_copy(piece), matches!(piece.place, Place::Response(_)));
             let lines = lines.iter().filter(|_| piece.place == Place::Record(Table::IssuedLetters));
             let parts: Vec<&str> = parts.iter().chain(lines).copied().collect();
             piece.visit(&self.own, |leaf| {
-                within(is_copy, &leaf)
-                    && is_free(leaf.path, leaf.text)
+                // An edited response is deleted, so it need not stay readable.
+                (is_response || within(is_copy, &leaf))
                     && parts.iter().filter(|part| remove(leaf.text, part)).count() > 0
             });
         }
-    }
-
-    /// The records that the plan changes.
-    pub(super) fn affected(&self) -> Vec<Affected> {
-        let mut effects = BTreeMap::new();
-        for piece in self.pieces.iter().filter(|it| it.state != State::Kept) {
-            let effect = match (piece.place, piece.state) {
-                (Place::Response(_), _) => continue,
-                (Place::Record(_), State::Removed) => RedactionEffect::Deleted,
-                (Place::Record(_), _) => RedactionEffect::Edited,
-                _ if is_of_other_child(piece) => continue,
-                _ => RedactionEffect::HistoryEdited,
-            };
-            let known = effects.entry((piece.kind.clone(), piece.id)).or_insert(effect);
-            if piece.is_record() {
-                *known = effect;
-            }
-        }
-        effects.into_iter().map(|((kind, id), effect)| Affected { kind, id, effect }).collect()
-    }
-
-    /// The members that still have one of the texts, in any case of letters. Those of hidden cases are left out.
-    pub(super) fn remaining(&mut self, texts: &Texts, hidden: &[CaseId]) -> Vec<Remaining> {
-        let texts: Vec<String> = texts.iter().map(|text| text.to_lowercase()).collect();
-        let mut found = BTreeSet::new();
-        let is_left = |it: &&mut Piece| {
-            let is_listed = it.is_record() || it.about == About::Child || it.kind != "attendance";
-            is_listed && it.state != State::Removed && !matches!(it.place, Place::Response(_))
-        };
-        for piece in self.pieces.iter_mut().filter(is_left) {
-            let (kind, id) = (piece.kind.clone(), piece.id);
-            piece.visit(&self.own, |leaf| {
-                let case_id = match leaf.about {
-                    About::Other(Some(case)) if hidden.contains(&case) => return false,
-                    About::Other(None) if !hidden.is_empty() => return false,
-                    About::Other(case) => case,
-                    About::Child | About::Sitting => None,
-                };
-                let lower = leaf.text.to_lowercase();
-                if texts.iter().any(|text| has(&lower, text)) {
-                    let (kind, member) = (kind.clone(), leaf.path.join("."));
-                    found.insert(Remaining { kind, id, case_id, member });
-                }
-                false
-            });
-        }
-        found.into_iter().collect()
     }
 }
 
@@ -281,16 +232,6 @@ fn is_copy(piece: &Piece) -> bool {
         || matches!(piece.place, Place::Record(Table::IssuedLetters) | Place::Response(_))
 }
 
-/// Whether it is in the log of another child, who may be hidden from the caller.
-fn is_of_other_child(piece: &Piece) -> bool {
-    matches!(piece.about, About::Other(_))
-        || (piece.about == About::Sitting && piece.kind == "attendance" && !piece.is_record())
-}
-
 fn is_in_copy(leaf: &Leaf<'_>) -> bool {
     leaf.path.iter().any(|name| COPIES.contains(&name.as_str()))
-}
-
-fn conflict(code: &str, message: &str) -> ServiceError {
-    ServiceError::conflict_at("/recordId", code, message)
 }

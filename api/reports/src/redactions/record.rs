@@ -14,7 +14,7 @@ pub enum RedactionScope {
     Text,
     /// One record with its history, its files and the records that belong to it.
     Record,
-    /// The earlier versions of one record; the current one stays.
+    /// The values that one record had in its earlier versions, and no longer has.
     EarlierVersions,
     /// The whole case: this is its disposal.
     Case,

@@ -291,10 +291,9 @@ impl Gathered {
                 "/text",
                 "No free text of this case has these words. Copy them exactly. A code, a date or the content of a file can be removed only with its record.",
             ),
-            _ => (
-                "/recordId",
-                "The record has no earlier version, or no longer belongs to the case.",
-            ),
+            _ => {
+                ("/recordId", "The record has no earlier value, or no longer belongs to the case.")
+            }
         };
         Err(ServiceError::invalid(pointer, "not_found", message))
     }

@@ -10,7 +10,7 @@ use permanence_store::schema::{
 };
 use permanence_store::{Conn, Moment, StoreError, Tx, code_fields, on, page_by_id, row};
 
-use super::piece::Ids;
+use super::piece::{Ids, id_at};
 use super::record::{Redaction, RedactionFilter, RedactionReason, RedactionStatus};
 
 row! {
@@ -95,6 +95,31 @@ pub(super) async fn attendance_subjects(
     Ok(ids.into_iter().flatten().collect())
 }
 
+/// The sittings of which a version, a reason or the minutes may have this text.
+pub(super) async fn sittings_naming(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    text: &str,
+) -> Result<Vec<AnyId>, StoreError> {
+    // Letters that JSON or the pattern would escape match any others.
+    let part = format!("%{}%", text.replace(['"', '\\'], "%"));
+    let mut sittings = Vec::new();
+    for kind in ["sitting", "minutes"] {
+        let events = audit_events::table
+            .filter(audit_events::council.eq(council.as_str()))
+            .filter(audit_events::subject_kind.eq(kind))
+            .filter(audit_events::document.is_not_null())
+            .filter(audit_events::document.like(&part).or(audit_events::why.like(&part)))
+            .select(audit_events::document.assume_not_null());
+        let documents: Vec<String> = on!(conn, load(events))?;
+        for document in documents {
+            let document = serde_json::from_str(&document)?;
+            sittings.extend(id_at(&document, "/sittingId").or_else(|| id_at(&document, "/id")));
+        }
+    }
+    Ok(sittings)
+}
+
 /// A response that is stored under an idempotency key.
 #[derive(Queryable)]
 pub(super) struct StoredResponse {
@@ -126,18 +151,13 @@ pub(super) async fn response_list_naming(
     )?)
 }
 
-/// Replaces the body of a stored response; without one, forgets its key.
-pub(super) async fn response_put_in_txn(
+pub(super) async fn response_delete_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
     of: &StoredResponse,
-    body: Option<String>,
 ) -> Result<(), StoreError> {
     let row = idempotency_keys::table.find((council.as_str(), &of.caller, &of.operation, &of.key));
-    match body {
-        Some(body) => on!(tx, execute(diesel::update(row).set(idempotency_keys::body.eq(body))))?,
-        None => on!(tx, execute(diesel::delete(row)))?,
-    };
+    on!(tx, execute(diesel::delete(row)))?;
     Ok(())
 }
 

@@ -15,14 +15,33 @@ const FIXED: &str = "personRef socialWorker team service system sha256 requestHa
 const TYPED: &str = "note reason reasons rationale plan advice discussion privileged interest interests description \
     conditions timescale opening closing postponed reference formerReferences plain bold title footer";
 
+/// The codes in the content of minutes and in imported facts.
+const CODED: &str =
+    "action capacity chair kind name outcome requestType responsibleRole role value";
+
 /// Whether a text may be edited. `path` has the names of the members that lead to it.
 pub(super) fn is_free(path: &[String], text: &str) -> bool {
-    let name = path.last().map_or("", String::as_str);
-    let is_in = |names: &str| names.split_whitespace().any(|known| known == name);
-    if is_in(FIXED) || name.ends_with("By") || path == ["person"] {
-        return false;
-    }
-    is_in(TYPED) || is_name(path) || name.ends_with("Reason") || !(is_code(text) || is_value(text))
+    let is_typed = is_among(path, TYPED)
+        || is_name(path)
+        || path.last().is_some_and(|name| name.ends_with("Reason"));
+    !is_fixed(path) && (is_typed || !(is_code(text) || is_value(text)))
+}
+
+fn is_fixed(path: &[String]) -> bool {
+    is_among(path, FIXED)
+        || path == ["person"]
+        || path.last().is_some_and(|name| name.ends_with("By"))
+}
+
+fn is_among(path: &[String], names: &str) -> bool {
+    path.last().is_some_and(|last| names.split_whitespace().any(|name| name == last))
+}
+
+/// Whether a request for a text reaches it. In forms and facts one word can be free text or a code; a wrong code there counts as
+/// unknown.
+pub(super) fn is_searched(path: &[String], text: &str) -> bool {
+    let is_open = path.iter().any(|name| name == "content" || name == "facts");
+    is_free(path, text) || (is_open && is_code(text) && !is_among(path, CODED) && !is_fixed(path))
 }
 
 pub(super) fn is_name(path: &[String]) -> bool {
@@ -36,7 +55,7 @@ fn is_code(text: &str) -> bool {
             && text.bytes().all(|it| it.is_ascii_uppercase() || it.is_ascii_digit()))
 }
 
-fn is_value(text: &str) -> bool {
+pub(super) fn is_value(text: &str) -> bool {
     text.parse::<NaiveDate>().is_ok()
         || text.parse::<NaiveTime>().is_ok()
         || DateTime::parse_from_rfc3339(text).is_ok()

@@ -1,6 +1,7 @@
 //! Redaction and disposal. `markers/disposal.rs` tries them on every text and record of the API.
 
 mod crashes;
+mod imported;
 mod records;
 mod refusals;
 mod released;

@@ -87,6 +87,22 @@ on_both_databases!(
         );
     }
 
+    async fn one_word_leaves_a_form_and_the_stored_preview(database: &TestDatabase) {
+        let app = start(database).await;
+        let server = (&app, "derby");
+        let (case, _) = server.child("CH-1").await;
+        let form =
+            json!({ "form": "agency_ssw_report", "content": { "abilityContact": "cannabis" } });
+        server
+            .post(ADMINISTRATOR, &format!("/cases/{case}/form-submissions"), form)
+            .await
+            .expect(201);
+        let ask = server.call(OFFICER, Method::POST, "/redactions").key("first");
+        let asked = ask.json(&of_text(&case, "cannabis")).send().await.expect(201);
+        server.decide(HEAD, &id(&asked), "approved").await.expect(200);
+        assert!(!stored(database).await.contains("cannabis"));
+    }
+
     async fn a_record_or_a_fact_goes_with_its_history(database: &TestDatabase) {
         let app = start(database).await;
         let server = (&app, "derby");
@@ -129,6 +145,8 @@ on_both_databases!(
         let server = (&app, "derby");
         let (case, _) = server.child("CH-1").await;
         let path = format!("/cases/{case}");
+        let sitting = json!({ "heldOn": "2026-03-25", "location": "Room 2; Wren Finch attends" });
+        server.post(ADMINISTRATOR, "/sittings", sitting).await.expect(201);
         server.patch(&path, json!({ "dateOfBirth": "2018-06-07", "familyName": "Linnet" })).await;
         let earlier = json!({ "caseId": case, "scope": "earlier_versions", "recordId": case, "reason": "wrong_child" });
         server.redact(&earlier).await;

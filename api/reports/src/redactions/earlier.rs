@@ -1,0 +1,102 @@
+//! Removes the earlier values of a record from its history.
+//!
+//! The versions themselves stay: imports read from them which members users have corrected.
+
+use permanence_cases::imported::BLANKED;
+use permanence_service::ServiceError;
+use permanence_store::ids::AnyId;
+use serde_json::Value;
+
+use super::apply::is_readable;
+use super::gather::Gathered;
+use super::piece::{About, Ids, Leaf, Piece, Place, Table, names};
+use super::plan::Texts;
+use super::text::{REMOVED, is_free, is_value};
+
+/// Members that say when a version was made and to what it belongs. Those that end in `Id` do too.
+const BOOKKEEPING: [&str; 5] = ["version", "createdAt", "updatedAt", "recordedAt", BLANKED];
+
+impl Gathered {
+    pub(super) fn remove_earlier_values(
+        &mut self,
+        id: AnyId,
+        before: i64,
+    ) -> Result<Texts, ServiceError> {
+        let Some(record) = self.record(id).cloned() else { return Ok(Texts::new()) };
+        let Place::Record(table) = record.place else { return Ok(Texts::new()) };
+        if record.version < before {
+            let message = format!("Correct the {} {id} first.", record.kind.replace('_', " "));
+            return Err(ServiceError::conflict_at("/recordId", "not_corrected", message));
+        }
+        let is_earlier = |it: &Piece| it.id == id && it.kind == record.kind && it.version < before;
+        let is_date =
+            |leaf: &Leaf<'_>| leaf.text.len() == "2026-03-02".len() && is_value(leaf.text);
+        let (mut texts, mut dates) =
+            (self.typed_texts(is_earlier), self.texts(is_earlier, is_date));
+        let mut former_names = names(self.pieces.iter().filter(|it| is_earlier(it)));
+
+        self.mark(|it| is_earlier(it) && matches!(it.place, Place::Reason(_)));
+        self.remove_responses(&Ids::from([id]));
+        for piece in self
+            .pieces
+            .iter_mut()
+            .filter(|it| is_earlier(it) && matches!(it.place, Place::Event(..)))
+        {
+            if blank(&mut piece.document, &record.document, table) {
+                piece.note_edit();
+            }
+        }
+
+        let is_left = |it: &Piece| is_earlier(it) && matches!(it.place, Place::Event(..));
+        let (left, current) = (self.typed_texts(is_left), self.texts(is_left, is_date));
+        texts.retain(|text| !left.contains(text));
+        dates.retain(|date| !current.contains(date));
+        // After this, a disposal no longer knows these names.
+        let mut now = record.clone();
+        now.document.as_object_mut().map(|members| members.shift_remove("details"));
+        let current = names([&now].into_iter());
+        former_names.retain(|name| !current.iter().any(|current| current.contains(name)));
+        self.edit(&former_names, |is_copy, leaf| {
+            (leaf.about == About::Sitting || (leaf.about == About::Child && is_copy))
+                && is_free(leaf.path, leaf.text)
+        });
+        Ok(self.remove_copies(texts).into_iter().chain(dates).chain(former_names).collect())
+    }
+}
+
+/// Empties each member that differs from the current one, unless the record cannot do without it. Returns whether any did.
+fn blank(earlier: &mut Value, current: &Value, table: Table) -> bool {
+    let Value::Object(members) = earlier else { return false };
+    let mut is_edited = false;
+    for (name, value) in members.iter_mut() {
+        let now = current.get(name).unwrap_or(&Value::Null);
+        if value == now
+            || value.is_null()
+            || name.ends_with("Id")
+            || BOOKKEEPING.contains(&name.as_str())
+        {
+            continue;
+        }
+        let emptied = match &*value {
+            Value::String(text) if is_free(std::slice::from_ref(name), text) => REMOVED.into(),
+            Value::Object(inner) => {
+                let same = inner.iter().filter(|(name, value)| now.get(name) == Some(value));
+                same.map(|(name, value)| (name.clone(), value.clone())).collect()
+            }
+            Value::Array(items) => {
+                let is_kept = |item: &&Value| now.as_array().is_some_and(|now| now.contains(item));
+                items.iter().filter(is_kept).cloned().collect()
+            }
+            _ => Value::Null,
+        };
+        let mut trial = current.clone();
+        trial.as_object_mut().map(|members| members.insert(name.clone(), emptied.clone()));
+        if *value != emptied && is_readable(table, &trial) {
+            (*value, is_edited) = (emptied, true);
+        }
+    }
+    if is_edited {
+        members.insert(BLANKED.to_owned(), true.into());
+    }
+    is_edited
+}

@@ -1,0 +1,66 @@
+//! What a plan changes, and what it leaves.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use permanence_store::ids::CaseId;
+
+use super::gather::Gathered;
+use super::piece::{About, Piece, Place, State};
+use super::plan::Texts;
+use super::record::{Affected, RedactionEffect, Remaining};
+use super::text::has;
+
+impl Gathered {
+    /// The records that the plan changes.
+    pub(super) fn affected(&self) -> Vec<Affected> {
+        let mut effects = BTreeMap::new();
+        for piece in self.pieces.iter().filter(|it| it.state != State::Kept) {
+            let effect = match (piece.place, piece.state) {
+                (Place::Response(_), _) => continue,
+                (Place::Record(_), State::Removed) => RedactionEffect::Deleted,
+                (Place::Record(_), _) => RedactionEffect::Edited,
+                _ if is_of_other_child(piece) => continue,
+                _ => RedactionEffect::HistoryEdited,
+            };
+            let known = effects.entry((piece.kind.clone(), piece.id)).or_insert(effect);
+            if piece.is_record() {
+                *known = effect;
+            }
+        }
+        effects.into_iter().map(|((kind, id), effect)| Affected { kind, id, effect }).collect()
+    }
+
+    /// The members that still have one of the texts, in any case of letters. Those of hidden cases are left out.
+    pub(super) fn remaining(&mut self, texts: &Texts, hidden: &[CaseId]) -> Vec<Remaining> {
+        let texts: Vec<String> = texts.iter().map(|text| text.to_lowercase()).collect();
+        let mut found = BTreeSet::new();
+        let is_left = |it: &&mut Piece| {
+            let is_listed = it.is_record() || it.about == About::Child || it.kind != "attendance";
+            is_listed && it.state != State::Removed && !matches!(it.place, Place::Response(_))
+        };
+        for piece in self.pieces.iter_mut().filter(is_left) {
+            let (kind, id) = (piece.kind.clone(), piece.id);
+            piece.visit(&self.own, |leaf| {
+                let case_id = match leaf.about {
+                    About::Other(Some(case)) if hidden.contains(&case) => return false,
+                    About::Other(None) if !hidden.is_empty() => return false,
+                    About::Other(case) => case,
+                    About::Child | About::Sitting => None,
+                };
+                let lower = leaf.text.to_lowercase();
+                if texts.iter().any(|text| has(&lower, text)) {
+                    let (kind, member) = (kind.clone(), leaf.path.join("."));
+                    found.insert(Remaining { kind, id, case_id, member });
+                }
+                false
+            });
+        }
+        found.into_iter().collect()
+    }
+}
+
+/// Whether it is in the log of another child, who may be hidden from the caller.
+fn is_of_other_child(piece: &Piece) -> bool {
+    matches!(piece.about, About::Other(_))
+        || (piece.about == About::Sitting && piece.kind == "attendance" && !piece.is_record())
+}
