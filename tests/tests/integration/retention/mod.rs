@@ -81,7 +81,7 @@ impl Council {
     }
 
     async fn merge(&self, case: &str, duplicate: &str) {
-        let body = json!({ "caseId": case, "duplicateId": duplicate, "reason": "Entered twice." });
+        let body = json!({ "caseId": case, "duplicateId": duplicate, "reason": "Entered twice.", "confirm": true });
         let merged = self.post(HEAD, "/case-merges", body).await;
         assert!(merged.status < 300, "{}", merged.text);
     }
