@@ -29,6 +29,9 @@ use crate::history::readable::Readable;
 /// What the rules looked at for a decision, and what they found. It is written apart from the story.
 const CHECKS: [&str; 3] = ["/findings", "/details/results", "/facts"];
 
+/// The days of a record whose sentence has none.
+const OWN_DAYS: &str = "{startedOn}{endedOn}";
+
 /// Without `left_out` the page shows the marks.
 pub(super) async fn page(
     context: &CouncilContext,
@@ -143,7 +146,7 @@ impl<'a> Page<'a> {
         let unknown = format!("{ANY_RECORD} Its kind: {}.", wording.code(&kind));
         let (rank, pattern) =
             found.map_or((sentences.len(), unknown.as_str()), |(rank, it)| (rank, it.1));
-        let day = self.day(pattern, &rest).or_else(|| self.day("{startedOn}{endedOn}", &rest));
+        let day = self.day(pattern, &rest).or_else(|| self.day(OWN_DAYS, &rest));
         let day = day.or((kind == PREVIOUS_PERMANENCE).then_some(NaiveDate::MIN));
         let day = day.unwrap_or_else(|| london::local(one.record.since).date());
         let mut sentence = wording.sentence(pattern, "", &mut rest);

@@ -51,7 +51,9 @@ impl Twice<'_> {
                     .contains(&name.as_str())
             })
         {
-            *member = "something_else".into();
+            // The reason for a redaction is one of a few codes.
+            let is_code = operation == "createRedaction";
+            *member = if is_code { "entered_in_error" } else { "something_else" }.into();
             send(&other).await.problem(422, "key_reused");
         }
         self.seen.push(operation);
@@ -227,6 +229,14 @@ on_both_databases!(
 
         let path = format!("/sittings/{sitting}/minutes");
         twice.send("draftMinutes", Role::PanelAdministrator, &path, None, &json!({}), 201).await;
+        let officer = Role::DataProtectionOfficer;
+        let path = format!("/cases/{case}/care-events");
+        let event = json!({ "kind": "planning_meeting", "startedOn": "2025-02-03" });
+        let event = day.post(Role::PanelAdministrator, &path, &event).await.expect(201).json();
+        let body = json!({ "caseId": case, "scope": "record", "recordId": event["id"], "reason": "wrong_child" });
+        twice.send("createRedaction", officer, "/redactions", None, &body, 201).await;
+        let body = json!({ "caseId": case, "reason": "A claim for damages." });
+        twice.send("createHold", officer, "/holds", None, &body, 201).await;
         let path = format!("/cases/{case}/restriction");
         let version = etag(&day, &path).await;
         let body = json!({ "restricted": true, "people": [], "reason": "A child of staff." });
