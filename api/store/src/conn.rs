@@ -6,6 +6,7 @@ use std::sync::Arc;
 use futures_util::future::try_join;
 
 use super::postgres::PgConn;
+use super::postgres::turns::Turns;
 use super::sqlite::SqliteConn;
 use crate::audit::rows::Recorded;
 
@@ -23,11 +24,13 @@ pub struct Tx {
     pub(crate) conn: Conn,
     /// Audit events of the transaction.
     pub(crate) recorded: Vec<Recorded>,
+    /// Only on PostgreSQL.
+    pub(crate) turns: Option<Turns>,
 }
 
 impl Tx {
     pub(crate) fn new(conn: Conn) -> Self {
-        Self { conn, recorded: Vec::new() }
+        Self { conn, recorded: Vec::new(), turns: None }
     }
 }
 

@@ -3,6 +3,7 @@
 use permanence_cases::merged::{duplicates, merged_into};
 use permanence_cases::retention::{hold_in_force, kept_until};
 use permanence_cases::service::case_of;
+use permanence_cases::store::case_lock_in_txn;
 use permanence_core::FactName;
 use permanence_core::case::CaseStatus;
 use permanence_service::pages::{one_more, page};
@@ -50,7 +51,7 @@ pub async fn create(
 ) -> Result<Creation<Previewed>, ServiceError> {
     let (work, services) = (services.work(caller), services.clone());
     work.create(once, async move |unit| {
-        audit_lock_in_txn(unit.tx, unit.council).await?;
+        case_lock_in_txn(unit.tx, unit.council, case_id).await?;
         let case = case_of(unit.tx, unit.caller, case_id).await?;
         let all = gather(unit.tx, unit.council, with_duplicates(&case)).await?;
         let (target, text) = match wanted {

@@ -159,6 +159,9 @@ pub async fn audit_changes_to_redact(
 
 /// Makes the council's other writers wait from now until the commit, so that none adds an event in between.
 pub async fn audit_lock_in_txn(tx: &mut Tx, council: &CouncilCode) -> Result<(), StoreError> {
+    if let Some(turns) = &mut tx.turns {
+        turns.take(council).await?;
+    }
     advance_head(tx, council, 0).await.map(drop)
 }
 

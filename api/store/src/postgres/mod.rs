@@ -12,16 +12,16 @@ mod continuity;
 mod readers;
 mod refusal;
 mod tls;
+pub(crate) mod turns;
 mod watchdog;
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::BTreeSet;
 use std::pin::pin;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::ThreadId;
 use std::time::{Duration, Instant};
 
-use permanence_core::CouncilCode;
-use tokio::sync::{Mutex as AsyncMutex, OwnedMutexGuard, Semaphore};
+use tokio::sync::{Mutex as AsyncMutex, Semaphore};
 use tokio::time::timeout;
 use uuid::Uuid;
 
@@ -35,6 +35,7 @@ pub(crate) use connect::{Connector, Purpose};
 pub use connection::PgConn;
 use connection::Trouble;
 use readers::Readers;
+use turns::{Queues, Turns};
 use watchdog::{Failures, SILENT};
 
 const LOG_TARGET: &str = "permanence_api::store::postgres";
@@ -47,8 +48,6 @@ const MAX_WRITERS: usize = 16;
 const WRITER_TIMEOUT: Duration = Duration::from_secs(10);
 /// Maximum time to begin a transaction on an idle connection. It has nothing to wait for.
 const BEGIN_TIMEOUT: Duration = Duration::from_secs(2);
-/// Maximum time to wait for the lock on a council's audit chain.
-const TURN_TIMEOUT: Duration = Duration::from_secs(5);
 /// Shortest pauses before a transaction runs again after a conflict; each is lengthened at random, up to twice as long.
 const PAUSES: [Duration; 4] = [
     Duration::from_millis(5),
@@ -62,7 +61,7 @@ pub(crate) struct PgPool {
     readers: Readers,
     writers: Mutex<Vec<(ThreadId, PgConn)>>,
     permits: Semaphore,
-    turns: Mutex<HashMap<CouncilCode, Arc<AsyncMutex<()>>>>,
+    turns: Queues,
     failures: Failures,
     asked: AsyncMutex<Option<(Instant, bool)>>,
 }
@@ -74,7 +73,7 @@ impl PgPool {
             readers: Readers::default(),
             writers: Mutex::default(),
             permits: Semaphore::new(MAX_WRITERS),
-            turns: Mutex::default(),
+            turns: Queues::default(),
             failures: Failures::default(),
             asked: AsyncMutex::default(),
         })
@@ -145,13 +144,15 @@ impl PgPool {
             Err(fault) => return (Err(fault.into()), None),
         };
         let mut tx = Tx::new(Conn::Pg(Arc::clone(&writer)));
+        tx.turns = Some(Turns::new(&self.turns));
         let working = async {
             continuity::check_in_txn(&mut tx, &writer).await?;
             let done = work.run(&mut tx).await?;
-            let turns = self.append_recorded(&mut tx, &writer).await?;
-            Ok((done, turns))
+            Self::append_recorded(&mut tx, &writer).await?;
+            Ok(done)
         };
         let mut outcome = self.attended(&writer, pin!(working)).await;
+        let _turns = tx.turns.take();
         drop(tx);
         let mut trouble = writer.take_trouble();
         if trouble.is_some() && outcome.is_ok() {
@@ -170,7 +171,7 @@ impl PgPool {
         } else if let Some(writer) = Arc::into_inner(writer) {
             self.give_back(writer);
         }
-        (outcome.map(|(done, _turns)| done), trouble)
+        (outcome, trouble)
     }
 
     /// Collects statistics on the tables that imports fill. A table that another process analyses is skipped.
@@ -181,19 +182,12 @@ impl PgPool {
         self.attended(&conn, pin!(async { Ok(conn.batch(COLLECT).await?) })).await
     }
 
-    /// Appends the audit events of a transaction, and holds the locks of their councils until it has ended.
-    ///
-    /// Waiting for these locks costs the database nothing; other processes wait at the head of the chain.
-    async fn append_recorded(
-        &self,
-        tx: &mut Tx,
-        writer: &PgConn,
-    ) -> Result<Vec<OwnedMutexGuard<()>>, StoreError> {
-        let councils: BTreeSet<&CouncilCode> = tx.recorded.iter().map(Recorded::council).collect();
-        let mut turns = Vec::with_capacity(councils.len());
-        for council in councils {
-            let turn = timeout(TURN_TIMEOUT, self.turn_of(council).lock_owned()).await;
-            turns.push(turn.map_err(StoreError::busy)?);
+    /// Appends the audit events of a transaction, which then has the turns of their councils until it has ended.
+    async fn append_recorded(tx: &mut Tx, writer: &PgConn) -> Result<(), StoreError> {
+        if let Some(turns) = &mut tx.turns {
+            for council in tx.recorded.iter().map(Recorded::council).collect::<BTreeSet<_>>() {
+                turns.take(council).await?;
+            }
         }
         append_recorded_in_txn(tx).await.inspect_err(|fault| {
             // Some of these statements are sent together and not noted one by one.
@@ -202,13 +196,7 @@ impl PgPool {
             {
                 writer.note(cause);
             }
-        })?;
-        Ok(turns)
-    }
-
-    fn turn_of(&self, council: &CouncilCode) -> Arc<AsyncMutex<()>> {
-        let mut turns = self.turns.lock().unwrap_or_else(PoisonError::into_inner);
-        Arc::clone(turns.entry(council.clone()).or_default())
+        })
     }
 
     /// Starts a transaction on an idle connection, or on a new one if the idle ones have failed.

@@ -207,7 +207,8 @@ on_both_databases!(
         }
         let [now, _] = records(&world, 'T').await;
         let mut all = now["records"].as_array().expect("records").clone();
-        // The parts go first, so that each kind is removed on its own.
+        // The parts go first, so that each kind is removed on its own; of one kind, the latest.
+        all.reverse();
         all.sort_by_key(|it| {
             ["action", "letter", "record", "distribution", "decision", "booking"]
                 .iter()

@@ -115,6 +115,12 @@ fn content(mut case: Value) -> Value {
     case
 }
 
+/// Lists do not work out the retention.
+fn as_listed(mut case: Value) -> Value {
+    case["retention"].take();
+    case
+}
+
 on_both_databases!(
     async fn a_system_merges_by_its_own_ids_and_may_repeat_it(database: &TestDatabase) {
         let day = Day::at(database, NOW).await;
@@ -142,7 +148,7 @@ on_both_databases!(
         let names = ["reference", "givenName", "familyName", "team"].map(|it| text(&found[it]));
         assert_eq!(names, ["A", "Wren", "Finch", "north"]);
         assert_eq!(found["duplicateIds"], json!([duplicate]));
-        assert_eq!(day.list("/cases?reference=B").await, [found]);
+        assert_eq!(day.list("/cases?reference=B").await, [as_listed(found)]);
         let path = format!("/cases/{duplicate}");
         let closed = day.get(&path).await;
         assert_eq!((&closed["status"], &closed["mergedIntoId"]), (&json!("closed"), &json!(case)));
@@ -206,7 +212,7 @@ on_both_databases!(
         assert_eq!(day.merge(b, a).await.expect(200).json()["caseId"], json!(c));
         let found = day.get(&external("A")).await;
         assert_eq!((&id(&found), &found["status"]), (c, &json!("open")));
-        assert_eq!(day.list("/cases?reference=A").await, [found]);
+        assert_eq!(day.list("/cases?reference=A").await, [as_listed(found)]);
         assert_eq!(day.care(c).await.len(), 3);
         let history = day.list(&format!("/cases/{c}/history")).await;
         assert_eq!(history.iter().filter(|it| it["operation"] == "createCareEvent").count(), 3);

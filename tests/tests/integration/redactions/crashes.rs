@@ -45,6 +45,30 @@ on_both_databases!(
         }
     }
 
+    async fn other_writers_wait_for_it_and_do_not_fail(database: &TestDatabase) {
+        let app = start(database).await;
+        let server = (&app, "derby");
+        let ((case, _), (other, _)) = (server.child("CH-1").await, server.child("CH-2").await);
+        let is_done = std::cell::Cell::new(false);
+        let redact = async {
+            for word in ["aunt", "Zillah", "Quibble", "spoke"] {
+                server.redact(&of_text(&case, word)).await;
+            }
+            is_done.set(true);
+        };
+        let write = async {
+            for number in (0..500).take_while(|_| !is_done.get()) {
+                server
+                    .patch(
+                        &format!("/cases/{other}"),
+                        json!({ "givenName": format!("Wren {number}") }),
+                    )
+                    .await;
+            }
+        };
+        tokio::join!(redact, write);
+    }
+
     async fn a_failure_of_the_last_statement_undoes_everything(database: &TestDatabase) {
         let app = start(database).await;
         let server = (&app, "derby");

@@ -128,6 +128,7 @@ async fn a_flow_can_read_the_version_for_every_change() {
         }
         "accessId" => Some("CaseAccessView"),
         "feedId" => Some("CalendarFeedView"),
+        "holdId" => Some("HoldView"),
         "paperId" => Some("PaperView"),
         _ => None,
     };
