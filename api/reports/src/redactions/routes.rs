@@ -6,7 +6,7 @@ use permanence_core::code::snake;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::outcome::{created, once};
 use permanence_http::{
-    About, Created, Idempotency, Json, Listing, Page, Path, Query, Reply, Routes,
+    About, Created, Idempotency, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
 };
 use permanence_service::ServiceError;
 use uuid::Uuid;
@@ -133,10 +133,11 @@ async fn list_redactions(
 async fn get_redaction(
     who: Authz<scope::RecordsRedact>,
     path: Path<RedactionPath>,
-) -> Reply<Json<RedactionView>> {
+) -> Reply<Tagged<RedactionView>> {
     let (redaction, preview) =
         service::get(who.services(), &who.caller(), path.redaction_id.into()).await?;
-    Ok(Json(RedactionView::new(redaction, preview)))
+    let version = redaction.version;
+    Ok(Tagged::computed(RedactionView::new(redaction, preview), version))
 }
 
 /// Approve or reject a redaction

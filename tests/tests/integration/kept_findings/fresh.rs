@@ -9,7 +9,6 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 use super::{COUNCIL, all, book, create, get, id, import, send, sitting, token};
-use crate::databases::TestDatabase;
 use crate::on_both_databases;
 use crate::support::{Random, TestApp, councils};
 

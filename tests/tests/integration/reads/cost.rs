@@ -1,6 +1,7 @@
 //! Reads take little space, and queries that leave them out do not pass over them.
 //!
 //! With `--nocapture` the tests print the sizes that `docs/operations.md` gives.
+#![allow(clippy::print_stdout, reason = "the manual takes its sizes from here")]
 
 use std::sync::{Arc, Mutex};
 

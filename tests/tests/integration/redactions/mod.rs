@@ -118,7 +118,7 @@ pub async fn tables(database: &TestDatabase) -> BTreeMap<String, String> {
              FROM information_schema.columns WHERE table_schema = 'public'"
         }
         false => {
-            "SELECT m.name || ' ' || iif(c.type = 'BLOB', 'hex', 'quote') || '(\"' || c.name || '\")' AS line \
+            "SELECT m.name || ' ' || CASE c.type WHEN 'BLOB' THEN 'hex' ELSE 'quote' END || '(\"' || c.name || '\")' AS line \
              FROM sqlite_schema m, pragma_table_info(m.name) c WHERE m.type = 'table' AND m.name NOT LIKE 'sqlite%'"
         }
     };

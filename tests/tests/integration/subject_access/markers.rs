@@ -6,7 +6,6 @@ use permanence_api::auth::{Right, Role};
 use regex::Regex;
 
 use super::{for_programs, text_of};
-use crate::databases::TestDatabase;
 use crate::markers::judge::{KEEPER, Marker, World};
 use crate::markers::story::tell;
 use crate::on_both_databases;

@@ -131,7 +131,7 @@ on_both_databases!(
                 "Wren is doing well at school.",
                 "On 25 March 2026 the panel made a decision: approved.",
                 "“planning meeting” of 13 January 2026 was withdrawn.",
-                "On 3 May 2026 the family name was changed from “Finsh” to “Finch”.",
+                "On 3 May 2026 the family name was changed from “Pinch” to “Finch”.",
                 "The name was misspelt.",
                 "(Permanent Fostering), issued on 25 March 2026",
                 "Dear Ash Madeup and sam",
@@ -207,7 +207,7 @@ on_both_databases!(
         let renamed = &renamed.expect("a change of the case")["document"];
         assert_eq!(
             [&renamed["before"], &renamed["after"]],
-            [&json!({ "familyName": "Finsh" }), &json!({ "familyName": "Finch" })]
+            [&json!({ "familyName": "Pinch" }), &json!({ "familyName": "Finch" })]
         );
 
         assert_none(
@@ -228,7 +228,7 @@ on_both_databases!(
                 "What is not in this copy?",
                 "you came into care",
                 "The reasons were: [left out: free text]",
-                "“Finsh”",
+                "“Pinch”",
             ],
         );
         for text in [page, copy.to_string()] {
@@ -317,7 +317,7 @@ on_both_databases!(
         }
         let page = council.page(OFFICER, "").await;
         assert_in_order(&page, &["Your record: Wren Finch", "you came into care"]);
-        assert_none(&page, &["there was a meeting", "wants to stay", "“Finsh”", "Removed"]);
+        assert_none(&page, &["there was a meeting", "wants to stay", "“Pinch”", "Removed"]);
         let whole = council.json("").await.to_string();
         assert_none(&whole, &[&council.kept["meeting"], "wants to stay", r#""removed""#]);
     }

@@ -3,7 +3,6 @@
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use futures_util::future::join;
-use permanence_api::auth::{DevelopmentKey, Minted};
 use reqwest::Method;
 
 use super::*;
@@ -91,24 +90,13 @@ async fn lived_in(home: &Path, database: &TestDatabase) -> Process {
         json!({ "caseId": duplicate, "scope": "text", "text": text, "reason": "wrong_child" });
     let asked = call(Role::DataProtectionOfficer, Method::POST, "/redactions", body).await;
     let path = format!("/redactions/{}/decision", asked["id"].as_str().unwrap());
-    let approval = server.ask_with(&second_officer(home), Method::POST, &path);
+    let approval = server.ask_with(
+        &server.token_of("second", "derby", Role::DataProtectionOfficer),
+        Method::POST,
+        &path,
+    );
     approval.json(&json!({ "status": "approved" })).send().await.expect(200);
     server
-}
-
-/// A token of another person than those of [`Process::ask`].
-fn second_officer(home: &Path) -> String {
-    let now = chrono::Utc::now().timestamp();
-    let minted = Minted {
-        subject: "second",
-        councils: &["derby".to_owned()],
-        roles: &[Role::DataProtectionOfficer],
-        teams: &[],
-        audience: "permanence",
-        from: now - 60,
-        until: now + 3600,
-    };
-    DevelopmentKey::open(&home.join(".local/development-key.pem")).unwrap().mint(&minted).unwrap()
 }
 
 /// Changes that `verify` must find, by the table that it names.
