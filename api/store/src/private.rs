@@ -1,4 +1,4 @@
-//! Files and folders that only the user of the service can open, whatever the umask is. Existing ones keep their mode.
+//! Files and folders that only the user of the service can open, regardless of the umask. Existing ones keep their mode.
 
 use std::fs::{DirBuilder, File, OpenOptions};
 use std::io;

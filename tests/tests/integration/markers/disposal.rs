@@ -23,7 +23,7 @@ const LIST_8: &str = "Child Unique ID,Date of Birth,Date Started to be Looked Af
     Child's Legal Status,Date of Latest Statutory Review,Date Ceased to be Looked After,Reason Ceased to be Looked After,\
     Start Date of Most Recent Placement,Placement Type,Placement Provider\n";
 
-async fn told(database: &TestDatabase, council: &'static str) -> (World, Spec) {
+async fn with_story(database: &TestDatabase, council: &'static str) -> (World, Spec) {
     let (mut world, spec) = (World::new(database, council).await, Spec::of_this_build());
     story::tell(&mut world, &spec).await;
     (world, spec)
@@ -152,7 +152,7 @@ async fn assert_intact(world: &World) {
 
 #[tokio::test]
 async fn every_free_text_can_be_removed() {
-    let (world, _) = told(&TestDatabase::sqlite(), "derby").await;
+    let (world, _) = with_story(&TestDatabase::sqlite(), "derby").await;
     let case = &world.values["T.caseId"];
     let words: BTreeSet<&String> =
         world.markers.keys().filter(|word| word.starts_with("MarkT")).collect();
@@ -176,8 +176,8 @@ async fn every_free_text_can_be_removed() {
 
 on_both_databases!(
     async fn no_marker_of_a_disposed_child_is_left(database: &TestDatabase) {
-        let (mut derby, spec) = told(database, "derby").await;
-        let (mut somerset, _) = told(database, "somerset").await;
+        let (mut derby, spec) = with_story(database, "derby").await;
+        let (mut somerset, _) = with_story(database, "somerset").await;
         import_list(&derby).await;
         let (planted, listed) =
             (having(database, "MarkR").await, having(database, LIST_NAME).await);
@@ -198,7 +198,7 @@ on_both_databases!(
     }
 
     async fn every_record_can_be_removed(database: &TestDatabase) {
-        let (mut world, spec) = told(database, "derby").await;
+        let (mut world, spec) = with_story(database, "derby").await;
         let case = world.values["T.caseId"].clone();
         let request = |id: &str| json!({ "caseId": case, "scope": "record", "recordId": id, "reason": "wrong_child" });
         for counting in ["T.decisionId", "T.bookingId"] {
