@@ -1,15 +1,15 @@
 //! Types for names: councils, clauses, facts and codes.
 //!
 //! Each name is parsed once, where it enters the program, by one fallible constructor, and has its own type from then
-//! on.
+//! on. Most names are short enough to need no allocation.
 
 use std::borrow::{Borrow, Cow};
 use std::fmt;
 use std::str::FromStr;
-use std::sync::Arc;
 
+use compact_str::CompactString;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Serializer};
 
 /// Why a text is not a valid name. The error never repeats the text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -22,9 +22,15 @@ pub struct NameError {
 macro_rules! name {
     ($(#[$doc:meta])* $name:ident, $check:expr, $pattern:literal, $expected:literal) => {
         $(#[$doc])*
-        #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-        #[serde(try_from = "String", into = "String")]
-        pub struct $name(Arc<str>);
+        #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize)]
+        #[serde(try_from = "String")]
+        pub struct $name(CompactString);
+
+        impl Serialize for $name {
+            fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                serializer.serialize_str(&self.0)
+            }
+        }
 
         impl JsonSchema for $name {
             fn schema_name() -> Cow<'static, str> {
@@ -39,16 +45,11 @@ macro_rules! name {
         impl $name {
             /// Parses the name.
             pub fn new(text: impl Into<String>) -> Result<Self, NameError> {
-                let text = text.into();
-                let check: fn(&str) -> bool = $check;
-                if !text.is_empty() && text.len() <= 80 && check(&text) {
-                    Ok(Self(text.into()))
-                } else {
-                    Err(NameError { expected: $expected })
-                }
+                text.into().parse()
             }
 
             /// The name as text.
+            #[inline]
             pub fn as_str(&self) -> &str {
                 &self.0
             }
@@ -63,7 +64,12 @@ macro_rules! name {
         impl FromStr for $name {
             type Err = NameError;
             fn from_str(text: &str) -> Result<Self, Self::Err> {
-                Self::new(text)
+                let check: fn(&str) -> bool = $check;
+                if !text.is_empty() && text.len() <= 80 && check(text) {
+                    Ok(Self(text.into()))
+                } else {
+                    Err(NameError { expected: $expected })
+                }
             }
         }
 
@@ -76,7 +82,7 @@ macro_rules! name {
 
         impl From<$name> for String {
             fn from(name: $name) -> String {
-                name.0.as_ref().to_owned()
+                name.0.into()
             }
         }
 
@@ -145,6 +151,16 @@ name!(
 );
 
 impl FactName {
+    /// A name that is written in this crate.
+    pub(crate) const fn known(name: &'static str) -> Self {
+        Self(CompactString::const_new(name))
+    }
+
+    /// The name as a code, for a list of facts.
+    pub(crate) fn to_code(&self) -> Code {
+        Code(self.0.clone())
+    }
+
     /// The valid names among these texts.
     pub(crate) fn all<'a>(texts: impl IntoIterator<Item = &'a str>) -> impl Iterator<Item = Self> {
         texts.into_iter().filter_map(|text| Self::new(text).ok())

@@ -225,12 +225,12 @@ fn evidence(name: &FactName, context: &Context<'_>) -> Option<Value> {
 /// A question with the derived facts that were needed so far. It is copied when the first one is added.
 pub(crate) struct Deriving<'a> {
     pub(crate) question: Cow<'a, Question>,
-    done: BTreeSet<FactName>,
+    done: Vec<FactName>,
 }
 
 impl<'a> Deriving<'a> {
     pub(crate) fn new(question: Cow<'a, Question>) -> Self {
-        Self { question, done: BTreeSet::new() }
+        Self { question, done: Vec::new() }
     }
 
     pub(crate) fn context<'c>(&'c self, policy: &'c Policy) -> Context<'c> {
@@ -240,9 +240,10 @@ impl<'a> Deriving<'a> {
     /// Works out the facts of a plan.
     pub(crate) fn add(&mut self, policy: &Policy, names: &[FactName]) {
         for name in names {
-            if self.done.insert(name.clone())
+            if !self.done.contains(name)
                 && let Some(derived) = policy.rulebook.derived.get(name)
             {
+                self.done.push(name.clone());
                 let (value, doubt) = derived.work_out(name, &self.context(policy));
                 self.question.to_mut().facts.set_derived(name, value, doubt);
             }

@@ -4,11 +4,10 @@
 //! facts that it reads.
 
 use std::collections::BTreeSet;
-use std::sync::LazyLock;
 
 use chrono::NaiveDate;
 
-use crate::code::{Code, FactName};
+use crate::code::FactName;
 use crate::evaluation::Question;
 use crate::facts::{FactValue, Facts};
 
@@ -52,25 +51,20 @@ pub(super) fn is_of_records(facts: &Facts) -> bool {
 
 /// Gives derived facts the last days of those that they come from. A new fact is known as far as the records are.
 pub(crate) fn inherit(from: &Facts, derived: &mut Facts) {
-    static NAMES: LazyLock<[Option<FactName>; 3]> =
-        LazyLock::new(|| [BY_FACT, "known_to", "facts"].map(|name| FactName::new(name).ok()));
-    let [Some(by_fact), Some(known_to), Some(facts)] = &*NAMES else { return };
     let mut entries = from.list(BY_FACT).to_vec();
     if let Some(to) = from.date(RECORDS) {
-        let names = derived.iter().map(|(name, _)| name.as_str());
-        let new = names.filter(|name| from.is_absent(BY_FACT) || from.is_absent(name));
-        let new = new.filter_map(|name| Code::new(name).ok().map(FactValue::Code)).collect();
-        let entry =
-            [(known_to.clone(), FactValue::Date(to)), (facts.clone(), FactValue::List(new))];
-        entries.push(FactValue::Record(entry.into()));
+        let is_listed = !from.is_absent(BY_FACT);
+        let new = derived.iter().filter(|(name, _)| !is_listed || from.is_absent(name.as_str()));
+        let new = FactValue::List(new.map(|(name, _)| FactValue::Code(name.to_code())).collect());
+        let entry = [("known_to", FactValue::Date(to)), ("facts", new)];
+        entries.push(FactValue::Record(entry.map(|(name, it)| (FactName::known(name), it)).into()));
     }
-    let is_copied = |name: &FactName| [RECORDS, REVIEWS_KNOWN_TO, BORN].contains(&name.as_str());
-    for (name, value) in from.iter().filter(|(name, _)| is_copied(name)) {
-        if derived.is_absent(name.as_str()) {
-            derived.insert(name.clone(), value.clone());
+    for name in [RECORDS, REVIEWS_KNOWN_TO, BORN] {
+        if let Some(value) = from.get(name).filter(|_| derived.is_absent(name)) {
+            derived.insert(FactName::known(name), value.clone());
         }
     }
-    derived.insert(by_fact.clone(), FactValue::List(entries));
+    derived.insert(FactName::known(BY_FACT), FactValue::List(entries));
 }
 
 fn listed(facts: &Facts, name: &str) -> Option<NaiveDate> {

@@ -126,11 +126,11 @@ pub struct FactDefinition {
 /// All facts that a question to one council may contain.
 #[derive(Debug, Clone, Default)]
 pub struct Dictionary {
-    facts: BTreeMap<FactName, Known>,
+    facts: HashMap<FactName, Known>,
     by_wire_name: HashMap<String, FactName>,
     vocabulary: Vocabulary,
     recorded: Vec<Recorded>,
-    derived: BTreeMap<FactName, Vec<FactName>>,
+    derived: HashMap<FactName, Vec<FactName>>,
     wanted: BTreeSet<FactName>,
 }
 
@@ -153,7 +153,7 @@ impl Dictionary {
             by_wire_name: HashMap::new(),
             vocabulary,
             recorded: Vec::new(),
-            derived: BTreeMap::new(),
+            derived: HashMap::new(),
             wanted: BTreeSet::new(),
         };
         let shared = dictionary.vocabulary.clone();
@@ -247,14 +247,11 @@ impl Dictionary {
     }
 
     fn index(&mut self) {
-        for (name, known) in &self.facts {
-            for alias in &known.fact.aliases {
-                self.by_wire_name.insert(alias.camel(), name.clone());
-            }
-        }
-        for name in self.facts.keys() {
-            self.by_wire_name.insert(name.camel(), name.clone());
-        }
+        let facts: Vec<_> = self.iter().collect();
+        let older =
+            facts.iter().flat_map(|(name, it)| it.aliases.iter().map(move |it| (it, *name)));
+        let all = older.chain(facts.iter().map(|(name, _)| (*name, *name)));
+        self.by_wire_name = all.map(|(wire, name)| (wire.camel(), name.clone())).collect();
     }
 
     /// The definition of a fact.
@@ -279,7 +276,9 @@ impl Dictionary {
 
     /// Every fact in the order of names.
     pub fn iter(&self) -> impl Iterator<Item = (&FactName, &FactDefinition)> {
-        self.facts.iter().map(|(name, known)| (name, &known.fact))
+        let mut all: Vec<_> = self.facts.iter().map(|(name, known)| (name, &known.fact)).collect();
+        all.sort_unstable_by_key(|(name, _)| *name);
+        all.into_iter()
     }
 
     /// The code lists that facts refer to.

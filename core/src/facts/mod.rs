@@ -4,6 +4,7 @@
 //! Names and types come from a [`Dictionary`]. Facts that it does not define are rejected with a JSON pointer, and all
 //! errors are reported together.
 
+mod by_name;
 mod closest;
 pub mod dictionary;
 mod entries;
@@ -20,6 +21,7 @@ pub use closest::closest_word;
 pub use dictionary::{Dictionary, FactDefinition, FactType};
 pub use older::OlderForms;
 
+use self::by_name::ByName;
 use crate::calendar::london;
 use crate::code::{Code, FactName};
 
@@ -62,7 +64,7 @@ pub struct FactError {
 
 /// The facts of one question.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Facts(BTreeMap<FactName, FactValue>, BTreeMap<FactName, Doubt>);
+pub struct Facts(ByName<FactValue>, ByName<Doubt>);
 
 /// What is not known about a derived fact. Without a range, a day that it has may be too late.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -74,6 +76,11 @@ pub(crate) struct Doubt {
 }
 
 impl Facts {
+    /// No facts, with room for this many.
+    pub(crate) fn with_capacity(facts: usize) -> Self {
+        Self(ByName::with_capacity(facts), ByName::default())
+    }
+
     /// Reads facts from JSON (names in camel case) and reports all errors.
     pub fn read(
         members: &serde_json::Map<String, Value>,
@@ -121,7 +128,7 @@ impl Facts {
 
     /// Sets a fact; the caller is responsible for its type.
     pub fn insert(&mut self, name: FactName, value: FactValue) {
-        self.0.insert(name, value);
+        self.0.set(name, Some(value));
     }
 
     /// Sets a derived fact, or makes it unknown.
@@ -131,10 +138,8 @@ impl Facts {
         value: Option<FactValue>,
         doubt: Option<Doubt>,
     ) {
-        self.0.remove(name);
-        self.1.remove(name);
-        self.0.extend(value.map(|value| (name.clone(), value)));
-        self.1.extend(doubt.map(|doubt| (name.clone(), doubt)));
+        self.0.set(name.clone(), value);
+        self.1.set(name.clone(), doubt);
     }
 
     /// What is in doubt about a derived fact.
@@ -154,7 +159,7 @@ impl Facts {
 
     /// Whether nothing is known about it.
     pub fn is_absent(&self, name: &str) -> bool {
-        !self.0.contains_key(name)
+        self.0.get(name).is_none()
     }
 
     /// The day, or the day of the moment.
@@ -202,7 +207,9 @@ impl Facts {
 
 impl FromIterator<(FactName, FactValue)> for Facts {
     fn from_iter<I: IntoIterator<Item = (FactName, FactValue)>>(facts: I) -> Self {
-        Self(facts.into_iter().collect(), BTreeMap::new())
+        let mut all = Self::default();
+        facts.into_iter().for_each(|(name, value)| all.insert(name, value));
+        all
     }
 }
 

@@ -48,7 +48,7 @@ fn read(
     let suggestions = Cell::new(suggestions);
     let mut reader =
         Reader { dictionary, forms: None, suggestions: &suggestions, errors: Vec::new() };
-    let mut facts = Facts::default();
+    let mut facts = Facts::with_capacity(members.len());
     let mut told = Vec::new();
     for (wire, value) in members {
         let at = At::Fact(wire);
@@ -232,7 +232,7 @@ impl<'a> Reader<'a> {
         }
         match value {
             Value::Bool(answer) => Some(FactValue::Boolean(*answer)),
-            Value::String(text) => match Code::new(text.clone()) {
+            Value::String(text) => match text.parse() {
                 Ok(code) => Some(FactValue::Code(code)),
                 Err(_) => self.text(at, text),
             },
@@ -246,7 +246,7 @@ impl<'a> Reader<'a> {
     }
 
     fn code(&mut self, at: &At<'_>, value: &Value, list: Option<&Code>) -> Option<Code> {
-        let Some(code) = value.as_str().and_then(|text| Code::new(text).ok()) else {
+        let Some(code) = value.as_str().and_then(|text| text.parse::<Code>().ok()) else {
             self.wrong(at, "a code in snake case");
             return None;
         };

@@ -6,6 +6,7 @@
 
 mod item;
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use schemars::JsonSchema;
@@ -123,18 +124,23 @@ pub struct Returns {
 impl Checklist {
     /// The missing entries, in the order of the clause; coded rules can use it too.
     pub fn missing(&self, context: &Context<'_>) -> Vec<String> {
-        names_of(&self.missing_items(context))
+        names_of(&self.missing_items(&self.wanted(context), context))
     }
 
-    fn missing_items(&self, context: &Context<'_>) -> Vec<Item> {
-        self.wanted(context)
-            .into_iter()
-            .filter(|item| !item.there(context, self))
+    fn missing_items<'a>(
+        &self,
+        wanted: &'a [Cow<'_, Item>],
+        context: &Context<'_>,
+    ) -> Vec<&'a Item> {
+        wanted
+            .iter()
+            .map(AsRef::as_ref)
+            .filter(|item: &&Item| !item.there(context, self))
             .filter(|item| !self.waived.as_ref().is_some_and(|waived| waived.covers(context, item)))
             .collect()
     }
 
-    fn wanted(&self, context: &Context<'_>) -> Vec<Item> {
+    fn wanted(&self, context: &Context<'_>) -> Vec<Cow<'_, Item>> {
         let by = self.required_by.as_ref().and_then(|by| by.lists.get(context.code(&by.fact)?));
         let from =
             self.required_from.iter().flat_map(|fact| context.entries(fact)).filter_map(|item| {
@@ -146,8 +152,8 @@ impl Checklist {
         self.required
             .iter()
             .chain(by.into_iter().flatten())
-            .cloned()
-            .chain(from.map(|code| Item::Code(code.clone())))
+            .map(Cow::Borrowed)
+            .chain(from.map(|code| Cow::Owned(Item::Code(code.clone()))))
             .filter(|item| item.wanted(context))
             .collect()
     }
@@ -172,7 +178,7 @@ impl Rule {
 impl Works for Checklist {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let wanted = self.wanted(context);
-        let lacking = self.missing_items(context);
+        let lacking = self.missing_items(&wanted, context);
         let missing = names_of(&lacking);
         let optional: Vec<String> = self
             .optional
@@ -199,7 +205,6 @@ impl Works for Checklist {
         give(answer, &it.error, error.map(|code| code.as_str()));
         if let (false, Some(flag)) = (missing.is_empty(), &self.flag) {
             let vocabulary = context.policy().dictionary().vocabulary();
-            let answers = self.answers();
             let mut finding = context.finding(rule, flag, self.effect, |label| {
                 let list: Vec<_> = lacking.iter().map(|item| item.label(vocabulary)).collect();
                 // A label is a heading without a full stop; a sentence from the rulebook has one.
@@ -207,9 +212,10 @@ impl Works for Checklist {
             });
             finding.evidence.insert("missing".into(), missing.into());
             // Without any of the lists it is uncertain whether these are missing.
-            let mut lists = self.given.iter().chain(&answers);
+            let is_absent = |fact: &FactName| context.facts().is_absent(fact.as_str());
             if let Some(list) = self.given.first()
-                && lists.all(|fact| context.facts().is_absent(fact.as_str()))
+                && self.given.iter().all(is_absent)
+                && self.answers().iter().all(is_absent)
             {
                 context.unsettled(&mut finding, std::slice::from_ref(list));
             }
@@ -237,7 +243,7 @@ impl Works for Checklist {
         self.items()
             .filter(|item| !matches!(item, Item::Detailed(DetailedItem { met_when: Some(_), .. })))
             .flat_map(Item::codes)
-            .filter_map(|code| FactName::new(code.as_str()).ok())
+            .filter_map(|code| code.as_str().parse().ok())
             .collect()
     }
 

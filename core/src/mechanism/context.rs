@@ -274,8 +274,8 @@ impl<'a> Context<'a> {
         effect: Effect,
         message: impl FnOnce(&str) -> String,
     ) -> Finding {
-        let label = self.policy.dictionary().vocabulary().label(code);
-        let text = rule.message.clone().unwrap_or_else(|| message(&label));
+        let label = || self.policy.dictionary().vocabulary().label(code);
+        let text = rule.message.clone().unwrap_or_else(|| message(&label()));
         let mut finding = Finding::new(code.clone(), effect, text);
         finding.severity = rule.severity;
         finding.responsible_role = rule.responsible.clone();

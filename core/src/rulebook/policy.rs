@@ -213,16 +213,15 @@ impl Policy {
         &self,
         capabilities: [Capability; N],
     ) -> Vec<(&Rule, [bool; N])> {
-        let mut belongs: BTreeMap<usize, [bool; N]> = BTreeMap::new();
-        for (at, capability) in capabilities.iter().enumerate() {
-            for index in self.by_capability.get(capability).into_iter().flatten() {
-                let own = belongs.entry(*index).or_insert([false; N]);
-                own.iter_mut().skip(at).take(1).for_each(|it| *it = true);
-            }
-        }
-        belongs
-            .into_iter()
-            .filter_map(|(index, belongs)| Some((self.rulebook.rules.get(index)?, belongs)))
+        // The indices of a capability are in order.
+        let mut own =
+            capabilities.map(|it| self.by_capability.get(&it).into_iter().flatten().peekable());
+        let rules = self.rulebook.rules.iter().enumerate();
+        rules
+            .map(|(index, rule)| {
+                (rule, own.each_mut().map(|own| own.next_if_eq(&&index).is_some()))
+            })
+            .filter(|(_, belongs)| belongs.contains(&true))
             .collect()
     }
 

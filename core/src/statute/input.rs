@@ -1,15 +1,15 @@
 //! The facts of a question as the statutory rules read them, and which regulations apply to the child.
 
-use std::collections::BTreeSet;
-use std::sync::LazyLock;
-
 use chrono::NaiveDate;
 
 use super::reviews::Reviews;
 use super::{adoption, approvals, connected, editions, pathway, plan, proceedings};
 use crate::care::ADULT_AGE;
-use crate::code::{Code, FactName};
+use crate::code::FactName;
 use crate::facts::{FactValue, Facts};
+
+/// The rules read fewer facts than this about most children.
+const USUAL_FACTS: usize = 24;
 
 /// Facts that the rules read as they were sent.
 const AS_SENT: [&str; 7] = [
@@ -109,7 +109,8 @@ pub(super) fn reads(fact: &str) -> bool {
 
 /// The facts for the statutory rules.
 pub(super) fn derive(sent: &Facts, as_of: NaiveDate) -> (Facts, Quiet) {
-    let mut input = Input { sent, as_of, derived: Facts::default(), quiet: Quiet::default() };
+    let derived = Facts::with_capacity(USUAL_FACTS);
+    let mut input = Input { sent, as_of, derived, quiet: Quiet::default() };
     if input.is_adult() {
         return (input.derived, input.quiet);
     }
@@ -200,43 +201,37 @@ impl Input<'_> {
         bounds.any(|code| code.as_str() == name)
     }
 
-    pub(super) fn set(&mut self, name: &str, value: FactValue) {
-        // Shared, because most of these are set for every child.
-        static NAMES: LazyLock<BTreeSet<FactName>> = LazyLock::new(|| {
-            let own = super::on(NaiveDate::MAX).into_iter().flat_map(|it| it.rulebook.facts.keys());
-            let shared = AS_SENT.iter().chain(SOURCES);
-            shared.filter_map(|name| FactName::new(*name).ok()).chain(own.cloned()).collect()
-        });
-        debug_assert!(NAMES.contains(name), "{name} is not a fact of the law");
-        if let Some(name) = NAMES.get(name) {
-            self.derived.insert(name.clone(), value);
-        }
+    pub(super) fn set(&mut self, name: &'static str, value: FactValue) {
+        let is_own =
+            || super::on(self.as_of).is_some_and(|it| it.rulebook.facts.contains_key(name));
+        debug_assert!(reads(name) || is_own(), "{name} is not a fact of the law");
+        self.derived.insert(FactName::known(name), value);
     }
 
-    pub(super) fn copy(&mut self, name: &str) {
+    pub(super) fn copy(&mut self, name: &'static str) {
         if let Some(value) = self.sent.get(name) {
             self.set(name, value.clone());
         }
     }
 
-    pub(super) fn set_yes(&mut self, name: &str) {
+    pub(super) fn set_yes(&mut self, name: &'static str) {
         self.set(name, FactValue::Boolean(true));
     }
 
-    pub(super) fn set_day(&mut self, name: &str, day: NaiveDate) {
+    pub(super) fn set_day(&mut self, name: &'static str, day: NaiveDate) {
         self.set(name, FactValue::Date(day));
     }
 
     /// Sets a day whose true date may be earlier.
-    pub(super) fn set_bound(&mut self, name: &str, day: NaiveDate) {
+    pub(super) fn set_bound(&mut self, name: &'static str, day: NaiveDate) {
         self.set_day(name, day);
         let mut bounds = self.derived.list("lower_bounds").to_vec();
-        bounds.extend(Code::new(name).ok().map(FactValue::Code));
+        bounds.push(FactValue::Code(FactName::known(name).to_code()));
         self.set("lower_bounds", FactValue::List(bounds));
     }
 
     /// Sets the first day of a clock.
-    pub(super) fn set_start(&mut self, name: &str, day: NaiveDate, is_bound: bool) {
+    pub(super) fn set_start(&mut self, name: &'static str, day: NaiveDate, is_bound: bool) {
         if is_bound { self.set_bound(name, day) } else { self.set_day(name, day) }
     }
 
@@ -246,7 +241,12 @@ impl Input<'_> {
     }
 
     /// Adds the list of conditions that are met for a step, if it has been taken or the list shows that it is proposed.
-    pub(super) fn add_conditions(&mut self, clause: &'static str, name: &str, is_taken: bool) {
+    pub(super) fn add_conditions(
+        &mut self,
+        clause: &'static str,
+        name: &'static str,
+        is_taken: bool,
+    ) {
         match (self.sent.is_absent(name), is_taken) {
             (true, false) => return,
             (true, true) => self.withhold(clause),
@@ -259,7 +259,7 @@ impl Input<'_> {
         }
     }
 
-    pub(super) fn set_known(&mut self, name: &str, known: Known) {
+    pub(super) fn set_known(&mut self, name: &'static str, known: Known) {
         match known {
             Known::Day(day) => self.set_day(name, day),
             Known::None => self.set(name, FactValue::None),

@@ -124,7 +124,7 @@ impl Reviews {
     }
 
     /// Adds the first review of a series, and `reviews` if the records show that there has been none at all.
-    pub(super) fn add_first(&self, input: &mut Input<'_>, name: &str, first: Known) {
+    pub(super) fn add_first(&self, input: &mut Input<'_>, name: &'static str, first: Known) {
         input.set_known(name, first);
         if first == Known::None && self.held.is_empty() {
             input.set("reviews", FactValue::List(Vec::new()));

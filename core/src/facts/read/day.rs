@@ -6,10 +6,9 @@ use serde_json::Value;
 use crate::calendar::london;
 
 pub(super) fn date(value: &Value) -> Option<NaiveDate> {
-    let text = value.as_str()?;
-    london::fits(text, "0000-00-00")
-        .then(|| NaiveDate::parse_from_str(text, "%Y-%m-%d").ok())
-        .flatten()
+    let text = value.as_str().filter(|text| london::fits(text, "0000-00-00"))?;
+    let (year, month, day) = (text.get(..4)?, text.get(5..7)?, text.get(8..)?);
+    NaiveDate::from_ymd_opt(year.parse().ok()?, month.parse().ok()?, day.parse().ok()?)
 }
 
 /// A month, or the month of a day, as its first day.

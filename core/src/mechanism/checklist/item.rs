@@ -1,5 +1,7 @@
 //! An entry of a checklist: when it is required, when it is present, and its name if it is missing.
 
+use std::borrow::Borrow;
+
 use schemars::JsonSchema;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize};
@@ -152,12 +154,12 @@ fn join(words: impl Iterator<Item = String>, by: &str) -> String {
     words.collect::<Vec<_>>().join(by)
 }
 
-pub(super) fn names_of(items: &[Item]) -> Vec<String> {
-    items.iter().map(Item::name).collect()
+pub(super) fn names_of(items: &[impl Borrow<Item>]) -> Vec<String> {
+    items.iter().map(|item| item.borrow().name()).collect()
 }
 
 /// The missing entries of each author, in their order.
-pub(super) fn by_author(lacking: &[Item]) -> Vec<(&Code, Vec<String>)> {
+pub(super) fn by_author<'a>(lacking: &[&'a Item]) -> Vec<(&'a Code, Vec<String>)> {
     let mut owed: Vec<(&Code, Vec<String>)> = Vec::new();
     for item in lacking {
         let Item::Detailed(DetailedItem { by: Some(role), .. }) = item else {

@@ -380,8 +380,8 @@ impl<'a> Checker<'a> {
 
     /// Reports a code that a fact cannot have.
     pub fn not_of_fact(&mut self, fact: &FactName, code: &Code) {
-        let known = self.dictionary.iter().find(|(name, _)| *name == fact);
-        let codes = known.map(|(name, it)| self.codes_of(&Typed::new(name.as_str(), &it.kind)));
+        let known = self.dictionary.get(fact.as_str());
+        let codes = known.map(|it| self.codes_of(&Typed::new(fact.as_str(), &it.kind)));
         let Codes { lists, mut names, .. } = codes.unwrap_or_default();
         names.extend(lists.iter().flat_map(|list| self.codes(list)));
         self.unknown(code, &format!("a value of {fact}"), &names, "");
