@@ -9,6 +9,7 @@ mod follow_ups;
 mod inferred;
 mod last_day;
 mod one_rule;
+mod prepared;
 mod survey;
 mod unknown;
 
@@ -16,11 +17,10 @@ use std::borrow::{Borrow, Cow};
 
 use compose::compose;
 pub(crate) use last_day::{REVIEWS_KNOWN_TO, inherit, is_read_for_limits};
-use one_rule::{answer, not_applicable};
+use prepared::{Asked, Prepared};
 pub use survey::{Applying, Survey};
 
 use crate::code::ClauseId;
-use crate::derived::Deriving;
 use crate::evaluation::{Answer, Capability, ClauseAnswer, Question};
 use crate::mechanism::Coded;
 use crate::rulebook::{ClauseKind, Creates, Policy, Rule};
@@ -33,6 +33,15 @@ pub trait CodedRules {
         rule: &Coded,
         questions: &[&Question],
     ) -> Result<Vec<ClauseAnswer>, EvaluationError>;
+
+    /// The same for several rules, in their order. The evaluator asks for all rules at once.
+    fn answer_all(
+        &self,
+        rules: &[&Coded],
+        questions: &[&Question],
+    ) -> Result<Vec<Vec<ClauseAnswer>>, EvaluationError> {
+        rules.iter().map(|rule| self.answer(rule, questions)).collect()
+    }
 }
 
 /// For policies without coded rules: every coded rule is an error.
@@ -126,59 +135,57 @@ pub fn evaluate_several<const N: usize>(
     coded: &dyn CodedRules,
 ) -> Result<Vec<[Answer; N]>, EvaluationError> {
     let questions: Vec<&Question> = questions.iter().map(Borrow::borrow).collect();
-    let parts = parts(policy, wanted, &questions, coded)?;
-    Ok(questions
-        .into_iter()
-        .zip(parts)
-        .map(|(question, parts)| {
-            let mut wanted = wanted.into_iter();
-            parts.map(|parts| {
-                let (capability, extent) = wanted.next().unzip();
-                let extent = extent.unwrap_or(Extent::Whole);
-                compose(policy, capability, question, parts, extent)
-            })
-        })
-        .collect())
+    let mut answers = Vec::with_capacity(questions.len());
+    with_parts(policy, wanted, &questions, coded, |question, parts| {
+        let mut wanted = wanted.into_iter();
+        answers.push(parts.map(|parts| {
+            let (capability, extent) = wanted.next().unzip();
+            compose(policy, capability, question, parts, extent.unwrap_or(Extent::Whole))
+        }));
+    })?;
+    Ok(answers)
 }
 
-/// The answers of the rules of each capability to each question, before they are combined.
-pub(crate) fn parts<'a, const N: usize>(
+/// Passes on each question with the answers of the rules of each capability, before they are combined.
+pub(crate) fn with_parts<'a, const N: usize>(
     policy: &'a Policy,
     wanted: [(Capability, Extent); N],
     questions: &[&Question],
     coded: &dyn CodedRules,
-) -> Result<Vec<[Vec<Part<'a>>; N]>, EvaluationError> {
+    mut take: impl FnMut(&Question, [Vec<Part<'a>>; N]),
+) -> Result<(), EvaluationError> {
     let rules = policy.rules_of_several(wanted.map(|(capability, _)| capability));
-    let run_once: Vec<&Rule> = rules.iter().map(|(rule, _)| *rule).collect();
-    let parts = run(policy, &run_once, questions, coded, Asked::Capability)?;
-    let belongs = |at: usize, capability: usize| {
-        rules.get(at).and_then(|(_, belongs)| belongs.get(capability)).copied().unwrap_or_default()
-    };
-    Ok(parts
-        .into_iter()
-        .map(|mut parts| {
-            std::array::from_fn(|capability| {
-                let findings_alone =
-                    wanted.get(capability).is_some_and(|(_, extent)| *extent == Extent::Findings);
-                let mut own = Vec::with_capacity(parts.len());
-                for (at, part) in &mut parts {
-                    if !belongs(*at, capability) {
-                        continue;
-                    }
-                    let again = (capability + 1..N).any(|later| belongs(*at, later));
-                    own.extend(match (again, findings_alone) {
-                        (true, true) => part.as_ref().map(Part::findings_alone),
-                        (true, false) => part.clone(),
-                        (false, _) => part.take(),
-                    });
-                }
-                if wanted.get(capability).is_some_and(|(it, _)| *it == Capability::Exceptions) {
-                    own.retain(|part| !part.drift_has_ended);
-                }
-                own
-            })
-        })
-        .collect())
+    let prepared = Prepared::all(policy, rules.iter().map(|(rule, _)| *rule), questions, coded)?;
+    for mut question in prepared {
+        let mut parts: [Vec<Part<'a>>; N] =
+            std::array::from_fn(|_| Vec::with_capacity(rules.len()));
+        for (rule, belongs) in &rules {
+            let asking = || wanted.iter().zip(belongs).filter(|(_, belongs)| **belongs);
+            let asked = match asking().all(|((_, extent), _)| *extent == Extent::Findings) {
+                true => Asked::Findings,
+                false => Asked::Capability,
+            };
+            let Some(part) = question.run(policy, rule, asked)? else { continue };
+            let has_ended = part.drift_has_ended;
+            let mut own = (parts.iter_mut().zip(wanted).zip(belongs))
+                .filter(|((_, (it, _)), belongs)| {
+                    **belongs && !(has_ended && *it == Capability::Exceptions)
+                })
+                .map(|((parts, (_, extent)), _)| (parts, extent));
+            // The last one gets the part itself.
+            let Some((last, _)) = own.next_back() else { continue };
+            for (parts, extent) in own {
+                parts.push(if extent == Extent::Findings {
+                    part.findings_alone()
+                } else {
+                    part.clone()
+                });
+            }
+            last.push(part);
+        }
+        take(&question.facts.question, parts);
+    }
+    Ok(())
 }
 
 /// The answer of one rule to one question.
@@ -222,9 +229,7 @@ pub fn evaluate_clause(
         return Err(EvaluationError::NotARule);
     }
     let rules: Vec<&Rule> = policy.rules_of(clause).collect();
-    let mut parts = run(policy, &rules, &[question], coded, Asked::Clause)?;
-    let parts = parts.pop().unwrap_or_default();
-    let mut parts: Vec<Part<'_>> = parts.into_iter().filter_map(|(_, part)| part).collect();
+    let mut parts = Prepared::run_one(policy, &rules, question, coded, Asked::Clause)?;
     for part in &mut parts {
         part.said.findings.retain(|finding| finding.clauses.contains(clause));
         for finding in &mut part.said.findings {
@@ -234,79 +239,4 @@ pub fn evaluate_clause(
     }
     let capability = entry.capability();
     Ok(compose(policy, capability, question, parts, Extent::Whole))
-}
-
-/// Whether a question is for a capability or for a clause: a rule may concern only some of the questions to its
-/// capability.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Asked {
-    Capability,
-    Clause,
-}
-
-/// The answers of rules to one question, each with the index of its rule.
-type Parts<'a> = Vec<(usize, Option<Part<'a>>)>;
-
-fn run<'a>(
-    policy: &'a Policy,
-    rules: &[&'a Rule],
-    questions: &[&Question],
-    coded: &dyn CodedRules,
-    asked: Asked,
-) -> Result<Vec<Parts<'a>>, EvaluationError> {
-    let mut parts: Vec<Parts<'a>> =
-        questions.iter().map(|_| Vec::with_capacity(rules.len())).collect();
-    let mut questions: Vec<Deriving<'_>> =
-        questions.iter().map(|question| Deriving::new(Cow::Borrowed(*question))).collect();
-    for (at, rule) in rules.iter().enumerate() {
-        questions.iter_mut().for_each(|question| question.add(policy, &rule.plan.to_run));
-        let by_code = match rule.rule.coded() {
-            Some(coded_rule) => {
-                let questions: Vec<&Question> = questions.iter().map(|it| &*it.question).collect();
-                let answers = coded.answer(coded_rule, &questions)?;
-                if answers.len() != questions.len() {
-                    return Err(EvaluationError::Failed {
-                        rule: coded_rule.name.to_string(),
-                        reason: "it returned a different number of answers than questions".into(),
-                    });
-                }
-                Some(answers)
-            }
-            None => None,
-        };
-        let mut by_code = by_code.into_iter().flatten();
-        for (question, parts) in questions.iter_mut().zip(&mut parts) {
-            let given = by_code.next();
-            let context = question.context(policy);
-            let concerned = rule.concerns.as_ref().is_none_or(|it| it.holds(&context));
-            if concerned || asked == Asked::Clause {
-                let applies = rule.applies(&context);
-                if applies != Some(false) {
-                    question.add(policy, &rule.plan.all);
-                }
-                let context = question.context(policy);
-                let mut said = match applies {
-                    Some(false) => not_applicable(&context, rule),
-                    _ => answer(&context, rule, given)?,
-                };
-                if applies.is_none() {
-                    unknown::may_not_apply(&context, rule, &mut said);
-                }
-                let limit = if said.findings.is_empty() { None } else { policy.limit(rule) };
-                certainty::settle(policy, rule, limit, &question.question, &mut said);
-                let drift_has_ended = limit.is_some_and(|it| it.drift_has_ended(rule, &context));
-                let clauses = Cow::Borrowed(rule.clauses.as_slice());
-                let creates = rule.creates.as_ref().filter(|creates| {
-                    applies == Some(true)
-                        && creates.when.as_ref().is_none_or(|when| when.holds(&context))
-                });
-                let (applies, is_sure) = (applies != Some(false), applies == Some(true));
-                parts.push((
-                    at,
-                    Some(Part { clauses, said, rule, applies, is_sure, creates, drift_has_ended }),
-                ));
-            }
-        }
-    }
-    Ok(parts)
 }

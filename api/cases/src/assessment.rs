@@ -20,8 +20,8 @@ impl Assessment {
     #[must_use]
     pub fn of(answers: &[&Answer]) -> Self {
         let mut by_clause = Map::new();
-        for (clause, mut results) in answers.iter().flat_map(|answer| answer.results_by_clause()) {
-            results.retain(|_, value| !value.is_null());
+        let known = |answer: &&Answer| answer.results_by_clause_if(|value| !value.is_null());
+        for (clause, results) in answers.iter().flat_map(known) {
             if results.is_empty() {
                 continue;
             }

@@ -60,17 +60,30 @@ impl Answer {
     /// The results of each clause.
     #[must_use]
     pub fn results_by_clause(&self) -> BTreeMap<ClauseId, Map<String, Value>> {
+        self.results_by_clause_if(|_| true)
+    }
+
+    /// The same with only the values that pass a test.
+    #[must_use]
+    pub fn results_by_clause_if(
+        &self,
+        is_wanted: impl Fn(&Value) -> bool,
+    ) -> BTreeMap<ClauseId, Map<String, Value>> {
         let mut by_clause: BTreeMap<ClauseId, Map<String, Value>> = BTreeMap::new();
         if let Some(Value::Object(clauses)) = self.results.get("byClause") {
             for (id, results) in clauses {
-                if let (Ok(id), Value::Object(results)) = (ClauseId::new(id.clone()), results) {
-                    by_clause.insert(id, results.clone());
+                if let (Ok(id), Value::Object(results)) = (id.parse(), results) {
+                    let wanted = results.iter().filter(|(_, value)| is_wanted(value));
+                    by_clause
+                        .insert(id, wanted.map(|(name, it)| (name.clone(), it.clone())).collect());
                 }
             }
             return by_clause;
         }
         for (name, clauses) in &self.because {
-            let Some(value) = self.results.get(name) else { continue };
+            let Some(value) = self.results.get(name).filter(|value| is_wanted(value)) else {
+                continue;
+            };
             for id in clauses {
                 by_clause.entry(id.clone()).or_default().insert(name.clone(), value.clone());
             }

@@ -1,12 +1,13 @@
 //! Combines the answers of several rules into one.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet};
 
+use serde_json::map::Entry;
 use serde_json::{Map, Value};
 
 use super::follow_ups::Created;
 use super::{Extent, Part, inferred};
-use crate::code::{ClauseId, camel};
+use crate::code::{ClauseId, FactName};
 use crate::contract::Output;
 use crate::evaluation::{Answer, Capability, Question};
 use crate::mechanism::Combined;
@@ -26,28 +27,20 @@ pub(super) fn compose(
     if extent != Extent::Findings {
         parts.iter_mut().for_each(|part| add_due_on(&mut part.said.results));
     }
-    let by_clause = match extent {
-        Extent::Whole => by_clause(&parts, |_| true),
-        Extent::Judgement => {
-            let shared = given_more_than_once(&parts);
-            by_clause(&parts, |name| shared.contains(name))
-        }
-        Extent::Findings => None,
-    };
+    let by_clause = whole.then(|| by_clause(&parts, |_| true)).flatten();
     let created = (whole && policy.states_follow_ups()).then(|| Created::by(&parts));
-    let mut results: Map<String, Value> = Map::new();
-    let mut because: BTreeMap<String, Vec<ClauseId>> = BTreeMap::new();
-    let mut conflicts: BTreeSet<String> = BTreeSet::new();
-    let mut findings = Vec::new();
     let doubts =
         |part: &Part<'_>| part.applies && part.said.results.get(QUORATE) == Some(&Value::Null);
     let is_quorum_in_doubt = parts.iter().any(doubts);
-    for Part { clauses, said, .. } in parts {
-        findings.extend(said.findings);
-        if extent == Extent::Findings {
-            continue;
-        }
-        for (name, value) in said.results {
+    let findings = parts.iter_mut().flat_map(|part| part.said.findings.drain(..)).collect();
+    if extent == Extent::Findings {
+        parts.clear();
+    }
+    let mut results = Map::with_capacity(parts.iter().map(|part| part.said.results.len()).sum());
+    let mut because: BTreeMap<String, Vec<ClauseId>> = BTreeMap::new();
+    let mut conflicts: BTreeSet<String> = BTreeSet::new();
+    for Part { clauses, said, .. } in &parts {
+        for (name, value) in &said.results {
             if whole {
                 let cited = because.entry(name.clone()).or_default();
                 for clause in clauses.iter() {
@@ -56,13 +49,13 @@ pub(super) fn compose(
                     }
                 }
             }
-            match results.get_mut(&name) {
-                None => {
-                    results.insert(name, value);
+            match results.entry(name) {
+                Entry::Vacant(new) => {
+                    new.insert(value.clone());
                 }
-                Some(known) => {
-                    if !merge(policy, &name, known, value) {
-                        conflicts.insert(name);
+                Entry::Occupied(mut known) => {
+                    if !merge(policy, name, known.get_mut(), value.clone()) {
+                        conflicts.insert(name.clone());
                     }
                 }
             }
@@ -77,9 +70,9 @@ pub(super) fn compose(
     {
         *quorate = Value::Null;
     }
-    let by_clause = match by_clause {
-        Some(by_clause) if !whole => only(&conflicts, by_clause),
-        by_clause => by_clause,
+    let by_clause = match whole || conflicts.is_empty() {
+        true => by_clause,
+        false => self::by_clause(&parts, |name| conflicts.contains(name)),
     };
     if let Some(by_clause) = by_clause {
         results.insert("byClause".into(), Value::Object(by_clause));
@@ -109,16 +102,13 @@ pub(super) fn compose(
 /// Findings have the last day in time under `dueOn`. Results that have it under `due` or `dueDate` get `dueOn` too,
 /// unless that `due` is a yes or no.
 fn add_due_on(results: &mut Map<String, Value>) {
-    let due = OLDER_NAMES_OF_DUE_ON.iter().find_map(|name| results.get(&camel(name)).cloned());
+    let due = OLDER_NAMES_OF_DUE_ON.iter().find_map(|name| {
+        let name = FactName::known(name);
+        results.iter().find(|(own, _)| name.is_camel(own)).map(|(_, value)| value.clone())
+    });
     if let Some(due) = due.filter(|due| !due.is_boolean() && !results.contains_key("dueOn")) {
         results.insert("dueOn".into(), due);
     }
-}
-
-fn given_more_than_once<'a>(parts: &'a [Part<'_>]) -> HashSet<&'a str> {
-    let mut known: HashSet<&str> = HashSet::new();
-    let names = parts.iter().flat_map(|part| part.said.results.keys());
-    names.map(String::as_str).filter(|name| !known.insert(name)).collect()
 }
 
 /// The results with the wanted names by clause; `None` if no more than one clause has results.
@@ -145,20 +135,6 @@ fn by_clause(parts: &[Part<'_>], wanted: impl Fn(&str) -> bool) -> Option<Map<St
             }
         }
     }
-    Some(by_clause)
-}
-
-/// The results by clause that have one of these names; `None` if there are none.
-fn only(names: &BTreeSet<String>, mut by_clause: Map<String, Value>) -> Option<Map<String, Value>> {
-    if names.is_empty() {
-        return None;
-    }
-    by_clause.retain(|_, own| {
-        if let Value::Object(own) = own {
-            own.retain(|name, _| names.contains(name));
-        }
-        own.as_object().is_some_and(|own| !own.is_empty())
-    });
     Some(by_clause)
 }
 

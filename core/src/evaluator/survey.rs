@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use chrono::NaiveDate;
 use serde_json::Value;
 
-use super::{Asked, CodedRules, EvaluationError, Part, run};
+use super::{Asked, CodedRules, EvaluationError, Part, Prepared};
 use crate::code::{ClauseId, FactName};
 use crate::evaluation::{Capability, Certainty, ClauseAnswer, Question};
 use crate::mechanism::{Coded, Context, Mechanism};
@@ -60,9 +60,9 @@ impl Survey {
     /// `for_each` if there is an entry. A coded rule applies if its conditions hold; its code is not called.
     pub fn of(&self, question: &Question) -> Result<Applying, EvaluationError> {
         let rules = self.0.rules_about_children();
-        let parts = run(&self.0, &rules, &[question], &WithoutCode, Asked::Capability)?;
+        let parts = Prepared::run_one(&self.0, &rules, question, &WithoutCode, Asked::Capability)?;
         let mut applying = Applying::new();
-        for part in parts.into_iter().flatten().filter_map(|(_, part)| part) {
+        for part in parts {
             if let Some(days) = days_to_meet(&part, self.has_entry(part.rule, question)) {
                 for clause in part.clauses.iter() {
                     applying.entry(clause.clone()).or_default().extend(&days);

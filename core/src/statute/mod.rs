@@ -23,7 +23,7 @@ use serde_json::{Map, Value};
 
 use crate::code::FactName;
 use crate::evaluation::{Answer, Capability, Question};
-use crate::evaluator::{Extent, NoCodedRules, parts};
+use crate::evaluator::{Extent, NoCodedRules, with_parts};
 use crate::facts::Facts;
 use crate::rulebook::{CouncilPolicy, Policy};
 
@@ -91,8 +91,9 @@ pub fn beside<const N: usize>(
     let mut settled = Question { as_of: question.as_of, facts };
     crate::evaluator::inherit(&question.facts, &mut settled.facts);
     // None of its rules is coded, so this cannot fail.
-    let parts = parts(law, wanted, &[&settled], &NoCodedRules);
-    let Some(parts) = parts.ok().and_then(|mut parts| parts.pop()) else {
+    let mut found = None;
+    let ran = with_parts(law, wanted, &[&settled], &NoCodedRules, |_, parts| found = Some(parts));
+    let (Ok(()), Some(parts)) = (ran, found) else {
         return;
     };
     for (((capability, extent), answer), parts) in wanted.into_iter().zip(answers).zip(parts) {

@@ -5,6 +5,7 @@ mod accepted_forms;
 mod calendar_rules;
 mod calendar_words;
 mod clocks;
+mod coded;
 mod conditions;
 mod contract;
 mod counts;

@@ -15,7 +15,8 @@ pub use line::{Child, Judged};
 
 use crate::plugins::Councils;
 
-const MAX_BATCH_LINES: usize = 200;
+/// The facts and answers of a batch fit in the cache of one core.
+const MAX_BATCH_LINES: usize = 64;
 /// Number of batches that can wait before and after each worker.
 const MAX_QUEUED_BATCHES: usize = 2;
 const MAX_LINE_BYTES: u64 = 1 << 20;

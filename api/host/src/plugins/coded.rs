@@ -58,23 +58,53 @@ impl Code<'_> {
         })
     }
 
-    /// Calls a rule of the library with the questions that it applies to.
+    /// The answers of each rule to each question. The library gets only the questions to which a rule applies.
     fn ask(
         &self,
+        rules: &[&Coded],
+        questions: &[&Question],
+    ) -> Result<Vec<Vec<ClauseAnswer>>, EvaluateError> {
+        let handle = self.council.handle().ok_or(EvaluateError::ServerFault)?;
+        let mut answers = vec![vec![ClauseAnswer::default(); questions.len()]; rules.len()];
+        let (mut requests, mut places) = (Vec::new(), Vec::new());
+        for (coded, answers) in rules.iter().zip(&mut answers) {
+            let rule = self.rule(coded).ok_or(EvaluateError::ServerFault)?;
+            let (wanted, questions) = self.questions_for(rule, coded, questions);
+            if !wanted.is_empty() {
+                let (expected, clauses) = (wanted.len(), rule.clauses.clone());
+                let read = move |bytes: Vec<u8>| read_replies(&bytes, expected, &clauses);
+                requests.push((self.request(coded, questions)?, read));
+                places.push((answers, wanted));
+            }
+        }
+        if requests.is_empty() {
+            return Ok(answers);
+        }
+        let replies = handle.call(operation::CODED, requests)?;
+        for ((answers, wanted), replies) in places.into_iter().zip(replies) {
+            for (index, reply) in wanted.into_iter().zip(replies) {
+                if let Some(answer) = answers.get_mut(index) {
+                    *answer = reply;
+                }
+            }
+        }
+        Ok(answers)
+    }
+
+    /// The places of the questions to which a rule applies, and these questions with the facts that it reads.
+    fn questions_for(
+        &self,
+        rule: &Rule,
         coded: &Coded,
         questions: &[&Question],
-    ) -> Result<Vec<ClauseAnswer>, EvaluateError> {
-        let (Some(handle), Some(rule)) = (self.council.handle(), self.rule(coded)) else {
-            return Err(EvaluateError::ServerFault);
-        };
+    ) -> (Vec<usize>, Vec<CodedQuestion>) {
         let applies = |question: &Question| {
             let context = Context::new(self.policy, question.as_of, &question.facts);
             let concerned =
                 self.one_clause || rule.concerns.as_ref().is_none_or(|it| it.holds(&context));
             concerned && rule.applies(&context) != Some(false)
         };
-        let mut answers = vec![ClauseAnswer::default(); questions.len()];
-        let (wanted, questions): (Vec<usize>, Vec<CodedQuestion>) = questions
+        questions
             .iter()
             .enumerate()
             .filter(|(_, question)| applies(question))
@@ -82,10 +112,14 @@ impl Code<'_> {
                 let facts = self.policy.facts_for(coded, &question.facts).to_json();
                 (index, CodedQuestion { as_of: question.as_of, facts })
             })
-            .unzip();
-        if wanted.is_empty() {
-            return Ok(answers);
-        }
+            .unzip()
+    }
+
+    fn request(
+        &self,
+        coded: &Coded,
+        questions: Vec<CodedQuestion>,
+    ) -> Result<Vec<u8>, EvaluateError> {
         let batch = CodedBatch {
             capability: self.capability_of(coded)?,
             edition: self.policy.rulebook.edition.id.clone(),
@@ -97,17 +131,7 @@ impl Code<'_> {
             tracing::error!(target: LOG_TARGET, rule = %coded.name, bytes = request.len(), "batch too large for the plugin interface");
             return Err(EvaluateError::ServerFault);
         }
-        let expected = wanted.len();
-        let clauses = rule.clauses.clone();
-        let replies = handle.call(operation::CODED, request, move |bytes| {
-            read_replies(&bytes, expected, &clauses)
-        })?;
-        for (index, reply) in wanted.into_iter().zip(replies) {
-            if let Some(answer) = answers.get_mut(index) {
-                *answer = reply;
-            }
-        }
-        Ok(answers)
+        Ok(request)
     }
 
     /// The capability under which the library finds the rule.
@@ -131,10 +155,19 @@ impl CodedRules for Remembering<'_> {
         rule: &Coded,
         questions: &[&Question],
     ) -> Result<Vec<ClauseAnswer>, EvaluationError> {
-        self.code.ask(rule, questions).map_err(|failure| {
+        Ok(self.answer_all(&[rule], questions)?.pop().unwrap_or_default())
+    }
+
+    fn answer_all(
+        &self,
+        rules: &[&Coded],
+        questions: &[&Question],
+    ) -> Result<Vec<Vec<ClauseAnswer>>, EvaluationError> {
+        self.code.ask(rules, questions).map_err(|failure| {
             let reason = failure.to_string();
             self.failure.replace(Some(failure));
-            EvaluationError::Failed { rule: rule.name.to_string(), reason }
+            let names: Vec<&str> = rules.iter().map(|rule| rule.name.as_str()).collect();
+            EvaluationError::Failed { rule: names.join(", "), reason }
         })
     }
 }

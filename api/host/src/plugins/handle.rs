@@ -58,22 +58,22 @@ impl Handle {
         }
     }
 
-    /// Calls an operation and parses its response. Blocks for at most two call budgets.
+    /// Calls an operation with each request and parses its response, until one fails. The plugin's thread gets all of them at once.
+    /// Blocks for at most one call budget more than there are requests.
     ///
     /// Parsing is part of the call, so an invalid response counts as a failure.
     pub fn call<T: Send + 'static>(
         &self,
         operation: u32,
-        request: Vec<u8>,
-        read: impl FnOnce(Vec<u8>) -> Result<T, CallFault> + Send + 'static,
-    ) -> Result<T, EvaluateError> {
+        requests: Vec<(Vec<u8>, impl FnOnce(Vec<u8>) -> Result<T, CallFault> + Send + 'static)>,
+    ) -> Result<Vec<T>, EvaluateError> {
         let restart = match self.breaker.admit(Instant::now()) {
             Admission::Call => false,
             Admission::Restart => true,
             Admission::Refuse => return Err(EvaluateError::PluginFailed),
         };
         let (library, slot) = (self.library, Arc::clone(&self.instance));
-        let answer = self.pool.run(move || {
+        let answer = self.pool.run(requests.len(), move || {
             if restart {
                 // The old instance can contain the cause of the failures. It is kept until the calls that use it have ended.
                 let fresh =
@@ -82,7 +82,8 @@ impl Handle {
                 drop(old);
             }
             let instance = Arc::clone(&lock(&slot));
-            read(instance.call(operation, &request).map_err(CallFault::from)?)
+            let requests = requests.into_iter();
+            requests.map(|(request, read)| read(instance.call(operation, &request)?)).collect()
         });
         self.judge(answer.unwrap_or_else(|error| Err(error.into())))
     }

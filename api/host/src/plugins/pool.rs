@@ -7,8 +7,8 @@
 
 use std::collections::{HashMap, VecDeque};
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::mpsc::{Receiver, RecvTimeoutError, sync_channel};
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::sync::mpsc::{RecvTimeoutError, sync_channel};
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::{Duration, Instant};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -51,15 +51,16 @@ struct Shared {
 struct State {
     queue: VecDeque<Job>,
     idle: usize,
-    /// Start times of the working threads, by number.
-    running: HashMap<u64, Instant>,
+    /// Start times and time budgets of the working threads, by number.
+    running: HashMap<u64, (Instant, Duration)>,
     /// Number of abandoned threads that have not returned.
     lost: usize,
     next: u64,
     closed: bool,
 }
 
-type Job = Box<dyn FnOnce() + Send>;
+/// Work with its time budget.
+type Job = (Duration, Box<dyn FnOnce() + Send>);
 
 impl Default for PoolLimits {
     fn default() -> Self {
@@ -74,35 +75,40 @@ impl Pool {
         Self { shared: Arc::new(Shared { name: name.into(), limits, state, work_available }) }
     }
 
-    /// Runs the work on a thread of the pool, and waits for at most the time budget.
+    /// Runs the work on a thread of the pool, and waits for at most the time budget of the `calls` that it makes.
     ///
     /// It blocks, so do not call it on a thread that serves requests.
     pub fn run<T: Send + 'static>(
         &self,
+        calls: usize,
         work: impl FnOnce() -> T + Send + 'static,
     ) -> Result<T, PoolError> {
-        let (started, start) = sync_channel(0);
+        let wait = self.shared.limits.budget;
+        let budget = wait.saturating_mul(u32::try_from(calls).unwrap_or(u32::MAX));
+        // The thread sets the time at which it begins, unless the caller has stopped waiting before.
+        let begun: Arc<OnceLock<Option<Instant>>> = Arc::default();
         let (sender, answer) = sync_channel(1);
-        self.submit(Box::new(move || {
-            // The caller can have stopped waiting while this was in the queue.
-            if started.send(()).is_ok() {
+        let beginning = Arc::clone(&begun);
+        let job = move || {
+            if beginning.set(Some(Instant::now())).is_ok() {
                 let _ = sender.send(work());
             }
-        }))?;
-        self.within_budget(&start, PoolError::Busy)?;
-        drop(start);
-        self.within_budget(&answer, PoolError::TimedOut)
-    }
-
-    fn within_budget<T>(&self, receiver: &Receiver<T>, late: PoolError) -> Result<T, PoolError> {
-        match receiver.recv_timeout(self.shared.limits.budget) {
-            Ok(answer) => Ok(answer),
-            Err(RecvTimeoutError::Disconnected) => Err(PoolError::Failed),
-            Err(RecvTimeoutError::Timeout) => {
-                self.shared.give_up_overdue(&mut self.shared.lock());
-                Err(late)
-            }
+        };
+        self.submit((budget, Box::new(job)))?;
+        let (mut received, mut late) = (answer.recv_timeout(wait), PoolError::Busy);
+        if let Err(RecvTimeoutError::Timeout) = received
+            && let Some(begun) = begun.get_or_init(|| None)
+        {
+            received = answer.recv_timeout(budget.saturating_sub(begun.elapsed()));
+            late = PoolError::TimedOut;
         }
+        received.map_err(|error| match error {
+            RecvTimeoutError::Disconnected => PoolError::Failed,
+            RecvTimeoutError::Timeout => {
+                self.shared.give_up_overdue(&mut self.shared.lock());
+                late
+            }
+        })
     }
 
     /// Number of threads stuck in calls that have not returned.
@@ -159,9 +165,8 @@ impl Shared {
 
     /// Abandons threads whose call has exceeded its time budget.
     fn give_up_overdue(self: &Arc<Self>, state: &mut State) {
-        let budget = self.limits.budget;
         let before = state.running.len();
-        state.running.retain(|_, since| since.elapsed() < budget);
+        state.running.retain(|_, (since, budget)| since.elapsed() < *budget);
         let overdue = before - state.running.len();
         state.lost += overdue;
         let wanted = state.queue.len().saturating_sub(state.idle).min(overdue);
@@ -187,9 +192,9 @@ impl Shared {
     fn work(&self, number: u64) {
         let mut state = self.lock();
         loop {
-            if let Some(job) = state.queue.pop_front() {
+            if let Some((budget, job)) = state.queue.pop_front() {
                 state.idle -= 1;
-                state.running.insert(number, Instant::now());
+                state.running.insert(number, (Instant::now(), budget));
                 drop(state);
                 // A panic within the server fails only this call and does not end the thread.
                 let _ = catch_unwind(AssertUnwindSafe(job));
@@ -242,16 +247,25 @@ mod tests {
     fn work_runs_on_another_thread() {
         let pool = Pool::new("test", limits(1, 1));
         let here = std::thread::current().id();
-        assert_ne!(pool.run(move || std::thread::current().id()).unwrap(), here);
-        assert_eq!(pool.run(|| 7), Ok(7));
+        assert_ne!(pool.run(1, move || std::thread::current().id()).unwrap(), here);
+        assert_eq!(pool.run(1, || 7), Ok(7));
+    }
+
+    #[test]
+    fn work_that_never_ends_gets_the_budget_of_all_its_calls() {
+        let pool = Pool::new("test", limits(1, 2));
+        let ((_keep, stuck), begun) = (endless(), Instant::now());
+        assert_eq!(pool.run(3, stuck), Err(PoolError::TimedOut));
+        assert!(begun.elapsed() >= 3 * limits(1, 2).budget);
+        assert_eq!(pool.lost_threads(), 1);
     }
 
     #[test]
     fn a_panic_fails_only_one_call() {
         let pool = Pool::new("test", limits(1, 1));
         let panicking = || -> i32 { std::panic::resume_unwind(Box::new("planned")) };
-        assert_eq!(pool.run(panicking), Err(PoolError::Failed));
-        assert_eq!(pool.run(|| 7), Ok(7));
+        assert_eq!(pool.run(1, panicking), Err(PoolError::Failed));
+        assert_eq!(pool.run(1, || 7), Ok(7));
         assert_eq!(pool.lost_threads(), 0);
     }
 
@@ -259,25 +273,25 @@ mod tests {
     fn stuck_threads_are_replaced_up_to_the_limit() {
         let pool = Pool::new("test", limits(1, 2));
         let (_keep, stuck) = endless();
-        assert_eq!(pool.run(stuck), Err(PoolError::TimedOut));
-        assert_eq!(pool.run(|| 7), Ok(7));
+        assert_eq!(pool.run(1, stuck), Err(PoolError::TimedOut));
+        assert_eq!(pool.run(1, || 7), Ok(7));
         assert_eq!(pool.lost_threads(), 1);
         let (_keep, stuck) = endless();
-        assert_eq!(pool.run(stuck), Err(PoolError::TimedOut));
-        assert_eq!(pool.run(|| 7), Err(PoolError::Exhausted));
+        assert_eq!(pool.run(1, stuck), Err(PoolError::TimedOut));
+        assert_eq!(pool.run(1, || 7), Err(PoolError::Exhausted));
     }
 
     #[test]
     fn a_thread_that_returns_no_longer_counts_as_stuck() {
         let pool = Pool::new("test", limits(1, 1));
         let (release, stuck) = endless();
-        assert_eq!(pool.run(stuck), Err(PoolError::TimedOut));
+        assert_eq!(pool.run(1, stuck), Err(PoolError::TimedOut));
         assert_eq!(pool.lost_threads(), 1);
         drop(release);
         while pool.lost_threads() > 0 {
             std::thread::yield_now();
         }
-        assert_eq!(pool.run(|| 7), Ok(7));
+        assert_eq!(pool.run(1, || 7), Ok(7));
     }
 
     #[test]
@@ -285,14 +299,14 @@ mod tests {
         let pool = Arc::new(Pool::new("test", limits(1, 1)));
         let (release, stuck) = endless();
         let other = Arc::clone(&pool);
-        let running = std::thread::spawn(move || other.run(stuck));
+        let running = std::thread::spawn(move || other.run(1, stuck));
         while pool.shared.lock().running.is_empty() {
             std::thread::yield_now();
         }
         for _ in 0..2 {
-            pool.submit(Box::new(|| {})).unwrap();
+            pool.submit((Duration::MAX, Box::new(|| {}))).unwrap();
         }
-        assert_eq!(pool.run(|| 7), Err(PoolError::Busy));
+        assert_eq!(pool.run(1, || 7), Err(PoolError::Busy));
         drop(release);
         assert_eq!(running.join().unwrap(), Ok(()));
     }

@@ -1,0 +1,120 @@
+//! A question on which rules run one after the other, with the answers that the council's code has given to it.
+
+use std::borrow::Cow;
+
+use super::one_rule::{answer, not_applicable};
+use super::{CodedRules, EvaluationError, Part, certainty, unknown};
+use crate::derived::Deriving;
+use crate::evaluation::{ClauseAnswer, Question};
+use crate::mechanism::Coded;
+use crate::rulebook::{Policy, Rule};
+
+/// What is asked of a rule.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Asked {
+    /// Its findings for a capability; it has none if it does not apply.
+    Findings,
+    /// Its answer for a capability; it may concern only some of the questions.
+    Capability,
+    /// Its answer for one of its clauses.
+    Clause,
+}
+
+pub(super) struct Prepared<'q> {
+    pub(super) facts: Deriving<'q>,
+    /// The answers of the coded rules that are still to run; the next one is the last.
+    by_code: Vec<ClauseAnswer>,
+}
+
+impl<'q> Prepared<'q> {
+    /// Prepares questions for these rules, which must then run in this order.
+    pub(super) fn all<'r>(
+        policy: &Policy,
+        rules: impl Iterator<Item = &'r Rule>,
+        questions: &[&'q Question],
+        code: &dyn CodedRules,
+    ) -> Result<Vec<Self>, EvaluationError> {
+        let new = |it: &&'q Question| Self {
+            facts: Deriving::new(Cow::Borrowed(*it)),
+            by_code: Vec::new(),
+        };
+        let mut all: Vec<Self> = questions.iter().map(new).collect();
+        let mut coded: Vec<&Coded> = Vec::new();
+        for (rule, own) in rules.filter_map(|rule| Some((rule, rule.rule.coded()?))) {
+            all.iter_mut().for_each(|it| it.facts.add(policy, &rule.plan.to_run));
+            coded.push(own);
+        }
+        if coded.is_empty() {
+            return Ok(all);
+        }
+        let questions: Vec<&Question> = all.iter().map(|it| &*it.facts.question).collect();
+        let mut answers = code.answer_all(&coded, &questions)?;
+        answers.resize_with(coded.len(), Vec::new);
+        for (rule, answers) in coded.iter().zip(answers).rev() {
+            if answers.len() != all.len() {
+                return Err(EvaluationError::Failed {
+                    rule: rule.name.to_string(),
+                    reason: "it returned a different number of answers than questions".into(),
+                });
+            }
+            all.iter_mut().zip(answers).for_each(|(it, answer)| it.by_code.push(answer));
+        }
+        Ok(all)
+    }
+
+    /// The answers of these rules to a single question.
+    pub(super) fn run_one<'a>(
+        policy: &'a Policy,
+        rules: &[&'a Rule],
+        question: &'q Question,
+        code: &dyn CodedRules,
+        asked: Asked,
+    ) -> Result<Vec<Part<'a>>, EvaluationError> {
+        let mut parts = Vec::new();
+        for mut question in Self::all(policy, rules.iter().copied(), &[question], code)? {
+            for rule in rules {
+                parts.extend(question.run(policy, rule, asked)?);
+            }
+        }
+        Ok(parts)
+    }
+
+    /// The answer of the next rule; `None` if it has nothing to say.
+    pub(super) fn run<'a>(
+        &mut self,
+        policy: &'a Policy,
+        rule: &'a Rule,
+        asked: Asked,
+    ) -> Result<Option<Part<'a>>, EvaluationError> {
+        let given = rule.rule.coded().and_then(|_| self.by_code.pop());
+        let facts = &mut self.facts;
+        facts.add(policy, &rule.plan.to_run);
+        let context = facts.context(policy);
+        if asked != Asked::Clause && rule.concerns.as_ref().is_some_and(|it| !it.holds(&context)) {
+            return Ok(None);
+        }
+        let applies = rule.applies(&context);
+        if applies != Some(false) {
+            facts.add(policy, &rule.plan.all);
+        } else if asked == Asked::Findings {
+            return Ok(None);
+        }
+        let context = facts.context(policy);
+        let mut said = match applies {
+            Some(false) => not_applicable(&context, rule),
+            _ => answer(&context, rule, given)?,
+        };
+        if applies.is_none() {
+            unknown::may_not_apply(&context, rule, &mut said);
+        }
+        let limit = if said.findings.is_empty() { None } else { policy.limit(rule) };
+        certainty::settle(policy, rule, limit, &facts.question, &mut said);
+        let drift_has_ended = limit.is_some_and(|it| it.drift_has_ended(rule, &context));
+        let clauses = Cow::Borrowed(rule.clauses.as_slice());
+        let creates = rule.creates.as_ref().filter(|creates| {
+            applies == Some(true) && creates.when.as_ref().is_none_or(|when| when.holds(&context))
+        });
+        let (applies, is_sure) = (applies != Some(false), applies == Some(true));
+        Ok(Some(Part { clauses, said, rule, applies, is_sure, creates, drift_has_ended }))
+    }
+}
