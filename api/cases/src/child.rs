@@ -54,13 +54,9 @@ pub async fn child_load(
     scope: &CaseScope,
     id: CaseId,
 ) -> Result<Option<Child>, StoreError> {
-    let (found, coverage) = conn
-        .both(
-            async |conn| case_get_with_absent(conn, council, id).await,
-            async |conn| import_coverage(conn, council).await,
-        )
-        .await?;
-    let Some((case, absent)) = found else { return Ok(None) };
+    let Some((case, absent, coverage)) = case_get_with_absent(conn, council, id).await? else {
+        return Ok(None);
+    };
     if !case_is_visible(conn, council, scope, &case).await? {
         return Ok(None);
     }

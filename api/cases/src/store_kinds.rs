@@ -2,12 +2,14 @@
 
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
+use permanence_core::care::Coverage;
+use permanence_store::coverage::coverage_in;
 use permanence_store::ids::CaseId;
 use permanence_store::schema::{
     bookings, care_events, case_facts, cases, decisions, exception_reports, follow_ups,
     form_submissions, legal_advice, paperwork, source_facts, tracker_entries,
 };
-use permanence_store::{Conn, Row as _, StoreError, on};
+use permanence_store::{Conn, Document, Row as _, StoreError, last_import_result, on};
 
 use crate::record::Case;
 use crate::store::CaseRow;
@@ -35,12 +37,13 @@ macro_rules! kinds {
             $($kind,)+
         }
 
-        /// Returns a case and the kinds of record that it lacks. The caller checks that it is within the scope.
+        /// Returns a case, the kinds of record that it lacks, and the coverage of the council's imports. The caller checks that it is
+        /// within the scope.
         pub(crate) async fn case_get_with_absent(
             conn: &mut Conn,
             council: &CouncilCode,
             id: CaseId,
-        ) -> Result<Option<(Case, Absent)>, StoreError> {
+        ) -> Result<Option<(Case, Absent, Coverage)>, StoreError> {
             let council = council.as_str();
             // Not `EXISTS`: without statistics, only the order makes PostgreSQL choose the index of the case.
             let has = ($({
@@ -48,12 +51,13 @@ macro_rules! kinds {
                 of_case.order($table::$key).select($table::$key).single_value().is_not_null()
             },)+);
             let stored = cases::table.find((council, id));
-            let found: Option<(CaseRow, ($(kinds!(@answer $table),)+))> =
-                on!(conn, get_result(stored.select((CaseRow::as_select(), has)))).optional()?;
-            let Some((row, has)) = found else { return Ok(None) };
+            let imported = last_import_result!(council).single_value();
+            let found: Option<(CaseRow, ($(kinds!(@answer $table),)+), Option<Document>)> =
+                on!(conn, get_result(stored.select((CaseRow::as_select(), has, imported)))).optional()?;
+            let Some((row, has, imported)) = found else { return Ok(None) };
             let kinds = [$(Kind::$kind),+].into_iter().zip(<[bool; _]>::from(has));
             let absent = kinds.filter(|(_, has)| !has).map(|(kind, _)| kind);
-            Ok(Some((row.record(), Absent(absent.collect()))))
+            Ok(Some((row.record(), Absent(absent.collect()), coverage_in(imported)?)))
         }
     };
     (@answer $table:ident) => { bool };

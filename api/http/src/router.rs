@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use actix_web::web::{Data, Payload};
 use actix_web::{Error, HttpMessage as _, HttpRequest, HttpResponse};
 use matchit::InsertError;
+use permanence_service::audit::changed::noting_changes;
 
 use crate::audited::audited;
 use crate::body_errors::BodySchema;
@@ -100,7 +101,7 @@ pub(super) async fn dispatch(
     payload: Payload,
 ) -> Result<HttpResponse, Error> {
     let operation = (router.find(&request)?.call)(request.clone(), payload.into_inner());
-    audited(&request, operation).await
+    noting_changes(audited(&request, operation)).await
 }
 
 /// The response to a path that the server does not have.

@@ -6,7 +6,7 @@
 use diesel::sql_types::{BigInt, Nullable, Text};
 use diesel::{ExpressionMethods as _, QueryDsl as _, SelectableHelper as _};
 use permanence_core::CouncilCode;
-use permanence_store::bulk::columns;
+use permanence_store::bulk::{columns, insertion};
 use permanence_store::ids::{CaseId, ImportId};
 use permanence_store::schema::import_issues;
 use permanence_store::types::Uid;
@@ -47,7 +47,8 @@ pub async fn import_issues_add_in_txn(
     let rows = issues.into_iter().map(|issue| IssueRow::of(council, import_id, issue));
     match tx.either() {
         Conn::Pg(shared) => {
-            let insert = Prepared(Columns::of(rows).insert());
+            let insert =
+                Prepared(Columns::of(rows).bound_to(&insertion("import_issues", Columns::NAMES)));
             diesel_async::RunQueryDsl::execute(insert, &mut shared.diesel()).await?;
         }
         Conn::Sqlite(sqlite) => {
@@ -84,7 +85,7 @@ pub async fn import_issues_remove_in_txn(
 }
 
 columns! {
-    Columns of IssueRow in "import_issues" {
+    Columns of IssueRow {
         council: Text => String,
         import_id: Uid => ImportId,
         seq: BigInt => i64,

@@ -4,10 +4,12 @@ use std::sync::Arc;
 
 use chrono::{DateTime, Utc};
 use permanence_core::CouncilCode;
+use permanence_store::audit::audit_cases_changed_in_txn;
 use permanence_store::keyed::{Create, Update};
 use permanence_store::{CaseScope, Conn, Store, StoreError, Tx};
 use serde::Serialize;
 
+use crate::audit::changed::note_changed;
 use crate::{Audited, Caller, Creation, Idempotent, ServiceError, Subject};
 
 /// Checks whether a request applies to this version of a record.
@@ -34,7 +36,14 @@ impl Work {
         work: impl AsyncFnOnce(&mut Unit<'_>) -> Result<T, ServiceError> + Clone + Send + 'static,
     ) -> Result<T, ServiceError> {
         let Self { store, caller, now } = self;
-        store.write(async move |tx: &mut Tx| work(&mut Unit::new(tx, &caller, now)).await).await
+        let noting = async move |tx: &mut Tx| {
+            let done = work(&mut Unit::new(tx, &caller, now)).await?;
+            let changed = audit_cases_changed_in_txn(tx, &caller.actor, caller.operation);
+            Ok::<_, ServiceError>((done, caller, changed))
+        };
+        let (done, caller, changed) = store.write(noting).await?;
+        note_changed(caller, changed);
+        Ok(done)
     }
 
     /// Runs a transaction that creates something, unless it has already run with this idempotency key.
@@ -43,9 +52,12 @@ impl Work {
         once: Idempotent<T>,
         work: impl AsyncFnOnce(&mut Unit<'_>) -> Result<T, ServiceError> + Clone + Send + 'static,
     ) -> Result<Creation<T>, ServiceError> {
-        let Self { store, caller, now } = self;
-        let first_time = async move |tx: &mut Tx| work(&mut Unit::new(tx, &caller, now)).await;
-        store.write(async move |tx: &mut Tx| once.run_in_txn(tx, now, first_time).await).await
+        self.write(async move |unit| {
+            let (caller, now) = (unit.caller, unit.now);
+            let first_time = async move |tx: &mut Tx| work(&mut Unit::new(tx, caller, now)).await;
+            once.run_in_txn(unit.tx, now, first_time).await
+        })
+        .await
     }
 
     /// Runs longer reads; see [`Store::list`].

@@ -3,10 +3,10 @@
 //! Such a statement has the same text for any number of rows, so each connection parses and plans it once.
 //! SQLite has no network round trips to save and executes one prepared statement for each row.
 
-/// Declares the columns of a row type for bulk writes: `Columns::of(rows).insert()`.
+/// Declares the columns of a row type for bulk writes: `Columns::of(rows).bound_to(&insertion(table, Columns::NAMES))`.
 #[macro_export]
 macro_rules! columns {
-    ($name:ident of $row:ident in $table:literal { $($column:ident: $sql:ty => $rust:ty,)+ }) => {
+    ($name:ident of $row:ident { $($column:ident: $sql:ty => $rust:ty,)+ }) => {
         #[derive(Default)]
         struct $name {
             $($column: Vec<$rust>,)+
@@ -23,10 +23,12 @@ macro_rules! columns {
                 columns
             }
 
-            fn insert(
+            /// A statement whose first values are the columns.
+            fn bound_to<'a>(
                 self,
-            ) -> impl diesel::query_builder::QueryFragment<diesel::pg::Pg> + diesel::query_builder::QueryId + Send {
-                diesel::sql_query($crate::bulk::insertion($table, Self::NAMES))
+                text: &str,
+            ) -> diesel::query_builder::BoxedSqlQuery<'a, diesel::pg::Pg, diesel::query_builder::SqlQuery> {
+                diesel::sql_query(text).into_boxed()
                     $(.bind::<diesel::sql_types::Array<$sql>, _>(self.$column))+
             }
         }
@@ -107,7 +109,9 @@ macro_rules! bulk_query {
 }
 
 pub fn insertion(table: &str, names: &[&str]) -> String {
-    format!("INSERT INTO {table} ({}) SELECT * FROM UNNEST({})", names.join(", "), places(names))
+    // In `FROM`, PostgreSQL would first copy each array into a table.
+    let arrays: Vec<String> = (1..=names.len()).map(|place| format!("UNNEST(${place})")).collect();
+    format!("INSERT INTO {table} ({}) SELECT {}", names.join(", "), arrays.join(", "))
 }
 
 /// Builds the statement that replaces rows with the same council and id and the previous version.
@@ -140,7 +144,7 @@ mod tests {
         let names = ["council", "id", "team", "version"];
         assert_eq!(
             insertion("cases", &names),
-            "INSERT INTO cases (council, id, team, version) SELECT * FROM UNNEST($1, $2, $3, $4)"
+            "INSERT INTO cases (council, id, team, version) SELECT UNNEST($1), UNNEST($2), UNNEST($3), UNNEST($4)"
         );
         assert_eq!(
             replacement("cases", &names),

@@ -9,7 +9,7 @@ use crate::schema::{import_undos, imports};
 use crate::{Conn, Document, Moment, StoreError, on};
 
 /// The status of an import that has ended well.
-const SUCCEEDED: &str = "succeeded";
+pub const SUCCEEDED: &str = "succeeded";
 
 /// Whether there is no request to undo the import.
 #[diesel::dsl::auto_type]
@@ -21,25 +21,26 @@ pub fn is_not_undone() -> _ {
     ))
 }
 
+/// The query for the result of a council's last import, for [`coverage_in`].
+#[macro_export]
+macro_rules! last_import_result {
+    ($council:expr) => {{
+        use $crate::schema::imports;
+        imports::table
+            .filter(imports::council.eq($council))
+            .filter(imports::dry_run.eq(false))
+            .filter(imports::status.eq($crate::coverage::SUCCEEDED))
+            .filter($crate::coverage::is_not_undone())
+            .order(imports::id.desc())
+            .select(imports::result)
+    }};
+}
+
 pub async fn import_coverage(
     conn: &mut Conn,
     council: &CouncilCode,
 ) -> Result<Coverage, StoreError> {
-    let result: Option<Document> = on!(
-        conn,
-        get_result(
-            imports::table
-                .filter(imports::council.eq(council.as_str()))
-                .filter(imports::dry_run.eq(false))
-                .filter(imports::status.eq(SUCCEEDED))
-                .filter(is_not_undone())
-                .order(imports::id.desc())
-                .limit(1)
-                .select(imports::result)
-        )
-    )
-    .optional()?;
-    coverage_in(result)
+    coverage_in(on!(conn, get_result(last_import_result!(council.as_str()).limit(1))).optional()?)
 }
 
 pub async fn import_coverage_at(
@@ -69,7 +70,8 @@ pub async fn import_coverage_at(
     coverage_in(result)
 }
 
-fn coverage_in(result: Option<Document>) -> Result<Coverage, StoreError> {
+/// The coverage in the result of an import.
+pub fn coverage_in(result: Option<Document>) -> Result<Coverage, StoreError> {
     let Some(Document(mut result)) = result else {
         return Ok(Coverage::default());
     };

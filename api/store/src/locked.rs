@@ -5,7 +5,7 @@ use diesel::pg::Pg;
 use diesel::query_builder::{AstPass, Query, QueryFragment, QueryId};
 use diesel::sqlite::Sqlite;
 
-/// A query on one table that locks its rows until the end of the transaction, as an update would, and returns their latest state.
+/// A query that locks its rows until the end of the transaction, as an update would, and returns their latest state.
 ///
 /// SQLite allows only one writer, so there it only reads.
 #[derive(Debug, Clone, Copy, QueryId)]

@@ -7,6 +7,7 @@ use permanence_store::audit::read_journal::{CaseRead, ReadKind};
 use permanence_store::ids::{AnyId, CaseId};
 use permanence_store::{CaseScope, Conn, StoreError};
 
+use super::changed::noted_changes;
 use super::store_requests::{cases_changed_by, cases_of_records};
 use crate::access::store::{case_id_of_reference, case_ids_within};
 use crate::external::record::{ExternalRef, ReferredKind};
@@ -30,6 +31,9 @@ pub async fn record_disclosure(
     mut cases: BTreeSet<CaseId>,
     wrote_since: Option<DateTime<Utc>>,
 ) -> Result<(), ServiceError> {
+    for changed in noted_changes(caller).iter().filter(|_| wrote_since.is_some()) {
+        cases.remove(changed);
+    }
     if let Some(since) = wrote_since.filter(|_| !cases.is_empty()) {
         let read = async |conn: &mut Conn| cases_changed_by(conn, caller, &cases, since).await;
         // One event too many is better than an error after a change that was made.

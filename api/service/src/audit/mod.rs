@@ -1,6 +1,7 @@
 //! Reads the audit trail, and records the requests that change nothing.
 
 pub mod access;
+pub mod changed;
 pub mod checkpoint;
 pub mod kinds;
 pub mod seal;

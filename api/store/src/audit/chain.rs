@@ -1,5 +1,7 @@
 //! The hash chain of a council's audit events: each event contains the hash of the previous one.
 
+use std::sync::LazyLock;
+
 use diesel::sql_types::{BigInt, Binary, Nullable, Text};
 use diesel::{ExpressionMethods as _, OptionalExtension as _, QueryDsl as _};
 use permanence_core::CouncilCode;
@@ -7,7 +9,7 @@ use permanence_core::CouncilCode;
 use super::read_cases::{insert_on_postgres, insert_on_sqlite};
 use super::record::AuditHead;
 use super::rows::{AuditRow, Recorded};
-use crate::bulk::columns;
+use crate::bulk::{columns, insertion};
 use crate::conn::on;
 use crate::ids::{AnyId, AuditEventId, CaseId, ImportId};
 use crate::prepared::Prepared;
@@ -30,49 +32,94 @@ pub(crate) async fn append_recorded_in_txn(tx: &mut Tx) -> Result<(), StoreError
     Ok(())
 }
 
+/// The most events that are chained to an expected head. If it is wrong, they are hashed and sent twice.
+const MAX_EVENTS_ON_EXPECTED: usize = 16;
+
 async fn append_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
     events: Vec<Recorded>,
 ) -> Result<(), StoreError> {
-    let count: usize = events.iter().map(Recorded::count).sum();
-    let count = i64::try_from(count)
-        .map_err(|_| StoreError::Corrupt("a transaction has too many audit events"))?;
-    let head = advance_head(tx, council, count).await?;
-    let mut hash = head.hash;
+    let are_few = events.len() <= MAX_EVENTS_ON_EXPECTED
+        && events.iter().all(|event| matches!(event, Recorded::One(_)));
+    // Most of the time the last writer was this process.
+    if let Some(expected) = expected_head(tx, council).and_then(Option::take).filter(|_| are_few)
+        && append_at(tx, council, expected, events.clone()).await?
+    {
+        return Ok(());
+    }
+    let head = advance_head(tx, council, 0).await?;
+    match append_at(tx, council, head, events).await? {
+        true => Ok(()),
+        false => Err(StoreError::Corrupt("the head of an audit chain moved while it was locked")),
+    }
+}
+
+fn expected_head<'a>(tx: &'a mut Tx, council: &CouncilCode) -> Option<&'a mut Option<AuditHead>> {
+    tx.turns.as_mut()?.last_head(council)
+}
+
+/// Locks the head, and appends the events if it is this one. Returns whether it was.
+async fn append_at(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    head: AuditHead,
+    events: Vec<Recorded>,
+) -> Result<bool, StoreError> {
     let (mut rows, mut reads) = (Vec::with_capacity(events.len()), Vec::new());
-    let mut next = head.seq - count + 1;
+    let mut end = head.clone();
     for event in events {
-        let row = event.row(next, hash, &mut reads)?;
-        next = row.seq + 1;
-        hash = row.hash.clone();
+        let row = event.row(end.seq + 1, end.hash, &mut reads)?;
+        end = AuditHead { seq: row.seq, hash: row.hash.clone() };
         rows.push(row);
     }
-    let council = council.as_str();
-    let end =
-        Prepared(diesel::update(audit_heads::table.find(council)).set(audit_heads::hash.eq(&hash)));
     match tx.either() {
         Conn::Pg(shared) => {
-            // Other writers wait for this, so the statements are sent together.
-            // Reads arrive in hundreds: as column arrays the statement is parsed and planned once, as separate rows every time.
-            let (mut one, mut other) = (shared.diesel(), shared.diesel());
-            let insert = Prepared(Columns::of(rows).insert());
-            let inserted = diesel_async::RunQueryDsl::execute(insert, &mut one);
-            let moved = diesel_async::RunQueryDsl::execute(end, &mut other);
-            let listed = insert_on_postgres(shared, council, reads);
-            futures_util::future::try_join3(inserted, listed, moved).await?;
+            let append = Columns::of(rows).bound_to(&APPEND).bind::<Text, _>(council.as_str());
+            let append = append.bind::<BigInt, _>(head.seq).bind::<Binary, _>(&head.hash);
+            let append = append.bind::<BigInt, _>(end.seq).bind::<Binary, _>(&end.hash);
+            // Other writers wait for this, so the statements are sent together. Only a head that is locked gets reads.
+            let mut pg = shared.diesel();
+            let inserted = diesel_async::RunQueryDsl::execute(Prepared(append), &mut pg);
+            let listed = insert_on_postgres(shared, council.as_str(), reads);
+            if shared.noted(futures_util::future::try_join(inserted, listed).await)?.0 == 0 {
+                return Ok(false);
+            }
         }
         Conn::Sqlite(sqlite) => {
             for row in &rows {
                 let insert = Prepared(diesel::insert_into(audit_events::table).values(row));
                 sqlite.run(insert)?;
             }
-            insert_on_sqlite(sqlite, council, reads)?;
-            sqlite.run(end)?;
+            insert_on_sqlite(sqlite, council.as_str(), reads)?;
+            let moved = (audit_heads::seq.eq(end.seq), audit_heads::hash.eq(&end.hash));
+            sqlite.run(Prepared(
+                diesel::update(audit_heads::table.find(council.as_str())).set(moved),
+            ))?;
         }
     }
-    Ok(())
+    if let Some(expected) = expected_head(tx, council) {
+        *expected = Some(end);
+    }
+    Ok(true)
 }
+
+/// Moves the head and inserts the rows, if the head is the expected one. The columns come first among the values.
+///
+/// The head is compared in `SET`: a comparison in `WHERE` would not wait for the writer before, whose head it cannot see yet.
+static APPEND: LazyLock<String> = LazyLock::new(|| {
+    let [council, seq, hash, end_seq, end_hash] =
+        [1, 2, 3, 4, 5].map(|it| Columns::NAMES.len() + it);
+    let is_expected = format!("seq = ${seq} AND hash = ${hash}");
+    format!(
+        "WITH head AS (UPDATE audit_heads SET \
+            seq = CASE WHEN {is_expected} THEN ${end_seq} ELSE seq END, \
+            hash = CASE WHEN {is_expected} THEN ${end_hash} ELSE hash END \
+            WHERE council = ${council} RETURNING hash) \
+        {} FROM head WHERE head.hash = ${end_hash}",
+        insertion("audit_events", Columns::NAMES)
+    )
+});
 
 /// Advances and locks the head; returns its new position with the previous hash.
 pub(super) async fn advance_head(
@@ -110,7 +157,7 @@ pub(super) async fn advance_head(
 pub(crate) const GENESIS: [u8; 32] = [0; 32];
 
 columns! {
-    Columns of AuditRow in "audit_events" {
+    Columns of AuditRow {
         council: Text => String,
         seq: BigInt => i64,
         id: Uid => AuditEventId,

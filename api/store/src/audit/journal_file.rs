@@ -17,8 +17,9 @@ const LOG_TARGET: &str = "permanence_api::audit::journal_file";
 const ENDING: &str = "reads";
 /// Size in bytes at which a new journal is started.
 const ROTATE_AT: u64 = 16 << 20;
-/// Number of bytes moved in one transaction. Other writers of the council wait for the transaction, and run before the next one.
-const BATCH: usize = 32 << 10;
+/// Number of bytes and of lines moved in one transaction. Other writers of the council wait for it, and run before the next one.
+const BATCH: usize = 96 << 10;
+const BATCH_LINES: usize = 200;
 
 /// A file that this process writes to.
 pub(super) struct OpenJournal {
@@ -105,7 +106,8 @@ pub(super) fn read_lines(file: &File, position: i64) -> Result<(Vec<Line>, i64),
             break;
         }
         bytes.extend(chunk.iter().take(count));
-        whole = bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |last| last + 1);
+        let lines = bytes.split_inclusive(|byte| *byte == b'\n').take(BATCH_LINES);
+        whole = lines.filter(|line| line.ends_with(b"\n")).map(<[u8]>::len).sum();
     }
     bytes.truncate(whole);
     let mut reads = Vec::new();

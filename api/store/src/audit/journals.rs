@@ -8,7 +8,7 @@ use permanence_core::CouncilCode;
 use crate::conn::on;
 use crate::ids::JournalId;
 use crate::schema::read_journals;
-use crate::{Conn, StoreError, Tx};
+use crate::{Conn, Prepared, StoreError, Tx};
 
 /// The stored position of a journal: how many of its bytes are in the audit.
 pub(super) async fn position_get(
@@ -38,7 +38,7 @@ pub(super) async fn position_move_in_txn(
         )?
     } else {
         let row = dsl::read_journals.find((council.as_str(), id)).filter(dsl::position.eq(from));
-        on!(tx, execute(diesel::update(row).set(dsl::position.eq(to))))?
+        on!(tx, execute(Prepared(diesel::update(row).set(dsl::position.eq(to)))))?
     };
     Ok(count == 1)
 }

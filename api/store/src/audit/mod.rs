@@ -24,15 +24,27 @@ pub(crate) mod rows;
 mod shared_reads;
 
 use crate::Tx;
+use crate::ids::CaseId;
 pub use list::audit_list;
 pub use read::{audit_check, audit_councils, audit_head, audit_state_as_of, audit_state_before};
+use record::{Actor, CaseChanges, Event};
 pub use record::{AuditFilter, CheckedStretch};
-use record::{CaseChanges, Event};
 use rows::Recorded;
 
 /// Collects an event, which is appended to the chain when the transaction commits.
 pub fn audit_record_in_txn(tx: &mut Tx, event: Event) {
     tx.recorded.push(Recorded::One(Box::new(event)));
+}
+
+/// The cases whose records the transaction has changed so far in this operation of this actor.
+pub fn audit_cases_changed_in_txn(tx: &Tx, actor: &Actor, operation: &str) -> Vec<CaseId> {
+    let changed = tx.recorded.iter().filter_map(|recorded| match recorded {
+        Recorded::One(event) if event.actor == *actor && event.operation == operation => {
+            event.case_id.filter(|_| event.after_document.is_some())
+        }
+        _ => None,
+    });
+    changed.collect()
 }
 
 pub fn audit_record_changes_in_txn(tx: &mut Tx, changes: CaseChanges) {

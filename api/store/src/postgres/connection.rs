@@ -2,7 +2,6 @@
 
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
-use std::time::Instant;
 
 use diesel::QueryResult;
 use diesel::result::{DatabaseErrorKind, Error as DieselError};
@@ -17,7 +16,7 @@ pub struct PgConn {
     driver: AbortHandle,
     sent: AtomicU32,
     trouble: Mutex<Option<Trouble>>,
-    continuous_at: Mutex<Option<Instant>>,
+    was_continuous: AtomicBool,
 }
 
 /// What the error of a statement means for its transaction.
@@ -43,7 +42,7 @@ impl PgConn {
             driver,
             sent: AtomicU32::new(0),
             trouble: Mutex::default(),
-            continuous_at: Mutex::default(),
+            was_continuous: AtomicBool::new(false),
         }
     }
 
@@ -71,7 +70,7 @@ impl PgConn {
     }
 
     #[cold]
-    pub(super) fn note(&self, fault: &DieselError) {
+    fn note(&self, fault: &DieselError) {
         let DieselError::DatabaseError(kind, info) = fault else {
             return;
         };
@@ -90,13 +89,13 @@ impl PgConn {
         self.trouble.lock().unwrap_or_else(PoisonError::into_inner).take()
     }
 
-    /// When this connection last found that no recovery has to be recorded.
-    pub(super) fn continuous_at(&self) -> Option<Instant> {
-        *self.continuous_at.lock().unwrap_or_else(PoisonError::into_inner)
+    /// Whether this connection has once found that no recovery has to be recorded.
+    pub(super) fn was_continuous(&self) -> bool {
+        self.was_continuous.load(Ordering::Relaxed)
     }
 
     pub(super) fn note_continuous(&self) {
-        *self.continuous_at.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+        self.was_continuous.store(true, Ordering::Relaxed);
     }
 
     /// The number of statements sent so far; it wraps around.

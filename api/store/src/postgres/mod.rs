@@ -34,6 +34,7 @@ use crate::audit::rows::Recorded;
 pub(crate) use connect::{Connector, Purpose};
 pub use connection::PgConn;
 use connection::Trouble;
+use continuity::Continuity;
 use readers::Readers;
 use turns::{Queues, Turns};
 use watchdog::{Failures, SILENT};
@@ -62,6 +63,7 @@ pub(crate) struct PgPool {
     writers: Mutex<Vec<(ThreadId, PgConn)>>,
     permits: Semaphore,
     turns: Queues,
+    continuity: Continuity,
     failures: Failures,
     asked: AsyncMutex<Option<(Instant, bool)>>,
 }
@@ -74,6 +76,7 @@ impl PgPool {
             writers: Mutex::default(),
             permits: Semaphore::new(MAX_WRITERS),
             turns: Queues::default(),
+            continuity: Continuity::default(),
             failures: Failures::default(),
             asked: AsyncMutex::default(),
         })
@@ -146,13 +149,12 @@ impl PgPool {
         let mut tx = Tx::new(Conn::Pg(Arc::clone(&writer)));
         tx.turns = Some(Turns::new(&self.turns));
         let working = async {
-            continuity::check_in_txn(&mut tx, &writer).await?;
+            self.continuity.check_in_txn(&mut tx, &writer).await?;
             let done = work.run(&mut tx).await?;
-            Self::append_recorded(&mut tx, &writer).await?;
+            Self::append_recorded(&mut tx).await?;
             Ok(done)
         };
         let mut outcome = self.attended(&writer, pin!(working)).await;
-        let _turns = tx.turns.take();
         drop(tx);
         let mut trouble = writer.take_trouble();
         if trouble.is_some() && outcome.is_ok() {
@@ -182,21 +184,14 @@ impl PgPool {
         self.attended(&conn, pin!(async { Ok(conn.batch(COLLECT).await?) })).await
     }
 
-    /// Appends the audit events of a transaction, which then has the turns of their councils until it has ended.
-    async fn append_recorded(tx: &mut Tx, writer: &PgConn) -> Result<(), StoreError> {
+    /// Appends the audit events of a transaction, which then has the turns of their councils until it ends.
+    async fn append_recorded(tx: &mut Tx) -> Result<(), StoreError> {
         if let Some(turns) = &mut tx.turns {
             for council in tx.recorded.iter().map(Recorded::council).collect::<BTreeSet<_>>() {
                 turns.take(council).await?;
             }
         }
-        append_recorded_in_txn(tx).await.inspect_err(|fault| {
-            // Some of these statements are sent together and not noted one by one.
-            if let StoreError::Busy(cause) = fault
-                && let Some(cause) = cause.downcast_ref()
-            {
-                writer.note(cause);
-            }
-        })
+        append_recorded_in_txn(tx).await
     }
 
     /// Starts a transaction on an idle connection, or on a new one if the idle ones have failed.

@@ -1,7 +1,8 @@
 //! The order in which the transactions of this process append to a council's audit chain.
 //!
 //! Waiting for a turn costs the database nothing; other processes wait at the head of the chain. A transaction takes its turn
-//! before it locks that head: PostgreSQL cannot see a deadlock between the two.
+//! before it locks that head: PostgreSQL cannot see a deadlock between the two. Its turn ends before its commit, so that the next
+//! one already waits at the head.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -12,22 +13,28 @@ use tokio::sync::{Mutex as AsyncMutex, OwnedMutexGuard};
 use tokio::time::timeout;
 
 use crate::StoreError;
+use crate::audit::record::AuditHead;
 
 /// Maximum time to wait for a turn.
 const TIMEOUT: Duration = Duration::from_secs(5);
 
-/// The queue of each council.
-pub(crate) type Queues = Arc<Mutex<HashMap<CouncilCode, Arc<AsyncMutex<()>>>>>;
+/// The queue of each council, and the head that the last one in it wrote.
+pub(crate) type Queues = Arc<Mutex<HashMap<CouncilCode, Arc<AsyncMutex<Option<AuditHead>>>>>>;
 
 /// The turns of one transaction. They end when this is dropped.
 pub(crate) struct Turns {
     queues: Queues,
-    held: Vec<(CouncilCode, OwnedMutexGuard<()>)>,
+    held: Vec<(CouncilCode, OwnedMutexGuard<Option<AuditHead>>)>,
 }
 
 impl Turns {
     pub(super) fn new(queues: &Queues) -> Self {
         Self { queues: Arc::clone(queues), held: Vec::new() }
+    }
+
+    /// The head that this process wrote last, if it is the transaction's turn. The database may have another one.
+    pub(crate) fn last_head(&mut self, council: &CouncilCode) -> Option<&mut Option<AuditHead>> {
+        self.held.iter_mut().find(|(held, _)| held == council).map(|(_, head)| &mut **head)
     }
 
     pub(crate) async fn take(&mut self, council: &CouncilCode) -> Result<(), StoreError> {

@@ -65,7 +65,9 @@ async fn one_childs_records_are_found_by_an_index() {
     assert!(of_the_child.len() >= 8, "{of_the_child:#?}\n{:?}", queries.iter().next_back());
     for query in of_the_child {
         let plan = plan(app.database().url(), query);
-        let reads_the_council = |step: &&String| step.ends_with("(council=?)");
+        // Of the imports only the latest is read, in the order of the key.
+        let reads_the_council =
+            |step: &&String| step.ends_with("(council=?)") && !step.starts_with("SEARCH imports ");
         assert!(!plan.iter().any(|step| reads_the_council(&step)), "{query}\n{plan:#?}");
     }
 }
