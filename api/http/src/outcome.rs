@@ -5,7 +5,6 @@ use std::sync::Arc;
 use permanence_service::{Admits, Caller, Creation, Fault, Idempotent, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::causes::with_causes;
-use permanence_store::idempotency::FirstAnswer;
 use serde::Serialize;
 
 use crate::problem::{FieldError, Problem, ProblemCode};
@@ -85,19 +84,13 @@ pub fn once<T: 'static, V: Serialize + Restrict + 'static>(
     };
     let rights = caller.rights;
     Idempotent::keyed_within(claim, caller.scope.clone(), move |made| {
-        let stored = answer(made).and_then(|mut created| {
+        let stored = answer(made).ok().and_then(|mut created| {
             created.restrict(rights);
-            created.stored()
+            created.into_first_answer().ok()
         });
-        let stored = stored.map_err(|_| {
-            ServiceError::Internal(StoreError::Corrupt("a response cannot be serialised as JSON"))
-        })?;
-        Ok(FirstAnswer {
-            status: 201,
-            body: stored.body.to_string(),
-            location: Some(stored.location),
-            etag: stored.etag,
-        })
+        stored
+            .ok_or(StoreError::Corrupt("a response cannot be serialised as JSON"))
+            .map_err(ServiceError::Internal)
     })
 }
 

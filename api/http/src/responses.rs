@@ -8,6 +8,7 @@ use actix_web::http::header::{ETAG, LOCATION, RETRY_AFTER};
 use actix_web::{HttpRequest, HttpResponse, HttpResponseBuilder, Responder};
 use permanence_service::replay::cases_in;
 use permanence_service::rights::Rights;
+use permanence_store::idempotency::FirstAnswer;
 use serde::Serialize;
 use serde_json::Value;
 use utoipa::ToSchema;
@@ -20,6 +21,9 @@ use crate::{Discloses, Disclosure, ETag, Restrict};
 pub type Reply<T> = Result<T, Problem>;
 
 const JSON: &[&str] = &["application/json"];
+
+/// Most bodies are shorter, and so are written without growing their buffer.
+const USUAL_BODY_BYTES: usize = 4 << 10;
 
 /// A JSON body, in a request or in a response with status 200.
 #[derive(Debug, Clone)]
@@ -97,7 +101,13 @@ impl<T: Serialize> Created<T> {
         Self { body: CreatedBody::Kept(stored.body), location: stored.location, etag: stored.etag }
     }
 
-    /// The response in the form in which it is stored for repeated requests.
+    /// The response as the database stores it for repeated requests.
+    pub(crate) fn into_first_answer(self) -> serde_json::Result<FirstAnswer> {
+        let body = serde_json::to_string(&self.body)?;
+        Ok(FirstAnswer { status: 201, body, location: Some(self.location), etag: self.etag })
+    }
+
+    /// The response in the form in which [`Created::replay`] takes it.
     pub fn stored(&self) -> Result<StoredAnswer, Problem> {
         let body = serde_json::to_value(&self.body).map_err(Problem::internal)?;
         Ok(StoredAnswer { location: self.location.clone(), etag: self.etag.clone(), body })
@@ -129,8 +139,9 @@ pub struct NoContent;
 
 /// Adds a JSON body. If serialisation fails, the response is a 500 and never incomplete.
 pub(crate) fn json(mut response: HttpResponseBuilder, body: &impl Serialize) -> HttpResponse {
-    match serde_json::to_vec(body) {
-        Ok(bytes) => response.content_type("application/json").body(bytes),
+    let mut bytes = Vec::with_capacity(USUAL_BODY_BYTES);
+    match serde_json::to_writer(&mut bytes, body) {
+        Ok(()) => response.content_type("application/json").body(bytes),
         Err(cause) => HttpResponse::from_error(Problem::internal(cause)),
     }
 }

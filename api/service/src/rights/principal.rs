@@ -1,6 +1,7 @@
 //! The caller, as described by the token.
 
 use std::collections::BTreeSet;
+use std::sync::LazyLock;
 
 use permanence_core::CouncilCode;
 
@@ -60,6 +61,21 @@ impl Reach {
 impl Principal {
     /// The cases covered by a permission for this caller.
     pub fn reach(&self, right: Right) -> Reach {
-        self.roles.iter().fold(Reach::NONE, |reach, role| reach.and(matrix::reach(*role, right)))
+        // A request asks for every permission several times.
+        static BY_ROLE: LazyLock<[[Reach; Right::ALL.len()]; Role::ALL.len()]> =
+            LazyLock::new(|| {
+                let mut table = [[Reach::NONE; Right::ALL.len()]; Role::ALL.len()];
+                for (role, right) in
+                    Role::ALL.iter().flat_map(|role| Right::ALL.iter().map(|it| (*role, *it)))
+                {
+                    let place =
+                        table.get_mut(role as usize).and_then(|row| row.get_mut(right as usize));
+                    place.into_iter().for_each(|place| *place = matrix::reach(role, right));
+                }
+                table
+            });
+        let of_roles =
+            self.roles.iter().filter_map(|role| BY_ROLE.get(*role as usize)?.get(right as usize));
+        of_roles.fold(Reach::NONE, |all, reach| all.and(*reach))
     }
 }
