@@ -162,9 +162,10 @@ fn arguments(function: &ItemFn) -> syn::Result<Vec<Type>> {
 }
 
 fn authorised(attribute: &Attribute, name: &Ident, taken: &[Type]) -> syn::Result<()> {
-    let council = taken.first().is_some_and(|ty| ends_with(ty, "Authz"));
+    let is_authz = |ty: &Type| ends_with(ty, "Authz") || ends_with(ty, "DeferredAuthz");
+    let council = taken.first().is_some_and(is_authz);
     let caller = taken.first().is_some_and(|ty| ends_with(ty, "Permitted"));
-    let anywhere = taken.iter().any(|ty| ends_with(ty, "Authz") || ends_with(ty, "Permitted"));
+    let anywhere = taken.iter().any(|ty| is_authz(ty) || ends_with(ty, "Permitted"));
     let in_council = attribute.path.value().contains("{council}");
     let fault = match (attribute.public, council, caller) {
         (true, _, _) if anywhere => "a public operation must not take Authz<..> or Permitted<..>",

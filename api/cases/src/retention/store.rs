@@ -1,6 +1,7 @@
 //! Finds the few records on which retention and sealing depend.
 
 use std::collections::HashMap;
+use std::sync::LazyLock;
 
 use chrono::{DateTime, NaiveDate, Utc};
 use diesel::dsl::sql;
@@ -10,14 +11,16 @@ use permanence_core::CouncilCode;
 use permanence_core::contract::fact::ADOPTION_ORDER_ON;
 use permanence_store::ids::{AnyId, CaseId};
 use permanence_store::schema::{
-    audit_events, care_events, case_facts, form_submissions, holds, source_facts,
+    audit_events, care_events, case_facts, cases, form_submissions, holds, source_facts,
 };
 use permanence_store::types::JsonDoc;
-use permanence_store::{Conn, Document, Moment, Prepared, StoreError, among, on};
+use permanence_store::{Conn, Document, Moment, Prepared, Row as _, StoreError, among, on};
 
 use super::record::{FACT, FORM, HOLD, LIST, Sign};
 use crate::access::service::RESTRICT;
 use crate::holds::store::in_force;
+use crate::record::Case;
+use crate::store::CaseRow;
 
 /// An adoption, or an episode that may end with one or with a death. A later care event puts a death in doubt.
 const ENDS: &str = r#"(care_events.kind = 'adoption' OR (care_events.kind = 'episode' AND (
@@ -27,9 +30,43 @@ const ENDS: &str = r#"(care_events.kind = 'adoption' OR (care_events.kind = 'epi
         WHERE later.council = care_events.council AND later.case_id = care_events.case_id AND later.withdrawn_on IS NULL
             AND (later.started_on > care_events.ended_on OR (later.kind = 'episode' AND later.ended_on > care_events.ended_on)))))))"#;
 
+const LIST_HAS_ORDER: &str = "CAST(facts AS TEXT) LIKE '%adoption_order_on%'";
+const FORM_HAS_ORDER: &str = "CAST(content AS TEXT) LIKE '%adoptionOrderOn%'";
+
+/// Whether a case is not restricted, no person was ever given or denied access to it, and [`signs_of_cases`] finds nothing.
+static IS_PLAIN: LazyLock<String> = LazyLock::new(|| {
+    let of_case = |table: &str, condition: &str| {
+        format!(
+            "SELECT 1 FROM {table} WHERE {table}.council = cases.council AND {table}.case_id = cases.id AND {condition}"
+        )
+    };
+    let records = [
+        of_case("case_access", "TRUE"),
+        of_case("care_events", ENDS),
+        of_case("case_facts", &format!("name = '{ADOPTION_ORDER_ON}'")),
+        of_case("source_facts", LIST_HAS_ORDER),
+        of_case("form_submissions", FORM_HAS_ORDER),
+        "SELECT 1 FROM holds WHERE holds.council = cases.council AND released_at IS NULL \
+            AND (holds.case_id IS NULL OR holds.case_id = cases.id)"
+            .to_owned(),
+    ];
+    format!("NOT cases.restricted AND NOT EXISTS ({})", records.join(" UNION ALL "))
+});
+
+/// Returns a case that is hidden from no one and has no signs, unless it is merged. The caller checks that, and the scope.
+pub(super) async fn case_get_if_plain(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    id: CaseId,
+) -> Result<Option<Case>, StoreError> {
+    let plain = cases::table.find((council.as_str(), id)).filter(sql::<Bool>(&IS_PLAIN));
+    let row = on!(conn, get_result(Prepared(plain.select(CaseRow::as_select())))).optional()?;
+    Ok(row.map(CaseRow::record))
+}
+
 type SignRow = (Option<CaseId>, String, Option<NaiveDate>, Option<NaiveDate>, Document);
 
-/// The signs of up to 1,000 cases by their case; a hold on the council has none. `getCase` pays for this, so it is one statement.
+/// The signs of up to 1,000 cases by their case; a hold on the council has none. [`IS_PLAIN`] must know each table.
 ///
 /// Every care event of the cases in `whole` is a sign.
 pub(super) async fn signs_of_cases(
@@ -68,12 +105,12 @@ pub(super) async fn signs_of_cases(
             let lists = source_facts::table
                 .filter(source_facts::council.eq(council.as_str()))
                 .filter(among!(source_facts::case_id, cases))
-                .filter(sql::<Bool>("CAST(facts AS TEXT) LIKE '%adoption_order_on%'"))
+                .filter(sql::<Bool>(LIST_HAS_ORDER))
                 .select(undated!(source_facts::case_id.nullable(), LIST, source_facts::facts));
             let forms = form_submissions::table
                 .filter(form_submissions::council.eq(council.as_str()))
                 .filter(among!(form_submissions::case_id, cases))
-                .filter(sql::<Bool>("CAST(content AS TEXT) LIKE '%adoptionOrderOn%'"))
+                .filter(sql::<Bool>(FORM_HAS_ORDER))
                 .select(undated!(form_submissions::case_id, FORM, form_submissions::content));
             let holds = holds::table
                 .filter(holds::council.eq(council.as_str()))

@@ -179,6 +179,23 @@ impl<S: Scope> FromRequest for Authz<S> {
     type Future = LocalBoxFuture<'static, Result<Self, Problem>>;
 
     fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
+        let (who, request) = (Self::without_limits(request), request.clone());
+        Box::pin(async move { who.await?.limited(&request).await })
+    }
+}
+
+impl<S: Scope> Authz<S> {
+    /// Reads the limits of the caller, and stores the caller with the request.
+    pub(super) async fn limited(mut self, request: &HttpRequest) -> Result<Self, Problem> {
+        self.limits = Limits::of(self.services(), &self.council, &self.principal, S::RIGHT).await?;
+        request.extensions_mut().insert(self.caller());
+        Ok(self)
+    }
+
+    /// Checks the token, the council and the permission. The scope has no hidden cases yet, and none through a seat.
+    pub(super) fn without_limits(
+        request: &HttpRequest,
+    ) -> impl Future<Output = Result<Self, Problem>> + use<S> {
         let extensions = request.extensions();
         let route = extensions.get::<Matched>();
         let council = route.and_then(|route| CouncilCode::new(route.variable("council")?).ok());
@@ -186,8 +203,7 @@ impl<S: Scope> FromRequest for Authz<S> {
         let request_id = extensions.get::<RequestId>().map(|id| id.as_str().to_owned());
         let state = request.app_data::<State>().cloned();
         let caller = authenticate(request);
-        let request = request.clone();
-        Box::pin(async move {
+        async move {
             let principal = caller.await?;
             let operation = operation
                 .ok_or_else(|| Problem::internal("the route was not declared with #[op]"))?;
@@ -199,8 +215,8 @@ impl<S: Scope> FromRequest for Authz<S> {
             let state =
                 state.ok_or_else(|| Problem::internal("the application state is missing"))?;
             is_served(&state.councils, &council)?;
-            let limits = Limits::of(&state.services, &council, &principal, S::RIGHT).await?;
-            let who = Self {
+            let limits = Limits { heard: Some(Vec::new()), ..Limits::default() };
+            Ok(Self {
                 council,
                 reach,
                 principal,
@@ -209,10 +225,8 @@ impl<S: Scope> FromRequest for Authz<S> {
                 limits,
                 state,
                 scope: PhantomData,
-            };
-            request.extensions_mut().insert(who.caller());
-            Ok(who)
-        })
+            })
+        }
     }
 }
 
