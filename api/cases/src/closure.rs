@@ -124,7 +124,8 @@ pub async fn refuse_closed_in_txn(
     }
 }
 
-fn closed() -> ServiceError {
+/// The error for new work on a closed case.
+pub fn closed() -> ServiceError {
     // The case is in the path of some requests and in the body of others, so no member is named.
     ServiceError::conflict_at(
         "",

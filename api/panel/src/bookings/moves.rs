@@ -23,7 +23,6 @@ use super::record::{Booking, BookingStatus};
 use super::service::{Judged, admit, judged, load};
 use super::tasks::follow_booking_in_txn;
 use crate::due_work::closed::is_deferred_by_closure;
-use crate::due_work::{About, Extent, catch_up};
 use crate::follow_ups::cancellation::cancel_notices_in_txn;
 use crate::follow_ups::creation::asked_for;
 use crate::sittings::free::{Wanted, rooms_after};
@@ -165,7 +164,6 @@ async fn move_once(
         return Err(ServiceError::Stale);
     }
     let status = item.booking.after(BookingMove::Relocate)?;
-    catch_up(context, About::Sitting(to.sitting_id), Extent::Status).await?;
     let (child, sitting, mut others) = places(context, item.booking.case_id, &to).await?;
     let with = to.with;
     others.retain(|other| other.id != id);

@@ -21,7 +21,7 @@ use super::item::Item;
 use super::judgement::Judgement;
 use super::record::{Booking, BookingStatus};
 use crate::due_work::item::{complete_in_txn, due};
-use crate::due_work::{About, Extent, catch_up, settled_item, settled_item_with_notices};
+use crate::due_work::{settled_item, settled_item_with_notices};
 use crate::follow_ups::creation::asked_for;
 use crate::follow_ups::service::{Origin, create_in_txn};
 use crate::refusal::{NOT_PANEL_BUSINESS, naming_other_panels};
@@ -115,7 +115,6 @@ async fn plan(
     now: DateTime<Utc>,
 ) -> Result<(Judged, Due), ServiceError> {
     let today = context.services.today();
-    catch_up(context, About::Sitting(new.place.sitting_id), Extent::Status).await?;
     let (child, sitting, mut others) = places(context, new.case_id, &new.place).await?;
     let policy = context.policy(today)?;
     known_code(policy, "request_types", "/requestType", &new.request_type)?;

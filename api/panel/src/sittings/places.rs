@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_cases::child::{Child, child_load};
-use permanence_cases::closure::{refuse_closed, refuse_closed_in_txn};
+use permanence_cases::closure::{closed, refuse_closed};
 use permanence_core::CouncilCode;
 use permanence_core::panel::places::{
     SITTING_FULL, SLOT_TAKEN, check_free, check_place, slot_taken,
@@ -15,16 +15,20 @@ use permanence_store::ids::{BookingId, CaseId};
 use permanence_store::{Conn, Tx};
 
 use super::record::Sitting;
-use super::store::{sitting_get, sitting_get_locked_in_txn, sitting_lock_in_txn};
+use super::store::{
+    sitting_get, sitting_get_for_case, sitting_lock_in_txn, sitting_lock_with_case_in_txn,
+};
 use crate::bookings::record::Booking;
 use crate::bookings::store::{booking_get, booking_list_for_place, booking_list_of_sitting};
+use crate::due_work::{About, Extent, catch_up};
 
 /// How often the choice of a place is repeated because other callers were faster.
 pub(crate) const MAX_TRIES: usize = 50;
 
 pub type Place = places::Place<RecordIds>;
 
-/// Loads the child, if the case is within the caller's scope, and the sitting with the bookings on which the place depends.
+/// Loads the child, if the case is within the caller's scope, and the sitting with the bookings on which the place depends. Their
+/// due work is done first.
 pub(crate) async fn places(
     context: &CouncilContext,
     case_id: CaseId,
@@ -33,16 +37,27 @@ pub(crate) async fn places(
     let (council, scope) = (&context.caller.council, &context.caller.scope);
     let child = async |conn: &mut Conn| child_load(conn, council, scope, case_id).await;
     let sitting = async |conn: &mut Conn| {
-        let Some(sitting) = sitting_get(conn, council, place.sitting_id).await? else {
-            return Ok(None);
-        };
-        let all_places = place.with.is_some() || has_capacity(&sitting);
-        let others =
-            booking_list_for_place(conn, council, (sitting.id, case_id), all_places).await?;
-        Ok(Some((sitting, others)))
+        sitting_get_for_case(conn, council, place.sitting_id, case_id).await
     };
-    let read = async |conn: &mut Conn| conn.both(child, sitting).await;
-    let (child, sitting) = context.services.store.read(read).await?;
+    let store = &context.services.store;
+    let (mut found, sitting) =
+        store.read(async |conn: &mut Conn| conn.both(child, sitting).await).await?;
+    let mut others = Vec::new();
+    if let Some((sitting, has_rival)) = &sitting {
+        let all_places = place.with.is_some() || has_capacity(sitting);
+        if all_places || *has_rival {
+            catch_up(context, About::Sitting(sitting.id), Extent::Status).await?;
+            let of = (sitting.id, case_id);
+            let read =
+                async |conn: &mut Conn| booking_list_for_place(conn, council, of, all_places).await;
+            others = store.read(read).await?;
+        }
+    }
+    // The due work may have changed the child's own booking, from which facts follow.
+    if others.iter().any(|other| other.case_id == case_id) {
+        found = store.read(child).await?;
+    }
+    let (child, sitting) = (found, sitting.map(|(sitting, _)| sitting));
     let mut faults = Vec::new();
     if child.is_none() {
         let message = "The case does not exist or is outside your scope.";
@@ -52,7 +67,7 @@ pub(crate) async fn places(
         faults.push(Fault::new("/sittingId", "not_found", "The sitting does not exist."));
     }
     match (child, sitting) {
-        (Some(child), Some((mut sitting, others))) => {
+        (Some(child), Some(mut sitting)) => {
             sitting.takes_bookings(context.services.today())?;
             refuse_closed(&child.case)?;
             sitting.know_parts_of_day(context.policy(sitting.held_on)?);
@@ -151,8 +166,9 @@ pub(crate) async fn check_place_in_txn(
     seen: &Sitting,
     today: NaiveDate,
 ) -> Result<(), ServiceError> {
-    let locked = sitting_get_locked_in_txn(tx, council, booking.sitting_id).await?;
-    let mut sitting = locked.ok_or(ServiceError::NotFound)?;
+    let locked =
+        sitting_lock_with_case_in_txn(tx, council, booking.sitting_id, booking.case_id).await?;
+    let (mut sitting, is_open) = locked.ok_or(ServiceError::NotFound)?;
     sitting.takes_bookings(today)?;
     sitting.share_parts_of_day(&seen.sessions);
     if sitting.held_on != seen.held_on {
@@ -160,7 +176,9 @@ pub(crate) async fn check_place_in_txn(
             "The sitting was moved to another date in the meantime. Read it again.".into(),
         ));
     }
-    refuse_closed_in_txn(tx, council, booking.case_id).await?;
+    if !is_open {
+        return Err(closed());
+    }
     let of = (sitting.id, booking.case_id);
     let others = booking_list_for_place(tx, council, of, has_capacity(&sitting)).await?;
     Ok(check_place(booking, &sitting, &others)?)

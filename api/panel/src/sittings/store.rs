@@ -4,11 +4,12 @@
 
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
+use permanence_core::case::CaseStatus;
 use permanence_core::panel::SittingDetails;
 use permanence_core::panel::details::readable;
-use permanence_store::ids::SittingId;
+use permanence_store::ids::{CaseId, SittingId};
 use permanence_store::keyset::{after, before};
-use permanence_store::schema::sittings;
+use permanence_store::schema::{bookings, cases, sittings};
 use permanence_store::{Conn, Document, Locked, Row as _, StoreError, Tx, on, row};
 
 use super::record::{Sitting, SittingFilter, SittingPage};
@@ -49,6 +50,46 @@ pub(crate) async fn sitting_get_locked_in_txn(
     let stored = sittings::table.find((council.as_str(), id));
     let row = on!(tx, get_result(Locked(stored.select(SittingRow::as_select())))).optional()?;
     Ok(row.map(SittingRow::record))
+}
+
+/// Returns a sitting, and whether one of its bookings has a slot or is for this case.
+pub(crate) async fn sitting_get_for_case(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    id: SittingId,
+    case: CaseId,
+) -> Result<Option<(Sitting, bool)>, StoreError> {
+    // Not `EXISTS`: without statistics, only the order makes PostgreSQL choose the index of the sitting.
+    let rival = bookings::table
+        .filter(bookings::council.eq(council.as_str()))
+        .filter(bookings::sitting_id.eq(id))
+        .filter(bookings::case_id.eq(case).or(bookings::slot_starts_at.is_not_null()))
+        .order(bookings::id)
+        .select(bookings::id);
+    let (stored, has_rival) =
+        (sittings::table.find((council.as_str(), id)), rival.single_value().is_not_null());
+    let row: Option<(SittingRow, bool)> =
+        on!(conn, get_result(stored.select((SittingRow::as_select(), has_rival)))).optional()?;
+    Ok(row.map(|(row, has_rival)| (row.record(), has_rival)))
+}
+
+/// Locks a sitting and then a case. Returns the sitting, and whether the case is open.
+pub(crate) async fn sitting_lock_with_case_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    id: SittingId,
+    case: CaseId,
+) -> Result<Option<(Sitting, bool)>, StoreError> {
+    // PostgreSQL locks the rows in the order of their tables in the statement.
+    let both = sittings::table
+        .inner_join(cases::table.on(cases::council.eq(sittings::council)))
+        .filter(sittings::council.eq(council.as_str()))
+        .filter(sittings::id.eq(id))
+        .filter(cases::id.eq(case));
+    let is_open = cases::status.eq(CaseStatus::Open.as_str());
+    let row: Option<(SittingRow, bool)> =
+        on!(tx, get_result(Locked(both.select((SittingRow::as_select(), is_open))))).optional()?;
+    Ok(row.map(|(row, is_open)| (row.record(), is_open)))
 }
 
 /// Lists sittings in date order.

@@ -92,7 +92,7 @@ async fn a_booking_does_not_read_the_others_of_a_sitting_without_a_limit() {
     for _ in 0..10 {
         let (status, work) = council.book(&sitting).await;
         assert_eq!(status, "listed");
-        assert_work(&work, 18, 11);
+        assert_work(&work, 11, 7);
         council.grow(200).await;
     }
 }
@@ -101,13 +101,13 @@ async fn a_booking_does_not_read_the_others_of_a_sitting_without_a_limit() {
 #[ignore = "needs PostgreSQL: run ./test"]
 async fn a_booking_reads_the_places_of_a_full_sitting_and_not_its_waiting_list() {
     // Derby removes bookings whose papers are late, so its due work also looks at the list.
-    for (council, statements, times) in [(BRADFORD, 18, 2), (DERBY, 19, 3)] {
+    for (council, statements, times) in [(BRADFORD, 13, 2), (DERBY, 14, 3)] {
         let council = Council::new(council).await;
         let sitting = council.sitting(Some(2)).await;
         for before in 0..10 {
             let (status, work) = council.book(&sitting).await;
             assert_eq!(status, if before < 2 { "listed" } else { "deferred" });
-            assert_work(&work, statements, 11 + times * before.min(2));
+            assert_work(&work, statements, 7 + times * before.min(2));
         }
     }
 }
@@ -119,10 +119,37 @@ async fn a_case_and_a_page_of_cases_cost_the_same_in_a_large_council() {
     let case = format!("cases/{}", council.case().await);
     for more in [60, 5_000] {
         council.grow(more).await;
-        assert_work(&council.read(&case).await, 3, 1);
+        assert_work(&council.read(&case).await, 1, 1);
         // One more row tells whether there is a next page.
         assert_work(&council.read("cases?limit=50").await, 2, 51);
     }
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test"]
+async fn a_write_after_that_of_another_server_finds_the_new_head_of_the_audit_log() {
+    let council = Council::new(BRADFORD).await;
+    let other = TestApp::on(council.app.database().clone()).await;
+    let token = other.token(council.code, Role::PanelAdministrator);
+    let case = || json!({ "reference": Uuid::now_v7() });
+    council.case().await;
+    for _ in 0..3 {
+        let (answer, alone) = council.meter.count(council.post("cases", &case()).send()).await;
+        answer.expect(201);
+        other
+            .post("/v1/councils/bradford/cases")
+            .token(&token)
+            .json(&case())
+            .send()
+            .await
+            .expect(201);
+        let (answer, work) = council.meter.count(council.post("cases", &case()).send()).await;
+        answer.expect(201);
+        assert_eq!(work.statements.len(), alone.statements.len() + 2, "{:#?}", work.statements);
+    }
+    let auditor = council.app.token(council.code, Role::Auditor);
+    let chain = council.app.get("/v1/councils/bradford/audit-chain").token(&auditor);
+    assert_eq!(chain.send().await.expect(200).json()["intact"], true);
 }
 
 #[tokio::test]
