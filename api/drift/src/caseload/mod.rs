@@ -27,8 +27,8 @@ use entry::entries;
 use group::{Group, Place, Sums};
 use kept::Caseload;
 
-/// Number of cases evaluated at a time.
-pub(crate) const BATCH_SIZE: usize = 200;
+/// Number of cases evaluated at a time. Other reads of the same thread wait while their records are read.
+pub(crate) const BATCH_SIZE: usize = 100;
 
 /// The usual distance of the list with which another is compared.
 pub(crate) const A_WEEK: Days = Days::new(7);
