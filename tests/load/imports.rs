@@ -1,8 +1,9 @@
 //! Imports an invented return over HTTP. Prints how long it takes, the resources it uses, and the response times of
 //! another caller during the import.
 //!
+//! `.ci/bench` builds and runs it. With other options:
+//!
 //! ```text
-//! cargo build --release --workspace --features measure --lib --bins --examples
 //! target/release/examples/imports --database "$(.ci/postgres start --durable)" [--children 15000] [--years 5] [--dry-run]
 //! ```
 //!

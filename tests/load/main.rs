@@ -1,7 +1,8 @@
 //! Measures the running server from loopback and compares it with two reference programs in the same run.
 //!
+//! `.ci/bench` builds and runs it. With other options:
+//!
 //! ```text
-//! cargo build --release --workspace --features measure --lib --bins --examples
 //! target/release/examples/load --database "$(.ci/postgres start --durable)" [--seconds 3] [--rounds 3] [--clients 16] [--only NAME]
 //! ```
 //!
@@ -66,9 +67,7 @@ async fn main() {
     options.database = service::database_of_its_own(&options.database).await;
     let mut service = Service::start(&options.database, &options.council).await;
     let made = service.fill().await;
-    let bookings =
-        service.bookings(options.rounds * usize::try_from(options.seconds).unwrap() * 400).await;
-    // Start it after the sittings of the bookings exist, because it copies them.
+    let bookings = service.bookings().await;
     let yardstick = Yardstick::start(&options.database, &made);
     let mut rows = rows(&service, yardstick.as_ref(), &made, bookings);
     rows.retain(|row| row.name.contains(&options.only));
@@ -177,16 +176,6 @@ fn rows(
         vec![request("POST", &quorum, &headers, Some(&question))],
         true,
     ));
-    if let Some(yardstick) = yardstick {
-        let (at, process) = (yardstick.address, yardstick.process());
-        rows.push(Row::new(
-            "bare transaction",
-            process,
-            at,
-            vec![request("POST", "/transaction", &[], Some(""))],
-            true,
-        ));
-    }
     rows.push(Row::new("createBooking", process, at, bookings, false));
     rows
 }
@@ -225,7 +214,6 @@ fn print_table(options: &Options, rows: &[Row]) {
         ("getCase", "tokio-postgres, one case"),
         ("listCases, 50", "bytes, 50 cases"),
         ("listCases, 50", "tokio-postgres, 50 cases"),
-        ("createBooking", "bare transaction"),
     ] {
         if let (Some(our_rate), Some(their_rate)) = (rate(ours), rate(theirs)) {
             println!("{ours} to {theirs}: {:.2}", our_rate / their_rate);

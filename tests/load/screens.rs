@@ -1,7 +1,8 @@
 //! Measures the calls that a front end makes for its screens, with the caseload of a whole council.
 //!
+//! `.ci/bench` builds and runs it. With other options:
+//!
 //! ```text
-//! cargo build --release --workspace --features measure --lib --bins --examples
 //! target/release/examples/screens --database "$(.ci/postgres start --durable)" [--children 1400]
 //! ```
 //!

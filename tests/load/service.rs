@@ -16,8 +16,11 @@ use super::processes;
 /// Number of cases.
 const CASES: usize = 1_000;
 
-/// Bookings per sitting: more than a panel would hear, but not so many that reading them dominates the measurement.
-const ON_ONE_SITTING: usize = 20;
+/// Number of weeks with sittings.
+const WEEKS: u64 = 100;
+
+/// Number of bookings that are prepared, which is more than a run sends.
+const BOOKINGS: usize = 50_000;
 
 /// The running server.
 pub struct Service {
@@ -148,16 +151,15 @@ impl Service {
         }
     }
 
-    /// This many booking requests. No two are for the same case and the same sitting.
-    pub async fn bookings(&self, count: usize) -> Vec<Vec<u8>> {
-        let weeks = count.div_ceil(ON_ONE_SITTING) + 1;
+    /// Requests for bookings. No two are for the same case and the same sitting.
+    pub async fn bookings(&self) -> Vec<Vec<u8>> {
         let first = chrono::Utc::now().date_naive() + chrono::Days::new(60);
-        let last = first + chrono::Days::new(7 * u64::try_from(weeks).unwrap());
+        let last = first + chrono::Days::new(7 * WEEKS);
         self.post("sittings", &json!({ "from": first, "to": last })).await;
         let sittings = self.sittings("sittings?limit=200").await;
         let path = format!("/v1/councils/{}/bookings", self.council);
         let authorization = format!("Bearer {}", self.token);
-        (0..count.min(sittings.len() * ON_ONE_SITTING))
+        (0..BOOKINGS.min(sittings.len() * CASES))
             .map(|number| {
                 let key = Uuid::now_v7().to_string();
                 let headers =
@@ -165,7 +167,7 @@ impl Service {
                 let booking = json!({
                     // Consecutive requests are for different sittings, as in practice, and no case is booked twice into
                     // a sitting.
-                    "caseId": self.cases[number % CASES],
+                    "caseId": self.cases[(number / sittings.len() + number % sittings.len() * 10) % CASES],
                     "sittingId": sittings[number % sittings.len()],
                     "requestType": "permanent_fostering_match",
                     "requestedBy": "social_worker",
@@ -278,10 +280,6 @@ impl Drop for Yardstick {
 fn built(name: &str) -> PathBuf {
     let program = std::env::current_exe().unwrap();
     let file = program.ancestors().nth(2).map(|folder| folder.join(Path::new(name))).unwrap();
-    assert!(
-        file.exists(),
-        "{} is not there: cargo build --release --workspace --features measure --lib --bins --examples builds it",
-        file.display()
-    );
+    assert!(file.exists(), "{} is not there: .ci/bench builds it", file.display());
     file
 }

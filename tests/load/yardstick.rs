@@ -1,5 +1,5 @@
-//! The reference programs for the load test: a handler that only sends bytes, handlers that read the server's own rows
-//! with tokio-postgres and prepared statements, and the bare transaction of a booking.
+//! The reference programs for the load test: handlers that only send bytes, and handlers that read the server's own rows
+//! with tokio-postgres and prepared statements.
 //!
 //! The load program starts it with `yardstick DATABASE ONE LIST`, where ONE and LIST are files with the bytes to send.
 #![allow(
@@ -9,8 +9,6 @@
     clippy::print_stdout,
     clippy::indexing_slicing
 )]
-
-mod transaction;
 
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{App, HttpResponse, HttpServer, web};
@@ -70,17 +68,11 @@ async fn main() -> std::io::Result<()> {
     let [_, database, one, list] = arguments.try_into().expect("yardstick DATABASE ONE LIST");
     let sent =
         Data::new(Sent { one: std::fs::read(one)?.into(), list: std::fs::read(list)?.into() });
-    transaction::prepare(&database).await.expect("the rows can be copied");
     let server = HttpServer::new(move || {
-        let (database, transactions) = (database.clone(), database.clone());
+        let database = database.clone();
         App::new()
             .app_data(sent.clone())
             .data_factory(move || connect(database.clone()))
-            .data_factory(move || {
-                let database = transactions.clone();
-                async move { transaction::Transactions::open(&database).await }
-            })
-            .route("/transaction", web::post().to(transaction::book))
             .route(
                 "/bytes/one",
                 web::get().to(async |sent: Data<Sent>| json_bytes(sent.one.clone())),
