@@ -56,7 +56,8 @@ pub struct WebhookDeliveryView {
     /// HTTP or SMTP status of the last response; null if there was none.
     #[schema(minimum = 100, maximum = 999, example = 204)]
     pub response_status: Option<i64>,
-    /// Problem of the last attempt: `refused` by the receiver, `not_reached`, `timeout`, or `address_not_allowed`.
+    /// Problem of the last attempt: `refused` by the receiver, `not_reached`, `timeout`, `address_not_allowed`, or
+    /// `withheld` because its case is now hidden from the webhook.
     #[rule(len(1, 80))]
     #[schema(example = json!(null))]
     pub problem: Option<String>,
