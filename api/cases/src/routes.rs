@@ -275,7 +275,7 @@ async fn get_case(
 ) -> Reply<Tagged<CaseView>> {
     let (caller, id) = (who.caller_without_limits(), path.case_id.into());
     if let Some((case, kept)) = retention::get_plain_case(who.services(), &caller, id).await? {
-        return Ok(Tagged::with_tag(CaseView::new(&case, &kept), tag(&case, &kept)));
+        return Ok(CaseView::tagged_with(&case, &kept));
     }
     let who = who.limited().await?;
     let caller = who.caller();

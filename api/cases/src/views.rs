@@ -148,7 +148,12 @@ impl CaseView {
     /// The current state of the case, with its retention and its version.
     pub async fn tagged(services: &Services, caller: &Caller, case: &Case) -> Reply<Tagged<Self>> {
         let retention = retention::service::get(services, caller, case).await?;
-        Ok(Tagged::with_tag(Self::new(case, &retention), tag(case, &retention)))
+        Ok(Self::tagged_with(case, &retention))
+    }
+
+    /// The same for a case whose retention is known.
+    pub(crate) fn tagged_with(case: &Case, retention: &Retention) -> Tagged<Self> {
+        Tagged::with_tag(Self::new(case, retention), tag(case, retention))
     }
 }
 

@@ -27,7 +27,6 @@ pub(super) fn compose(
     if extent != Extent::Findings {
         parts.iter_mut().for_each(|part| add_due_on(&mut part.said.results));
     }
-    let by_clause = whole.then(|| by_clause(&parts, |_| true)).flatten();
     let created = (whole && policy.states_follow_ups()).then(|| Created::by(&parts));
     let doubts =
         |part: &Part<'_>| part.applies && part.said.results.get(QUORATE) == Some(&Value::Null);
@@ -70,11 +69,9 @@ pub(super) fn compose(
     {
         *quorate = Value::Null;
     }
-    let by_clause = match whole || conflicts.is_empty() {
-        true => by_clause,
-        false => self::by_clause(&parts, |name| conflicts.contains(name)),
-    };
-    if let Some(by_clause) = by_clause {
+    if (whole || !conflicts.is_empty())
+        && let Some(by_clause) = by_clause(&parts, |name| whole || conflicts.contains(name))
+    {
         results.insert("byClause".into(), Value::Object(by_clause));
     }
     let mut answer = Answer {

@@ -215,6 +215,7 @@ impl<S: Scope> Authz<S> {
             let state =
                 state.ok_or_else(|| Problem::internal("the application state is missing"))?;
             is_served(&state.councils, &council)?;
+            // With a list of the cases heard, a seat covers only those.
             let limits = Limits { heard: Some(Vec::new()), ..Limits::default() };
             Ok(Self {
                 council,

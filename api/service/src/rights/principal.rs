@@ -1,11 +1,17 @@
 //! The caller, as described by the token.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use permanence_core::CouncilCode;
 
 use super::{Right, Role, matrix};
+
+/// The reach of each role, in the order of the permissions. A request asks for every one of them several times.
+static REACHES: LazyLock<BTreeMap<Role, Vec<Reach>>> = LazyLock::new(|| {
+    let of = |role: Role| Right::ALL.iter().map(|right| matrix::reach(role, *right)).collect();
+    Role::ALL.iter().map(|role| (*role, of(*role))).collect()
+});
 
 /// An authenticated caller.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -61,21 +67,7 @@ impl Reach {
 impl Principal {
     /// The cases covered by a permission for this caller.
     pub fn reach(&self, right: Right) -> Reach {
-        // A request asks for every permission several times.
-        static BY_ROLE: LazyLock<[[Reach; Right::ALL.len()]; Role::ALL.len()]> =
-            LazyLock::new(|| {
-                let mut table = [[Reach::NONE; Right::ALL.len()]; Role::ALL.len()];
-                for (role, right) in
-                    Role::ALL.iter().flat_map(|role| Right::ALL.iter().map(|it| (*role, *it)))
-                {
-                    let place =
-                        table.get_mut(role as usize).and_then(|row| row.get_mut(right as usize));
-                    place.into_iter().for_each(|place| *place = matrix::reach(role, right));
-                }
-                table
-            });
-        let of_roles =
-            self.roles.iter().filter_map(|role| BY_ROLE.get(*role as usize)?.get(right as usize));
+        let of_roles = self.roles.iter().filter_map(|role| REACHES.get(role)?.get(right as usize));
         of_roles.fold(Reach::NONE, |all, reach| all.and(*reach))
     }
 }

@@ -14,7 +14,7 @@ use crate::conn::on;
 use crate::{Prepared, StoreError, Tx};
 
 /// A connection outlives no failover, and a restore takes longer than this. So each connection asks for its first
-/// write, and a busy server need not ask for every other one.
+/// write, and after that a busy server asks only this often.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// When a connection last found that no recovery has to be recorded.
