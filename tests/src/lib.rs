@@ -1,1 +1,5 @@
-//! Integration tests.
+//! What the integration tests and the simulation share: databases, servers and a client.
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
+
+pub mod databases;
+pub mod support;

@@ -49,7 +49,7 @@ fn names_and_common_signs_have_a_font() {
 }
 
 #[test]
-#[ignore = "needs pdftotext: run ./test"]
+#[ignore = "needs pdftotext: run ./test --all"]
 fn a_name_is_read_from_the_file_as_it_was_typed_and_before_its_date() {
     for name in NAMES {
         let read = extracted(&format!("The panel heard about {name} 12 days ago."));
@@ -60,7 +60,7 @@ fn a_name_is_read_from_the_file_as_it_was_typed_and_before_its_date() {
 }
 
 #[test]
-#[ignore = "needs pdftotext: run ./test"]
+#[ignore = "needs pdftotext: run ./test --all"]
 fn a_right_to_left_text_begins_on_its_first_line() {
     let read = extracted(&format!("بداية {}نهاية", "كلمة ".repeat(60)));
     let lines: Vec<&str> = read.lines().filter(|line| line.contains("كلمة")).collect();
@@ -69,7 +69,7 @@ fn a_right_to_left_text_begins_on_its_first_line() {
 }
 
 #[test]
-#[ignore = "needs pdftotext: run ./test"]
+#[ignore = "needs pdftotext: run ./test --all"]
 fn a_character_without_a_font_is_marked_counted_and_explained() {
     assert_eq!(pdf_file(&everywhere("王芳 王")).unwrap().unprintable, 2);
     let read = extracted("Wren 王芳 Finch");

@@ -27,7 +27,7 @@ fn the_story_passes_on_sqlite() {
 }
 
 #[test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 fn the_story_passes_on_postgres() {
     let database = || -> Result<(String, Box<dyn Any>), String> {
         let database = TestDatabase::postgres();

@@ -43,7 +43,7 @@ fn the_stories_of_the_law_pass_on_sqlite() {
 }
 
 #[test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 fn the_stories_of_the_law_pass_on_postgres() {
     stories_pass(TestDatabase::postgres);
 }

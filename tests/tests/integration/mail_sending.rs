@@ -18,13 +18,13 @@ macro_rules! with_a_mail_server {
     ($($name:ident),+) => {$(
         mod $name {
             #[tokio::test]
-            #[ignore = "needs aiosmtpd: run ./test"]
+            #[ignore = "needs aiosmtpd: run ./test --all"]
             async fn sqlite() {
                 super::$name(&super::TestDatabase::sqlite()).await;
             }
 
             #[tokio::test]
-            #[ignore = "needs PostgreSQL and aiosmtpd: run ./test"]
+            #[ignore = "needs PostgreSQL and aiosmtpd: run ./test --all"]
             async fn postgres() {
                 super::$name(&super::TestDatabase::postgres()).await;
             }
@@ -239,7 +239,7 @@ fn run(arguments: &[&str], usual: &[(&str, &str)], more: &[(&str, &str)]) -> (bo
 }
 
 #[tokio::test]
-#[ignore = "needs aiosmtpd: run ./test"]
+#[ignore = "needs aiosmtpd: run ./test --all"]
 async fn the_check_names_what_is_wrong() {
     let (database, smtp) = (TestDatabase::sqlite(), MailServer::start());
     let usual = settings(&database, &smtp);
@@ -273,7 +273,7 @@ async fn the_check_names_what_is_wrong() {
 }
 
 #[tokio::test]
-#[ignore = "needs aiosmtpd: run ./test"]
+#[ignore = "needs aiosmtpd: run ./test --all"]
 async fn the_daily_work_sends_mail_only_if_it_is_on() {
     let (database, smtp) = (TestDatabase::sqlite(), MailServer::start());
     let (usual, off) = (settings(&database, &smtp), [("PERMANENCE__MAIL__URL", "")]);

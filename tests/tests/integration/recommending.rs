@@ -31,7 +31,7 @@ fn the_stories_prove_every_rule_on_sqlite() {
 }
 
 #[test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 fn the_stories_prove_every_rule_on_postgres() {
     let database = || -> Result<(String, Box<dyn Any>), String> {
         let database = TestDatabase::postgres();

@@ -120,7 +120,7 @@ fn the_other_keys_of_the_short_format_act_on_stored_records() {
 }
 
 #[test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 fn the_stories_of_the_short_format_pass_on_postgres() {
     let files = [
         "examples/fellside.yaml",

@@ -145,7 +145,7 @@ fn the_stories_pass_on_sqlite() {
 }
 
 #[test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 fn the_stories_pass_on_postgres() {
     let database = || -> Result<(String, Box<dyn Any>), String> {
         let database = TestDatabase::postgres();

@@ -66,7 +66,7 @@ impl Drop for Pooler {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL and PgBouncer: run ./test"]
+#[ignore = "needs PostgreSQL and PgBouncer: run ./test --all"]
 async fn session_mode_works_and_keeps_the_time_limits() {
     let pooler = Pooler::start(&TestDatabase::empty_postgres(), "session");
     migrations::run(pooler.database.url()).expect("it migrates");
@@ -91,7 +91,7 @@ async fn session_mode_works_and_keeps_the_time_limits() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL and PgBouncer: run ./test"]
+#[ignore = "needs PostgreSQL and PgBouncer: run ./test --all"]
 async fn transaction_mode_is_refused_at_the_start_with_the_reason() {
     let pooler = Pooler::start(&TestDatabase::postgres(), "transaction");
     let refused = Store::connect(pooler.database.url()).await.err().expect("a refusal");

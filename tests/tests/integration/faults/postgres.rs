@@ -85,7 +85,7 @@ async fn on_wire() -> (Wire, TestDatabase, TestApp) {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_network_that_hangs_fails_requests_within_seconds() {
     let (wire, direct, app) = on_wire().await;
     wire.set(Weather::Hangs);
@@ -95,7 +95,7 @@ async fn a_network_that_hangs_fails_requests_within_seconds() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_network_that_is_cut_refuses_requests_until_it_is_back() {
     let (wire, direct, app) = on_wire().await;
     wire.set(Weather::Cut);
@@ -105,7 +105,7 @@ async fn a_network_that_is_cut_refuses_requests_until_it_is_back() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_slow_network_only_delays_requests() {
     let (wire, direct, app) = on_wire().await;
     wire.set(Weather::Slow(Duration::from_millis(20)));
@@ -117,7 +117,7 @@ async fn a_slow_network_only_delays_requests() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_list_that_takes_long_is_completed_while_the_server_stays_ready() {
     let database = TestDatabase::postgres();
     let app = TestApp::on(database.clone()).await;
@@ -133,7 +133,7 @@ async fn a_list_that_takes_long_is_completed_while_the_server_stays_ready() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_commit_without_an_answer_is_no_success_and_its_repetition_returns_the_first_response() {
     let (wire, direct, app) = on_wire().await;
     wire.set(Weather::LosesAnswerToCommitOf("key-1"));
@@ -147,7 +147,7 @@ async fn a_commit_without_an_answer_is_no_success_and_its_repetition_returns_the
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_frozen_server_fails_requests_within_seconds() {
     let cluster = Cluster::start("", Cluster::TRUSTING, &[]);
     let database = TestDatabase::on_server(&cluster.url());
@@ -160,7 +160,7 @@ async fn a_frozen_server_fails_requests_within_seconds() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_server_that_crashes_keeps_what_was_acknowledged() {
     let cluster = Cluster::start("", Cluster::TRUSTING, &[]);
     let database = TestDatabase::on_server(&cluster.url());
@@ -173,7 +173,7 @@ async fn a_server_that_crashes_keeps_what_was_acknowledged() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_standby_refuses_changes_and_answers_reads() {
     let database = TestDatabase::postgres();
     let app = TestApp::on(database.clone()).await;
@@ -193,7 +193,7 @@ async fn a_standby_refuses_changes_and_answers_reads() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn connections_that_an_administrator_ends_are_replaced() {
     let database = TestDatabase::postgres();
     let app = TestApp::on(database.clone()).await;
@@ -207,7 +207,7 @@ async fn connections_that_an_administrator_ends_are_replaced() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_server_without_free_connections_is_busy_and_not_broken() {
     let database = TestDatabase::postgres();
     let role = database.role().await;
@@ -228,7 +228,7 @@ async fn a_server_without_free_connections_is_busy_and_not_broken() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_lock_that_somebody_holds_is_waited_for_and_then_reported_as_busy() {
     let database = TestDatabase::postgres();
     let app = TestApp::on(database.clone()).await;
@@ -244,7 +244,7 @@ async fn a_lock_that_somebody_holds_is_waited_for_and_then_reported_as_busy() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_full_disk_of_the_server_refuses_changes_until_there_is_space() {
     let database = TestDatabase::postgres();
     let app = TestApp::on(database.clone()).await;
@@ -265,7 +265,7 @@ async fn a_full_disk_of_the_server_refuses_changes_until_there_is_space() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_change_that_conflicts_with_another_one_is_repeated_by_the_server() {
     let database = TestDatabase::postgres();
     let app = TestApp::on(database.clone()).await;

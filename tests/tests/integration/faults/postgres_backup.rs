@@ -33,7 +33,7 @@ async fn documented(program: &str, database: &TestDatabase, folder: &Path, reads
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_backup_of_a_busy_server_is_restored_with_an_intact_audit() {
     let database = TestDatabase::postgres();
     let app = TestApp::on(database.clone()).await;

@@ -58,7 +58,7 @@ async fn refusal(url: &str) -> String {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_server_that_insists_on_tls_is_used_with_every_mode_that_encrypts() {
     let (cluster, folder) = insisting("db.example.org");
     // The name is only compared with the certificate; the connection stays on this machine.
@@ -101,7 +101,7 @@ async fn a_server_that_insists_on_tls_is_used_with_every_mode_that_encrypts() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_server_that_cannot_be_used_is_explained_without_its_url() {
     let cluster = Cluster::start("", "host all all 127.0.0.1/32 trust\n", &[]);
     let url = cluster.url();

@@ -190,7 +190,7 @@ async fn is_ready(day: &Day) {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn nothing_misses_a_change_after_a_failover_to_a_lagging_replica() {
     let hba = format!("{}local replication all trust\n", Cluster::TRUSTING);
     let primary = Cluster::start("", &hba, &[]);
@@ -247,7 +247,7 @@ async fn nothing_misses_a_change_after_a_failover_to_a_lagging_replica() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_restored_dump_is_a_recovery_but_maintenance_is_not() {
     let database = TestDatabase::postgres();
     open(&serve(&database).await, "kept", 2).await;

@@ -170,7 +170,7 @@ impl Drop for Proxy {
 }
 
 #[tokio::test]
-#[ignore = "needs nginx: run ./test"]
+#[ignore = "needs nginx: run ./test --all"]
 async fn a_record_can_be_created_read_compressed_and_changed() {
     let proxy = Proxy::start().await;
     let head = Role::HeadOfService;
@@ -203,7 +203,7 @@ async fn a_record_can_be_created_read_compressed_and_changed() {
 }
 
 #[tokio::test]
-#[ignore = "needs nginx: run ./test"]
+#[ignore = "needs nginx: run ./test --all"]
 async fn the_next_page_and_the_documentation_are_found_under_the_prefix() {
     let proxy = Proxy::start().await;
     for reference in ["CH-1", "CH-2"] {
@@ -227,7 +227,7 @@ async fn the_next_page_and_the_documentation_are_found_under_the_prefix() {
 }
 
 #[tokio::test]
-#[ignore = "needs nginx: run ./test"]
+#[ignore = "needs nginx: run ./test --all"]
 async fn large_uploads_long_tokens_and_request_ids_pass_through() {
     let proxy = Proxy::start().await;
     let rows = "1,01/02/2024,03/02/2024\n".repeat(200_000);
@@ -251,7 +251,7 @@ async fn large_uploads_long_tokens_and_request_ids_pass_through() {
 }
 
 #[tokio::test]
-#[ignore = "needs nginx: run ./test"]
+#[ignore = "needs nginx: run ./test --all"]
 async fn a_stopped_server_is_reported_as_a_problem() {
     let mut proxy = Proxy::start().await;
     let token = proxy.token(Role::HeadOfService);

@@ -74,7 +74,7 @@ async fn sqlite() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn postgres() {
     promise(TestDatabase::postgres(), TestDatabase::postgres()).await;
 }

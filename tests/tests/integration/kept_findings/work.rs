@@ -66,7 +66,7 @@ async fn pages_are_in_order(app: &TestApp, children: usize) {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_list_after_one_change_reads_no_more_in_a_larger_council_postgres() {
     let (small, large) = (work_with(30).await, work_with(300).await);
     for ((asked, statements, rows), (_, more_statements, more_rows)) in small.iter().zip(&large) {

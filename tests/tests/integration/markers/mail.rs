@@ -20,7 +20,7 @@ const PEOPLE: [(&str, &str); 7] = [
 ];
 
 #[tokio::test]
-#[ignore = "needs aiosmtpd and pdftotext: run ./test"]
+#[ignore = "needs aiosmtpd and pdftotext: run ./test --all"]
 async fn no_message_has_a_marker_or_reaches_a_person_without_access() {
     let (database, spec) = (TestDatabase::sqlite(), Spec::of_this_build());
     let council = "derby";

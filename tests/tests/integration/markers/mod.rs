@@ -39,13 +39,13 @@ async fn no_operation_leaks_a_marker_or_discloses_without_an_event(database: &Te
 }
 
 #[tokio::test]
-#[ignore = "needs pdftotext: run ./test"]
+#[ignore = "needs pdftotext: run ./test --all"]
 async fn sqlite() {
     no_operation_leaks_a_marker_or_discloses_without_an_event(&TestDatabase::sqlite()).await;
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL and pdftotext: run ./test"]
+#[ignore = "needs PostgreSQL and pdftotext: run ./test --all"]
 async fn postgres() {
     no_operation_leaks_a_marker_or_discloses_without_an_event(&TestDatabase::postgres()).await;
 }

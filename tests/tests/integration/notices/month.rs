@@ -240,13 +240,13 @@ macro_rules! months {
             use super::TestDatabase;
 
             #[tokio::test]
-            #[ignore = "needs aiosmtpd: run ./test"]
+            #[ignore = "needs aiosmtpd: run ./test --all"]
             async fn with_one_server_on_sqlite() {
                 super::$council(&TestDatabase::sqlite(), 1).await;
             }
 
             #[tokio::test]
-            #[ignore = "needs aiosmtpd and PostgreSQL: run ./test"]
+            #[ignore = "needs aiosmtpd and PostgreSQL: run ./test --all"]
             async fn with_two_servers_and_outages_on_postgres() {
                 super::$council(&TestDatabase::postgres(), 2).await;
             }

@@ -24,7 +24,7 @@ async fn change(office: &Office, person: &str, body: Value) {
 }
 
 #[tokio::test]
-#[ignore = "needs aiosmtpd: run ./test"]
+#[ignore = "needs aiosmtpd: run ./test --all"]
 async fn a_missing_or_refused_address_is_one_task_until_it_is_corrected() {
     const TASKS: &str = "/actions?code=correct_email_address&status=open";
     let (mut office, [alex, _, manager, _], ..) = booked(&TestDatabase::sqlite()).await;
@@ -51,7 +51,7 @@ async fn a_missing_or_refused_address_is_one_task_until_it_is_corrected() {
 }
 
 #[tokio::test]
-#[ignore = "needs aiosmtpd: run ./test"]
+#[ignore = "needs aiosmtpd: run ./test --all"]
 async fn the_invitation_follows_the_case_to_those_who_may_know_of_it() {
     let (mut office, [_, _, manager, _], case, _) = booked(&TestDatabase::sqlite()).await;
     change(&office, &manager, json!({ "leftOn": "2026-03-09" })).await;
@@ -75,7 +75,7 @@ async fn the_invitation_follows_the_case_to_those_who_may_know_of_it() {
 }
 
 #[tokio::test]
-#[ignore = "needs aiosmtpd: run ./test"]
+#[ignore = "needs aiosmtpd: run ./test --all"]
 async fn what_stopped_mattering_is_not_sent() {
     let (mut office, _, _, sitting) = booked(&TestDatabase::sqlite()).await;
     office.smtp.stop();
@@ -94,7 +94,7 @@ async fn what_stopped_mattering_is_not_sent() {
 }
 
 #[tokio::test]
-#[ignore = "needs aiosmtpd: run ./test"]
+#[ignore = "needs aiosmtpd: run ./test --all"]
 async fn those_who_were_invited_by_hand_learn_of_a_cancellation() {
     let (mut office, _, _, sitting) = booked(&TestDatabase::sqlite()).await;
     for notice in office.list(ADMINISTRATOR, "/notices?code=booking_email").await {
@@ -110,7 +110,7 @@ async fn those_who_were_invited_by_hand_learn_of_a_cancellation() {
 }
 
 #[tokio::test]
-#[ignore = "needs aiosmtpd: run ./test"]
+#[ignore = "needs aiosmtpd: run ./test --all"]
 async fn people_choose_one_message_a_day_for_themselves() {
     let (mut office, [alex, bo, ..], case, _) = booked(&TestDatabase::sqlite()).await;
     let (own, summary) = (format!("PATCH /people/{alex}"), json!({ "dailySummary": true }));
@@ -145,7 +145,7 @@ async fn people_choose_one_message_a_day_for_themselves() {
 }
 
 #[tokio::test]
-#[ignore = "needs aiosmtpd: run ./test"]
+#[ignore = "needs aiosmtpd: run ./test --all"]
 async fn a_corrected_address_gets_the_invitation_again() {
     let (mut office, [alex, ..], ..) = booked(&TestDatabase::sqlite()).await;
     assert_eq!(headings(&office.post().await), INVITED);
@@ -166,7 +166,7 @@ async fn a_corrected_address_gets_the_invitation_again() {
 }
 
 #[tokio::test]
-#[ignore = "needs aiosmtpd: run ./test"]
+#[ignore = "needs aiosmtpd: run ./test --all"]
 async fn a_listed_case_that_is_hidden_from_its_worker_is_a_task() {
     const HEAD: Who = ("head", Role::HeadOfService);
     const TASKS: &str = "/actions?code=case_hidden_from_recipient&status=open";
@@ -192,7 +192,7 @@ async fn a_listed_case_that_is_hidden_from_its_worker_is_a_task() {
 }
 
 #[tokio::test]
-#[ignore = "needs aiosmtpd: run ./test"]
+#[ignore = "needs aiosmtpd: run ./test --all"]
 async fn messages_follow_removals_and_returns() {
     const PAPERS: [&str; 4] = [
         "updated_single_assessment",

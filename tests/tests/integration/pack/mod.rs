@@ -22,13 +22,13 @@ macro_rules! with_poppler {
             async fn promise($database: &TestDatabase) $body
 
             #[tokio::test]
-            #[ignore = "needs pdftotext: run ./test"]
+            #[ignore = "needs pdftotext: run ./test --all"]
             async fn sqlite() {
                 promise(&TestDatabase::sqlite()).await;
             }
 
             #[tokio::test]
-            #[ignore = "needs PostgreSQL and pdftotext: run ./test"]
+            #[ignore = "needs PostgreSQL and pdftotext: run ./test --all"]
             async fn postgres() {
                 promise(&TestDatabase::postgres()).await;
             }

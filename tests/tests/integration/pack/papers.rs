@@ -134,7 +134,7 @@ with_poppler!(
 );
 
 #[tokio::test]
-#[ignore = "needs pdftotext: run ./test"]
+#[ignore = "needs pdftotext: run ./test --all"]
 async fn a_paper_that_needs_too_much_memory_ends_only_its_own_process() {
     let (home, scratch) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     let settings = [

@@ -276,7 +276,7 @@ async fn sqlite() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn postgres() {
     journey(TestDatabase::postgres()).await;
 }

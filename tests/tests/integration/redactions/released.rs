@@ -45,7 +45,7 @@ async fn sqlite() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn postgres() {
     for version in ["31c073b", "44fc3f5"] {
         is_disposed_of(TestDatabase::empty_postgres(), &format!("{version}.postgres")).await;

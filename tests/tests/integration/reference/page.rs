@@ -73,7 +73,7 @@ fn the_introduction_names_only_operations_that_exist() {
 }
 
 #[tokio::test]
-#[ignore = "needs Node.js: run ./test"]
+#[ignore = "needs Node.js: run ./test --all"]
 async fn the_search_covers_names_descriptions_parameters_and_members() {
     let app = TestApp::on(TestDatabase::sqlite()).await;
     // A phrase, an operation that it finds, and where: in the name, the description or the rest.

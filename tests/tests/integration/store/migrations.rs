@@ -43,7 +43,7 @@ async fn objects(database: &TestDatabase) -> Vec<String> {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn of_several_simultaneous_migrations_one_is_applied_and_the_others_wait() {
     for database in [TestDatabase::empty_sqlite(), TestDatabase::empty_postgres()] {
         let threads: Vec<_> = (0..6)
@@ -64,7 +64,7 @@ async fn of_several_simultaneous_migrations_one_is_applied_and_the_others_wait()
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_migration_that_fails_changes_nothing_and_says_why() {
     for database in [TestDatabase::empty_sqlite(), TestDatabase::empty_postgres()] {
         database.run("CREATE TABLE source_facts (council text)").await;
@@ -78,7 +78,7 @@ async fn a_migration_that_fails_changes_nothing_and_says_why() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_database_without_the_latest_migrations_is_rejected_with_the_command_to_run() {
     for database in [TestDatabase::empty_sqlite(), TestDatabase::empty_postgres()] {
         refused(database.url()).await;

@@ -100,7 +100,7 @@ async fn a_database_of_format_1_opens_without_loss_on_sqlite() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_database_of_format_1_opens_without_loss_on_postgres() {
     opens_whole(TestDatabase::empty_postgres(), "31c073b", "postgres").await;
 }
@@ -111,7 +111,7 @@ async fn a_database_of_format_9_opens_without_loss_on_sqlite() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_database_of_format_9_opens_without_loss_on_postgres() {
     opens_whole(TestDatabase::empty_postgres(), "44fc3f5", "postgres").await;
 }

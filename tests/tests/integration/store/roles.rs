@@ -18,7 +18,7 @@ fn documented() -> &'static str {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn the_role_of_the_server_needs_rights_on_the_tables_only() {
     let database = TestDatabase::empty_postgres();
     let (owner, server) = (database.role().await, database.role().await);

@@ -100,7 +100,7 @@ fn in_sqlite(line: &str) -> String {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn both_databases_have_the_tables_that_the_code_names() {
     let named = named();
     assert!(named.len() > 200, "the committed schema was not read");
@@ -111,7 +111,7 @@ async fn both_databases_have_the_tables_that_the_code_names() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn both_databases_have_the_same_indexes_and_each_begins_with_the_council() {
     let sqlite = indexes(&TestDatabase::sqlite()).await;
     assert!(sqlite.len() > 30);
@@ -123,7 +123,7 @@ async fn both_databases_have_the_same_indexes_and_each_begins_with_the_council()
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn reverting_and_reapplying_all_migrations_gives_the_schema_of_a_new_database() {
     for database in [TestDatabase::sqlite(), TestDatabase::postgres()] {
         let fresh = (columns(&database).await, indexes(&database).await);

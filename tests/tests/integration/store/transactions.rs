@@ -97,7 +97,7 @@ on_both_databases!(
 );
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_restored_database_connection_is_used_again() {
     let database = crate::databases::TestDatabase::postgres();
     let store = database.store().await;
@@ -123,7 +123,7 @@ async fn a_restored_database_connection_is_used_again() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn two_transactions_that_wait_for_each_other_both_succeed() {
     let database = crate::databases::TestDatabase::postgres();
     let store = database.store().await;

@@ -57,7 +57,7 @@ fn every_story_passes_on_sqlite_and_proves_what_the_officers_page_says() {
 }
 
 #[test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 fn every_story_passes_on_postgres() {
     let database = || -> Result<(String, Box<dyn Any>), String> {
         let database = TestDatabase::postgres();

@@ -236,13 +236,13 @@ async fn both_sides_agree_after_thirty_days(database: TestDatabase) {
 }
 
 #[tokio::test]
-#[ignore = "needs Python with requests: run ./test"]
+#[ignore = "needs Python with requests: run ./test --all"]
 async fn sqlite() {
     both_sides_agree_after_thirty_days(TestDatabase::sqlite()).await;
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL, and Python with requests: run ./test"]
+#[ignore = "needs PostgreSQL, and Python with requests: run ./test --all"]
 async fn postgres() {
     both_sides_agree_after_thirty_days(TestDatabase::postgres()).await;
 }

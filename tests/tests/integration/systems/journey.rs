@@ -131,7 +131,7 @@ fn id(value: &Value) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 1)]
-#[ignore = "needs PostgreSQL and Node.js: run ./test"]
+#[ignore = "needs PostgreSQL and Node.js: run ./test --all"]
 async fn no_change_is_lost_whatever_fails() {
     let seeds = std::env::var("PERMANENCE_JOURNEY_SEEDS");
     let provider = Provider::start();

@@ -58,7 +58,7 @@ async fn lists(database: TestDatabase, council: &'static str, covered: &[Delay])
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn bradford_lists_its_overdue_children() {
     lists(TestDatabase::postgres(), "bradford", &OF_POLICIES[..3]).await;
 }
@@ -79,7 +79,7 @@ async fn east_riding_lists_its_overdue_children() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn somerset_lists_its_overdue_children() {
     lists(TestDatabase::postgres(), "somerset", &[Delay::LongOnPlacementOrder]).await;
 }

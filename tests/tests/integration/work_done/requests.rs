@@ -85,7 +85,7 @@ fn assert_work(work: &Work, statements: usize, rows: usize) {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_booking_does_not_read_the_others_of_a_sitting_without_a_limit() {
     let council = Council::new(BRADFORD).await;
     let sitting = council.sitting(None).await;
@@ -98,7 +98,7 @@ async fn a_booking_does_not_read_the_others_of_a_sitting_without_a_limit() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_booking_reads_the_places_of_a_full_sitting_and_not_its_waiting_list() {
     // Derby removes bookings whose papers are late, so its due work also looks at the list.
     for (council, statements, times) in [(BRADFORD, 13, 2), (DERBY, 14, 3)] {
@@ -113,7 +113,7 @@ async fn a_booking_reads_the_places_of_a_full_sitting_and_not_its_waiting_list()
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_case_and_a_page_of_cases_cost_the_same_in_a_large_council() {
     let council = Council::new(BRADFORD).await;
     let case = format!("cases/{}", council.case().await);
@@ -126,7 +126,7 @@ async fn a_case_and_a_page_of_cases_cost_the_same_in_a_large_council() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_write_after_that_of_another_server_finds_the_new_head_of_the_audit_log() {
     let council = Council::new(BRADFORD).await;
     let other = TestApp::on(council.app.database().clone()).await;
@@ -153,7 +153,7 @@ async fn a_write_after_that_of_another_server_finds_the_new_head_of_the_audit_lo
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_seat_is_looked_up_only_if_it_widens_the_scope() {
     let mut council = Council::new(BRADFORD).await;
     for (other, statements) in [(Role::HeadOfService, 2), (Role::SocialWorker, 3)] {

@@ -138,7 +138,7 @@ async fn faulty_extracts_leave_no_trace_on_sqlite() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn faulty_extracts_leave_no_trace_on_postgres() {
     assert_faults_leave_no_trace(TestDatabase::postgres, 1_000).await;
 }

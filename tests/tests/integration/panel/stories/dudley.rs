@@ -226,7 +226,7 @@ async fn sqlite() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test"]
+#[ignore = "needs PostgreSQL: run ./test --all"]
 async fn postgres() {
     story(TestDatabase::postgres()).await;
 }

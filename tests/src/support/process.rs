@@ -250,6 +250,7 @@ pub struct FaultyDisk {
 }
 
 impl FaultyDisk {
+    #[expect(clippy::new_without_default, reason = "it creates folders")]
     pub fn new() -> Self {
         let home = tempfile::tempdir().expect("a folder");
         std::fs::create_dir(home.path().join("control")).expect("a folder");

@@ -1,11 +1,15 @@
 //! Creates a separate SQLite or PostgreSQL database for each test, and runs each test on both.
 //!
 //! `PERMANENCE_TEST_POSTGRES` contains the URL of a cluster in which tests may create databases (`.ci/postgres start`).
-//! Tests that need it are marked `#[ignore]`, so `cargo test` names them and leaves them to `./test`, which runs all of them.
+//! Tests that need it are marked `#[ignore]`, so `cargo test` names them and leaves them to `./test --all`, which runs all of them.
 
+use std::fs::{self, Permissions};
 use std::net::SocketAddr;
-use std::sync::Arc;
+use std::os::unix::fs::PermissionsExt as _;
+use std::path::Path;
+use std::sync::{Arc, LazyLock};
 
+use permanence_api::plugins::Digest;
 use permanence_api::store::{Store, migrations};
 use tempfile::TempDir;
 use tokio_postgres::NoTls;
@@ -40,11 +44,15 @@ impl TestDatabase {
 
     /// An empty PostgreSQL database.
     pub fn empty_postgres() -> Self {
+        Self::postgres_from("template1")
+    }
+
+    fn postgres_from(template: &str) -> Self {
         let admin = std::env::var("PERMANENCE_TEST_POSTGRES").expect(
             "PERMANENCE_TEST_POSTGRES must name a cluster: export it from `.ci/postgres start`",
         );
         let name = format!("t_{}", Uuid::now_v7().simple());
-        administer(admin.clone(), format!("CREATE DATABASE {name}"));
+        administer(admin.clone(), format!("CREATE DATABASE {name} TEMPLATE {template}"));
         let (base, query) = admin
             .split_once('?')
             .map_or((admin.as_str(), None), |(base, query)| (base, Some(query)));
@@ -58,12 +66,15 @@ impl TestDatabase {
 
     /// A migrated SQLite file.
     pub fn sqlite() -> Self {
-        Self::empty_sqlite().migrated()
+        let database = Self::empty_sqlite();
+        write_migrated_sqlite(Path::new(&database.url));
+        database
     }
 
     /// A migrated PostgreSQL database.
     pub fn postgres() -> Self {
-        Self::empty_postgres().migrated()
+        static TEMPLATE: LazyLock<String> = LazyLock::new(postgres_template);
+        Self::postgres_from(&TEMPLATE)
     }
 
     /// A migrated database on a PostgreSQL server of the test's own.
@@ -209,6 +220,34 @@ impl TestDatabase {
     }
 }
 
+/// Writes a copy of an SQLite file that is migrated once for all tests.
+pub(crate) fn write_migrated_sqlite(path: &Path) {
+    static MIGRATED: LazyLock<Vec<u8>> = LazyLock::new(|| {
+        let database = TestDatabase::empty_sqlite().migrated();
+        fs::read(database.url()).expect("the file")
+    });
+    fs::write(path, &*MIGRATED).expect("a copy");
+    fs::set_permissions(path, Permissions::from_mode(0o600)).expect("its mode");
+}
+
+/// The name of a migrated database to copy. It stays in the cluster, and is named after the text of the migrations.
+fn postgres_template() -> String {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../migrations/postgres");
+    let entries = fs::read_dir(folder).expect("the migrations");
+    let mut texts: Vec<Vec<u8>> =
+        entries.flatten().filter_map(|entry| fs::read(entry.path().join("up.sql")).ok()).collect();
+    texts.sort();
+    let template = format!("template_{:.16}", Digest::of(&texts.concat()).to_string());
+    let database = TestDatabase::empty_postgres().migrated();
+    let Home::Cluster { admin, name } = &*database.home else { panic!("not in the cluster") };
+    let rename = format!(
+        "DO $$ BEGIN ALTER DATABASE {name} RENAME TO {template};
+         EXCEPTION WHEN duplicate_database OR unique_violation THEN NULL; END $$"
+    );
+    administer(admin.clone(), rename);
+    template
+}
+
 /// A role of a PostgreSQL server that is removed after the test.
 pub struct TestRole {
     name: String,
@@ -238,7 +277,7 @@ impl Drop for TestRole {
 impl Drop for Home {
     fn drop(&mut self) {
         if let Self::Cluster { admin, name } = self {
-            administer(admin.clone(), format!("DROP DATABASE {name} WITH (FORCE)"));
+            administer(admin.clone(), format!("DROP DATABASE IF EXISTS {name} WITH (FORCE)"));
         }
     }
 }
@@ -285,7 +324,7 @@ macro_rules! on_both_databases {
             }
 
             #[tokio::test]
-            #[ignore = "needs PostgreSQL: run ./test"]
+            #[ignore = "needs PostgreSQL: run ./test --all"]
             async fn postgres() {
                 promise(&$crate::databases::TestDatabase::postgres()).await;
             }

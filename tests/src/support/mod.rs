@@ -52,7 +52,7 @@ macro_rules! on_both_servers {
                 }
 
                 #[tokio::test]
-                #[ignore = "needs PostgreSQL: run ./test"]
+                #[ignore = "needs PostgreSQL: run ./test --all"]
                 async fn postgres() {
                     promise(&TestApp::on(TestDatabase::postgres()).await).await;
                 }
