@@ -1,4 +1,7 @@
 //! The permanence service: its routes, jobs and commands, and one set of paths into the crates of its subjects.
+//!
+//! This crate is internal to the server, and any release may change its public items. Only the paths of
+//! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
 pub mod cli;
 pub mod jobs;

@@ -1,4 +1,7 @@
 //! Cases of children: the case record, care events, facts and access.
+//!
+//! This crate is internal to the server, and any release may change its public items. Only the paths of
+//! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
 pub mod access;
 pub mod assessment;

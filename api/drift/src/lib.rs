@@ -1,4 +1,7 @@
 //! Drift: overdue children, exception reports about them, and trackers.
+//!
+//! This crate is internal to the server, and any release may change its public items. Only the paths of
+//! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
 mod caseload;
 pub mod exception_reports;

@@ -1,4 +1,7 @@
 //! HTTP building blocks shared by all operations: bodies, parameters, versions, pages, retries and middleware.
+//!
+//! This crate is internal to the server, and any release may change its public items. Only the paths of
+//! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
 // `#[op]` and `#[dto]` name this crate.
 extern crate self as permanence_http;

@@ -1,4 +1,7 @@
 //! Imports of returns and lists: upload, queue, processing, report and undo; and the sync of whole histories.
+//!
+//! This crate is internal to the server, and any release may change its public items. Only the paths of
+//! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
 pub(crate) mod content;
 pub mod folders;

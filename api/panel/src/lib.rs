@@ -1,4 +1,7 @@
 //! Permanence panels: sittings, bookings, papers, attendance, legal advice, decisions, follow-ups and members.
+//!
+//! This crate is internal to the server, and any release may change its public items. Only the paths of
+//! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
 pub mod attendance;
 pub mod bookings;

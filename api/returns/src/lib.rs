@@ -9,6 +9,9 @@
 //! - A child is identified by the reference that the council uses in its returns, stored as text.
 //! - Postcodes, ethnicity, pupil numbers, health and care-leaver tables are not stored, because no permanence rule
 //!   needs them.
+//!
+//! This crate is internal to the server, and any release may change its public items. Only the paths of
+//! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
 mod allocation;
 mod annex_a;
