@@ -5,6 +5,9 @@ use serde_json::{Value, json};
 use super::compatibility::broken;
 use crate::support::Spec;
 
+/// The specifications to which the exceptions below apply.
+const BEFORE_CORRECTIONS: [&str; 3] = ["31c073b.json", "44fc3f5.json", "6f36ac9.json"];
+
 /// Incompatible changes that correct a mistake in a released specification, each with the reason.
 const CORRECTED: [&str; 1] = [
     // Control characters in file names: PostgreSQL rejected some of them in the middle of an import.
@@ -31,11 +34,13 @@ fn clients_of_every_released_description_still_work() {
         let text = std::fs::read_to_string(&path).expect("text");
         let old: Value = serde_json::from_str(&text).expect("JSON");
         let mut found = broken(&old, now.document());
-        found.retain(|line| !CORRECTED.contains(&line.as_str()) && !is_format_of_filter(line));
+        if BEFORE_CORRECTIONS.iter().any(|file| path.ends_with(file)) {
+            found.retain(|line| !CORRECTED.contains(&line.as_str()) && !is_format_of_filter(line));
+        }
         assert!(found.is_empty(), "{}:\n{}", path.display(), found.join("\n"));
         compared += 1;
     }
-    assert!(compared > 0);
+    assert!(compared > BEFORE_CORRECTIONS.len());
 }
 
 fn document(schema: Value, answer: Value) -> Value {
