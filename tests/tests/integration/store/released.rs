@@ -1,7 +1,7 @@
 //! A database of a released version can be opened by this version without losing data.
 //!
 //! `tests/data/released/` contains a small database of each format with records of every kind, and the responses that
-//! the released version gave for it. All people in it are invented.
+//! the released version gave for it. All people in it are invented. A path without a council is Derby's.
 
 use permanence_api::auth::Role;
 use permanence_api::store::migrations;
@@ -10,8 +10,24 @@ use serde_json::{Value, json};
 use crate::databases::TestDatabase;
 use crate::support::{TestApp, councils};
 
-/// The time of these responses.
-const THEN: &str = "2026-03-25T15:00:00Z";
+struct Release {
+    commit: &'static str,
+    /// The time of its responses.
+    time: &'static str,
+    /// The roles of their reader, in addition to those that every release has.
+    roles: &'static [Role],
+    councils: &'static [&'static str],
+}
+
+const FORMAT_1: Release =
+    Release { commit: "31c073b", time: "2026-03-25T15:00:00Z", roles: &[], councils: &["derby"] };
+const FORMAT_9: Release = Release { commit: "44fc3f5", ..FORMAT_1 };
+const FORMAT_16: Release = Release {
+    commit: "99e5eb4",
+    time: "2026-04-02T09:00:00Z",
+    roles: &[Role::DataProtectionOfficer],
+    councils: &["derby", "somerset"],
+};
 
 fn data(name: &str) -> String {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/data/released");
@@ -60,11 +76,15 @@ fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
     }
 }
 
-async fn opens_whole(database: TestDatabase, version: &str, kind: &str) {
+async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
+    let version = release.commit;
     database.run(&data(&format!("{version}.{kind}.sql"))).await;
+    let before = database.lines("SELECT version AS line FROM __diesel_schema_migrations").await;
     let applied = migrations::run(database.url()).expect("the migrations are applied");
-    assert!(!applied.is_empty());
-    let app = TestApp::with(database, councils(), THEN, &[]).await;
+    let folder = format!("{}/../migrations/{kind}", env!("CARGO_MANIFEST_DIR"));
+    let all = std::fs::read_dir(folder).expect("the migrations").flatten();
+    assert_eq!(before.len() + applied.len(), all.filter(|entry| entry.path().is_dir()).count());
+    let app = TestApp::with(database, councils(), release.time, &[]).await;
     let roles = [
         Role::HeadOfService,
         Role::PanelChair,
@@ -73,10 +93,12 @@ async fn opens_whole(database: TestDatabase, version: &str, kind: &str) {
         Role::LegalAdviser,
         Role::Auditor,
     ];
-    let token = app.mint("reader", &["derby"], &roles, &[], 3600);
+    let roles = [roles.as_slice(), release.roles].concat();
+    let token = app.mint("reader", release.councils, &roles, &[], 3600);
     let get = async |path: &str| {
-        let path = format!("/v1/councils/derby{path}");
-        app.get(&path).token(&token).send().await.expect(200).json()
+        let council = if path.starts_with("/v1/") { "" } else { "/v1/councils/derby" };
+        let answer = app.get(&format!("{council}{path}")).token(&token).send().await.expect(200);
+        if path.ends_with("/file") { Value::String(answer.text) } else { answer.json() }
     };
     let answers: Value = serde_json::from_str(&data(&format!("{version}.{kind}.json"))).unwrap();
     let mut found = Vec::new();
@@ -86,32 +108,50 @@ async fn opens_whole(database: TestDatabase, version: &str, kind: &str) {
         if let ("/actions", Some(items)) =
             (path.as_str(), now.get_mut("items").and_then(Value::as_array_mut))
         {
-            items.retain(|action| action["details"]["periodFrom"].is_null());
+            let stored = then["items"].as_array().unwrap();
+            items.retain(|action| {
+                action["details"]["periodFrom"].is_null()
+                    || stored.iter().any(|one| one["id"] == action["id"])
+            });
         }
         lost(then, &now, path, &mut found);
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
-    assert_eq!(get("/audit-chain").await["intact"], json!(true));
+    for council in release.councils {
+        let chain = get(&format!("/v1/councils/{council}/audit-chain?compareRecords=true")).await;
+        assert_eq!(chain["intact"], json!(true), "{chain}");
+    }
 }
 
 #[tokio::test]
 async fn a_database_of_format_1_opens_without_loss_on_sqlite() {
-    opens_whole(TestDatabase::empty_sqlite(), "31c073b", "sqlite").await;
+    opens_whole(TestDatabase::empty_sqlite(), &FORMAT_1, "sqlite").await;
 }
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_database_of_format_1_opens_without_loss_on_postgres() {
-    opens_whole(TestDatabase::empty_postgres(), "31c073b", "postgres").await;
+    opens_whole(TestDatabase::empty_postgres(), &FORMAT_1, "postgres").await;
 }
 
 #[tokio::test]
 async fn a_database_of_format_9_opens_without_loss_on_sqlite() {
-    opens_whole(TestDatabase::empty_sqlite(), "44fc3f5", "sqlite").await;
+    opens_whole(TestDatabase::empty_sqlite(), &FORMAT_9, "sqlite").await;
 }
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_database_of_format_9_opens_without_loss_on_postgres() {
-    opens_whole(TestDatabase::empty_postgres(), "44fc3f5", "postgres").await;
+    opens_whole(TestDatabase::empty_postgres(), &FORMAT_9, "postgres").await;
+}
+
+#[tokio::test]
+async fn a_database_of_format_16_opens_without_loss_on_sqlite() {
+    opens_whole(TestDatabase::empty_sqlite(), &FORMAT_16, "sqlite").await;
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test --all"]
+async fn a_database_of_format_16_opens_without_loss_on_postgres() {
+    opens_whole(TestDatabase::empty_postgres(), &FORMAT_16, "postgres").await;
 }
