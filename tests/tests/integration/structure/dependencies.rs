@@ -72,7 +72,7 @@ fn allowed_outside_server(name: &str) -> Option<&'static [&'static str]> {
         }
         council
             if council.starts_with("permanence-council-")
-                || council == "permanence-released-plugin" =>
+                || council.starts_with("permanence-released-plugin") =>
         {
             &["permanence-core", "permanence-plugin"]
         }
