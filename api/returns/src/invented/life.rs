@@ -25,6 +25,8 @@ pub(super) struct Life {
     pub(super) is_care_leaver: bool,
     pub(super) need: &'static str,
     pub(super) provisions: u64,
+    /// The team and the worker, unless they are left to chance.
+    pub(super) allocation: Option<(String, String)>,
 }
 
 impl Life {
@@ -37,7 +39,13 @@ impl Life {
         placement: Placement,
         chance: &mut Chance,
     ) -> Self {
-        let mut life = Self {
+        let mut life = Self::new(reference, born, chance);
+        life.enters(day, status, placement, chance);
+        life
+    }
+
+    pub(super) fn new(reference: String, born: NaiveDate, chance: &mut Chance) -> Self {
+        Self {
             reference,
             is_girl: chance.once_in(2),
             born,
@@ -50,10 +58,22 @@ impl Life {
             // Abuse or neglect is the category of need of about two children in three.
             need: chance.pick(&["N1", "N1", "N1", "N1", "N5", "N4", "N2", "N3"], "N1"),
             provisions: chance.between(1_000_000, 8_999_999),
-        };
+            allocation: None,
+        }
+    }
+
+    /// A time in care begins, without the plan and the match of an earlier one.
+    pub(super) fn enters(
+        &mut self,
+        day: NaiveDate,
+        status: LegalStatus,
+        placement: Placement,
+        chance: &mut Chance,
+    ) {
+        self.plan = None;
+        self.matched_on = None;
         let provider = provider_of(placement, chance);
-        life.open(day, EpisodeStart::StartedCare, status, placement, provider);
-        life
+        self.open(day, EpisodeStart::StartedCare, status, placement, provider);
     }
 
     fn open(
@@ -114,11 +134,27 @@ impl Life {
     }
 
     pub(super) fn moves(&mut self, day: NaiveDate, placement: Placement, chance: &mut Chance) {
+        self.moves_because("CARPL", day, placement, chance);
+    }
+
+    /// The carers ask for the placement to end, which also ends a match with them.
+    pub(super) fn breaks_down(&mut self, day: NaiveDate, chance: &mut Chance) {
+        self.matched_on = None;
+        self.moves_because("CREQB", day, Placement::Foster, chance);
+    }
+
+    fn moves_because(
+        &mut self,
+        reason: &str,
+        day: NaiveDate,
+        placement: Placement,
+        chance: &mut Chance,
+    ) {
         let Some((status, _, _)) = self.last() else {
             return;
         };
         let provider = provider_of(placement, chance);
-        if self.close(day, EndReason::NextEpisode, Some("CARPL")) {
+        if self.close(day, EndReason::NextEpisode, Some(reason)) {
             self.open(day, EpisodeStart::PlacementAndCarer, status, placement, provider);
         }
     }
@@ -166,6 +202,19 @@ impl Life {
         });
     }
 
+    /// The latest decision of the latest time in care.
+    pub(super) fn adoption_decision(&self) -> Option<&AdoptionDecision> {
+        self.adoption_decisions.last().filter(|last| last.decided_on >= self.started_on())
+    }
+
+    pub(super) fn reverse_adoption_decision(&mut self, day: NaiveDate) {
+        if self.adoption_decision().is_some_and(|last| last.reversed_on.is_none())
+            && let Some(last) = self.adoption_decisions.pop()
+        {
+            self.decide_on_adoption(last.decided_on, Some(day));
+        }
+    }
+
     /// Records the statutory reviews: within 20 working days, then within three months, then every six months.
     pub(super) fn review_until(&mut self, day: NaiveDate, chance: &mut Chance) {
         let Some(first) = self.episodes.first() else {
@@ -184,12 +233,30 @@ impl Life {
         }
     }
 
-    pub(super) fn first_day_of(&self, wanted: impl Fn(&Episode) -> bool) -> Option<NaiveDate> {
-        self.episodes.iter().find(|episode| wanted(episode)).map(|episode| episode.started_on)
+    /// The episodes of the latest time in care.
+    fn time_in_care(&self) -> &[Episode] {
+        let begins = |episode: &Episode| episode.start == Some(EpisodeStart::StartedCare);
+        self.episodes.split_at(self.episodes.iter().rposition(begins).unwrap_or(0)).1
+    }
+
+    /// The last episode of the time in care that includes this day, if that has ended.
+    pub(super) fn leaving_after(&self, day: NaiveDate) -> Option<&Episode> {
+        let mut later = self.episodes.iter().filter(|episode| episode.ended_on >= Some(day));
+        later.find(|episode| episode.end != Some(EndReason::NextEpisode))
+    }
+
+    pub(super) fn legal_status_since(&self) -> Option<NaiveDate> {
+        let mut statuses =
+            self.time_in_care().chunk_by(|one, next| one.legal_status == next.legal_status);
+        Some(statuses.next_back()?.first()?.started_on)
+    }
+
+    fn first_day_of(&self, wanted: impl Fn(&Episode) -> bool) -> Option<NaiveDate> {
+        self.time_in_care().iter().find(|episode| wanted(episode)).map(|episode| episode.started_on)
     }
 
     pub(super) fn started_on(&self) -> NaiveDate {
-        self.episodes.first().map_or(self.born, |first| first.started_on)
+        self.time_in_care().first().map_or(self.born, |first| first.started_on)
     }
 
     pub(super) fn left_on(&self) -> Option<NaiveDate> {
@@ -199,7 +266,7 @@ impl Life {
     /// The day of the move to the latest carer.
     pub(super) fn placed_on(&self) -> NaiveDate {
         let moved = self
-            .episodes
+            .time_in_care()
             .iter()
             .rfind(|episode| episode.start == Some(EpisodeStart::PlacementAndCarer));
         moved.map_or(self.started_on(), |episode| episode.started_on)

@@ -6,20 +6,24 @@
 //! The module depends on no council and no rulebook: each policy decides which findings follow from a story.
 //!
 //! [`well_run()`] creates a council with few delays, which is known from its files alone.
+//! An [`InventedChild`] follows no story: its caller chooses each [`Turn`].
 
 mod chance;
 mod life;
+mod lists;
 mod returns;
 mod stories;
 mod teller;
+mod turns;
 mod well_run;
 
-use chrono::{Days, NaiveDate};
+use chrono::{Days, Months, NaiveDate};
 use permanence_core::care::CollectionYear;
 use serde_json::{Map, Value};
 
 use chance::Chance;
 pub use stories::Story;
+pub use turns::{InventedChild, Plan, Turn};
 pub use well_run::{Delay, OverdueChild, WellRun, well_run};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -129,6 +133,10 @@ fn before(day: NaiveDate, days: u64) -> NaiveDate {
 
 fn after(day: NaiveDate, days: u64) -> NaiveDate {
     day.checked_add_days(Days::new(days)).unwrap_or(day)
+}
+
+fn months_after(day: NaiveDate, months: u32) -> NaiveDate {
+    day.checked_add_months(Months::new(months)).unwrap_or(day)
 }
 
 #[cfg(test)]

@@ -151,7 +151,9 @@ impl Year {
             "CHILD,DOB,DATE_PLACED,DATE_PLACED_CEASED,REASON_PLACED_CEASED\r\n".to_owned();
         for life in lives {
             for decision in &life.adoption_decisions {
-                if self.holds(decision.decided_on, decision.reversed_on) {
+                let left_on =
+                    life.leaving_after(decision.decided_on).and_then(|last| last.ended_on);
+                if self.holds(decision.decided_on, decision.reversed_on.or(left_on)) {
                     let reversed = self.has_happened(decision.reversed_on);
                     let reason =
                         reversed.and(decision.reversal_reason.as_deref()).unwrap_or_default();
@@ -177,14 +179,14 @@ impl Year {
             "CHILD,DOB,DATE_INT,DATE_MATCH,FOSTER_CARE,NB_ADOPTR,SEX_ADOPTR,LS_ADOPTR\r\n"
                 .to_owned();
         for life in lives {
-            let adopted = life.episodes.last().is_some_and(|last| {
-                last.end.is_some_and(|end| end.is_adoption())
-                    && last
-                        .ended_on
-                        .is_some_and(|on| on >= self.year.first_day() && on <= self.until)
+            let adopted = life.adoption_decisions.iter().rev().find_map(|decision| {
+                let last = life.leaving_after(decision.decided_on)?;
+                let on = last.ended_on?;
+                (last.end?.is_adoption() && self.holds(on, Some(on)))
+                    .then_some((decision, last.started_on))
             });
-            if let (true, Some(decision)) = (adopted, life.adoption_decisions.last()) {
-                let matched = life.matched_on.map(day).unwrap_or_default();
+            if let Some((decision, placed_on)) = adopted {
+                let matched = day(life.matched_on.map_or(placed_on, |on| on.min(placed_on)));
                 line(
                     &mut text,
                     &[

@@ -4,14 +4,13 @@
 //! computed here and not by the evaluator, so that one can check the other.
 
 mod delays;
-mod lists;
 mod paths;
 mod reviews;
 
-use chrono::{Months, NaiveDate};
+use chrono::NaiveDate;
 
 use super::chance::Chance;
-use super::{InventedFile, Wanted, after, before, reference, returns};
+use super::{InventedFile, Wanted, after, before, lists, months_after, reference, returns};
 pub use delays::Delay;
 use paths::Path;
 
@@ -67,10 +66,6 @@ pub fn well_run(wanted: &Wanted) -> WellRun {
     let mut files = returns::write(&lives, &wanted);
     files.extend(lists::write(&lives, &wanted, &mut chance));
     WellRun { files, drawn_on, overdue }
-}
-
-fn months_after(day: NaiveDate, months: u32) -> NaiveDate {
-    day.checked_add_months(Months::new(months)).unwrap_or(day)
 }
 
 fn days_between(first: NaiveDate, last: NaiveDate) -> u64 {

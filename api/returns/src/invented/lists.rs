@@ -3,11 +3,10 @@
 use chrono::NaiveDate;
 use permanence_core::care::{CollectionYear, Placement};
 
-use super::months_after;
-use crate::invented::chance::Chance;
-use crate::invented::life::Life;
-use crate::invented::returns::{code, day, line};
-use crate::invented::{InventedFile, Wanted, before};
+use super::chance::Chance;
+use super::life::Life;
+use super::returns::{code, day, line};
+use super::{InventedFile, Wanted, before, months_after};
 
 const LIST_8: &str = "Child Unique ID,Date of Birth,Date Started to be Looked After,\
     Start Date of Current Legal Status,Child's Legal Status,Date of Latest Statutory Review,\
@@ -57,17 +56,18 @@ pub(super) fn write(lives: &[Life], wanted: &Wanted, chance: &mut Chance) -> [In
 fn looked_after(text: &mut String, life: &Life, wanted: &Wanted, chance: &mut Chance) {
     let Some(last) = life.episodes.last() else { return };
     let visited = before(last.ended_on.unwrap_or(wanted.as_of), chance.between(0, 27));
-    let (team, worker) =
-        allocation(chance.between(0, u64::from(wanted.children / CHILDREN_PER_WORKER)));
+    let (team, worker) = life.allocation.clone().unwrap_or_else(|| {
+        allocation(chance.between(0, u64::from(wanted.children / CHILDREN_PER_WORKER)))
+    });
     line(
         text,
         &[
             &life.reference,
             &day(life.born),
             &day(life.started_on()),
-            &cell(life.first_day_of(|episode| episode.legal_status == last.legal_status)),
+            &cell(life.legal_status_since()),
             code(last.legal_status),
-            &cell(life.reviews.last().copied()),
+            &cell(life.reviews.last().copied().filter(|held| *held >= life.started_on())),
             &day(visited.max(life.started_on())),
             life.plan.unwrap_or_default(),
             &cell(last.ended_on),
@@ -82,8 +82,7 @@ fn looked_after(text: &mut String, life: &Life, wanted: &Wanted, chance: &mut Ch
 }
 
 fn adoption(text: &mut String, life: &Life) {
-    let (Some(decision), Some(last)) = (life.adoption_decisions.last(), life.episodes.last())
-    else {
+    let (Some(decision), Some(last)) = (life.adoption_decision(), life.episodes.last()) else {
         return;
     };
     let is_placed = last.placement == Some(Placement::AdoptiveOrder);
@@ -97,7 +96,7 @@ fn adoption(text: &mut String, life: &Life) {
             &cell(life.placement_order_on()),
             &cell(life.matched_on),
             &cell(is_placed.then_some(last.started_on)),
-            &cell(last.ended_on),
+            &cell(last.ended_on.filter(|_| last.end.is_some_and(|end| end.is_adoption()))),
             &cell(decision.reversed_on),
         ],
     );
