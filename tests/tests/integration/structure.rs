@@ -4,6 +4,7 @@
 //! Each check is a function that returns the faults it found. A second test gives it a deliberate fault, so that a check
 //! that no longer works is noticed.
 
+mod builds;
 mod contract;
 mod dependencies;
 mod documents;

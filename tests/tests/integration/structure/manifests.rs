@@ -2,12 +2,12 @@
 
 use super::{Source, assert_finds, assert_none, root};
 
-/// The workspace's members, by folder.
+/// The workspace's members, by folder, without the one that only names the features of other crates' libraries.
 pub(super) fn members() -> Vec<String> {
     let manifest = std::fs::read_to_string(root().join("Cargo.toml")).unwrap();
     let (_, list) = manifest.split_once("\nmembers = [").expect("a list of members");
     let (list, _) = list.split_once(']').expect("its end");
-    list.split('"').skip(1).step_by(2).map(str::to_owned).collect()
+    list.split('"').skip(1).step_by(2).filter(|it| *it != "tests/same-features").map(str::to_owned).collect()
 }
 
 pub(super) fn manifest(folder: &str) -> Source {
