@@ -20,7 +20,7 @@
 #[allow(dead_code, reason = "shared with the `imports` program")]
 mod filled;
 #[allow(dead_code, reason = "shared with the tests")]
-#[path = "../tests/integration/pack/pdf.rs"]
+#[path = "../tests/integration/reports/pack/pdf.rs"]
 mod pdf;
 
 use std::fs::read_to_string;

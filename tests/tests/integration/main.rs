@@ -1,55 +1,36 @@
-//! Integration tests.
+//! Integration tests. A test belongs to the module of the crate whose behaviour it asserts.
+//!
+//! | Module | Tests of |
+//! | --- | --- |
+//! | `store` | transactions, migrations, the audit chain, query plans |
+//! | `host` | loading and calling plugins and rulebook files |
+//! | `service` | scope and restrictions in all operations, the audit of reads, external ids |
+//! | `http` | tokens, bodies, errors, idempotency, the API description |
+//! | `policy` | clauses, evaluations, editions, the law |
+//! | `cases` | cases, care events, stated facts, retention |
+//! | `panel` | people, sittings, bookings, papers, decisions, follow-ups, calendars |
+//! | `events` | the feed, webhooks, the sending of mail |
+//! | `imports` | returns, extracts, spreadsheets, sync |
+//! | `drift` | findings, the weekly list, trackers |
+//! | `reports` | exports, datasets, merges, redactions, verification, packs, drafts |
+//! | `program` | the crate in `api/src`: commands, stories, secrets, faults in production |
+//! | `journeys` | a whole job of a user or of another system, through every crate |
+//! | `structure` | the repository: dependencies, layers, documents |
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
-mod auth;
-mod authors;
-mod clearing;
-mod cli;
-mod derived;
-mod drafts;
+mod cases;
 mod drift;
 mod events;
-mod exports;
-mod faults;
-mod first_day;
-mod followers;
-mod front_end;
-mod history;
+mod host;
 mod http;
 mod imports;
-mod kept_findings;
-mod law;
-mod mail_sending;
-mod markers;
-mod merges;
-mod notices;
-mod openapi;
-mod pack;
+mod journeys;
 mod panel;
-mod panel_journey;
-mod papers;
-mod plugins;
 mod policy;
-mod reads;
-mod recommending;
-mod recorded;
-mod redactions;
-mod reference;
-mod retention;
-mod rulebook_commands;
-mod rulebook_files;
-mod secrets;
-mod several_panels;
-mod ssd_extracts;
+mod program;
+mod reports;
+mod service;
 mod store;
-mod stories;
 mod structure;
-mod subject_access;
-mod supplied;
-mod sync;
-mod systems;
-mod verification;
-mod weekly;
-mod work_done;
 
 use permanence_tests::{databases, on_both_databases, on_both_servers, support};

@@ -4,8 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use crate::imports::{episodes, texts};
+use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::panel_journey::Day;
 use crate::support::{TestApp, own_councils};
 
 const NOW: &str = "2026-07-01T09:00:00Z";

@@ -1,4 +1,9 @@
 //! The children who are overdue.
 
+mod board;
+mod exception_reports;
 mod invented;
+mod kept_findings;
 mod known_findings;
+mod trackers;
+mod weekly;

@@ -4,7 +4,7 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::plugins::workshop;
+use crate::host::workshop;
 use crate::support::{Answered, NOW, TestApp};
 
 /// Starts a server for this council.

@@ -1,16 +1,16 @@
-//! The HTTP API: conventions for all endpoints, and the records of cases and councils.
+//! The HTTP API: tokens, the conventions for all endpoints, and the API description.
 
 pub(crate) mod anytown;
+pub(crate) mod auth;
 mod bodies;
-mod cases;
 mod connections;
 mod conventions;
 mod cursors;
 mod docs_page;
-mod exception_reports;
 mod filters;
-mod forms;
-mod members;
+mod generated_clients;
+mod openapi;
+mod patches;
+mod reference;
 mod replays;
 mod reverse_proxy;
-mod trackers;

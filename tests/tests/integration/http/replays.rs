@@ -6,10 +6,10 @@ use permanence_api::plugins::Councils;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
+use crate::host::workshop::{c_plugin_with, council, settings};
 use crate::http::anytown::{anytown, at, open};
+use crate::journeys::panel::{Day, run_jobs};
 use crate::on_both_databases;
-use crate::panel_journey::{Day, run_jobs};
-use crate::plugins::workshop::{c_plugin_with, council, settings};
 use crate::support::{Spec, TestApp};
 
 /// Sends each request three times with the same key and asserts that the responses are identical. A different request

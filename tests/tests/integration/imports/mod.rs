@@ -8,8 +8,12 @@ mod interrupted;
 mod leaving_care;
 mod matching;
 mod oversize;
+mod past_decisions;
 mod refresh;
-mod sources;
+pub(crate) mod sources;
+mod spreadsheets;
+mod ssd_extracts;
+mod sync;
 mod undo;
 
 use base64::Engine as _;

@@ -4,8 +4,8 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
+use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::panel_journey::Day;
 use crate::support::{Answered, wait_until};
 
 const EPISODES: &str = "CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC,REASON_PLACE_CHANGE,HOME_POST,PL_POST,URN\r\n\

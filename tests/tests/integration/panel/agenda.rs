@@ -4,8 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::{book, booking, case, id};
+use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::panel_journey::Day;
 
 async fn agenda(day: &Day, role: Role, sitting: &str) -> Value {
     let path = format!("/sittings/{sitting}/agenda");

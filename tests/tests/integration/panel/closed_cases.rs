@@ -4,8 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::{booking, case, id};
+use crate::journeys::panel::{Day, operations};
 use crate::on_both_databases;
-use crate::panel_journey::{Day, operations};
 use crate::support::Answered;
 
 const COUNCILS: [(&str, &str, &str); 5] = [

@@ -6,9 +6,9 @@ use serde_json::{Value, json};
 
 use super::{attend, book, booking, case, id, submit};
 use crate::databases::TestDatabase;
+use crate::host::workshop::{c_plugin_with, settings};
+use crate::journeys::panel::{Day, refused};
 use crate::on_both_databases;
-use crate::panel_journey::{Day, refused};
-use crate::plugins::workshop::{c_plugin_with, settings};
 use crate::support::{Answered, TestApp};
 
 const MATCH: &str = "permanent_fostering_match";

@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 use super::urgent::{TODAY, anytown, ratify, waiting};
 use super::{MATCH_PAPERS, book, booking, case, id, submit};
 use crate::databases::TestDatabase;
+use crate::journeys::panel::{Day, follow_ups, refused};
 use crate::on_both_databases;
-use crate::panel_journey::{Day, follow_ups, refused};
 use crate::support::Answered;
 
 /// A match that Derby's panel approved on 25 March, on the next day.

@@ -4,8 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::json;
 
 use super::{MATCH_PAPERS, book, booking, case, id, submit};
+use crate::journeys::panel::{Day, refused};
 use crate::on_both_databases;
-use crate::panel_journey::{Day, refused};
 
 on_both_databases!(
     async fn a_decision_is_not_dated_before_its_sitting(database: &TestDatabase) {

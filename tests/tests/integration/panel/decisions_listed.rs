@@ -5,8 +5,8 @@ use serde_json::{Value, json};
 
 use super::urgent::{TODAY, anytown, ratify, urgent, waiting};
 use super::{attend, case, id, reads};
+use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::panel_journey::Day;
 
 /// The ids of the items on a page.
 fn ids(page: &Value) -> Vec<String> {

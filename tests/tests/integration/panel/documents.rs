@@ -5,8 +5,8 @@ use serde_json::{Value, json};
 
 use super::{MATCH_PAPERS, attend, book, booking, id, submit};
 use crate::databases::TestDatabase;
+use crate::journeys::panel::{Day, follow_ups};
 use crate::on_both_databases;
-use crate::panel_journey::{Day, follow_ups};
 use crate::support::Answered;
 
 /// A name that would be markup, a formula or a placeholder if it were not text.

@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 
 use super::{MATCH_PAPERS, attend, book, booking, case, id, submit};
 use crate::databases::TestDatabase;
+use crate::journeys::panel::{Day, refused, run_jobs};
 use crate::on_both_databases;
-use crate::panel_journey::{Day, refused, run_jobs};
 
 /// For each council a panel, the day of a sitting, and a type of request that it hears.
 const SITTINGS: [(&str, &str, &str, &str); 5] = [

@@ -3,8 +3,8 @@
 use permanence_api::auth::Role;
 
 use super::case;
+use crate::journeys::panel::{Day, run_jobs};
 use crate::on_both_databases;
-use crate::panel_journey::{Day, run_jobs};
 
 /// The due dates of the weekly checks of admissions.
 async fn due(day: &Day) -> Vec<String> {

@@ -11,8 +11,8 @@ use serde_json::json;
 use uuid::Uuid;
 
 use super::{book, booking, id};
+use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::panel_journey::Day;
 use crate::support::councils;
 
 /// Returns of two years: one child is in both. The other is missing from the second, although no end was recorded.

@@ -5,8 +5,8 @@ use serde_json::{Value, json};
 
 use super::{MATCH_PAPERS, attend, book, booking, case, id, submit};
 use crate::databases::TestDatabase;
+use crate::journeys::panel::{Day, follow_ups, refused};
 use crate::on_both_databases;
-use crate::panel_journey::{Day, follow_ups, refused};
 use crate::support::Answered;
 
 const MATCH: &str = "permanent_fostering_match";

@@ -4,8 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::json;
 
 use super::{attend, book, booking, case, id, reads};
+use crate::journeys::panel::{Day, codes};
 use crate::on_both_databases;
-use crate::panel_journey::{Day, codes};
 
 const SECRET: &str = "Privileged: the threshold is not met.";
 

@@ -11,8 +11,8 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
+use crate::journeys::panel::{Day, follow_ups};
 use crate::on_both_databases;
-use crate::panel_journey::{Day, follow_ups};
 use crate::support::Random;
 
 /// Sends calls in random order. Each must either make its move of the table or change nothing, and a move that the table does

@@ -4,8 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::{MATCH_PAPERS, attend, book, booking, case, id, submit};
+use crate::journeys::panel::{Day, follow_ups};
 use crate::on_both_databases;
-use crate::panel_journey::{Day, follow_ups};
 use crate::support::Answered;
 
 fn named(answer: &Answered, pointer: &str, code: &str) {

@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 
 use super::{MATCH_PAPERS, attend, book, booking, case, id, submit};
 use crate::databases::TestDatabase;
+use crate::journeys::panel::{Day, codes, follow_ups, refused};
 use crate::on_both_databases;
-use crate::panel_journey::{Day, codes, follow_ups, refused};
 use crate::support::Answered;
 
 /// For each council a panel, the day of a sitting, a type of request that it hears, and a decision that it may make.

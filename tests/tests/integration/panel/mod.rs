@@ -1,7 +1,7 @@
 //! Panel operations outside the main journey: agenda, cancellation, legal advice, decisions outside panel, follow-ups.
 
 mod agenda;
-mod board;
+mod calendars;
 mod closed_cases;
 mod completions;
 mod contract;
@@ -12,22 +12,27 @@ mod documents;
 mod due_work;
 mod duties;
 mod facts;
+mod forms;
 mod item;
 mod legal_advice;
 mod life_cycles;
+mod mail;
+mod members;
 mod members_named;
 mod minutes;
 mod next_steps;
 mod notices;
+mod papers;
 mod people;
 mod printed_names;
 mod races;
 mod random_calls;
-mod reports;
+mod recommending;
 mod restricted;
 mod screens;
+mod several_panels;
 mod sittings;
-mod stated;
+pub(crate) mod stated;
 mod stories;
 mod tasks;
 mod urgent;
@@ -36,10 +41,10 @@ mod year;
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use crate::panel_journey::Day;
+use crate::journeys::panel::Day;
 
 /// The papers that Derby requires for a match.
-const MATCH_PAPERS: [&str; 4] = [
+pub(crate) const MATCH_PAPERS: [&str; 4] = [
     "updated_single_assessment",
     "child_chronology",
     "last_statutory_review_minutes",
@@ -47,7 +52,7 @@ const MATCH_PAPERS: [&str; 4] = [
 ];
 
 /// Submits papers for a booking.
-async fn submit(day: &Day, booking: &str, documents: &[&str]) {
+pub(crate) async fn submit(day: &Day, booking: &str, documents: &[&str]) {
     for document in documents {
         let paper = json!({ "document": document, "submittedBy": "social_worker" });
         let path = format!("/bookings/{booking}/papers");
@@ -56,12 +61,12 @@ async fn submit(day: &Day, booking: &str, documents: &[&str]) {
 }
 
 /// The id in a response.
-fn id(view: &Value) -> String {
+pub(crate) fn id(view: &Value) -> String {
     view["id"].as_str().expect("an id").to_owned()
 }
 
 /// Creates a case of the test's social worker.
-async fn case(day: &Day, reference: &str) -> String {
+pub(crate) async fn case(day: &Day, reference: &str) -> String {
     let body = json!({
         "reference": reference, "dateOfBirth": "2017-05-04", "socialWorker": "test-social_worker", "team": "north"
     });
@@ -70,18 +75,18 @@ async fn case(day: &Day, reference: &str) -> String {
 }
 
 /// The request body for a booking.
-fn booking(case: &str, sitting: &str, request_type: &str) -> Value {
+pub(crate) fn booking(case: &str, sitting: &str, request_type: &str) -> Value {
     json!({ "caseId": case, "sittingId": sitting, "requestType": request_type, "requestedBy": "social_worker" })
 }
 
 /// Creates a booking and returns it.
-async fn book(day: &Day, body: &Value) -> Value {
+pub(crate) async fn book(day: &Day, body: &Value) -> Value {
     let made = day.post(Role::PanelAdministrator, "/bookings", body).await;
     made.expect(201).json()["booking"].clone()
 }
 
 /// The ids of the cases that these operations read, according to the audit. Waits until there are at least this many.
-async fn reads(day: &Day, operation: &str, wanted: usize) -> Vec<String> {
+pub(crate) async fn reads(day: &Day, operation: &str, wanted: usize) -> Vec<String> {
     let path = format!("/audit-events?operation={operation}&limit=200");
     let mut cases = Vec::new();
     // The background task may be moving the journal to the audit at the moment; the events appear when it is finished.
@@ -98,7 +103,7 @@ async fn reads(day: &Day, operation: &str, wanted: usize) -> Vec<String> {
 }
 
 /// Records the attendance at a sitting.
-async fn attend(day: &Day, sitting: &str, list: &Value) -> Value {
+pub(crate) async fn attend(day: &Day, sitting: &str, list: &Value) -> Value {
     let path = format!("/sittings/{sitting}");
     let read = day.get(Role::PanelAdministrator, &path).await.expect(200);
     let put = day.app.put(&day.path(&format!("{path}/attendance")));

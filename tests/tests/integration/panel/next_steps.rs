@@ -5,8 +5,8 @@ use serde_json::{Value, json};
 
 use super::{MATCH_PAPERS, attend, book, booking, case, id, submit};
 use crate::databases::TestDatabase;
+use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::panel_journey::Day;
 
 const ADMINISTRATOR: Role = Role::PanelAdministrator;
 

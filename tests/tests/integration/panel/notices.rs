@@ -5,8 +5,8 @@ use serde_json::{Value, json};
 
 use super::{MATCH_PAPERS, book, booking, case, id, submit};
 use crate::databases::TestDatabase;
+use crate::journeys::panel::{Day, run_jobs};
 use crate::on_both_databases;
-use crate::panel_journey::{Day, run_jobs};
 use crate::support::Answered;
 
 /// A match booked into Derby's sitting on 25 March.

@@ -4,8 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::{case, id};
+use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::panel_journey::Day;
 use crate::support::Answered;
 
 async fn change(day: &Day, one: &Value, path: &str, body: &Value) -> Answered {

@@ -4,8 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::json;
 
 use super::{book, booking, id};
+use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::panel_journey::Day;
 
 on_both_databases!(
     async fn an_agenda_is_printed_and_warns_only_of_characters_without_a_font(

@@ -4,8 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::Value;
 
 use super::{booking, case};
+use crate::journeys::panel::{Day, run_jobs};
 use crate::on_both_databases;
-use crate::panel_journey::{Day, run_jobs};
 
 /// The number before `what` in the output of the jobs.
 fn number(said: &str, what: &str) -> u32 {

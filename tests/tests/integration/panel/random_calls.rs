@@ -9,8 +9,8 @@ use std::time::{Duration, Instant};
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
+use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::panel_journey::Day;
 use crate::support::{Answered, Random};
 
 const CLIENTS: u64 = 32;

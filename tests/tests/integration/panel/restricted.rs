@@ -4,8 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::{book, booking, case, id};
+use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::panel_journey::Day;
 
 on_both_databases!(
     async fn a_restricted_case_is_hidden_unless_granted(database: &TestDatabase) {

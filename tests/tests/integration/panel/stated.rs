@@ -4,19 +4,19 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::{attend, book, booking, case, id};
+use crate::journeys::panel::{Day, codes};
 use crate::on_both_databases;
-use crate::panel_journey::{Day, codes};
 
 const PLAN_MISSING: &str = "statutory_permanence_plan_overdue";
 
 /// Records a care event.
-pub(super) async fn event(day: &Day, case: &str, kind: &str, on: &str, details: Value) {
+pub(crate) async fn event(day: &Day, case: &str, kind: &str, on: &str, details: Value) {
     let body = json!({ "kind": kind, "startedOn": on, "details": details });
     day.post(Role::SocialWorker, &format!("/cases/{case}/care-events"), &body).await.expect(201);
 }
 
 /// A child in care whose history is recorded through the API alone, with two reviews.
-pub(super) async fn in_care(day: &Day, reference: &str) -> String {
+pub(crate) async fn in_care(day: &Day, reference: &str) -> String {
     let case = case(day, reference).await;
     let episode =
         json!({ "start": "S", "legalStatus": "C2", "placement": "U6", "provider": "PR1" });

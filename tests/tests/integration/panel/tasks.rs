@@ -4,8 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::case;
+use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::panel_journey::Day;
 
 on_both_databases!(
     async fn open_work_of_all_kinds_is_one_list(database: &TestDatabase) {

@@ -7,9 +7,9 @@ use serde_json::{Value, json};
 
 use super::{attend, book, booking, case, id};
 use crate::databases::TestDatabase;
+use crate::host::workshop::{c_plugin_with, council, settings};
+use crate::journeys::panel::{Day, codes, refused};
 use crate::on_both_databases;
-use crate::panel_journey::{Day, codes, refused};
-use crate::plugins::workshop::{c_plugin_with, council, settings};
 use crate::support::TestApp;
 
 /// The time of the decisions.

@@ -7,8 +7,8 @@ use permanence_api::plugins::{Councils, load};
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
+use crate::host::workshop::{c_plugin_with, digest, settings};
 use crate::on_both_databases;
-use crate::plugins::workshop::{c_plugin_with, digest, settings};
 use crate::support::{Answered, TestApp};
 
 /// One edition of an invented policy. It sets how long after coming into care the plan is due. With `conditions`, an

@@ -2,11 +2,13 @@
 //! specification.
 
 mod comparisons;
+mod derived_facts;
 mod editions;
 mod periods;
 mod shown;
 mod statute;
 mod statute_records;
+mod statutory_duties;
 pub(crate) mod worked_cases;
 
 use permanence_api::auth::Role;

@@ -3,8 +3,8 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
+use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::panel_journey::Day;
 
 const NOW: &str = "2026-04-03T09:30:00Z";
 

@@ -9,4 +9,5 @@ mod reads;
 mod released;
 mod roles;
 mod schema;
+pub(crate) mod statement_counts;
 mod transactions;

@@ -13,7 +13,7 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::panel_journey::Day;
+use crate::journeys::panel::Day;
 
 const HEADER: &str = "CHILD,SEX,DOB\n";
 const EPISODES: &str =

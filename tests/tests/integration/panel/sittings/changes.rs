@@ -4,8 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::{PANELS, case, id, named, patch, reinstate, slot};
+use crate::journeys::panel::{Day, run_jobs};
 use crate::on_both_databases;
-use crate::panel_journey::{Day, run_jobs};
 
 async fn booked(day: &Day, booking: &Value) -> Value {
     let path = format!("/bookings/{}", id(&booking["booking"]));

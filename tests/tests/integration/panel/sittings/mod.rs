@@ -10,7 +10,7 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::{booking, case, id};
-use crate::panel_journey::Day;
+use crate::journeys::panel::Day;
 use crate::support::Answered;
 
 /// What a council's panel hears, and when it sits.

@@ -4,8 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::json;
 
 use super::{PANELS, Panel, booking, case, id, named, patch, slot};
+use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::panel_journey::Day;
 
 on_both_databases!(
     async fn every_slot_ends_by_the_end_of_the_sitting(database: &TestDatabase) {

@@ -4,8 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::json;
 
 use super::{PANELS, booking, case, named, slot};
+use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::panel_journey::Day;
 
 on_both_databases!(
     async fn simultaneous_bookings_share_the_free_slots(database: &TestDatabase) {

@@ -4,8 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::{PANELS, Panel, id, patch};
+use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::panel_journey::Day;
 
 fn season(panel: &Panel, to: &str) -> Value {
     let mut body = json!({

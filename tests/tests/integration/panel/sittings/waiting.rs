@@ -4,8 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::{PANELS, Panel, booking, case, id, patch, slot};
+use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::panel_journey::Day;
 
 /// Books a case, or puts it on the waiting list.
 async fn wait(panel: &Panel, day: &Day, reference: &str, sitting: &str) -> Value {

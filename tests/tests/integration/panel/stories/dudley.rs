@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use self::desk::{ask, attend, id, say, sitting_of, waiting};
 use crate::databases::TestDatabase;
-use crate::panel_journey::{Day, codes, day, follow_ups, refused, run_jobs};
+use crate::journeys::panel::{Day, codes, day, follow_ups, refused, run_jobs};
 
 const COUNCIL: &str = "dudley";
 

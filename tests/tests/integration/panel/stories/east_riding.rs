@@ -6,7 +6,7 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::panel_journey::{Day, codes, operations, refused, run_jobs};
+use crate::journeys::panel::{Day, codes, operations, refused, run_jobs};
 
 const COUNCIL: &str = "east-riding";
 

@@ -7,7 +7,7 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::Sitting;
-use crate::panel_journey::{Day, follow_ups, refused};
+use crate::journeys::panel::{Day, follow_ups, refused};
 use crate::support::Answered;
 
 /// What happens to a child's case.

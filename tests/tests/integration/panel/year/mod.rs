@@ -12,8 +12,8 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
+use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::panel_journey::Day;
 use child::{Child, Story, id};
 
 /// In these months only two members come.

@@ -6,7 +6,7 @@ use permanence_api::auth::Role;
 use serde_json::Value;
 
 use super::child::{Child, Decided, id};
-use crate::panel_journey::Day;
+use crate::journeys::panel::Day;
 
 /// All items of a list, from all pages.
 async fn all(day: &Day, role: Role, path: &str) -> Vec<Value> {

@@ -3,7 +3,7 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use crate::panel_journey::Day;
+use crate::journeys::panel::Day;
 
 /// The answer to a question that stores nothing.
 pub(super) async fn ask(day: &Day, path: &str, question: &Value) -> Value {

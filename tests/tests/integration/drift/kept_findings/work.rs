@@ -1,0 +1,78 @@
+//! The statements and rows of a list after one change do not grow with the caseload.
+
+use permanence_api::auth::Role;
+use serde_json::{Value, json};
+
+use super::{all, book, create, get, id, import, sitting};
+use crate::databases::TestDatabase;
+use crate::store::statement_counts::meter::Meter;
+use crate::support::{TestApp, councils};
+
+const LISTS: [&str; 5] = [
+    "/overdue-children?limit=5",
+    "/overdue-children?list=new&limit=5",
+    "/exceptions?limit=5",
+    "/exceptions?sort=-ranOutOn&limit=5",
+    "/exceptions/summary",
+];
+
+/// The statements and rows of each list after each change, in a council that had these children ten days ago.
+async fn work_with(children: usize) -> Vec<(String, usize, usize)> {
+    let database = TestDatabase::postgres();
+    let earlier = TestApp::with(database.clone(), councils(), "2026-02-20T09:30:00Z", &[]).await;
+    import(&earlier, "2026-02-19", children).await;
+    let cases = all(&earlier, Role::HeadOfService, "/cases?sort=reference&limit=200").await;
+    for (case, week) in cases.iter().skip(1).step_by(30).zip(1..) {
+        book(&earlier, &id(case), &sitting(&earlier, &format!("2026-06-{week:02}")).await).await;
+    }
+    drop(earlier);
+    let meter = Meter::before(&database).await;
+    let app = TestApp::on(meter.database()).await;
+    let events = format!("/cases/{}/care-events", id(&cases[0]));
+    let mut found = Vec::new();
+    for role in [Role::HeadOfService, Role::TeamManager] {
+        for list in LISTS {
+            let changes = [
+                (events.as_str(), json!({ "kind": "review", "startedOn": "2025-04-01" })),
+                ("/people", json!({ "name": "Sam Example", "kind": "staff" })),
+            ];
+            for (path, change) in changes {
+                get(&app, role, list).await;
+                create(&app, path, change).await;
+                let (_, work) = meter.count(get(&app, role, list)).await;
+                let kind = path.rsplit('/').next().unwrap();
+                found.push((format!("{role:?} {list} {kind}"), work.statements.len(), work.rows));
+            }
+        }
+    }
+    pages_are_in_order(&app, children).await;
+    found
+}
+
+/// A large team is in several groups, whose rows are merged.
+async fn pages_are_in_order(app: &TestApp, children: usize) {
+    let summary = get(app, Role::HeadOfService, "/exceptions/summary").await;
+    assert_eq!(summary["cases"], children);
+    let rows = all(app, Role::HeadOfService, "/overdue-children?limit=37").await;
+    assert_eq!(summary["children"]["overdue"], rows.len());
+    assert_eq!(rows, all(app, Role::HeadOfService, "/overdue-children?limit=200").await);
+    let findings = all(app, Role::HeadOfService, "/exceptions?sort=ranOutOn&limit=199").await;
+    let key = |it: &Value| {
+        let day = it["finding"]["ranOutOn"].as_str().unwrap_or("none");
+        format!("{day} {}", it["caseId"])
+    };
+    assert!(findings.iter().map(key).is_sorted());
+    assert_eq!(findings.len(), all(app, Role::HeadOfService, "/exceptions?limit=199").await.len());
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test --all"]
+async fn a_list_after_one_change_reads_no_more_in_a_larger_council_postgres() {
+    let (small, large) = (work_with(30).await, work_with(300).await);
+    for ((asked, statements, rows), (_, more_statements, more_rows)) in small.iter().zip(&large) {
+        assert!(
+            more_statements <= statements && more_rows <= rows,
+            "{asked}: {statements} statements and {rows} rows, then {more_statements} and {more_rows}"
+        );
+    }
+}

@@ -1,0 +1,7 @@
+//! The feed, webhooks and the sending of mail.
+
+mod feed;
+mod mail_sending;
+mod panel_changes;
+mod proxies;
+mod webhooks;

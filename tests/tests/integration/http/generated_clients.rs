@@ -1,0 +1,85 @@
+//! Generated clients and spreadsheets: what they send is understood, and what they get is what they can read.
+
+use permanence_api::auth::Role;
+use serde_json::json;
+
+use crate::databases::TestDatabase;
+use crate::journeys::panel::Day;
+use crate::on_both_databases;
+use crate::support::{NOW, TestApp, councils};
+
+on_both_databases!(
+    /// The body is what the generated C# client (generator `csharp`, library `httpclient`) sends to change the team.
+    async fn a_client_that_sends_null_for_unset_members_clears_nothing(database: &TestDatabase) {
+        let day = Day::at(database, "derby", NOW).await;
+        let body = json!({ "reference": "CH-1", "givenName": "Wren", "dateOfBirth": "2017-05-04", "team": "north" });
+        let case = day.post(Role::HeadOfService, "/cases", &body).await.expect(201).json();
+        let path = day.path(&format!("/cases/{}", case["id"].as_str().expect("an id")));
+        let patch = || day.app.patch(&path).token(&day.token(Role::HeadOfService)).if_match("*");
+        let sent = json!({ "givenName": null, "familyName": null, "dateOfBirth": null, "sex": null, "socialWorker": null,
+            "team": "south", "service": null, "why": null });
+        let changed = patch()
+            .header("user-agent", "OpenAPI-Generator/1.0.0/csharp")
+            .json(&sent)
+            .send()
+            .await
+            .expect(200)
+            .json();
+        assert_eq!(
+            (&changed["givenName"], &changed["dateOfBirth"], &changed["team"]),
+            (&case["givenName"], &case["dateOfBirth"], &json!("south"))
+        );
+        let changed = patch().json(&sent).send().await.expect(200).json();
+        assert_eq!(changed["givenName"], "Wren", "the same from a client without the header");
+        let cleared = patch().json(&json!({ "givenName": null })).send().await.expect(200).json();
+        assert_eq!(
+            (&cleared["givenName"], &cleared["dateOfBirth"]),
+            (&json!(null), &case["dateOfBirth"])
+        );
+    }
+
+    async fn every_list_is_a_table_for_spreadsheets(database: &TestDatabase) {
+        let day = Day::at(database, "derby", NOW).await;
+        for number in 1..=60 {
+            let body = json!({ "reference": format!("{number:04}"), "givenName": "=1+1", "familyName": "O'Finch, \"Wren\"" });
+            day.post(Role::HeadOfService, "/cases", &body).await.expect(201);
+        }
+        let ask =
+            day.app.get(&day.path("/cases?sort=reference")).token(&day.token(Role::HeadOfService));
+        let table = ask.header("accept", "text/csv").send().await.expect(200);
+        assert!(table.header("content-type").starts_with("text/csv"), "{:?}", table.headers);
+        let lines: Vec<&str> = table.text.trim_start_matches('\u{feff}').lines().collect();
+        assert_eq!(lines.len(), 61, "one line for each case, not only the first page");
+        let column =
+            |name: &str| lines[0].split(',').position(|column| column == name).expect("the column");
+        let first: Vec<&str> = lines[1].split(',').collect();
+        assert!(first[column("reference")].contains("0001"), "{}", lines[1]);
+        assert_eq!(first[column("givenName")], "'=1+1", "a formula stays text");
+        assert!(lines[1].contains("\"O'Finch, \"\"Wren\"\"\""), "{}", lines[1]);
+    }
+);
+
+#[tokio::test]
+async fn a_client_is_told_its_limit() {
+    let limits = "{ case-system = { requests_per_second = 1, burst = 2 } }";
+    let settings = [("PERMANENCE__LIMITS__CLIENTS", limits)];
+    let app = TestApp::with(TestDatabase::sqlite(), councils(), NOW, &settings).await;
+    let ask = async |subject: &str| {
+        let token = app.mint(subject, &["derby"], &[Role::IntegrationClient], &[], 3600);
+        app.get("/v1/councils/derby/events").token(&token).send().await
+    };
+    let first = ask("case-system").await.expect(200);
+    assert_eq!(first.header("ratelimit-policy"), "\"caller\";q=2;w=2");
+    assert!(first.header("ratelimit").starts_with("\"caller\";r=1;t="), "{:?}", first.headers);
+    let mut last = ask("case-system").await;
+    for _ in 0..20 {
+        if last.status == 429 {
+            break;
+        }
+        last = ask("case-system").await;
+    }
+    last.problem(429, "too_many_requests");
+    assert_eq!(last.header("retry-after"), "1");
+    let other = ask("other-system").await.expect(200);
+    assert_eq!(other.header("ratelimit"), "", "nobody else has this limit");
+}

@@ -1,0 +1,396 @@
+//! A patch is applied or refused, whether it is from an edit form or from a client that sends every member; upserts can clear too.
+
+use permanence_api::auth::Role;
+use reqwest::Method;
+use serde_json::{Value, json};
+
+use crate::databases::TestDatabase;
+use crate::on_both_databases;
+use crate::support::{Answered, Spec, TestApp};
+
+const DERBY: &str = "/v1/councils/derby";
+const CSHARP: &str = "OpenAPI-Generator/1.0.0/csharp";
+const AGENTS: [&str; 2] = [CSHARP, "case-system/2.1"];
+const BROWSER: &str = "Mozilla/5.0";
+
+/// What the released C# client sends for an object with these members: it adds null and false for those that were not set.
+fn csharp(model: &str, mut set: Value) -> Value {
+    static RELEASED: std::sync::LazyLock<Value> = std::sync::LazyLock::new(|| {
+        serde_json::from_str(include_str!("../../../../openapi/released/44fc3f5.json"))
+            .expect("JSON")
+    });
+    let members = RELEASED["components"]["schemas"][model]["properties"].as_object().expect(model);
+    for (name, member) in members {
+        let unset = match member["type"].as_str() {
+            Some("boolean") => json!(false),
+            None if member["$ref"].is_null() => Value::Null,
+            _ => continue,
+        };
+        set.as_object_mut().expect("an object").entry(name).or_insert(unset);
+    }
+    set
+}
+
+fn with(mut body: Value, more: &Value) -> Value {
+    body.as_object_mut().expect("an object").extend(more.as_object().cloned().expect("an object"));
+    body
+}
+
+/// One role at work in Derby.
+struct User<'a>(&'a TestApp, Role);
+
+impl User<'_> {
+    async fn send(&self, method: Method, path: &str, body: &Value) -> Answered {
+        let asked = self.0.ask(method, &format!("{DERBY}{path}"));
+        asked.token(&self.0.token("derby", self.1)).json(body).send().await
+    }
+
+    /// Creates a record, and returns its address.
+    async fn create(&self, path: &str, body: &Value) -> String {
+        self.send(Method::POST, path, body).await.expect(201).header("location").replace(DERBY, "")
+    }
+
+    async fn put(&self, path: &str, body: &Value) -> Value {
+        self.send(Method::PUT, path, body).await.expect(200).json()
+    }
+
+    async fn get(&self, path: &str) -> Answered {
+        self.0.get(&format!("{DERBY}{path}")).token(&self.0.token("derby", self.1)).send().await
+    }
+
+    async fn patch(&self, agent: &str, path: &str, body: &Value) -> Answered {
+        let asked = self.0.patch(&format!("{DERBY}{path}")).token(&self.0.token("derby", self.1));
+        asked.if_match("*").header("user-agent", agent).merge_patch(body).send().await
+    }
+
+    /// The members that a patch changes, with their new values.
+    async fn changes(&self, agent: &str, path: &str, body: &Value) -> Value {
+        let before = self.get(path).await.expect(200).json();
+        self.patch(agent, path, body).await.expect(200);
+        let mut after = self.get(path).await.json();
+        let members = after.as_object_mut().expect("an object");
+        members.retain(|name, value| name != "updatedAt" && before[name] != *value);
+        after
+    }
+
+    /// The errors of a patch that is refused and changes nothing.
+    async fn refusal(&self, agent: &str, path: &str, body: &Value) -> String {
+        let before = self.get(path).await.expect(200).json();
+        let mut faults = self.patch(agent, path, body).await.expect(422).faults();
+        assert_eq!(self.get(path).await.json(), before);
+        faults.sort();
+        faults.iter().map(|(at, code)| format!("{at} {code}")).collect::<Vec<_>>().join(", ")
+    }
+}
+
+fn child(reference: &str) -> Value {
+    json!({ "reference": reference, "givenName": "Wren", "familyName": "Finch", "dateOfBirth": "2017-05-04",
+        "socialWorker": "test-social_worker", "team": "north" })
+}
+
+on_both_databases!(
+    async fn an_edit_form_ends_an_allocation(database: &TestDatabase) {
+        let app = TestApp::on(database.clone()).await;
+        let (head, worker) = (User(&app, Role::HeadOfService), User(&app, Role::SocialWorker));
+        let ended = json!({ "socialWorker": null, "team": null });
+        let form = |reference| {
+            with(with(child(reference), &ended), &json!({ "sex": null, "service": null }))
+        };
+        for (reference, more) in [
+            ("CH-1", json!({})),
+            ("CH-2", json!({ "why": "The worker has left." })),
+            ("CH-3", json!({ "externalRefs": [] })),
+        ] {
+            let case = head.create("/cases", &child(reference)).await;
+            worker.get(&case).await.expect(200);
+            assert_eq!(head.changes(BROWSER, &case, &with(form(reference), &more)).await, ended);
+            worker.get(&case).await.expect(404);
+        }
+
+        // The C# client sends the same body if a program sets the child's details and not the allocation.
+        let case = head.create("/cases", &child("CH-4")).await;
+        let either = csharp("CaseUpdate", form("CH-4"));
+        for agent in [BROWSER, CSHARP] {
+            assert_eq!(
+                head.refusal(agent, &case, &either).await,
+                "/socialWorker ambiguous, /team ambiguous"
+            );
+        }
+        let kept = with(either.clone(), &json!({ "clear": [] }));
+        assert_eq!(head.changes(BROWSER, &case, &kept).await, json!({}));
+        let cleared = with(either, &json!({ "clear": ["team"] }));
+        assert_eq!(head.changes(CSHARP, &case, &cleared).await, json!({ "team": null }));
+    }
+
+    async fn the_released_csharp_client_changes_only_what_was_set(database: &TestDatabase) {
+        let app = TestApp::on(database.clone()).await;
+        let admin = User(&app, Role::PanelAdministrator);
+        let person = json!({ "name": "Rowan Ashdown", "kind": "staff", "team": "north", "email": "rowan@example.org" });
+        let post = admin.get("").await.expect(200).json()["panels"][0]["posts"][0].clone();
+        let member = json!({ "role": post, "name": "Rowan Ashdown", "fromOn": "2026-01-05", "toOn": "2027-01-04",
+            "independent": true });
+        let sitting = json!({ "heldOn": "2026-03-25", "location": "Room 1", "capacity": 8 });
+        let sitting = admin.send(Method::POST, "/sittings", &sitting).await.expect(201).json();
+        let sitting = format!("/sittings/{}", sitting["made"][0]["id"].as_str().expect("an id"));
+        for (model, path, name) in [
+            ("CaseUpdate", admin.create("/cases", &child("CH-1")).await, "service"),
+            ("PersonUpdate", admin.create("/people", &person).await, "note"),
+            ("MemberUpdate", admin.create("/members", &member).await, "note"),
+        ] {
+            for agent in AGENTS {
+                let set = json!({ name: agent });
+                let sent = csharp(model, set.clone());
+                assert_eq!(admin.changes(agent, &path, &sent).await, set, "{model}");
+                assert_eq!(admin.changes(CSHARP, &path, &sent).await, json!({}), "{model} again");
+                // A program that assigns null sends nothing but nulls.
+                let refused = admin.refusal(agent, &path, &csharp(model, json!({}))).await;
+                assert!(refused.contains(&format!("/{name} ambiguous")), "{model}: {refused}");
+            }
+        }
+        for agent in AGENTS {
+            let sent = csharp("SittingUpdate", json!({ "location": agent }));
+            let changed = admin.patch(agent, &sitting, &sent).await.expect(200).json();
+            assert_eq!((&changed["location"], &changed["capacity"]), (&json!(agent), &json!(8)));
+        }
+    }
+
+    async fn the_released_csharp_client_keeps_a_care_history(database: &TestDatabase) {
+        let app = TestApp::on(database.clone()).await;
+        let system = User(&app, Role::IntegrationClient);
+        let events = format!("{}/care-events", system.create("/cases", &child("CH-1")).await);
+        for (agent, day) in AGENTS.into_iter().zip(["2025-09-01", "2025-10-01"]) {
+            for (kind, details, set) in [
+                (
+                    "episode",
+                    json!({ "legalStatus": "C2", "placement": "U6" }),
+                    json!({ "legalStatus": "C2", "placement": "U4" }),
+                ),
+                (
+                    "review",
+                    json!({ "participation": "PN1", "note": "At home." }),
+                    json!({ "participation": "PN2" }),
+                ),
+                (
+                    "permanence_plan",
+                    json!({ "option": "adoption", "orders": ["placement_order"] }),
+                    json!({ "timescale": "a year" }),
+                ),
+                (
+                    "sibling",
+                    json!({ "person": "P-1", "livesWithChild": true }),
+                    json!({ "relationship": "sister" }),
+                ),
+            ] {
+                let sent = json!({ "kind": kind, "startedOn": day, "details": csharp("CareEventDetails", details.clone()) });
+                let event = system.create(&events, &csharp("CareEventCreate", sent)).await;
+                assert_eq!(system.get(&event).await.json()["details"], details);
+                let sent = csharp(
+                    "CareEventUpdate",
+                    json!({ "details": csharp("CareEventDetails", set.clone()) }),
+                );
+                assert_eq!(
+                    system.changes(agent, &event, &sent).await,
+                    json!({ "details": with(details, &set) })
+                );
+            }
+        }
+
+        let details = json!({ "person": "P-2", "livesWithChild": true, "note": "Twins." });
+        let event = system.create(&events, &json!({ "kind": "sibling", "details": details })).await;
+        let unset =
+            csharp("CareEventUpdate", json!({ "details": csharp("CareEventDetails", json!({})) }));
+        assert!(
+            system
+                .refusal(CSHARP, &event, &unset)
+                .await
+                .contains("/details/livesWithChild ambiguous")
+        );
+        let sent = with(unset, &json!({ "clear": ["details/livesWithChild", "details/note"] }));
+        let left = json!({ "details": { "person": "P-2", "livesWithChild": false } });
+        assert_eq!(system.changes(CSHARP, &event, &sent).await, left);
+        for (body, error) in [
+            (json!({ "details": { "notes": null } }), "/details/notes unknown_member"),
+            (json!({ "details": { "source": { "id": "7" } } }), "/details/source unknown_member"),
+            (
+                json!({ "details": { "byFormerFosterCarer": true } }),
+                "/details/byFormerFosterCarer not_of_this_kind",
+            ),
+            (json!({ "details": null }), "/details required"),
+            (json!({ "clear": ["kind"] }), "/clear/0 invalid_value"),
+            (json!({ "endedOn": "2026-01-05", "clear": ["endedOn"] }), "/clear/0 contradiction"),
+        ] {
+            assert_eq!(system.refusal(BROWSER, &event, &body).await, error);
+        }
+    }
+
+    async fn an_upsert_ends_an_allocation_and_records_a_leaver(database: &TestDatabase) {
+        let app = TestApp::on(database.clone()).await;
+        let (system, worker) =
+            (User(&app, Role::IntegrationClient), User(&app, Role::SocialWorker));
+        let path = "/external/lcs/cases/1";
+        system.put(path, &child("CH-1")).await;
+        system.put(path, &csharp("CaseCreate", json!({ "reference": "CH-1" }))).await;
+        worker.get(path).await.expect(200);
+        let ending = json!({ "reference": "CH-1", "clear": ["socialWorker"] });
+        let ended = system.put(path, &ending).await;
+        assert_eq!((&ended["socialWorker"], &ended["team"]), (&Value::Null, &json!("north")));
+        worker.get(path).await.expect(404);
+        let version = system.get(path).await.etag().to_owned();
+        system.put(path, &ending).await;
+        assert_eq!(system.get(path).await.etag(), version);
+        for (body, code) in [
+            (with(child("CH-1"), &ending), "contradiction"),
+            (json!({ "reference": "CH-1", "clear": ["worker"] }), "invalid_value"),
+        ] {
+            let refused = system.send(Method::PUT, path, &body).await.expect(422);
+            assert_eq!(refused.faults(), [("/clear/0".to_owned(), code.to_owned())]);
+        }
+
+        let person = json!({ "name": "Rowan Ashdown", "kind": "staff" });
+        for (more, left_on) in [
+            (json!({ "leftOn": "2026-02-20" }), json!("2026-02-20")),
+            (json!({ "leftOn": null }), json!("2026-02-20")),
+            (json!({ "clear": ["leftOn"] }), Value::Null),
+            (json!({ "leftOn": "2026-02-27" }), json!("2026-02-27")),
+        ] {
+            let stored = system.put("/external/hr/people/7", &with(person.clone(), &more)).await;
+            assert_eq!(stored["leftOn"], left_on, "{more}");
+        }
+    }
+
+    async fn an_upsert_keeps_the_ids_of_other_systems(database: &TestDatabase) {
+        let app = TestApp::on(database.clone()).await;
+        let (system, admin) =
+            (User(&app, Role::IntegrationClient), User(&app, Role::PanelAdministrator));
+        let ids = |systems: [&str; 2], id: &str| json!({ "externalRefs": systems.map(|system| json!({ "system": system, "id": id })) });
+        let twice = async |user: &User<'_>, kind: &str, body: Value| {
+            let path = format!("/external/a/{kind}/1");
+            user.put(&path, &with(body.clone(), &ids(["b", "c"], "1"))).await;
+            let stored = user.put(&path, &with(body, &ids(["c", "d"], "2"))).await;
+            user.get(&path).await.expect(200);
+            user.get(&format!("/external/b/{kind}/1")).await.expect(200);
+            stored
+        };
+        let case = twice(&system, "cases", child("CH-1")).await;
+        twice(&system, "people", json!({ "name": "Rowan Ashdown", "kind": "staff" })).await;
+        let sitting = admin
+            .send(Method::POST, "/sittings", &json!({ "heldOn": "2026-03-25" }))
+            .await
+            .expect(201)
+            .json();
+        let booking = json!({ "caseId": case["id"], "sittingId": sitting["made"][0]["id"],
+            "requestType": "permanent_fostering_match", "requestedBy": "social_worker" });
+        let booking = twice(&admin, "bookings", booking).await;
+        twice(
+            &admin,
+            "papers",
+            json!({ "bookingId": booking["booking"]["id"], "document": "child_chronology" }),
+        )
+        .await;
+        for kind in ["cases", "people", "papers"] {
+            admin.get(&format!("/external/c/{kind}/1")).await.expect(404);
+            admin.get(&format!("/external/c/{kind}/2")).await.expect(200);
+        }
+    }
+);
+
+#[tokio::test]
+async fn minutes_keep_their_texts_unless_they_are_named() {
+    let app = TestApp::on(TestDatabase::sqlite()).await;
+    let admin = User(&app, Role::PanelAdministrator);
+    let case = admin.put("/external/lcs/cases/1", &child("CH-1")).await;
+    let sitting = admin.send(Method::POST, "/sittings", &json!({ "heldOn": "2026-03-25" })).await;
+    let sitting = sitting.expect(201).json()["made"][0]["id"].as_str().expect("an id").to_owned();
+    let booking = json!({ "caseId": case["id"], "sittingId": sitting, "requestType": "permanent_fostering_match",
+        "requestedBy": "social_worker" });
+    let booking = admin.put("/external/lcs/bookings/1", &booking).await["booking"]["id"].clone();
+    for document in [
+        "updated_single_assessment",
+        "child_chronology",
+        "last_statutory_review_minutes",
+        "agency_ssw_report",
+    ] {
+        let paper =
+            json!({ "bookingId": booking, "document": document, "approvals": ["team_manager"] });
+        admin.put(&format!("/external/lcs/papers/{document}"), &paper).await;
+    }
+    let app = TestApp::with(
+        app.database().clone(),
+        crate::support::councils(),
+        "2026-03-25T16:00:00Z",
+        &[],
+    )
+    .await;
+    let head = User(&app, Role::HeadOfService);
+    let minutes = User(&app, Role::PanelAdministrator)
+        .create(&format!("/sittings/{sitting}/minutes"), &json!({}))
+        .await;
+    let texts = json!({ "closing": "Closed.", "entries": [{ "bookingId": booking, "privileged": "Counsel agrees." }] });
+    head.patch(BROWSER, &minutes, &texts).await.expect(200);
+    let entry = |set| csharp("MinutesItemUpdate", with(set, &json!({ "bookingId": booking })));
+    for agent in AGENTS {
+        let sent =
+            csharp("MinutesUpdate", json!({ "entries": [entry(json!({ "discussion": agent }))] }));
+        let view = head.patch(agent, &minutes, &sent).await.expect(200).json();
+        let texts = json!([
+            view["closing"],
+            view["entries"][0]["discussion"],
+            view["entries"][0]["privileged"]
+        ]);
+        assert_eq!(texts, json!(["Closed.", agent, "Counsel agrees."]));
+    }
+    let sent = json!({ "entries": [{ "bookingId": booking }], "clear": ["entries/0/privileged"] });
+    let view = head.patch(BROWSER, &minutes, &sent).await.expect(200).json();
+    assert_eq!(
+        json!([view["entries"][0]["discussion"], view["entries"][0]["privileged"]]),
+        json!([AGENTS[1], null])
+    );
+}
+
+/// A new member of a patch that can be null must be in `Clearable::MEMBERS`, or in this list.
+#[tokio::test]
+async fn every_patch_accepts_the_name_of_each_member_that_null_clears() {
+    let not_cleared = "clear why reason externalRefs roles recordKinds details content name fromOn heldOn status responsibleRole";
+    let (app, spec) = (TestApp::on(TestDatabase::sqlite()).await, Spec::of_this_build());
+    let token = app.mint("test", &["derby"], Role::ALL, &[], 3600);
+    for operation in spec.operations().iter().filter(|operation| operation.method == "PATCH") {
+        let body = &operation.said["requestBody"]["content"]["application/merge-patch+json"];
+        let schema = body["schema"]["$ref"].as_str().expect("a reference").trim_start_matches('#');
+        let members = &spec.document().pointer(schema).expect("a schema")["properties"];
+        assert!(members["clear"].is_object(), "{}", operation.id);
+        let nullable = members.as_object().expect("members").iter().filter(|(name, member)| {
+            member["type"].is_array()
+                && !not_cleared.split(' ').any(|known| known == *name)
+                && (operation.id.as_str(), name.as_str()) != ("updateFollowUp", "description")
+        });
+        let names: Vec<&String> = nullable.map(|(name, _)| name).collect();
+        let unknown = |part| {
+            if str::starts_with(part, '{') { "01980f0e-8a70-7c55-9d36-1b1f5a8f0c11" } else { part }
+        };
+        let path = operation.path.replace("{council}", "derby");
+        let path = path.split('/').map(unknown).collect::<Vec<_>>().join("/");
+        let asked =
+            app.patch(&path).token(&token).if_match("*").merge_patch(&json!({ "clear": names }));
+        let answer = asked.send().await;
+        assert_eq!(answer.status, 404, "{}: {}", operation.id, answer.text);
+    }
+}
+
+#[tokio::test]
+async fn every_client_gets_a_file_in_a_type_that_it_reads() {
+    let app = TestApp::on(TestDatabase::sqlite()).await;
+    let case = User(&app, Role::HeadOfService).create("/cases", &child("CH-1")).await;
+    let page = Spec::of_this_build().operation("exportCasePage").path;
+    let page = page.replace("{council}", "derby").replace("/cases/{caseId}", &case);
+    for (client, accept, media_type) in [
+        ("OpenAPI Generator for Python", "application/problem+json", "text/html"),
+        ("Java", "text/html, application/pdf, text/plain, application/problem+json", "text/plain"),
+        ("axios", "application/json, text/plain, */*", "text/html"),
+        ("any", "text/plain", "text/plain"),
+    ] {
+        let asked = app.get(&page).token(&app.token("derby", Role::HeadOfService));
+        let file = asked.header("accept", accept).send().await.expect(200);
+        assert!(file.header("content-type").starts_with(media_type), "{client}");
+        assert!(file.text.contains("Wren"), "{client}");
+    }
+}

@@ -1,0 +1,248 @@
+//! The program of docs/sync.md runs for 30 days against an invented case system. Both sides then agree.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::sync::atomic::{AtomicI64, Ordering};
+
+use chrono::{Days, NaiveDate};
+use permanence_api::clock::Clock;
+
+use super::*;
+use crate::databases::TestDatabase;
+use crate::support::{Random, councils};
+
+const COUNCIL: &str = "/v1/councils/east-riding";
+const PAGE: &str = include_str!("../../../../../docs/sync.md");
+const MEMBERS: [&str; 6] =
+    ["reference", "givenName", "familyName", "dateOfBirth", "socialWorker", "team"];
+
+struct CaseSystem {
+    random: Random,
+    children: Vec<Value>,
+    workers: BTreeMap<String, Value>,
+    merges: Vec<[Value; 2]>,
+    last_id: usize,
+}
+
+impl CaseSystem {
+    fn id(&mut self) -> String {
+        self.last_id += 1;
+        self.last_id.to_string()
+    }
+
+    fn admit(&mut self) {
+        let mut new = child(self.last_id + 1);
+        new["careEvents"] =
+            json!([episode(&self.id(), "2025-10-01"), review(&self.id(), "2025-10-20")]);
+        new["socialWorker"] = format!("sw-{}", self.random.below(6)).into();
+        self.children.push(new);
+    }
+
+    /// Makes one change of a kind to some child.
+    fn change(&mut self, kind: usize, today: NaiveDate) {
+        let (at, id, day) =
+            (self.random.below(self.children.len() - 1), self.id(), today.to_string());
+        let earlier = (today - Days::new(1 + self.random.below(100) as u64)).to_string();
+        let child = &mut self.children[at];
+        let events = child["careEvents"].as_array_mut().unwrap();
+        let last = events.iter().rposition(|event| event["kind"] == "episode").unwrap();
+        let is_open = events[last]["endedOn"].is_null();
+        let a_review = events.iter().position(|event| event["kind"] == "review");
+        match (kind, a_review) {
+            (0, _) => events.push(review(&id, &day)),
+            (1, Some(at)) => events[at]["startedOn"] = earlier.into(),
+            (2, Some(at)) => drop(events.remove(at)),
+            (3, _) if is_open => events[last] = ended(events[last].clone(), &day, "E4A"),
+            (4, _) => {
+                if is_open {
+                    events[last] = ended(events[last].clone(), &day, "X1");
+                }
+                events.push(episode(&id, &day));
+            }
+            (5, _) => {
+                child["dateOfBirth"] = format!("2018-06-{}", 10 + self.random.below(19)).into()
+            }
+            (6, _) => child["socialWorker"] = Value::Null,
+            (7, _) => {
+                (child["reference"], child["familyName"]) =
+                    (format!("NEW-{id}").into(), "Sample".into())
+            }
+            (8, _) => {
+                // The duplicate's reviews are kept, and its episodes are dropped.
+                let duplicate = self.children.remove(at + 1);
+                let reviews = duplicate["careEvents"]
+                    .as_array()
+                    .unwrap()
+                    .iter()
+                    .filter(|it| it["kind"] == "review");
+                self.children[at]["careEvents"].as_array_mut().unwrap().extend(reviews.cloned());
+                self.merges.push([self.children[at]["id"].clone(), duplicate["id"].clone()]);
+            }
+            _ => self.admit(),
+        }
+    }
+
+    /// Runs the documented program, and returns what it printed.
+    async fn run(&self, app: &TestApp, folder: &Path) -> String {
+        let system =
+            json!({ "children": self.children, "workers": self.workers, "merges": self.merges });
+        std::fs::write(folder.join("system.json"), system.to_string()).unwrap();
+        let program = PAGE.split("```python\n").nth(1).unwrap().split("```").next().unwrap();
+        assert!(program.lines().count() <= 40);
+        let mut python = std::process::Command::new("python3");
+        python
+            .args(["-B", "-c", program])
+            .current_dir(folder)
+            .env("PYTHONPATH", concat!(env!("CARGO_MANIFEST_DIR"), "/data/sync"))
+            .env("NO_PROXY", "127.0.0.1")
+            .env("PERMANENCE_URL", app.address())
+            .env("PERMANENCE_COUNCIL", "east-riding")
+            .env("PERMANENCE_TOKEN", app.token("east-riding", Role::IntegrationClient));
+        let ended = tokio::task::spawn_blocking(move || python.output()).await.unwrap().unwrap();
+        assert!(ended.status.success(), "{}", String::from_utf8_lossy(&ended.stderr));
+        String::from_utf8(ended.stdout).unwrap()
+    }
+}
+
+async fn read(app: &TestApp, path: &str) -> Value {
+    let asked =
+        app.get(&format!("{COUNCIL}{path}")).token(&app.token("east-riding", Role::HeadOfService));
+    asked.send().await.expect(200).json()
+}
+
+async fn case_of(app: &TestApp, child: &Value) -> Value {
+    read(app, &format!("/external/lcs/cases/{}", child["id"].as_str().unwrap())).await
+}
+
+/// The head of service decides on a child, and withdraws some of the decisions.
+async fn decide(app: &TestApp, child: &Value, withdraws: bool) {
+    let head = app.token("east-riding", Role::HeadOfService);
+    let body = json!({
+        "caseId": case_of(app, child).await["id"], "requestType": "special_guardianship_application",
+        "decidedBy": "head_of_childrens_social_care", "outcome": "supported", "rationale": "The child is settled."
+    });
+    let made = app
+        .post(&format!("{COUNCIL}/urgent-decisions"))
+        .token(&head)
+        .json(&body)
+        .send()
+        .await
+        .expect(201)
+        .json();
+    if withdraws {
+        let path = format!("{COUNCIL}/decisions/{}/withdrawal", made["id"].as_str().unwrap());
+        let body = json!({ "reason": "Entered for the wrong child." });
+        app.post(&path).token(&head).if_match("*").json(&body).send().await.expect(200);
+    }
+}
+
+async fn assert_agreement(app: &TestApp, system: &CaseSystem, written: &Value) {
+    let mut in_care = 0;
+    for child in &system.children {
+        let case = case_of(app, child).await;
+        assert_eq!(MEMBERS.map(|it| &case[it]), MEMBERS.map(|it| &child[it]));
+        let sent = child["careEvents"].as_array().unwrap();
+        let left_on = &sent.iter().rfind(|event| event["kind"] == "episode").unwrap()["endedOn"];
+        assert_eq!(&case["closedOn"], left_on, "{child}");
+        in_care += usize::from(left_on.is_null());
+        let stored =
+            read(app, &format!("/cases/{}/care-events?limit=200", case["id"].as_str().unwrap()))
+                .await;
+        let content = |event: &Value| {
+            json!([event["kind"], event["startedOn"], event["endedOn"], event["details"]["end"]])
+        };
+        let stored =
+            stored["items"].as_array().unwrap().iter().filter(|it| it["withdrawnOn"].is_null());
+        let mut stored: Vec<_> =
+            stored.map(|it| format!("{} {}", it["externalRefs"][0]["id"], content(it))).collect();
+        let mut sent: Vec<_> =
+            sent.iter().map(|it| format!("{} {}", it["id"], content(it))).collect();
+        stored.sort();
+        sent.sort();
+        assert_eq!(stored, sent);
+    }
+    assert_eq!(
+        read(app, "/cases?status=open&limit=200").await["items"].as_array().unwrap().len(),
+        in_care
+    );
+    for (id, worker) in &system.workers {
+        assert_eq!(
+            read(app, &format!("/external/lcs/people/{id}")).await["leftOn"],
+            worker["leftOn"]
+        );
+    }
+    assert_eq!(written["notes"].as_object().unwrap().len(), 10);
+    for (id, note) in written["notes"].as_object().unwrap() {
+        let decision = read(app, &format!("/decisions/{id}")).await;
+        assert_eq!(note["text"], decision["caseNote"]["text"]);
+        assert_eq!(case_of(app, &json!({ "id": note["child"] })).await["id"], decision["caseId"]);
+    }
+}
+
+async fn both_sides_agree_after_thirty_days(database: TestDatabase) {
+    let now: &'static AtomicI64 = Box::leak(Box::new(AtomicI64::new(0)));
+    let app = TestApp::with_clock(database, councils(), Clock::Moved(now), &[]).await;
+    let folder = tempfile::tempdir().unwrap();
+    let written = || {
+        serde_json::from_slice::<Value>(&std::fs::read(folder.path().join("written.json")).unwrap())
+            .unwrap()
+    };
+    let worker = |it| {
+        (
+            format!("w{it}"),
+            json!({ "reference": format!("sw-{it}"), "name": "Robin Example", "kind": "staff" }),
+        )
+    };
+    let workers = (0..6).map(worker).collect();
+    let mut system = CaseSystem {
+        random: Random::of(25),
+        children: Vec::new(),
+        workers,
+        merges: Vec::new(),
+        last_id: 0,
+    };
+    (0..105).for_each(|_| system.admit());
+    for day in 0..30 {
+        let today = NaiveDate::from_ymd_opt(2026, 3, 2).unwrap() + Days::new(day);
+        now.store(today.and_hms_opt(20, 0, 0).unwrap().and_utc().timestamp(), Ordering::SeqCst);
+        if day % 3 == 2 {
+            let is_open = |it: &&Value| {
+                it["careEvents"].as_array().unwrap().iter().all(|it| it["endedOn"].is_null())
+            };
+            let open: Vec<&Value> = system.children.iter().filter(is_open).collect();
+            decide(&app, open[system.random.below(open.len())], day % 9 == 2).await;
+        }
+        if day == 12 {
+            system.workers.get_mut("w0").unwrap()["leftOn"] = today.to_string().into();
+        }
+        (0..10)
+            .filter(|kind| *kind != 8 || day % 2 == 1)
+            .for_each(|kind| system.change(kind, today));
+        // The job fails to start on some days, and runs twice on others.
+        if day % 7 != 3 {
+            assert_eq!(system.run(&app, folder.path()).await, "", "day {day}");
+        }
+        if day % 5 == 4 && day % 7 != 3 {
+            let position = written()["position"].clone();
+            system.run(&app, folder.path()).await;
+            assert_eq!(
+                written()["position"],
+                position,
+                "a repeated job made an event on day {day}"
+            );
+        }
+    }
+    assert_agreement(&app, &system, &written()).await;
+}
+
+#[tokio::test]
+#[ignore = "needs Python with requests: run ./test --all"]
+async fn sqlite() {
+    both_sides_agree_after_thirty_days(TestDatabase::sqlite()).await;
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL, and Python with requests: run ./test --all"]
+async fn postgres() {
+    both_sides_agree_after_thirty_days(TestDatabase::postgres()).await;
+}

@@ -1,0 +1,141 @@
+//! The calls of the front end. Each token has one role, and every response is kept.
+
+use std::cell::{Cell, RefCell};
+
+use permanence_api::auth::Role;
+use serde_json::{Value, json};
+
+use crate::databases::TestDatabase;
+use crate::journeys::panel::Day;
+use crate::support::Answered;
+
+/// The day of the decisions, after all sittings.
+pub(super) const TODAY: &str = "2026-04-30";
+
+pub(super) struct Desk {
+    pub(super) day: Day,
+    seen: RefCell<Vec<Value>>,
+    cases: Cell<u32>,
+}
+
+pub(super) fn items(list: &Value) -> impl Iterator<Item = &Value> {
+    list.as_array().into_iter().flatten()
+}
+
+pub(super) fn text(value: &Value) -> String {
+    value.as_str().unwrap_or_else(|| panic!("{value} is no text")).to_owned()
+}
+
+impl Desk {
+    /// Some weeks before the sittings.
+    pub(super) async fn before(database: &TestDatabase, council: &'static str) -> Self {
+        let day = Day::at(database, council, "2026-03-02T09:30:00Z").await;
+        Self { day, seen: RefCell::default(), cases: Cell::new(0) }
+    }
+
+    pub(super) async fn after(self, database: &TestDatabase) -> Self {
+        let Self { day, seen, cases } = self;
+        let council = day.council;
+        drop(day);
+        Self { day: Day::at(database, council, &format!("{TODAY}T15:00:00Z")).await, seen, cases }
+    }
+
+    pub(super) fn seen(&self) -> Vec<Value> {
+        self.seen.borrow().clone()
+    }
+
+    fn keep(&self, path: &str, answer: &Answered) -> Value {
+        assert!(answer.status < 300, "{} {path}: {}", self.day.council, answer.text);
+        self.seen.borrow_mut().push(answer.json());
+        answer.json()
+    }
+
+    pub(super) async fn get(&self, role: Role, path: &str) -> Value {
+        self.keep(path, &self.day.get(role, path).await)
+    }
+
+    pub(super) async fn post(&self, role: Role, path: &str, body: &Value) -> Value {
+        self.keep(&format!("{path} {body}"), &self.day.post(role, path, body).await)
+    }
+
+    /// All pages of a list.
+    pub(super) async fn all(&self, path: &str) -> Vec<Value> {
+        let first = format!("{path}{}limit=200", if path.contains('?') { '&' } else { '?' });
+        let (mut all, mut next) = (Vec::new(), Some(first.clone()));
+        while let Some(path) = next {
+            let page = self.day.get(Role::SocialWorker, &path).await.expect(200).json();
+            all.extend(items(&page["items"]).cloned());
+            next = page["nextCursor"].as_str().map(|cursor| format!("{first}&cursor={cursor}"));
+        }
+        all
+    }
+
+    /// Each type of request with its panel.
+    pub(super) async fn types_of_request(&self) -> Vec<(Value, String)> {
+        let council = self.day.get(Role::SocialWorker, "").await.expect(200).json();
+        let of_panel = |panel: &Value| -> Vec<(Value, String)> {
+            items(&panel["requestTypes"]).map(|kind| (panel.clone(), text(kind))).collect()
+        };
+        items(&council["panels"]).flat_map(of_panel).collect()
+    }
+
+    /// Creates a sitting on a day of its own, and returns its id.
+    pub(super) async fn sitting(&self, panel: &Value, place: usize) -> String {
+        let day = format!("2026-04-{:02}", place + 7);
+        let body = json!({ "panel": panel["code"], "heldOn": day, "reason": "An extra one." });
+        text(&self.post(Role::PanelAdministrator, "/sittings", &body).await["made"][0]["id"])
+    }
+
+    /// Books a new case with the papers of its checklist, and returns the path of the booking.
+    pub(super) async fn book(&self, sitting: &str, request_type: &str) -> String {
+        self.cases.set(self.cases.get() + 1);
+        let case = json!({
+            "reference": format!("CH-{}", self.cases.get()), "dateOfBirth": "2017-05-04",
+            "socialWorker": "test-social_worker", "team": "north"
+        });
+        let case = self.post(Role::SocialWorker, "/cases", &case).await;
+        let body =
+            json!({ "caseId": case["id"], "sittingId": sitting, "requestType": request_type });
+        let view = self.post(Role::SocialWorker, "/bookings", &body).await;
+        let booking = &view["booking"];
+        let paper = |entry: &Value| {
+            let document = text(&entry["document"]);
+            json!({ "bookingId": booking["id"], "document": document.split('|').next() })
+        };
+        let required = items(&view["checklist"]).filter(|entry| entry["required"] == true);
+        let papers: Vec<Value> = required.map(paper).collect();
+        if !papers.is_empty() {
+            let sent = self.post(Role::SocialWorker, "/papers", &json!({ "papers": papers })).await;
+            assert_eq!(sent["refused"], 0, "{sent}");
+        }
+        format!("/bookings/{}", text(&booking["id"]))
+    }
+
+    /// Everyone with a post on the panel is there.
+    pub(super) async fn attend(&self, panel: &Value, sitting: &str) {
+        let member = |role: &Value| json!({ "role": role, "capacity": "member" });
+        let present: Vec<Value> = items(&panel["posts"]).map(member).collect();
+        let list = json!({ "present": present, "chair": panel["chair"][0] });
+        let put = self.day.app.put(&self.day.path(&format!("/sittings/{sitting}/attendance")));
+        let put = put.token(&self.day.token(Role::PanelAdministrator)).if_match("*");
+        self.keep("attendance", &put.json(&list).send().await);
+    }
+
+    pub(super) async fn outcomes(&self, booking: &str) -> Vec<Value> {
+        items(&self.get(Role::PanelChair, booking).await["outcomes"]).cloned().collect()
+    }
+
+    /// Records the decision, after the recommendation if the outcome asks for one.
+    pub(super) async fn decide(&self, booking: &str, outcome: &Value, body: &Value) -> Value {
+        let send = async |step: &str, body: &Value| {
+            let post = self.day.app.post(&self.day.path(&format!("{booking}/{step}")));
+            let post = post.token(&self.day.token(Role::PanelChair)).if_match("*");
+            self.keep(&format!("{step} {body}"), &post.json(body).send().await)
+        };
+        if outcome["recommendationFirst"] == true {
+            let advice = json!({ "outcome": outcome["code"], "rationale": "It suits the child." });
+            send("recommendation", &advice).await;
+        }
+        send("decision", body).await
+    }
+}

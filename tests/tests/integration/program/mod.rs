@@ -1,0 +1,13 @@
+//! The program, as operators, analysts and the authors of rulebooks run it.
+
+mod backups;
+mod commands;
+mod coverage;
+mod evaluate;
+pub(crate) mod faults;
+mod installing;
+mod operating;
+mod plugin_authors;
+mod rulebook_commands;
+mod secrets;
+mod stories;

@@ -1,0 +1,12 @@
+//! What spans subjects: facts, exports, merges, redactions, verification, packs and datasets.
+
+mod case_export;
+mod computed_facts;
+mod council;
+mod datasets;
+mod drafts;
+mod merges;
+mod pack;
+pub(crate) mod redactions;
+mod subject_access;
+mod verification;

@@ -1,0 +1,5 @@
+//! What all use cases share: scope, the audit of reads, and the ids of other systems.
+
+pub(crate) mod access;
+mod external_refs;
+mod read_audit;
