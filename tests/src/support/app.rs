@@ -16,7 +16,7 @@ use permanence_api::service::Services;
 use reqwest::Method;
 use tempfile::TempDir;
 
-use super::request::Asked;
+use super::{Asked, Client};
 use crate::databases::TestDatabase;
 
 /// The moment at which every test takes place, unless it says otherwise.
@@ -150,6 +150,21 @@ impl TestApp {
                 until: now + lives,
             })
             .expect("a token")
+    }
+
+    /// A client with a token for this role.
+    pub fn client(&self, council: &str, role: Role) -> Client {
+        self.client_with(council, &self.token(council, role))
+    }
+
+    /// A client with this token.
+    pub fn client_with(&self, council: &str, token: &str) -> Client {
+        Client::new(&self.client, &self.address, council, token)
+    }
+
+    /// A client of the user with this subject, role and teams.
+    pub fn user(&self, council: &str, subject: &str, role: Role, teams: &[&str]) -> Client {
+        self.client_with(council, &self.mint(subject, &[council], &[role], teams, 3600))
     }
 
     /// A request without a token.

@@ -3,7 +3,7 @@
 use std::io::{BufRead as _, BufReader};
 use std::process::{Child, Command, Stdio};
 
-use super::library;
+use super::{Client, library};
 
 /// A running demo, which ends with the test.
 pub struct Demo {
@@ -38,6 +38,11 @@ impl Demo {
         }
         assert!(!token.is_empty(), "the demo did not start");
         Self { process, address, token }
+    }
+
+    /// A client with the token that the demo has printed.
+    pub fn client(&self, council: &str) -> Client {
+        Client::new(&reqwest::Client::new(), &self.address, council, &self.token)
     }
 }
 

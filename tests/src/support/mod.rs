@@ -1,7 +1,9 @@
 //! The service as its callers meet it: a server of its own for each test, on a port of its own, with a database of its own.
 
 mod app;
+mod builders;
 mod built;
+mod client;
 mod councils;
 mod demo;
 mod pdf;
@@ -14,7 +16,9 @@ mod spec;
 mod wait;
 
 pub use app::{NOW, TestApp};
+pub use builders::Builder;
 pub use built::{build_folder, library};
+pub use client::{Callers, Client, id, text};
 pub use councils::{councils, own_councils, pinned};
 pub use demo::Demo;
 pub use pdf::pdf;

@@ -13,7 +13,7 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
 use super::request::{Answered, Asked};
-use super::{library, pinned, wait_until};
+use super::{Client, library, pinned, wait_until};
 
 /// The maximum time for normal work to resume after the end of a fault.
 const RECOVERS_WITHIN: Duration = Duration::from_secs(5);
@@ -104,6 +104,16 @@ impl Process {
         assert!(log.contains(text), "{log}");
     }
 
+    /// A client with a token for this role.
+    pub fn client(&self, council: &str, role: Role) -> Client {
+        self.client_with(council, &self.token_for(council, role))
+    }
+
+    /// A client with this token.
+    pub fn client_with(&self, council: &str, token: &str) -> Client {
+        Client::new(&self.client, &self.address, council, token)
+    }
+
     /// A request to this path of the council, with a token for the role.
     pub fn ask(&self, role: Role, method: Method, path: &str) -> Asked {
         self.ask_with(&self.token(role), method, path)
@@ -111,14 +121,12 @@ impl Process {
 
     /// The same with a token from somewhere else.
     pub fn ask_with(&self, token: &str, method: Method, path: &str) -> Asked {
-        let address = format!("{}/v1/councils/derby{path}", self.address);
-        Asked::new(self.client.request(method, address)).token(token)
+        self.client_with("derby", token).request(method, path)
     }
 
     /// A request to a path of another council.
     pub fn ask_at(&self, council: &str, role: Role, method: Method, path: &str) -> Asked {
-        let address = format!("{}/v1/councils/{council}{path}", self.address);
-        Asked::new(self.client.request(method, address)).token(&self.token_for(council, role))
+        self.client(council, role).request(method, path)
     }
 
     /// A token for this role.

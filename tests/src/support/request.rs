@@ -1,11 +1,14 @@
 //! Requests and what is answered.
 
+use std::pin::Pin;
+
 use reqwest::RequestBuilder;
 use reqwest::header::HeaderMap;
 use serde::Serialize;
 use serde_json::Value;
 
-/// A request that is being put together.
+/// A request that is being put together. Awaiting it sends it.
+#[must_use]
 pub struct Asked(RequestBuilder);
 
 /// An answer, read to its end.
@@ -71,10 +74,48 @@ impl Asked {
         Some(Self::read(self.0.send().await.ok()?).await)
     }
 
+    /// Sends it, expects 200 and returns the body.
+    pub async fn ok(self) -> Value {
+        self.await.expect(200).json()
+    }
+
+    /// Sends it, expects 201 and returns the body.
+    pub async fn created(self) -> Value {
+        self.await.expect(201).json()
+    }
+
+    /// Sends it, expects any status of success and returns the body.
+    pub async fn success(self) -> Value {
+        let answer = self.await;
+        assert!(answer.status < 300, "{}", answer.text);
+        answer.json()
+    }
+
+    /// Sends it, expects 200 and returns the items of this one page.
+    pub async fn items(self) -> Vec<Value> {
+        self.ok().await["items"].as_array().expect("items").clone()
+    }
+
+    /// Sends it, expects 200 and returns the headers and a body that need not be text.
+    pub async fn download(self) -> (HeaderMap, Vec<u8>) {
+        let response = self.0.send().await.expect("an answer");
+        assert_eq!(response.status(), 200, "{}", response.text().await.expect("a body"));
+        (response.headers().clone(), response.bytes().await.expect("a body").to_vec())
+    }
+
     async fn read(response: reqwest::Response) -> Answered {
         let (status, headers) = (response.status().as_u16(), response.headers().clone());
         let text = response.text().await.expect("a body");
         Answered { status, headers, text }
+    }
+}
+
+impl IntoFuture for Asked {
+    type Output = Answered;
+    type IntoFuture = Pin<Box<dyn Future<Output = Answered> + Send>>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        Box::pin(self.send())
     }
 }
 
