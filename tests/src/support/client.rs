@@ -10,6 +10,7 @@
 
 use permanence_api::auth::Role;
 use reqwest::Method;
+use reqwest::header::HeaderMap;
 use serde::Serialize;
 use serde_json::Value;
 
@@ -24,13 +25,15 @@ pub struct Client {
     address: String,
     council: String,
     token: String,
+    headers: HeaderMap,
     any_version: bool,
 }
 
 impl Client {
     pub(super) fn new(http: &reqwest::Client, address: &str, council: &str, token: &str) -> Self {
         let [address, council, token] = [address, council, token].map(str::to_owned);
-        Self { http: http.clone(), address, council, token, any_version: false }
+        let headers = HeaderMap::new();
+        Self { http: http.clone(), address, council, token, headers, any_version: false }
     }
 
     /// Adds `If-Match: *` to each `post`, `put`, `patch` and `delete`.
@@ -38,14 +41,20 @@ impl Client {
         Self { any_version: true, ..self }
     }
 
-    /// A request with the token and nothing else.
+    /// Adds this header to every request.
+    pub fn header(mut self, name: &'static str, value: &str) -> Self {
+        self.headers.insert(name, value.parse().expect("a header value"));
+        self
+    }
+
+    /// A request without a body or a version.
     pub fn request(&self, method: Method, path: &str) -> Asked {
         let url = if path.starts_with("/v1/") {
             format!("{}{path}", self.address)
         } else {
             format!("{}/v1/councils/{}{path}", self.address, self.council)
         };
-        Asked::new(self.http.request(method, url)).token(&self.token)
+        Asked::new(self.http.request(method, url).headers(self.headers.clone())).token(&self.token)
     }
 
     pub(super) fn write(&self, method: Method, path: &str) -> Asked {
@@ -73,9 +82,27 @@ impl Client {
         self.write(Method::PATCH, path).merge_patch(&body)
     }
 
+    /// A PATCH with the content type `application/json`, as many clients send it.
+    pub fn patch_json(&self, path: &str, body: impl Serialize) -> Asked {
+        self.write(Method::PATCH, path).json(&body)
+    }
+
     /// A DELETE.
     pub fn delete(&self, path: &str) -> Asked {
         self.write(Method::DELETE, path)
+    }
+
+    /// A request from a line such as `POST /cases`, for steps that are data.
+    pub fn step(&self, line: &str, body: impl Serialize) -> Asked {
+        match line.split_once(' ').expect("a method and a path") {
+            ("GET", path) => self.get(path),
+            ("PATCH", path) => self.patch(path, body),
+            // A new fact has no version.
+            ("PUT", path) if path.contains("/facts/") => {
+                self.request(Method::PUT, path).json(&body)
+            }
+            (method, path) => self.write(method.parse().expect("a method"), path).json(&body),
+        }
     }
 
     /// Reads a record and returns its `ETag`.

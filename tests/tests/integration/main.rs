@@ -16,6 +16,8 @@
 //! | `program` | the crate in `api/src`: commands, stories, secrets, faults in production |
 //! | `journeys` | a whole job of a user or of another system, through every crate |
 //! | `structure` | the repository: dependencies, layers, documents |
+//!
+//! Send requests with `support::Client`, and create records with its builders.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
 mod cases;

@@ -3,8 +3,9 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{CASES, id, open, references};
+use super::{CASES, open, references};
 use crate::on_both_servers;
+use crate::support::id;
 
 on_both_servers!(
     async fn social_workers_see_their_own_cases_and_managers_those_of_their_team(app: &TestApp) {
@@ -45,40 +46,29 @@ on_both_servers!(
     }
 
     async fn a_case_that_a_social_worker_creates_is_assigned_to_them(app: &TestApp) {
-        let own = app.mint("sw-1", &["derby"], &[Role::SocialWorker], &[], 3600);
-        let made = app
-            .post(CASES)
-            .token(&own)
-            .json(&json!({ "reference": "CH-1" }))
-            .send()
-            .await
-            .expect(201);
+        let own = app.user("derby", "sw-1", Role::SocialWorker, &[]);
+        let made = own.post(CASES, json!({ "reference": "CH-1" })).await.expect(201);
         assert_eq!(made.json()["socialWorker"], "sw-1");
         let given_away = json!({ "reference": "CH-2", "socialWorker": "sw-2" });
-        app.post(CASES).token(&own).json(&given_away).send().await.problem(422, "invalid");
+        own.post(CASES, &given_away).await.problem(422, "invalid");
     }
 
     async fn every_read_is_audited_without_personal_data(app: &TestApp) {
         let all = app.token("derby", Role::IntegrationClient);
-        let auditor = app.token("derby", Role::Auditor);
+        let auditor = app.client("derby", Role::Auditor);
         let made = open(app, &all, "CH-1", "Finch").await;
         let case = id(&made.json());
-        let own = app.mint("sw-1", &["derby"], &[Role::SocialWorker], &[], 3600);
-        app.get(made.header("location"))
-            .token(&own)
-            .header("x-request-id", "req-7")
-            .send()
-            .await
-            .expect(200);
-        app.get(CASES).token(&own).send().await.expect(200);
+        let own = app.user("derby", "sw-1", Role::SocialWorker, &[]);
+        own.get(made.header("location")).header("x-request-id", "req-7").await.expect(200);
+        own.get(CASES).await.expect(200);
         let search = json!({ "familyName": "finch" });
-        app.post(&format!("{CASES}/searches")).token(&own).json(&search).send().await.expect(200);
+        own.post(&format!("{CASES}/searches"), &search).await.expect(200);
         let path = format!("/v1/councils/derby/audit-events?caseId={case}&actor=sw-1");
         let mut page = Value::Null;
         // The background task may be moving the journal to the audit at the moment; the events appear when it is
         // finished.
         for _ in 0..100 {
-            page = app.get(&path).token(&auditor).send().await.expect(200).json();
+            page = auditor.get(&path).ok().await;
             if page["items"].as_array().is_some_and(|items| items.len() == 3) {
                 break;
             }
@@ -92,21 +82,15 @@ on_both_servers!(
             (&json!("req-7"), &json!("social_worker"))
         );
         assert!(!page.to_string().contains("Finch"));
-        let chain = app
-            .get("/v1/councils/derby/audit-chain")
-            .token(&auditor)
-            .send()
-            .await
-            .expect(200)
-            .json();
+        let chain = auditor.get("/audit-chain").ok().await;
         assert_eq!((&chain["intact"], &chain["brokenAtSeq"]), (&json!(true), &json!(null)));
         assert_eq!(chain["goodCount"], 4);
     }
 
     async fn a_change_outside_the_server_is_detected(app: &TestApp) {
         let all = app.token("derby", Role::IntegrationClient);
-        let auditor = app.token("derby", Role::Auditor);
-        let chain = || app.get("/v1/councils/derby/audit-chain").token(&auditor).send();
+        let auditor = app.client("derby", Role::Auditor);
+        let chain = || auditor.get("/audit-chain").send();
         assert_eq!(chain().await.expect(200).json()["goodCount"], 0);
         for reference in ["A", "B", "C"] {
             open(app, &all, reference, "Finch").await;
@@ -123,12 +107,12 @@ on_both_servers!(
 
     async fn only_auditors_read_the_audit(app: &TestApp) {
         for role in [Role::IntegrationClient, Role::SocialWorker, Role::HeadOfService] {
-            let token = app.token("derby", role);
+            let client = app.client("derby", role);
             for path in ["/v1/councils/derby/audit-events", "/v1/councils/derby/audit-chain"] {
-                app.get(path).token(&token).send().await.problem(403, "forbidden");
+                client.get(path).await.problem(403, "forbidden");
             }
         }
-        let auditor = app.token("derby", Role::Auditor);
-        app.get(CASES).token(&auditor).send().await.problem(403, "forbidden");
+        let auditor = app.client("derby", Role::Auditor);
+        auditor.get(CASES).await.problem(403, "forbidden");
     }
 );

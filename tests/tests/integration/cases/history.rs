@@ -11,15 +11,9 @@ on_both_servers!(
         let token = app.token("derby", Role::IntegrationClient);
         let made = open(app, &token, "CH-1", "Finch").await;
         let place = made.header("location");
-        let own = app.mint("sw-1", &["derby"], &[Role::SocialWorker], &[], 3600);
+        let own = app.user("derby", "sw-1", Role::SocialWorker, &[]);
         let change = json!({ "team": "south", "why": "The family moved." });
-        app.patch(place)
-            .token(&own)
-            .if_match("\"v1\"")
-            .merge_patch(&change)
-            .send()
-            .await
-            .expect(200);
+        own.patch(place, &change).if_match("\"v1\"").await.expect(200);
         let event = json!({ "kind": "review", "startedOn": "2026-02-01" });
         app.post(&format!("{place}/care-events"))
             .token(&token)
@@ -27,8 +21,7 @@ on_both_servers!(
             .send()
             .await
             .expect(201);
-        let history =
-            app.get(&format!("{place}/history")).token(&own).send().await.expect(200).json();
+        let history = own.get(&format!("{place}/history")).ok().await;
         let items = history["items"].as_array().expect("items");
         let operations: Vec<_> =
             items.iter().map(|item| item["operation"].as_str().expect("text")).collect();
@@ -53,7 +46,7 @@ on_both_servers!(
         let mut seen = Vec::new();
         let mut next = format!("{place}/history?limit=1");
         loop {
-            let page = app.get(&next).token(&own).send().await.expect(200);
+            let page = own.get(&next).await.expect(200);
             seen.extend(page.json()["items"].as_array().expect("items").clone());
             let Some(cursor) = page.json()["nextCursor"].as_str().map(str::to_owned) else { break };
             next = format!("{place}/history?limit=1&cursor={cursor}");
@@ -107,13 +100,7 @@ on_both_servers!(
                 .expect(201);
         }
         let codes = async |question: &str| {
-            let page = app
-                .get(&format!("{place}/timeline{question}"))
-                .token(&token)
-                .send()
-                .await
-                .expect(200)
-                .json();
+            let page = app.get(&format!("{place}/timeline{question}")).token(&token).ok().await;
             let items = page["items"].as_array().expect("items").clone();
             let cursor = page["nextCursor"].as_str().map(str::to_owned);
             (

@@ -3,8 +3,9 @@
 use permanence_api::auth::Role;
 use serde_json::json;
 
-use super::{CASES, id, open};
+use super::{CASES, open};
 use crate::on_both_servers;
+use crate::support::id;
 
 on_both_servers!(
     async fn a_case_is_created_and_read(app: &TestApp) {
@@ -35,9 +36,8 @@ on_both_servers!(
             app.post(CASES).token(&token).json(&json!({ "reference": "CH-1" })).send().await;
         again.problem(409, "already_exists");
         assert_eq!(again.header("location"), first.header("location"));
-        let stranger = app.mint("sw-9", &["derby"], &[Role::SocialWorker], &[], 3600);
-        let blind =
-            app.post(CASES).token(&stranger).json(&json!({ "reference": "CH-1" })).send().await;
+        let stranger = app.user("derby", "sw-9", Role::SocialWorker, &[]);
+        let blind = stranger.post(CASES, json!({ "reference": "CH-1" })).await;
         blind.problem(409, "already_exists");
         assert_eq!(blind.header("location"), "");
         let other = open(app, &token, "CH-2", "Heron").await;
@@ -47,35 +47,28 @@ on_both_servers!(
             .send()
             .await
             .problem(409, "already_exists");
-        let elsewhere = app.token("bradford", Role::IntegrationClient);
+        let elsewhere = app.client("bradford", Role::IntegrationClient);
         let path = "/v1/councils/bradford/cases";
-        app.post(path)
-            .token(&elsewhere)
-            .json(&json!({ "reference": "CH-1" }))
-            .send()
-            .await
-            .expect(201);
+        elsewhere.post(path, json!({ "reference": "CH-1" })).await.expect(201);
     }
 
     async fn a_retry_with_the_same_key_gets_the_first_response(app: &TestApp) {
-        let token = app.token("derby", Role::IntegrationClient);
-        let ask = |body| app.post(CASES).token(&token).key("k-1").json(&body).send();
+        let client = app.client("derby", Role::IntegrationClient);
+        let ask = |body| client.post(CASES, &body).key("k-1").send();
         let first = ask(json!({ "reference": "CH-1", "team": "north" })).await.expect(201);
         let again = ask(json!({ "reference": "CH-1", "team": "north" })).await.expect(201);
         assert_eq!((&first.text, first.etag()), (&again.text, again.etag()));
         assert_eq!(first.header("location"), again.header("location"));
         ask(json!({ "reference": "CH-2" })).await.problem(422, "key_reused");
         // Keys are separate for each caller.
-        let other = app.mint("somebody-else", &["derby"], &[Role::IntegrationClient], &[], 3600);
+        let other = app.user("derby", "somebody-else", Role::IntegrationClient, &[]);
         let body = json!({ "reference": "CH-2" });
-        app.post(CASES).token(&other).key("k-1").json(&body).send().await.expect(201);
+        other.post(CASES, &body).key("k-1").await.expect(201);
     }
 
     async fn concurrent_retries_create_one_case(app: &TestApp) {
-        let token = app.token("derby", Role::IntegrationClient);
-        let ask = || {
-            app.post(CASES).token(&token).key("k-1").json(&json!({ "reference": "CH-1" })).send()
-        };
+        let client = app.client("derby", Role::IntegrationClient);
+        let ask = || client.post(CASES, json!({ "reference": "CH-1" })).key("k-1").send();
         let answers = futures_util::future::join_all((0..8).map(|_| ask())).await;
         let first = &answers[0].text;
         assert!(answers.iter().all(|answer| answer.status == 201 && answer.text == *first));

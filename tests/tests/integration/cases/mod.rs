@@ -27,11 +27,6 @@ pub async fn open(app: &TestApp, token: &str, reference: &str, family_name: &str
     app.post(CASES).token(token).json(&body).send().await.expect(201)
 }
 
-/// The id in a body.
-pub fn id(body: &Value) -> String {
-    body["id"].as_str().expect("an id").to_owned()
-}
-
 /// The references of the cases on a page.
 pub fn references(page: &Value) -> Vec<String> {
     let items = page["items"].as_array().expect("items");

@@ -19,7 +19,7 @@ on_both_servers!(
         let event = app.post(&events).token(&token).json(&body).send().await.expect(201);
         assert_eq!(event.json()["details"], body["details"]);
         let place = event.header("location").to_owned();
-        assert_eq!(app.get(&place).token(&token).send().await.expect(200).json(), event.json());
+        assert_eq!(app.get(&place).token(&token).ok().await, event.json());
         let patch = |body| app.patch(&place).token(&token).if_match("*").merge_patch(&body).send();
         let change =
             json!({ "endedOn": "2025-02-01", "details": { "legalStatus": "C2", "note": null } });
@@ -40,16 +40,9 @@ on_both_servers!(
             (withdrawn.etag(), &withdrawn.json()["withdrawnOn"]),
             ("\"v3\"", &json!("2026-03-02"))
         );
-        let listed = app
-            .get(&format!("{events}?kind=episode"))
-            .token(&token)
-            .send()
-            .await
-            .expect(200)
-            .json();
+        let listed = app.get(&format!("{events}?kind=episode")).token(&token).ok().await;
         assert_eq!(listed["items"], json!([withdrawn.json()]));
-        let none =
-            app.get(&format!("{events}?kind=review")).token(&token).send().await.expect(200).json();
+        let none = app.get(&format!("{events}?kind=review")).token(&token).ok().await;
         assert_eq!(none["items"], json!([]));
     }
 
@@ -89,7 +82,7 @@ on_both_servers!(
             .problem(412, "version_conflict");
         let changed = put(json!({ "value": null })).if_match("\"v1\"").send().await.expect(200);
         assert_eq!((changed.etag(), &changed.json()["value"]), ("\"v2\"", &json!(null)));
-        let listed = app.get(&facts).token(&token).send().await.expect(200).json();
+        let listed = app.get(&facts).token(&token).ok().await;
         let items = listed["items"].as_array().unwrap();
         let names: Vec<&str> = items.iter().filter_map(|fact| fact["name"].as_str()).collect();
         assert_eq!((names, &items[1]), (vec!["dateOfBirth", "gatewayDecisionOn"], &changed.json()));
@@ -102,7 +95,7 @@ on_both_servers!(
             .json(&json!({ "value": "red" }));
         unknown.send().await.problem(404, "not_found");
         let history = format!("{}/history", made.header("location"));
-        let history = app.get(&history).token(&token).send().await.expect(200).json();
+        let history = app.get(&history).token(&token).ok().await;
         assert_eq!(history["items"][0]["differences"][1]["before"], "2026-01-05");
     }
 
@@ -110,23 +103,16 @@ on_both_servers!(
         let all = app.token("derby", Role::IntegrationClient);
         let made = open(app, &all, "CH-1", "Finch").await;
         let place = made.header("location");
-        let stranger = app.mint("sw-2", &["derby"], &[Role::SocialWorker], &[], 3600);
+        let stranger = app.user("derby", "sw-2", Role::SocialWorker, &[]);
         for path in ["history", "timeline", "as-of?at=2026-03-02T09:30:00Z", "care-events", "facts"]
         {
-            app.get(&format!("{place}/{path}"))
-                .token(&stranger)
-                .send()
-                .await
-                .problem(404, "not_found");
+            stranger.get(&format!("{place}/{path}")).await.problem(404, "not_found");
         }
         let event = json!({ "kind": "review", "startedOn": "2026-02-01" });
-        let asked =
-            app.post(&format!("{place}/care-events")).token(&stranger).json(&event).send().await;
+        let asked = stranger.post(&format!("{place}/care-events"), &event).await;
         asked.problem(404, "not_found");
-        let asked = app
-            .put(&format!("{place}/facts/gatewayDecisionOn"))
-            .token(&stranger)
-            .json(&json!({ "value": null }));
+        let asked =
+            stranger.put(&format!("{place}/facts/gatewayDecisionOn"), json!({ "value": null }));
         asked.send().await.problem(404, "not_found");
     }
 );

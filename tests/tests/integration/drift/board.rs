@@ -3,22 +3,13 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
 use crate::panel::stated::{event, in_care};
+use crate::support::{Callers, Day};
 
 /// All pages of the board.
 async fn board(day: &Day, query: &str) -> Vec<Value> {
-    let (mut found, mut cursor) = (Vec::new(), String::new());
-    loop {
-        let path = format!("/exceptions?{query}{cursor}");
-        let page = day.get(Role::HeadOfService, &path).await.expect(200).json();
-        found.extend(page["items"].as_array().unwrap().iter().cloned());
-        match page["nextCursor"].as_str() {
-            Some(next) => cursor = format!("&cursor={next}"),
-            None => return found,
-        }
-    }
+    day.by(Role::HeadOfService).all(&format!("/exceptions?{query}")).await
 }
 
 fn keys(found: &[Value]) -> Vec<(String, String)> {
@@ -57,19 +48,15 @@ on_both_databases!(
         assert_eq!(board(&day, "team=north&limit=200").await, all);
         assert_eq!(all[0]["socialWorker"], "test-social_worker");
 
-        let none = day.app.put(&day.path(&format!("/cases/{}/facts/permanencePlanOn", cases[0])));
-        none.token(&day.token(Role::SocialWorker))
-            .json(&json!({ "value": null }))
-            .send()
-            .await
-            .expect(200);
+        let path = format!("/cases/{}/facts/permanencePlanOn", cases[0]);
+        let body = json!({ "value": null });
+        day.put(Role::SocialWorker, &path, body).await.expect(200);
         let report = json!({ "code": "statutory_permanence_plan_overdue", "reasons": "The assessment took longer.",
             "plan": "It is finished this month." });
         let made = day
             .post(Role::SocialWorker, &format!("/cases/{}/exception-reports", cases[0]), &report)
-            .await
-            .expect(201)
-            .json();
+            .created()
+            .await;
         let reported = board(&day, "reported=true").await;
         assert_eq!(
             keys(&reported),
@@ -106,7 +93,7 @@ on_both_databases!(
         assert!(of(&after, &first).len() < of(&before, &first).len(), "{after:?}");
         assert_eq!(of(&after, &second), of(&before, &second));
         assert_eq!(board(&other, "limit=200").await, after);
-        let summary = one.get(Role::HeadOfService, "/exceptions/summary").await.expect(200).json();
+        let summary = one.get(Role::HeadOfService, "/exceptions/summary").ok().await;
         assert_eq!(summary["cases"], 2, "{summary}");
     }
 );

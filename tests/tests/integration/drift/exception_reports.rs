@@ -1,18 +1,19 @@
 //! An exception report stores a copy of its finding, and is signed off by the roles that the council's rules name.
 
 use permanence_api::auth::Role;
+use reqwest::Method;
 use serde_json::json;
 
-use crate::http::anytown::{anytown, at, get, history, open, post, token};
+use crate::http::anytown::{anytown, history, open, user};
 use crate::on_both_databases;
 use crate::support::Spec;
 
 /// Creates a case of a child who came into care on this day.
 async fn looked_after(app: &crate::support::TestApp, reference: &str, since: &str) -> String {
     let case = open(app, reference).await;
-    let token = token(app, "case-system", Role::IntegrationClient);
-    let fact = app.put(&at(&format!("/cases/{case}/facts/becameLookedAfterOn"))).token(&token);
-    fact.json(&json!({ "value": since })).send().await.expect(200);
+    let caller = user(app, "case-system", Role::IntegrationClient);
+    let body = json!({ "value": since });
+    caller.put(&format!("/cases/{case}/facts/becameLookedAfterOn"), body).await.expect(200);
     case
 }
 
@@ -21,12 +22,11 @@ on_both_databases!(
         let app = anytown(database).await;
         let spec = Spec::of_this_build();
         let case = looked_after(&app, "CH-1", "2025-09-01").await;
-        let token = token(&app, "sw-1", Role::SocialWorker);
+        let caller = user(&app, "sw-1", Role::SocialWorker);
         let create = spec.operation("createExceptionReport");
         let body = create.body_example().expect("an example");
-        let made = post(&app, &token, &format!("/cases/{case}/exception-reports"), &body)
-            .await
-            .expect(201);
+        let made =
+            caller.post(&format!("/cases/{case}/exception-reports"), &body).await.expect(201);
         let report = made.json();
         assert_eq!(spec.faults(&create, 201, &report), Vec::<String>::new());
         assert_eq!(
@@ -42,7 +42,7 @@ on_both_databases!(
 
         let place = made.header("location").to_owned();
         let sign = |tag: &str, body: serde_json::Value| {
-            app.post(&format!("{place}/signatures")).token(&token).if_match(tag).json(&body).send()
+            caller.post(&format!("{place}/signatures"), &body).if_match(tag).send()
         };
         let signing = spec.operation("signOffExceptionReport");
         let first =
@@ -55,9 +55,9 @@ on_both_databases!(
         assert_eq!(first.json()["signOff"]["clauses"], json!(["ANY-EXCEPTION-09"]));
         sign(first.etag(), json!({ "role": "social_worker" })).await.problem(409, "conflict");
         sign(made.etag(), json!({ "role": "team_manager" })).await.problem(412, "version_conflict");
-        let manager = app.mint("tm-1", &["anytown"], &[Role::HeadOfService], &[], 3600);
+        let manager = app.user("anytown", "tm-1", Role::HeadOfService, &[]);
         let second =
-            app.post(&format!("{place}/signatures")).token(&manager).if_match(first.etag());
+            manager.request(Method::POST, &format!("{place}/signatures")).if_match(first.etag());
         let body = json!({ "role": "team_manager", "signedAt": "2026-03-02T09:00:00Z" });
         let second = second.json(&body).send().await.expect(200);
         assert_eq!(second.json()["signatures"][1]["onBehalf"][0]["recordedBy"]["id"], "tm-1");
@@ -67,42 +67,30 @@ on_both_databases!(
         );
         assert_eq!(second.json()["signOff"]["results"]["readyForPanel"], true);
         sign(second.etag(), json!({ "role": "team_manager" })).await.problem(409, "conflict");
-        assert_eq!(app.get(&place).token(&token).send().await.expect(200).json(), second.json());
+        assert_eq!(caller.get(&place).ok().await, second.json());
 
         let list = |status: &str| format!("/exception-reports?caseId={case}&status={status}");
-        assert_eq!(
-            get(&app, &token, &list("signed_off")).await.expect(200).json()["items"],
-            json!([second.json()])
-        );
-        assert_eq!(
-            get(&app, &token, &list("awaiting_signatures")).await.expect(200).json()["items"],
-            json!([])
-        );
+        assert_eq!(caller.get(&list("signed_off")).ok().await["items"], json!([second.json()]));
+        assert_eq!(caller.get(&list("awaiting_signatures")).ok().await["items"], json!([]));
         let done = history(&app, &case).await;
         assert_eq!(
             done[..3],
             ["signOffExceptionReport", "signOffExceptionReport", "createExceptionReport"]
         );
         // The stored finding does not change, even if the facts of the case do.
-        let fact = app
-            .put(&at(&format!("/cases/{case}/facts/becameLookedAfterOn")))
-            .token(&token)
-            .if_match("*");
-        fact.json(&json!({ "value": "2026-02-01" })).send().await.expect(200);
-        assert_eq!(
-            app.get(&place).token(&token).send().await.expect(200).json()["finding"],
-            report["finding"]
-        );
+        let path = format!("/cases/{case}/facts/becameLookedAfterOn");
+        let body = json!({ "value": "2026-02-01" });
+        caller.put(&path, body).if_match("*").await.expect(200);
+        assert_eq!(caller.get(&place).ok().await["finding"], report["finding"]);
     }
 
     async fn a_report_requires_a_current_finding(database: &TestDatabase) {
         let app = anytown(database).await;
-        let token = token(&app, "sw-1", Role::SocialWorker);
+        let caller = user(&app, "sw-1", Role::SocialWorker);
         let report = json!({ "code": "permanence_plan_missing", "reasons": "x", "plan": "y" });
         // For a child in care since 2 November the four months end on 3 March, so the plan is not overdue yet.
         let in_time = looked_after(&app, "CH-1", "2025-11-02").await;
-        let refused =
-            post(&app, &token, &format!("/cases/{in_time}/exception-reports"), &report).await;
+        let refused = caller.post(&format!("/cases/{in_time}/exception-reports"), &report).await;
         assert_eq!(
             (refused.status, refused.faults()),
             (422, vec![("/code".to_owned(), "no_such_finding".to_owned())])
@@ -110,13 +98,12 @@ on_both_databases!(
         let late = looked_after(&app, "CH-2", "2025-11-01").await;
         let place = format!("/cases/{late}/exception-reports");
         let other = json!({ "code": "permanence_plan_missing", "clause": "ANY-EXCEPTION-09", "reasons": "x", "plan": "y" });
-        assert_eq!(post(&app, &token, &place, &other).await.faults()[0].1, "no_such_finding");
-        let made = post(&app, &token, &place, &report).await.expect(201);
+        assert_eq!(caller.post(&place, &other).await.faults()[0].1, "no_such_finding");
+        let made = caller.post(&place, &report).await.expect(201);
         let sign = |body: serde_json::Value| {
-            app.post(&format!("{}/signatures", made.header("location")))
-                .token(&token)
+            caller
+                .post(&format!("{}/signatures", made.header("location")), &body)
                 .if_match("*")
-                .json(&body)
                 .send()
         };
         assert_eq!(
@@ -126,12 +113,9 @@ on_both_databases!(
         let early =
             sign(json!({ "role": "social_worker", "signedAt": "2026-03-02T09:31:00Z" })).await;
         assert_eq!(early.faults(), [("/signedAt".to_owned(), "in_the_future".to_owned())]);
-        let stranger = app.mint("sw-2", &["anytown"], &[Role::SocialWorker], &[], 3600);
-        post(&app, &stranger, &place, &report).await.problem(404, "not_found");
-        app.get(made.header("location")).token(&stranger).send().await.problem(404, "not_found");
-        assert_eq!(
-            get(&app, &stranger, "/exception-reports").await.expect(200).json()["items"],
-            json!([])
-        );
+        let stranger = app.user("anytown", "sw-2", Role::SocialWorker, &[]);
+        stranger.post(&place, &report).await.problem(404, "not_found");
+        stranger.get(made.header("location")).await.problem(404, "not_found");
+        assert_eq!(stranger.get("/exception-reports").ok().await["items"], json!([]));
     }
 );

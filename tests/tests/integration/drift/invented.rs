@@ -8,7 +8,6 @@ use permanence_api::demo::{Invented, Story, Wanted, invent};
 use permanence_core::code::camel;
 use serde_json::{Value, json};
 
-use crate::imports::finished_for;
 use crate::on_both_servers;
 use crate::support::TestApp;
 
@@ -26,7 +25,7 @@ async fn fill(app: &TestApp, council: &str) -> Invented {
     let body = json!({ "kind": "ssda903", "files": files });
     let path = format!("/v1/councils/{council}/imports");
     let sent = app.post(&path).token(&token).json(&body).send().await.expect(202);
-    let import = finished_for(app, &token, sent.header("location")).await;
+    let import = app.client_with(council, &token).follow(&sent).await;
     assert_eq!(import["status"], "succeeded");
     assert_eq!(
         (&import["result"]["errors"], &import["result"]["warnings"]),
@@ -46,23 +45,11 @@ async fn fill(app: &TestApp, council: &str) -> Invented {
 
 async fn ids(app: &TestApp, council: &str, token: &str) -> BTreeMap<String, String> {
     let mut ids = BTreeMap::new();
-    for case in all(app, &format!("/v1/councils/{council}/cases?limit=200"), token).await {
+    for case in app.client_with(council, token).all("/cases?limit=200").await {
         let text = |name: &str| case[name].as_str().unwrap().to_owned();
         ids.insert(text("reference"), text("id"));
     }
     ids
-}
-
-async fn all(app: &TestApp, path: &str, token: &str) -> Vec<Value> {
-    let (mut items, mut next) = (Vec::new(), path.to_owned());
-    loop {
-        let page = app.get(&next).token(token).send().await.expect(200).json();
-        items.extend(page["items"].as_array().unwrap().clone());
-        match page["nextCursor"].as_str() {
-            Some(cursor) => next = format!("{path}&cursor={cursor}"),
-            None => return items,
-        }
-    }
 }
 
 /// For each child with this finding: since when, and how certain that is.
@@ -70,7 +57,7 @@ async fn found(app: &TestApp, council: &str, code: &str) -> BTreeMap<String, (St
     let token = app.token(council, Role::HeadOfService);
     let path = format!("/v1/councils/{council}/exceptions?limit=200&code={code}");
     let mut found = BTreeMap::new();
-    for item in all(app, &path, &token).await {
+    for item in app.client_with(council, &token).all(&path).await {
         let finding = &item["finding"];
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
         if finding["certainty"] != "cannot_be_known" {

@@ -4,9 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use crate::imports::{episodes, texts};
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::support::{TestApp, own_councils};
+use crate::support::{Callers, Day, TestApp, own_councils};
 
 const NOW: &str = "2026-07-01T09:00:00Z";
 
@@ -38,15 +37,12 @@ async fn import(day: &Day) {
         ("list 8 2026-06-28.csv", LIST_8),
         ("list 10 2026-06-28.csv", LIST_10),
     ]);
-    let body = json!({ "kind": "ssda903", "files": files });
-    let sent = day.post(Role::IntegrationClient, "/imports", &body).await;
-    let import = day.follow(&sent.expect(202)).await;
-    assert_eq!(import["status"], "succeeded", "{import}");
+    day.by(Role::IntegrationClient).import_files(files).await;
 }
 
 async fn rows(day: &Day, clause: &str) -> Vec<Value> {
     let path = format!("/exceptions?clause={clause}&limit=100");
-    let page = day.get(Role::HeadOfService, &path).await.expect(200).json();
+    let page = day.get(Role::HeadOfService, &path).ok().await;
     page["items"].as_array().expect("findings").clone()
 }
 
@@ -85,8 +81,9 @@ on_both_databases!(
                     "/cases/{}/facts/permanencePlanOn",
                     row["caseId"].as_str().expect("an id")
                 );
-                let put = day.app.put(&day.path(&path)).token(&day.token(Role::HeadOfService));
-                put.json(&json!({ "value": "2026-06-30" })).send().await.expect(200);
+                day.put(Role::HeadOfService, &path, json!({ "value": "2026-06-30" }))
+                    .await
+                    .expect(200);
             }
             assert_found(&day, clause, &[("OLD1", ""), ("NOPLAN1", "")]).await;
         }

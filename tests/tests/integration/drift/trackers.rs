@@ -3,7 +3,7 @@
 use permanence_api::auth::Role;
 use serde_json::json;
 
-use crate::http::anytown::{anytown, at, codes, get, history, open, post, token};
+use crate::http::anytown::{anytown, codes, history, open, user};
 use crate::on_both_databases;
 use crate::support::Spec;
 
@@ -11,11 +11,11 @@ on_both_databases!(
     async fn a_child_is_added_to_a_tracker_moves_and_leaves(database: &TestDatabase) {
         let app = anytown(database).await;
         let (spec, case) = (Spec::of_this_build(), open(&app, "CH-1").await);
-        let token = token(&app, "tm-1", Role::TeamManager);
+        let caller = user(&app, "tm-1", Role::TeamManager);
         let record = spec.operation("recordTrackerEntry");
         let body = record.body_example().expect("an example");
         let place = format!("/cases/{case}/tracker-entries");
-        let made = post(&app, &token, &place, &body).await.expect(201);
+        let made = caller.post(&place, &body).await.expect(201);
         let entry = made.json();
         assert_eq!(spec.faults(&record, 201, &entry), Vec::<String>::new());
         assert_eq!(
@@ -23,11 +23,11 @@ on_both_databases!(
             (&json!("plan_agreed"), &json!("team_manager"))
         );
         assert_eq!(entry["content"], body["content"]);
-        post(&app, &token, &place, &body).await.problem(409, "already_exists");
+        caller.post(&place, &body).await.problem(409, "already_exists");
 
         let entry_place = made.header("location").to_owned();
         let change = |rest: &str, tag: &str, body: serde_json::Value| {
-            app.post(&format!("{entry_place}{rest}")).token(&token).if_match(tag).json(&body).send()
+            caller.post(&format!("{entry_place}{rest}"), &body).if_match(tag).send()
         };
         let feedback = spec.operation("recordTrackerFeedback");
         let said = change("/feedback", made.etag(), feedback.body_example().expect("an example"))
@@ -80,9 +80,9 @@ on_both_databases!(
         .await
         .problem(409, "conflict");
         let list = format!("/tracker-entries?caseId={case}");
-        assert_eq!(get(&app, &token, &list).await.expect(200).json()["items"], json!([]));
+        assert_eq!(caller.get(&list).ok().await["items"], json!([]));
         let list = format!("{list}&includeLeft=true");
-        assert_eq!(get(&app, &token, &list).await.expect(200).json()["items"], json!([off.json()]));
+        assert_eq!(caller.get(&list).ok().await["items"], json!([off.json()]));
         let done = history(&app, &case).await;
         assert_eq!(
             done,
@@ -99,52 +99,35 @@ on_both_databases!(
     async fn a_transfer_that_the_policy_proposes_is_not_flagged(database: &TestDatabase) {
         let app = anytown(database).await;
         let case = open(&app, "CH-1").await;
-        let token = token(&app, "tm-1", Role::TeamManager);
+        let caller = user(&app, "tm-1", Role::TeamManager);
         let body = json!({ "section": "plan_agreed", "addedBy": "team_manager" });
-        let made =
-            post(&app, &token, &format!("/cases/{case}/tracker-entries"), &body).await.expect(201);
+        let made = caller.post(&format!("/cases/{case}/tracker-entries"), &body).await.expect(201);
         let transfer = json!({ "toSection": "matched", "meetingOn": "2026-03-02", "facts": { "matchApproved": true } });
         let place = format!("{}/transfers", made.header("location"));
-        let moved = app
-            .post(&place)
-            .token(&token)
-            .if_match("*")
-            .json(&transfer)
-            .send()
-            .await
-            .expect(200)
-            .json();
+        let moved = caller.post(&place, &transfer).if_match("*").ok().await;
         assert_eq!(moved["moves"][0]["findings"], json!([]));
         let back = json!({ "toSection": "matched", "meetingOn": "2026-03-02" });
-        let same = app.post(&place).token(&token).if_match("*").json(&back).send().await;
+        let same = caller.post(&place, &back).if_match("*").await;
         assert_eq!(same.faults(), [("/toSection".to_owned(), "no_change".to_owned())]);
     }
 
     async fn sections_count_only_children_in_the_callers_scope(database: &TestDatabase) {
         let app = anytown(database).await;
         let (manager, elsewhere) = (
-            token(&app, "tm-1", Role::TeamManager),
-            app.mint("tm-2", &["anytown"], &[Role::TeamManager], &["south"], 3600),
+            user(&app, "tm-1", Role::TeamManager),
+            app.user("anytown", "tm-2", Role::TeamManager, &["south"]),
         );
         for reference in ["CH-1", "CH-2"] {
             let case = open(&app, reference).await;
             let body = json!({ "section": "plan_agreed", "addedBy": "team_manager" });
-            let made = post(&app, &manager, &format!("/cases/{case}/tracker-entries"), &body)
-                .await
-                .expect(201);
-            app.get(made.header("location"))
-                .token(&elsewhere)
-                .send()
-                .await
-                .problem(404, "not_found");
-            let one = get(&app, &manager, &format!("/tracker-sections?caseId={case}"))
-                .await
-                .expect(200)
-                .json();
+            let made =
+                manager.post(&format!("/cases/{case}/tracker-entries"), &body).await.expect(201);
+            elsewhere.get(made.header("location")).await.problem(404, "not_found");
+            let one = manager.get(&format!("/tracker-sections?caseId={case}")).ok().await;
             assert_eq!(one["items"][1]["entries"], 1);
         }
-        for (token, entries) in [(&manager, 2), (&elsewhere, 0)] {
-            let sections = get(&app, token, "/tracker-sections").await.expect(200).json();
+        for (caller, entries) in [(&manager, 2), (&elsewhere, 0)] {
+            let sections = caller.get("/tracker-sections").ok().await;
             let counted: Vec<_> = sections["items"]
                 .as_array()
                 .expect("items")
@@ -156,8 +139,7 @@ on_both_databases!(
                 [(json!("matched"), json!(0)), (json!("plan_agreed"), json!(entries))]
             );
             assert_eq!(sections["items"][0]["lead"], json!(["service_manager"]));
-            let listed =
-                get(&app, token, "/tracker-entries?section=plan_agreed").await.expect(200).json();
+            let listed = caller.get("/tracker-entries?section=plan_agreed").ok().await;
             assert_eq!(listed["items"].as_array().map(Vec::len), Some(entries));
         }
     }
@@ -165,7 +147,7 @@ on_both_databases!(
     async fn invalid_tracker_entries_are_reported(database: &TestDatabase) {
         let app = anytown(database).await;
         let case = open(&app, "CH-1").await;
-        let token = token(&app, "tm-1", Role::TeamManager);
+        let caller = user(&app, "tm-1", Role::TeamManager);
         let place = format!("/cases/{case}/tracker-entries");
         for (body, pointer, code) in [
             (json!({ "content": {} }), "/section", "missing_member"),
@@ -187,7 +169,7 @@ on_both_databases!(
                 "in_the_future",
             ),
         ] {
-            let refused = post(&app, &token, &place, &body).await;
+            let refused = caller.post(&place, &body).await;
             assert_eq!(
                 (refused.status, refused.faults()),
                 (422, vec![(pointer.to_owned(), code.to_owned())]),
@@ -195,15 +177,12 @@ on_both_databases!(
             );
         }
         let lawyer = json!({ "section": "matched", "addedBy": "local_authority_lawyer" });
-        let refused = post(&app, &token, &place, &lawyer).await.problem(422, "rule_refused");
+        let refused = caller.post(&place, &lawyer).await.problem(422, "rule_refused");
         assert_eq!(refused["errors"][0]["clauses"], json!(["ANY-TRACKER-04"]));
-        let made = post(&app, &token, &place, &json!({ "section": "matched" })).await.expect(201);
-        let patch = app
-            .patch(&at(made.header("location").trim_start_matches("/v1/councils/anytown")))
-            .token(&token)
-            .if_match(made.etag());
-        let changed =
-            patch.merge_patch(&json!({ "content": { "nextStep": "x" } })).send().await.expect(200);
+        let made = caller.post(&place, json!({ "section": "matched" })).await.expect(201);
+        let body = json!({ "content": { "nextStep": "x" } });
+        let request = caller.patch(made.header("location"), body);
+        let changed = request.if_match(made.etag()).await.expect(200);
         assert_eq!(changed.json()["content"], json!({ "nextStep": "x" }));
     }
 );

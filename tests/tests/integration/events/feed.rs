@@ -3,23 +3,15 @@
 use std::collections::BTreeSet;
 
 use permanence_api::auth::Role;
+use reqwest::Method;
 use serde_json::{Value, json};
 
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
+use crate::support::{Callers, Day};
 
 /// All events after a position, read in pages of three.
 async fn feed(day: &Day, query: &str) -> Vec<Value> {
-    let (mut all, mut cursor) = (Vec::new(), String::new());
-    loop {
-        let path = format!("/events?limit=3{query}{cursor}");
-        let page = day.get(Role::IntegrationClient, &path).await.expect(200).json();
-        all.extend(page["items"].as_array().expect("events").iter().cloned());
-        match page["nextCursor"].as_str() {
-            Some(next) => cursor = format!("&cursor={next}"),
-            None => return all,
-        }
-    }
+    day.by(Role::IntegrationClient).all(&format!("/events?limit=3{query}")).await
 }
 
 fn sequence(event: &Value) -> i64 {
@@ -31,8 +23,7 @@ fn types(events: &[Value]) -> Vec<&str> {
 }
 
 async fn open(day: &Day, reference: &str) -> Value {
-    let body = json!({ "reference": reference, "givenName": "Wren" });
-    day.post(Role::HeadOfService, "/cases", &body).await.expect(201).json()
+    day.by(Role::HeadOfService).case(reference).set("givenName", "Wren").create().await
 }
 
 on_both_databases!(
@@ -60,9 +51,8 @@ on_both_databases!(
         );
 
         let path = format!("/cases/{}", cases[1]["id"].as_str().expect("an id"));
-        let patch =
-            day.app.patch(&day.path(&path)).token(&day.token(Role::HeadOfService)).if_match("*");
-        patch.merge_patch(&json!({ "team": "north" })).send().await.expect(200);
+        let body = json!({ "team": "north" });
+        day.patch(Role::HeadOfService, &path, body).if_match("*").await.expect(200);
         let last = sequence(&all[3]);
         let new = feed(&day, &format!("&since={last}")).await;
         assert_eq!(types(&new), ["permanence.case.changed"]);
@@ -85,9 +75,8 @@ on_both_databases!(
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let (first, second) = (open(&day, "CH-1").await, open(&day, "CH-2").await);
         let path = format!("/cases/{}/restriction", first["id"].as_str().expect("an id"));
-        let etag = day.get(Role::HeadOfService, &path).await.expect(200).etag().to_owned();
-        let put =
-            day.app.put(&day.path(&path)).token(&day.token(Role::HeadOfService)).if_match(&etag);
+        let etag = day.by(Role::HeadOfService).version(&path).await;
+        let put = day.by(Role::HeadOfService).request(Method::PUT, &path).if_match(&etag);
         let body =
             json!({ "restricted": true, "reason": "The child's aunt works for the council." });
         put.json(&body).send().await.expect(200);

@@ -9,7 +9,7 @@ use tempfile::TempDir;
 
 use crate::databases::TestDatabase;
 use crate::support::smtp::{MailServer, PASSWORD, Received};
-use crate::support::{Answered, NOW, Process, wait_until};
+use crate::support::{Answered, Callers, Client, NOW, Process, wait_until};
 
 const MAIL: &str = "/webhooks/00000000-0000-7000-8000-000000000001";
 
@@ -56,46 +56,43 @@ fn settings<'a>(database: &'a TestDatabase, smtp: &'a MailServer) -> Vec<(&'a st
     all
 }
 
+impl Callers for Office {
+    fn by(&self, role: Role) -> Client {
+        self.server.client("derby", role)
+    }
+}
+
 impl Office {
     fn open(settings: &[(&str, &str)]) -> Self {
         let home = tempfile::tempdir().unwrap();
         Self { server: Process::start(home.path(), settings), _home: home }
     }
 
-    async fn post(&self, path: &str, body: Value) -> Answered {
-        self.server.ask(Role::PanelAdministrator, Method::POST, path).json(&body).send().await
-    }
-
-    async fn ask(&self, method: Method, path: &str) -> Answered {
-        self.server.ask(Role::HeadOfService, method, path).send().await
-    }
-
     /// Appoints a member for each mailbox, and returns the ids of the people.
     async fn appoint(&self, mailboxes: &[&str]) -> Vec<Value> {
-        let post = self.ask(Method::GET, "").await.json()["panels"][0]["posts"][0].clone();
+        let post = self.get(Role::HeadOfService, "").await.json()["panels"][0]["posts"][0].clone();
         let mut ids = Vec::new();
         for (number, mailbox) in mailboxes.iter().enumerate() {
             let (reference, name) = (format!("member-{number}"), "Robin Testperson");
             let email = format!("{mailbox}@anytown.example");
             let person =
-                json!({ "reference": reference, "name": name, "kind": "staff", "email": email });
-            ids.push(self.post("/people", person).await.expect(201).json()["id"].clone());
+                self.by(Role::PanelAdministrator).person(&reference, name).set("email", email);
+            ids.push(person.create().await["id"].clone());
             let member = json!({ "role": post, "name": name, "personRef": reference, "fromOn": "2026-01-05" });
-            self.post("/members", member).await.expect(201);
+            self.post(Role::PanelAdministrator, "/members", member).await.expect(201);
         }
         ids
     }
 
     /// Creates a sitting, to which each member is invited.
     async fn sitting(&self, body: Value) -> Value {
-        self.post("/sittings", body).await.expect(201).json()["made"][0].clone()
+        self.post(Role::PanelAdministrator, "/sittings", body).created().await["made"][0].clone()
     }
 
     /// Waits until the list of deliveries has this number with this value.
     async fn deliveries(&self, count: usize, member: &str, value: &str) -> Vec<Value> {
         wait_until(90, async || {
-            let page =
-                self.ask(Method::GET, &format!("{MAIL}/deliveries")).await.expect(200).json();
+            let page = self.get(Role::HeadOfService, &format!("{MAIL}/deliveries")).ok().await;
             let all = page["items"].as_array().unwrap().iter();
             let found: Vec<Value> = all.filter(|one| one[member] == value).cloned().collect();
             if found.len() == count {
@@ -109,7 +106,9 @@ impl Office {
 
     async fn redeliver(&self, delivery: &Value) -> Answered {
         let id = delivery["id"].as_str().unwrap();
-        self.ask(Method::POST, &format!("/webhook-deliveries/{id}/redelivery")).await
+        self.by(Role::HeadOfService)
+            .request(Method::POST, &format!("/webhook-deliveries/{id}/redelivery"))
+            .await
     }
 }
 
@@ -139,8 +138,8 @@ async fn two_servers_send_each_message_once(database: &TestDatabase) {
     }
 
     // Clients of webhooks meet nothing new.
-    assert_eq!(one.ask(Method::GET, "/webhooks").await.json()["items"], json!([]));
-    one.ask(Method::GET, MAIL).await.expect(404);
+    assert_eq!(one.get(Role::HeadOfService, "/webhooks").await.json()["items"], json!([]));
+    one.get(Role::HeadOfService, MAIL).await.expect(404);
     let removal = one.server.ask(Role::HeadOfService, Method::DELETE, MAIL).if_match("\"1\"");
     removal.send().await.expect(404);
     assert_eq!(delivered[0]["operations"], json!([]));
@@ -181,7 +180,7 @@ async fn an_outage_delays_only_what_still_matters(database: &TestDatabase) {
     .await;
     let path = format!("/sittings/{}", other["id"].as_str().unwrap());
     let cancel = office.server.ask(Role::PanelAdministrator, Method::PATCH, &path);
-    let cancel = cancel.if_match(office.ask(Method::GET, &path).await.etag());
+    let cancel = cancel.if_match(office.get(Role::HeadOfService, &path).await.etag());
     cancel
         .merge_patch(&json!({ "status": "cancelled", "reason": "No room." }))
         .send()
@@ -213,7 +212,7 @@ async fn a_bad_address_holds_up_no_other(database: &TestDatabase) {
     smtp.recover();
     office.redeliver(&busy).await.expect(200);
     let person = format!("/people/{}", people[0].as_str().unwrap());
-    let etag = office.ask(Method::GET, &person).await.etag().to_owned();
+    let etag = office.get(Role::HeadOfService, &person).await.etag().to_owned();
     let change =
         office.server.ask(Role::PanelAdministrator, Method::PATCH, &person).if_match(&etag);
     change.merge_patch(&json!({ "email": "right@anytown.example" })).send().await.expect(200);

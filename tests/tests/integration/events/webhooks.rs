@@ -8,10 +8,9 @@ use serde_json::{Value, json};
 use standardwebhooks::Webhook;
 
 use crate::databases::TestDatabase;
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
 use crate::support::receiver::{Delivered, Receiver};
-use crate::support::{NOW, Process, TestApp, councils, wait_until};
+use crate::support::{Callers, Day, NOW, Process, TestApp, councils, wait_until};
 
 const PRIVATE: (&str, &str) = ("PERMANENCE__WEBHOOKS__ALLOW_PRIVATE_ADDRESSES", "true");
 const SOON: (&str, &str) = ("PERMANENCE__WEBHOOKS__RETRY_AFTER_SECONDS", "[1, 1, 1, 1, 1]");
@@ -23,12 +22,11 @@ async fn start(database: &TestDatabase) -> Day {
 }
 
 async fn register(day: &Day, body: &Value) -> Value {
-    day.post(Role::IntegrationClient, "/webhooks", body).await.expect(201).json()
+    day.post(Role::IntegrationClient, "/webhooks", body).created().await
 }
 
 async fn open(day: &Day, reference: &str) -> Value {
-    let body = json!({ "reference": reference, "givenName": "Wren" });
-    day.post(Role::HeadOfService, "/cases", &body).await.expect(201).json()
+    day.by(Role::HeadOfService).case(reference).set("givenName", "Wren").create().await
 }
 
 fn key(registered: &Value) -> Webhook {
@@ -44,7 +42,7 @@ async fn until(day: &Day, webhook: &Value, event: &str, status: &str) -> Value {
     let path =
         format!("/webhooks/{}/deliveries", webhook["webhook"]["id"].as_str().expect("an id"));
     wait_until(30, async || {
-        let page = day.get(Role::IntegrationClient, &path).await.expect(200).json();
+        let page = day.get(Role::IntegrationClient, &path).ok().await;
         let items = page["items"].as_array().expect("deliveries");
         let found = items.iter().find(|one| one["eventId"] == event && one["status"] == status);
         found.cloned().ok_or_else(|| format!("the delivery did not become {status}"))
@@ -69,7 +67,7 @@ on_both_databases!(
         );
         assert_eq!(delivered[1].headers["content-type"], "application/cloudevents+json");
         assert!(!delivered.iter().any(|one| one.body.contains("CH-") || one.body.contains("Wren")));
-        let feed = day.get(Role::IntegrationClient, "/events").await.expect(200).json();
+        let feed = day.get(Role::IntegrationClient, "/events").ok().await;
         assert_eq!(
             feed["items"].as_array().expect("events")[1..],
             events,
@@ -105,7 +103,7 @@ on_both_databases!(
             "/webhook-deliveries/{}/redelivery",
             done["id"].as_str().expect("an id")
         ));
-        let again = day.app.post(&path).token(&day.token(Role::IntegrationClient)).send().await;
+        let again = day.by(Role::IntegrationClient).request(Method::POST, &path).await;
         again.expect(200);
         assert_eq!(receiver.next().id(), attempts[0].id());
         until(&day, &made, &attempts[0].id(), "delivered").await;
@@ -115,24 +113,17 @@ on_both_databases!(
         let day = start(database).await;
         let receiver = Receiver::start(&[]);
         let body = json!({ "url": receiver.address(), "recordKinds": ["case"] });
-        let made = day.post(Role::HeadOfService, "/webhooks", &body).await.expect(201).json();
+        let made = day.post(Role::HeadOfService, "/webhooks", &body).created().await;
         let case = format!("/cases/{}", open(&day, "CH-1").await["id"].as_str().expect("an id"));
         let created = receiver.next().id();
         let done = until(&day, &made, &created, "delivered").await;
         // The client sets another address, and does not get the access of the head of service with it.
         let webhook =
             day.path(&format!("/webhooks/{}", made["webhook"]["id"].as_str().expect("an id")));
-        let moved =
-            day.app.patch(&webhook).token(&day.token(Role::IntegrationClient)).if_match("*");
-        moved
-            .merge_patch(&json!({ "url": format!("{}/new", receiver.address()) }))
-            .send()
-            .await
-            .expect(200);
-        let restrict = day
-            .app
-            .put(&day.path(&format!("{case}/restriction")))
-            .token(&day.token(Role::HeadOfService));
+        let change = json!({ "url": format!("{}/new", receiver.address()) });
+        day.patch(Role::IntegrationClient, &webhook, change).if_match("*").await.expect(200);
+        let restrict =
+            day.by(Role::HeadOfService).request(Method::PUT, &format!("{case}/restriction"));
         let body = json!({ "restricted": true, "people": ["test-head_of_service"], "reason": "A colleague's niece." });
         restrict.if_match("*").json(&body).send().await.expect(200);
         assert_eq!(receiver.next().json()["data"]["restricted"], true);
@@ -141,7 +132,7 @@ on_both_databases!(
             "/webhook-deliveries/{}/redelivery",
             done["id"].as_str().expect("an id")
         ));
-        day.app.post(&again).token(&day.token(Role::IntegrationClient)).send().await.expect(200);
+        day.by(Role::IntegrationClient).request(Method::POST, &again).await.expect(200);
         assert_eq!(until(&day, &made, &created, "failed").await["problem"], "withheld");
         assert!(receiver.rest().is_empty());
     }
@@ -187,20 +178,12 @@ on_both_databases!(
         let path = format!("/webhooks/{}", made["webhook"]["id"].as_str().expect("an id"));
         let now = day.get(Role::IntegrationClient, &path).await.expect(200);
         assert_eq!(now.json()["status"], "disabled", "{}", now.text);
-        let trail = day
-            .get(Role::Auditor, "/audit-events?operation=deliverWebhooks")
-            .await
-            .expect(200)
-            .json();
+        let trail = day.get(Role::Auditor, "/audit-events?operation=deliverWebhooks").ok().await;
         assert_eq!(trail["items"][0]["subjectId"], made["webhook"]["id"], "{trail}");
         // Changes are kept for it until it is active again.
         open(&day, "CH-2").await;
-        let patch = day
-            .app
-            .patch(&day.path(&path))
-            .token(&day.token(Role::IntegrationClient))
-            .if_match(now.etag());
-        patch.merge_patch(&json!({ "status": "active" })).send().await.expect(200);
+        let body = json!({ "status": "active" });
+        day.patch(Role::IntegrationClient, &path, body).if_match(now.etag()).await.expect(200);
         let events: BTreeSet<String> = receiver.take(2).iter().map(Delivered::id).collect();
         assert!(events.contains(&ended.id()) && events.len() == 2);
     }
@@ -229,7 +212,7 @@ on_both_databases!(
             ("systems", "invalid_value"),
         ] {
             let refused =
-                day.post(Role::IntegrationClient, "/webhooks", &json!({ "url": url })).await;
+                day.post(Role::IntegrationClient, "/webhooks", json!({ "url": url })).await;
             assert_eq!(
                 refused.faults(),
                 [("/url".to_owned(), code.to_owned())],

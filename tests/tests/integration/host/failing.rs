@@ -7,9 +7,8 @@ use serde_json::json;
 
 use crate::databases::TestDatabase;
 use crate::host::workshop::{council, rust_plugin, settings};
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::support::{Answered, TestApp};
+use crate::support::{Answered, Callers, Day, TestApp};
 
 async fn anytown(database: &TestDatabase) -> Day {
     let councils = tokio::task::spawn_blocking(|| {
@@ -23,11 +22,11 @@ async fn anytown(database: &TestDatabase) -> Day {
 
 async fn ask(day: &Day, clause: &str) -> Answered {
     let path = format!("/clauses/{clause}/evaluations");
-    day.post(Role::CouncilOfficer, &path, &json!({ "facts": {} })).await
+    day.post(Role::CouncilOfficer, &path, json!({ "facts": {} })).await
 }
 
 async fn health(day: &Day) -> serde_json::Value {
-    day.app.get("/health/ready").send().await.expect(200).json()
+    day.app.get("/health/ready").ok().await
 }
 
 on_both_databases!(

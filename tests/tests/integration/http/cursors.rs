@@ -3,7 +3,6 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use permanence_api::auth::Role;
-use serde_json::json;
 
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
@@ -15,8 +14,7 @@ const EVENTS: &str = "/v1/councils/derby/events?limit=1";
 async fn start(database: &TestDatabase) -> TestApp {
     let app = TestApp::with(database.clone(), councils(), NOW, &[]).await;
     for reference in ["CH-1", "CH-2"] {
-        let request = app.post("/v1/councils/derby/cases").json(&json!({ "reference": reference }));
-        request.token(&app.token("derby", Role::HeadOfService)).send().await.expect(201);
+        app.client("derby", Role::HeadOfService).case(reference).create().await;
     }
     app
 }
@@ -28,7 +26,7 @@ fn token(app: &TestApp, subject: &str) -> String {
 on_both_databases!(
     async fn another_caller_cannot_use_it(database: &TestDatabase) {
         let app = start(database).await;
-        let first = app.get(EVENTS).token(&token(&app, "one")).send().await.expect(200).json();
+        let first = app.get(EVENTS).token(&token(&app, "one")).ok().await;
         let next = format!("{EVENTS}&cursor={}", first["nextCursor"].as_str().expect("a cursor"));
         app.get(&next).token(&token(&app, "one")).send().await.expect(200);
         app.get(&next).token(&token(&app, "other")).send().await.problem(400, "bad_cursor");

@@ -3,14 +3,13 @@
 
 use permanence_api::auth::Role;
 
-use super::anytown::{anytown, get, open, token};
+use super::anytown::{anytown, open, user};
 use crate::on_both_databases;
 use crate::on_both_servers;
 use crate::support::{Answered, TestApp};
 
 async fn ask(app: &TestApp, council: &str, rest: &str) -> Answered {
-    let token = app.token(council, Role::HeadOfService);
-    app.get(&format!("/v1/councils/{council}{rest}")).token(&token).send().await
+    app.client(council, Role::HeadOfService).get(rest).await
 }
 
 /// The errors of a rejected query.
@@ -97,7 +96,7 @@ on_both_servers!(
 on_both_databases!(
     async fn forms_and_trackers_are_filtered_by_the_codes_of_the_policy(database: &TestDatabase) {
         let app = anytown(database).await;
-        let token = token(&app, "head", Role::HeadOfService);
+        let caller = user(&app, "head", Role::HeadOfService);
         let case = open(&app, "CH-1").await;
         for rest in [
             "/tracker-sections?tracker=permanence_tracker".to_owned(),
@@ -105,10 +104,10 @@ on_both_databases!(
             "/form-submissions?form=panel_report".to_owned(),
             format!("/cases/{case}/form-submissions?form=agency_report"),
         ] {
-            get(&app, &token, &rest).await.expect(200);
+            caller.get(&rest).await.expect(200);
         }
         let refused =
-            get(&app, &token, &format!("/cases/{case}/form-submissions?form=garden_report")).await;
+            caller.get(&format!("/cases/{case}/form-submissions?form=garden_report")).await;
         assert_eq!(faults(&refused), [("/form".to_owned(), "unknown_code".to_owned())]);
     }
 );

@@ -1,37 +1,32 @@
 //! Generated clients and spreadsheets: what they send is understood, and what they get is what they can read.
 
 use permanence_api::auth::Role;
+use reqwest::Method;
 use serde_json::json;
 
 use crate::databases::TestDatabase;
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::support::{NOW, TestApp, councils};
+use crate::support::{Callers, Day, NOW, TestApp, councils};
 
 on_both_databases!(
     /// The body is what the generated C# client (generator `csharp`, library `httpclient`) sends to change the team.
     async fn a_client_that_sends_null_for_unset_members_clears_nothing(database: &TestDatabase) {
         let day = Day::at(database, "derby", NOW).await;
         let body = json!({ "reference": "CH-1", "givenName": "Wren", "dateOfBirth": "2017-05-04", "team": "north" });
-        let case = day.post(Role::HeadOfService, "/cases", &body).await.expect(201).json();
+        let case = day.post(Role::HeadOfService, "/cases", &body).created().await;
         let path = day.path(&format!("/cases/{}", case["id"].as_str().expect("an id")));
-        let patch = || day.app.patch(&path).token(&day.token(Role::HeadOfService)).if_match("*");
+        let patch = || day.by(Role::HeadOfService).request(Method::PATCH, &path).if_match("*");
         let sent = json!({ "givenName": null, "familyName": null, "dateOfBirth": null, "sex": null, "socialWorker": null,
             "team": "south", "service": null, "why": null });
-        let changed = patch()
-            .header("user-agent", "OpenAPI-Generator/1.0.0/csharp")
-            .json(&sent)
-            .send()
-            .await
-            .expect(200)
-            .json();
+        let changed =
+            patch().header("user-agent", "OpenAPI-Generator/1.0.0/csharp").json(&sent).ok().await;
         assert_eq!(
             (&changed["givenName"], &changed["dateOfBirth"], &changed["team"]),
             (&case["givenName"], &case["dateOfBirth"], &json!("south"))
         );
-        let changed = patch().json(&sent).send().await.expect(200).json();
+        let changed = patch().json(&sent).ok().await;
         assert_eq!(changed["givenName"], "Wren", "the same from a client without the header");
-        let cleared = patch().json(&json!({ "givenName": null })).send().await.expect(200).json();
+        let cleared = patch().json(&json!({ "givenName": null })).ok().await;
         assert_eq!(
             (&cleared["givenName"], &cleared["dateOfBirth"]),
             (&json!(null), &case["dateOfBirth"])
@@ -44,9 +39,8 @@ on_both_databases!(
             let body = json!({ "reference": format!("{number:04}"), "givenName": "=1+1", "familyName": "O'Finch, \"Wren\"" });
             day.post(Role::HeadOfService, "/cases", &body).await.expect(201);
         }
-        let ask =
-            day.app.get(&day.path("/cases?sort=reference")).token(&day.token(Role::HeadOfService));
-        let table = ask.header("accept", "text/csv").send().await.expect(200);
+        let request = day.get(Role::HeadOfService, "/cases?sort=reference");
+        let table = request.header("accept", "text/csv").await.expect(200);
         assert!(table.header("content-type").starts_with("text/csv"), "{:?}", table.headers);
         let lines: Vec<&str> = table.text.trim_start_matches('\u{feff}').lines().collect();
         assert_eq!(lines.len(), 61, "one line for each case, not only the first page");

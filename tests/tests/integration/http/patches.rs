@@ -1,12 +1,11 @@
 //! A patch is applied or refused, whether it is from an edit form or from a client that sends every member; upserts can clear too.
 
 use permanence_api::auth::Role;
-use reqwest::Method;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
-use crate::support::{Answered, Spec, TestApp};
+use crate::support::{Answered, Client, Spec, TestApp};
 
 const DERBY: &str = "/v1/councils/derby";
 const CSHARP: &str = "OpenAPI-Generator/1.0.0/csharp";
@@ -37,37 +36,23 @@ fn with(mut body: Value, more: &Value) -> Value {
 }
 
 /// One role at work in Derby.
-struct User<'a>(&'a TestApp, Role);
+struct User(Client);
 
-impl User<'_> {
-    async fn send(&self, method: Method, path: &str, body: &Value) -> Answered {
-        let asked = self.0.ask(method, &format!("{DERBY}{path}"));
-        asked.token(&self.0.token("derby", self.1)).json(body).send().await
-    }
-
+impl User {
     /// Creates a record, and returns its address.
     async fn create(&self, path: &str, body: &Value) -> String {
-        self.send(Method::POST, path, body).await.expect(201).header("location").replace(DERBY, "")
+        self.0.post(path, body).await.expect(201).header("location").replace(DERBY, "")
     }
 
-    async fn put(&self, path: &str, body: &Value) -> Value {
-        self.send(Method::PUT, path, body).await.expect(200).json()
-    }
-
-    async fn get(&self, path: &str) -> Answered {
-        self.0.get(&format!("{DERBY}{path}")).token(&self.0.token("derby", self.1)).send().await
-    }
-
-    async fn patch(&self, agent: &str, path: &str, body: &Value) -> Answered {
-        let asked = self.0.patch(&format!("{DERBY}{path}")).token(&self.0.token("derby", self.1));
-        asked.if_match("*").header("user-agent", agent).merge_patch(body).send().await
+    async fn patch_from(&self, agent: &str, path: &str, body: &Value) -> Answered {
+        self.0.patch(path, body).if_match("*").header("user-agent", agent).await
     }
 
     /// The members that a patch changes, with their new values.
     async fn changes(&self, agent: &str, path: &str, body: &Value) -> Value {
-        let before = self.get(path).await.expect(200).json();
-        self.patch(agent, path, body).await.expect(200);
-        let mut after = self.get(path).await.json();
+        let before = self.0.get(path).ok().await;
+        self.patch_from(agent, path, body).await.expect(200);
+        let mut after = self.0.get(path).await.json();
         let members = after.as_object_mut().expect("an object");
         members.retain(|name, value| name != "updatedAt" && before[name] != *value);
         after
@@ -75,9 +60,9 @@ impl User<'_> {
 
     /// The errors of a patch that is refused and changes nothing.
     async fn refusal(&self, agent: &str, path: &str, body: &Value) -> String {
-        let before = self.get(path).await.expect(200).json();
-        let mut faults = self.patch(agent, path, body).await.expect(422).faults();
-        assert_eq!(self.get(path).await.json(), before);
+        let before = self.0.get(path).ok().await;
+        let mut faults = self.patch_from(agent, path, body).await.expect(422).faults();
+        assert_eq!(self.0.get(path).await.json(), before);
         faults.sort();
         faults.iter().map(|(at, code)| format!("{at} {code}")).collect::<Vec<_>>().join(", ")
     }
@@ -91,7 +76,10 @@ fn child(reference: &str) -> Value {
 on_both_databases!(
     async fn an_edit_form_ends_an_allocation(database: &TestDatabase) {
         let app = TestApp::on(database.clone()).await;
-        let (head, worker) = (User(&app, Role::HeadOfService), User(&app, Role::SocialWorker));
+        let (head, worker) = (
+            User(app.client("derby", Role::HeadOfService)),
+            User(app.client("derby", Role::SocialWorker)),
+        );
         let ended = json!({ "socialWorker": null, "team": null });
         let form = |reference| {
             with(with(child(reference), &ended), &json!({ "sex": null, "service": null }))
@@ -102,9 +90,9 @@ on_both_databases!(
             ("CH-3", json!({ "externalRefs": [] })),
         ] {
             let case = head.create("/cases", &child(reference)).await;
-            worker.get(&case).await.expect(200);
+            worker.0.get(&case).await.expect(200);
             assert_eq!(head.changes(BROWSER, &case, &with(form(reference), &more)).await, ended);
-            worker.get(&case).await.expect(404);
+            worker.0.get(&case).await.expect(404);
         }
 
         // The C# client sends the same body if a program sets the child's details and not the allocation.
@@ -124,13 +112,13 @@ on_both_databases!(
 
     async fn the_released_csharp_client_changes_only_what_was_set(database: &TestDatabase) {
         let app = TestApp::on(database.clone()).await;
-        let admin = User(&app, Role::PanelAdministrator);
+        let admin = User(app.client("derby", Role::PanelAdministrator));
         let person = json!({ "name": "Rowan Ashdown", "kind": "staff", "team": "north", "email": "rowan@example.org" });
-        let post = admin.get("").await.expect(200).json()["panels"][0]["posts"][0].clone();
+        let post = admin.0.get("").ok().await["panels"][0]["posts"][0].clone();
         let member = json!({ "role": post, "name": "Rowan Ashdown", "fromOn": "2026-01-05", "toOn": "2027-01-04",
             "independent": true });
         let sitting = json!({ "heldOn": "2026-03-25", "location": "Room 1", "capacity": 8 });
-        let sitting = admin.send(Method::POST, "/sittings", &sitting).await.expect(201).json();
+        let sitting = admin.0.post("/sittings", &sitting).created().await;
         let sitting = format!("/sittings/{}", sitting["made"][0]["id"].as_str().expect("an id"));
         for (model, path, name) in [
             ("CaseUpdate", admin.create("/cases", &child("CH-1")).await, "service"),
@@ -149,14 +137,14 @@ on_both_databases!(
         }
         for agent in AGENTS {
             let sent = csharp("SittingUpdate", json!({ "location": agent }));
-            let changed = admin.patch(agent, &sitting, &sent).await.expect(200).json();
+            let changed = admin.patch_from(agent, &sitting, &sent).await.expect(200).json();
             assert_eq!((&changed["location"], &changed["capacity"]), (&json!(agent), &json!(8)));
         }
     }
 
     async fn the_released_csharp_client_keeps_a_care_history(database: &TestDatabase) {
         let app = TestApp::on(database.clone()).await;
-        let system = User(&app, Role::IntegrationClient);
+        let system = User(app.client("derby", Role::IntegrationClient));
         let events = format!("{}/care-events", system.create("/cases", &child("CH-1")).await);
         for (agent, day) in AGENTS.into_iter().zip(["2025-09-01", "2025-10-01"]) {
             for (kind, details, set) in [
@@ -183,7 +171,7 @@ on_both_databases!(
             ] {
                 let sent = json!({ "kind": kind, "startedOn": day, "details": csharp("CareEventDetails", details.clone()) });
                 let event = system.create(&events, &csharp("CareEventCreate", sent)).await;
-                assert_eq!(system.get(&event).await.json()["details"], details);
+                assert_eq!(system.0.get(&event).await.json()["details"], details);
                 let sent = csharp(
                     "CareEventUpdate",
                     json!({ "details": csharp("CareEventDetails", set.clone()) }),
@@ -225,24 +213,26 @@ on_both_databases!(
 
     async fn an_upsert_ends_an_allocation_and_records_a_leaver(database: &TestDatabase) {
         let app = TestApp::on(database.clone()).await;
-        let (system, worker) =
-            (User(&app, Role::IntegrationClient), User(&app, Role::SocialWorker));
+        let (system, worker) = (
+            User(app.client("derby", Role::IntegrationClient)),
+            User(app.client("derby", Role::SocialWorker)),
+        );
         let path = "/external/lcs/cases/1";
-        system.put(path, &child("CH-1")).await;
-        system.put(path, &csharp("CaseCreate", json!({ "reference": "CH-1" }))).await;
-        worker.get(path).await.expect(200);
+        system.0.put(path, child("CH-1")).ok().await;
+        system.0.put(path, csharp("CaseCreate", json!({ "reference": "CH-1" }))).ok().await;
+        worker.0.get(path).await.expect(200);
         let ending = json!({ "reference": "CH-1", "clear": ["socialWorker"] });
-        let ended = system.put(path, &ending).await;
+        let ended = system.0.put(path, &ending).ok().await;
         assert_eq!((&ended["socialWorker"], &ended["team"]), (&Value::Null, &json!("north")));
-        worker.get(path).await.expect(404);
-        let version = system.get(path).await.etag().to_owned();
-        system.put(path, &ending).await;
-        assert_eq!(system.get(path).await.etag(), version);
+        worker.0.get(path).await.expect(404);
+        let version = system.0.get(path).await.etag().to_owned();
+        system.0.put(path, &ending).ok().await;
+        assert_eq!(system.0.get(path).await.etag(), version);
         for (body, code) in [
             (with(child("CH-1"), &ending), "contradiction"),
             (json!({ "reference": "CH-1", "clear": ["worker"] }), "invalid_value"),
         ] {
-            let refused = system.send(Method::PUT, path, &body).await.expect(422);
+            let refused = system.0.put(path, &body).await.expect(422);
             assert_eq!(refused.faults(), [("/clear/0".to_owned(), code.to_owned())]);
         }
 
@@ -253,31 +243,30 @@ on_both_databases!(
             (json!({ "clear": ["leftOn"] }), Value::Null),
             (json!({ "leftOn": "2026-02-27" }), json!("2026-02-27")),
         ] {
-            let stored = system.put("/external/hr/people/7", &with(person.clone(), &more)).await;
+            let stored =
+                system.0.put("/external/hr/people/7", with(person.clone(), &more)).ok().await;
             assert_eq!(stored["leftOn"], left_on, "{more}");
         }
     }
 
     async fn an_upsert_keeps_the_ids_of_other_systems(database: &TestDatabase) {
         let app = TestApp::on(database.clone()).await;
-        let (system, admin) =
-            (User(&app, Role::IntegrationClient), User(&app, Role::PanelAdministrator));
+        let (system, admin) = (
+            User(app.client("derby", Role::IntegrationClient)),
+            User(app.client("derby", Role::PanelAdministrator)),
+        );
         let ids = |systems: [&str; 2], id: &str| json!({ "externalRefs": systems.map(|system| json!({ "system": system, "id": id })) });
-        let twice = async |user: &User<'_>, kind: &str, body: Value| {
+        let twice = async |user: &User, kind: &str, body: Value| {
             let path = format!("/external/a/{kind}/1");
-            user.put(&path, &with(body.clone(), &ids(["b", "c"], "1"))).await;
-            let stored = user.put(&path, &with(body, &ids(["c", "d"], "2"))).await;
-            user.get(&path).await.expect(200);
-            user.get(&format!("/external/b/{kind}/1")).await.expect(200);
+            user.0.put(&path, with(body.clone(), &ids(["b", "c"], "1"))).ok().await;
+            let stored = user.0.put(&path, with(body, &ids(["c", "d"], "2"))).ok().await;
+            user.0.get(&path).await.expect(200);
+            user.0.get(&format!("/external/b/{kind}/1")).await.expect(200);
             stored
         };
         let case = twice(&system, "cases", child("CH-1")).await;
         twice(&system, "people", json!({ "name": "Rowan Ashdown", "kind": "staff" })).await;
-        let sitting = admin
-            .send(Method::POST, "/sittings", &json!({ "heldOn": "2026-03-25" }))
-            .await
-            .expect(201)
-            .json();
+        let sitting = admin.0.post("/sittings", json!({ "heldOn": "2026-03-25" })).created().await;
         let booking = json!({ "caseId": case["id"], "sittingId": sitting["made"][0]["id"],
             "requestType": "permanent_fostering_match", "requestedBy": "social_worker" });
         let booking = twice(&admin, "bookings", booking).await;
@@ -288,8 +277,8 @@ on_both_databases!(
         )
         .await;
         for kind in ["cases", "people", "papers"] {
-            admin.get(&format!("/external/c/{kind}/1")).await.expect(404);
-            admin.get(&format!("/external/c/{kind}/2")).await.expect(200);
+            admin.0.get(&format!("/external/c/{kind}/1")).await.expect(404);
+            admin.0.get(&format!("/external/c/{kind}/2")).await.expect(200);
         }
     }
 );
@@ -297,13 +286,13 @@ on_both_databases!(
 #[tokio::test]
 async fn minutes_keep_their_texts_unless_they_are_named() {
     let app = TestApp::on(TestDatabase::sqlite()).await;
-    let admin = User(&app, Role::PanelAdministrator);
-    let case = admin.put("/external/lcs/cases/1", &child("CH-1")).await;
-    let sitting = admin.send(Method::POST, "/sittings", &json!({ "heldOn": "2026-03-25" })).await;
-    let sitting = sitting.expect(201).json()["made"][0]["id"].as_str().expect("an id").to_owned();
+    let admin = User(app.client("derby", Role::PanelAdministrator));
+    let case = admin.0.put("/external/lcs/cases/1", child("CH-1")).ok().await;
+    let sitting = admin.0.post("/sittings", json!({ "heldOn": "2026-03-25" })).created().await["made"][0]["id"].as_str().expect("an id").to_owned();
     let booking = json!({ "caseId": case["id"], "sittingId": sitting, "requestType": "permanent_fostering_match",
         "requestedBy": "social_worker" });
-    let booking = admin.put("/external/lcs/bookings/1", &booking).await["booking"]["id"].clone();
+    let booking =
+        admin.0.put("/external/lcs/bookings/1", &booking).ok().await["booking"]["id"].clone();
     for document in [
         "updated_single_assessment",
         "child_chronology",
@@ -312,7 +301,7 @@ async fn minutes_keep_their_texts_unless_they_are_named() {
     ] {
         let paper =
             json!({ "bookingId": booking, "document": document, "approvals": ["team_manager"] });
-        admin.put(&format!("/external/lcs/papers/{document}"), &paper).await;
+        admin.0.put(&format!("/external/lcs/papers/{document}"), &paper).ok().await;
     }
     let app = TestApp::with(
         app.database().clone(),
@@ -321,17 +310,17 @@ async fn minutes_keep_their_texts_unless_they_are_named() {
         &[],
     )
     .await;
-    let head = User(&app, Role::HeadOfService);
-    let minutes = User(&app, Role::PanelAdministrator)
+    let head = User(app.client("derby", Role::HeadOfService));
+    let minutes = User(app.client("derby", Role::PanelAdministrator))
         .create(&format!("/sittings/{sitting}/minutes"), &json!({}))
         .await;
     let texts = json!({ "closing": "Closed.", "entries": [{ "bookingId": booking, "privileged": "Counsel agrees." }] });
-    head.patch(BROWSER, &minutes, &texts).await.expect(200);
+    head.patch_from(BROWSER, &minutes, &texts).await.expect(200);
     let entry = |set| csharp("MinutesItemUpdate", with(set, &json!({ "bookingId": booking })));
     for agent in AGENTS {
         let sent =
             csharp("MinutesUpdate", json!({ "entries": [entry(json!({ "discussion": agent }))] }));
-        let view = head.patch(agent, &minutes, &sent).await.expect(200).json();
+        let view = head.patch_from(agent, &minutes, &sent).await.expect(200).json();
         let texts = json!([
             view["closing"],
             view["entries"][0]["discussion"],
@@ -340,7 +329,7 @@ async fn minutes_keep_their_texts_unless_they_are_named() {
         assert_eq!(texts, json!(["Closed.", agent, "Counsel agrees."]));
     }
     let sent = json!({ "entries": [{ "bookingId": booking }], "clear": ["entries/0/privileged"] });
-    let view = head.patch(BROWSER, &minutes, &sent).await.expect(200).json();
+    let view = head.patch_from(BROWSER, &minutes, &sent).await.expect(200).json();
     assert_eq!(
         json!([view["entries"][0]["discussion"], view["entries"][0]["privileged"]]),
         json!([AGENTS[1], null])
@@ -379,7 +368,8 @@ async fn every_patch_accepts_the_name_of_each_member_that_null_clears() {
 #[tokio::test]
 async fn every_client_gets_a_file_in_a_type_that_it_reads() {
     let app = TestApp::on(TestDatabase::sqlite()).await;
-    let case = User(&app, Role::HeadOfService).create("/cases", &child("CH-1")).await;
+    let case =
+        User(app.client("derby", Role::HeadOfService)).create("/cases", &child("CH-1")).await;
     let page = Spec::of_this_build().operation("exportCasePage").path;
     let page = page.replace("{council}", "derby").replace("/cases/{caseId}", &case);
     for (client, accept, media_type) in [

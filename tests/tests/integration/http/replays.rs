@@ -8,9 +8,9 @@ use serde_json::{Value, json};
 use crate::databases::TestDatabase;
 use crate::host::workshop::{c_plugin_with, council, settings};
 use crate::http::anytown::{anytown, at, open};
-use crate::journeys::panel::{Day, run_jobs};
+use crate::journeys::panel::run_jobs;
 use crate::on_both_databases;
-use crate::support::{Spec, TestApp};
+use crate::support::{Callers, Day, Spec, TestApp, id};
 
 /// Sends each request three times with the same key and asserts that the responses are identical. A different request
 /// with that key must be rejected.
@@ -30,8 +30,7 @@ impl Twice<'_> {
         status: u16,
     ) -> Value {
         let send = async |body: &Value| {
-            let asked = self.day.app.post(&self.day.path(path)).token(&self.day.token(role));
-            let asked = asked.key(operation).json(body);
+            let asked = self.day.post(role, path, body).key(operation);
             match version {
                 Some(etag) => asked.if_match(etag).send().await,
                 None => asked.send().await,
@@ -61,12 +60,8 @@ impl Twice<'_> {
     }
 }
 
-fn id(view: &Value) -> String {
-    view["id"].as_str().expect("an id").to_owned()
-}
-
 async fn etag(day: &Day, path: &str) -> String {
-    day.get(Role::HeadOfService, path).await.expect(200).etag().to_owned()
+    day.by(Role::HeadOfService).version(path).await
 }
 
 /// Repeats the requests that create records required by a policy.
@@ -216,7 +211,7 @@ on_both_databases!(
             .await;
         let urgent = format!("/decisions/{}", id(&made));
         let body = json!({ "caseId": case, "sittingId": sitting, "requestType": "placement_move", "requestedBy": "social_worker" });
-        let made = day.post(Role::PanelAdministrator, "/bookings", &body).await.expect(201).json();
+        let made = day.post(Role::PanelAdministrator, "/bookings", &body).created().await;
         let version = etag(&day, &urgent).await;
         let body = json!({
             "bookingId": id(&made["booking"]),
@@ -232,7 +227,7 @@ on_both_databases!(
         let officer = Role::DataProtectionOfficer;
         let path = format!("/cases/{case}/care-events");
         let event = json!({ "kind": "planning_meeting", "startedOn": "2025-02-03" });
-        let event = day.post(Role::PanelAdministrator, &path, &event).await.expect(201).json();
+        let event = day.post(Role::PanelAdministrator, &path, &event).created().await;
         let body = json!({ "caseId": case, "scope": "record", "recordId": event["id"], "reason": "wrong_child" });
         twice.send("createRedaction", officer, "/redactions", None, &body, 201).await;
         let body = json!({ "caseId": case, "reason": "A claim for damages." });
@@ -240,8 +235,7 @@ on_both_databases!(
         let path = format!("/cases/{case}/restriction");
         let version = etag(&day, &path).await;
         let body = json!({ "restricted": true, "people": [], "reason": "A child of staff." });
-        let put = day.app.put(&day.path(&path)).token(&day.token(Role::HeadOfService));
-        put.if_match(&version).json(&body).send().await.expect(200);
+        day.put(Role::HeadOfService, &path, &body).if_match(&version).await.expect(200);
         let body = json!({ "person": "sw-9", "reason": "Works with the child." });
         twice
             .send(
@@ -284,14 +278,15 @@ on_both_databases!(
     async fn an_expired_key_is_deleted_and_can_be_used_again(database: &TestDatabase) {
         let first = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let body = json!({ "heldOn": "2026-03-25" });
-        first.post_keyed(Role::PanelAdministrator, "/sittings", "one", &body).await.expect(201);
+        first.post(Role::PanelAdministrator, "/sittings", &body).key("one").await.expect(201);
         drop(first);
         let early = run_jobs(database, "derby", "2026-03-03T09:00:00Z", "2026-03-03").await;
         assert!(early.ends_with(" 0 expired keys deleted"), "{early}");
         let late = run_jobs(database, "derby", "2026-03-03T10:00:00Z", "2026-03-03").await;
         assert!(late.ends_with(" 1 expired keys deleted"), "{late}");
         let next = Day::at(database, "derby", "2026-03-03T10:00:00Z").await;
-        next.post_keyed(Role::PanelAdministrator, "/sittings", "one", &body)
+        next.post(Role::PanelAdministrator, "/sittings", &body)
+            .key("one")
             .await
             .problem(409, "already_exists");
     }

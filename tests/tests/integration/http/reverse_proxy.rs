@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use crate::databases::TestDatabase;
-use crate::support::{Answered, NOW, TestApp, councils};
+use crate::support::{Answered, Asked, NOW, TestApp, councils};
 
 const PAGE: &str = include_str!("../../../../docs/reverse-proxy.md");
 const CASES: &str = "/permanence/v1/councils/derby/cases";
@@ -156,10 +156,7 @@ fn started(configuration: &str, pid: &str, errors: &str, port: u16) -> Option<(C
 }
 
 async fn send(request: RequestBuilder) -> Answered {
-    let response = request.send().await.expect("an answer");
-    let (status, headers) = (response.status().as_u16(), response.headers().clone());
-    let text = response.text().await.expect("a body");
-    Answered { status, headers, text }
+    Asked::new(request).await
 }
 
 impl Drop for Proxy {

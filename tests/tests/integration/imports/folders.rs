@@ -50,8 +50,8 @@ async fn a_folder_is_imported_with_a_report() {
     assert!(path.join("header.csv.part").exists());
     assert!(!path.join("2025-26/episodes.csv").exists());
 
-    let token = app.token("derby", Role::HeadOfService);
-    let cases = app.get("/v1/councils/derby/cases").token(&token).send().await.expect(200).json();
+    let client = app.client("derby", Role::HeadOfService);
+    let cases = client.get("/cases").ok().await;
     assert_eq!(cases["items"][0]["reference"], json!("731"));
     assert_eq!(cases["items"].as_array().unwrap().len(), 1);
 

@@ -2,6 +2,7 @@
 //! size.
 
 use permanence_api::auth::Role;
+use reqwest::Method;
 use reqwest::multipart::{Form, Part};
 use serde_json::{Value, json};
 
@@ -19,9 +20,9 @@ fn form(files: &[(&str, &str)]) -> Form {
     })
 }
 
-async fn post(app: &TestApp, form: Form, key: &str) -> Answered {
-    let token = app.token("derby", Role::IntegrationClient);
-    let request = app.post(IMPORTS).token(&token);
+async fn send_form(app: &TestApp, form: Form, key: &str) -> Answered {
+    let client = app.client("derby", Role::IntegrationClient);
+    let request = client.request(Method::POST, IMPORTS);
     let request = if key.is_empty() { request } else { request.key(key) };
     request.raw(|request| request.multipart(form)).send().await
 }
@@ -45,7 +46,7 @@ async fn report(app: &TestApp, import: &Value) -> Vec<Value> {
 on_both_servers!(
     async fn a_form_gives_the_same_import_as_json(app: &TestApp) {
         let rows = episodes("7,01/05/2024,S,C2,N1,U6,PR1,,\n");
-        let sent = post(app, form(&[("2024/episodes.csv", &rows)]), "").await.expect(202);
+        let sent = send_form(app, form(&[("2024/episodes.csv", &rows)]), "").await.expect(202);
         assert_eq!(sent.header("retry-after"), "1");
         let done = finished(app, sent.header("location")).await;
         assert_adds_up(app, &done).await;
@@ -60,9 +61,8 @@ on_both_servers!(
         let trial = json!({ "kind": "ssda903", "dryRun": true, "files": files });
         let trial = send(app, &trial).await.expect(202);
         let trial = finished(app, trial.header("location")).await;
-        let token = app.token("derby", Role::HeadOfService);
-        let cases =
-            app.get("/v1/councils/derby/cases").token(&token).send().await.expect(200).json();
+        let client = app.client("derby", Role::HeadOfService);
+        let cases = client.get("/cases").ok().await;
         assert_eq!(cases["items"], json!([]), "a dry run stores no cases");
         let real = import(app, files).await;
         assert_eq!(trial["result"], real["result"]);
@@ -77,7 +77,7 @@ on_both_servers!(
         let table = format!("CHILD,DOLO_START,DOLO_END\n{rows}");
         assert!(table.len() > 1 << 20);
         let dry = form(&[("orders.csv", &table), ("empty.csv", "")]).text("dryRun", "true");
-        let sent = post(app, dry, "").await.expect(202);
+        let sent = send_form(app, dry, "").await.expect(202);
         let done = finished(app, sent.header("location")).await;
         assert_eq!(done["result"]["rowsRead"], 59_999, "{done}");
         assert_eq!(
@@ -94,34 +94,33 @@ on_both_servers!(
 
     async fn a_key_gives_the_first_answer_again(app: &TestApp) {
         let dry = |content| form(&[("a.csv", content)]).text("dryRun", "true");
-        let first = post(app, dry("CHILD,DOLO_START\n"), "k-1").await.expect(202);
-        let again = post(app, dry("CHILD,DOLO_START\n"), "k-1").await.expect(202);
+        let first = send_form(app, dry("CHILD,DOLO_START\n"), "k-1").await.expect(202);
+        let again = send_form(app, dry("CHILD,DOLO_START\n"), "k-1").await.expect(202);
         assert_eq!(
             (first.json(), first.header("location")),
             (again.json(), again.header("location"))
         );
-        post(app, dry("CHILD,DOLO_END\n"), "k-1").await.problem(422, "key_reused");
+        send_form(app, dry("CHILD,DOLO_END\n"), "k-1").await.problem(422, "key_reused");
     }
 
     async fn all_errors_of_a_form_are_returned_together(app: &TestApp) {
         let wrong = form(&[("a.csv", "CHILD\n"), (&"b".repeat(1_001), "CHILD\n")])
             .text("dryRun", "perhaps")
             .text("colour", "red");
-        let refused = post(app, wrong, "").await;
+        let refused = send_form(app, wrong, "").await;
         refused.problem(422, "invalid");
         let pointers: Vec<String> =
             refused.faults().into_iter().map(|(pointer, _)| pointer).collect();
         assert_eq!(pointers, ["/files/1/name", "/dryRun", ""]);
-        post(app, form(&[("a.csv", "x"), ("a.csv", "y")]), "").await.problem(422, "invalid");
-        post(app, Form::new().text("kind", "ssda903"), "").await.problem(422, "invalid");
-        post(app, Form::new().part("files", Part::text("x").file_name("a.csv")), "")
+        send_form(app, form(&[("a.csv", "x"), ("a.csv", "y")]), "").await.problem(422, "invalid");
+        send_form(app, Form::new().text("kind", "ssda903"), "").await.problem(422, "invalid");
+        send_form(app, Form::new().part("files", Part::text("x").file_name("a.csv")), "")
             .await
             .problem(422, "invalid");
-        let token = app.token("derby", Role::SocialWorker);
-        app.post(IMPORTS)
-            .token(&token)
+        let client = app.client("derby", Role::SocialWorker);
+        client
+            .request(Method::POST, IMPORTS)
             .raw(|request| request.multipart(form(&[("a.csv", "x")])))
-            .send()
             .await
             .problem(403, "forbidden");
         assert!(chunks(app).await.is_empty(), "nothing of a rejected form is stored");
@@ -143,6 +142,6 @@ async fn a_form_over_the_size_limit_is_rejected() {
     let limit = [("PERMANENCE__SERVER__FORM_LIMIT", "1000")];
     let app = TestApp::with(TestDatabase::sqlite(), councils(), NOW, &limit).await;
     let large = "x".repeat(2_000);
-    post(&app, form(&[("a.csv", &large)]), "").await.problem(413, "payload_too_large");
+    send_form(&app, form(&[("a.csv", &large)]), "").await.problem(413, "payload_too_large");
     assert!(chunks(&app).await.is_empty());
 }

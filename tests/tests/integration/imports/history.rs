@@ -5,37 +5,21 @@ use serde_json::Value;
 
 use crate::imports::{episodes, import, texts};
 use crate::on_both_servers;
-use crate::support::TestApp;
+use crate::support::{TestApp, id};
 
 const ROWS: &str = "7,01/05/2023,S,C2,N1,U6,PR1,01/06/2023,P\n7,01/06/2023,P,C2,N1,U4,PR1,20/11/2025,E4A\n8,01/05/2023,S,C2,N1,U6,PR1,,\n";
 
 /// Every event of the audit, read in pages of this size.
 async fn events(app: &TestApp, query: &str) -> Vec<Value> {
-    let token = app.token("derby", Role::Auditor);
-    let path = format!("/v1/councils/derby/audit-events?{query}");
-    let (mut all, mut next) = (Vec::new(), path.clone());
-    loop {
-        let page = app.get(&next).token(&token).send().await.expect(200).json();
-        all.extend(page["items"].as_array().unwrap().clone());
-        match page["nextCursor"].as_str() {
-            Some(cursor) => next = format!("{path}&cursor={cursor}"),
-            None => return all,
-        }
-    }
+    app.client("derby", Role::Auditor).all(&format!("/audit-events?{query}")).await
 }
 
 async fn is_intact(app: &TestApp) -> bool {
-    let token = app.token("derby", Role::Auditor);
-    let chain =
-        app.get("/v1/councils/derby/audit-chain").token(&token).send().await.expect(200).json();
-    chain["intact"] == true
+    app.client("derby", Role::Auditor).get("/audit-chain").ok().await["intact"] == true
 }
 
 async fn case(app: &TestApp, reference: &str) -> String {
-    let token = app.token("derby", Role::HeadOfService);
-    let path = format!("/v1/councils/derby/cases?reference={reference}");
-    let cases = app.get(&path).token(&token).send().await.expect(200).json();
-    cases["items"][0]["id"].as_str().unwrap().to_owned()
+    id(&app.client("derby", Role::HeadOfService).find_case(reference).await)
 }
 
 on_both_servers!(
@@ -56,15 +40,8 @@ on_both_servers!(
     async fn a_case_can_be_read_as_of_any_moment(app: &TestApp) {
         import(app, texts(&[("2023.csv", &episodes(ROWS))])).await;
         let id = case(app, "7").await;
-        let token = app.token("derby", Role::HeadOfService);
-        let read = async |path: &str| {
-            app.get(&format!("/v1/councils/derby/cases/{id}/{path}"))
-                .token(&token)
-                .send()
-                .await
-                .expect(200)
-                .json()
-        };
+        let client = app.client("derby", Role::HeadOfService);
+        let read = async |path: &str| client.get(&format!("/cases/{id}/{path}")).ok().await;
         let history = read("history").await;
         let changes = history["items"].as_array().unwrap();
         assert_eq!(changes.len(), 4, "{history}");

@@ -32,7 +32,7 @@ async fn interrupted(database: &TestDatabase, body: &Value) -> String {
 async fn stop_in_the_middle(app: TestApp, location: &str) {
     let (token, mut found) = (app.token("derby", Role::HeadOfService), None);
     wait_closely(PATIENCE, async || {
-        let import = app.get(location).token(&token).send().await.expect(200).json();
+        let import = app.get(location).token(&token).ok().await;
         assert_eq!(
             import["result"],
             json!(null),
@@ -91,9 +91,9 @@ async fn an_import_that_ended_the_server_twice_is_not_started_again() {
     leave_behind(&database).await;
 
     let app = TestApp::on(database).await;
-    let token = app.token("derby", Role::HeadOfService);
+    let client = app.client("derby", Role::HeadOfService);
     let import = wait_until(PATIENCE, async || {
-        let import = app.get(&location).token(&token).send().await.expect(200).json();
+        let import = client.get(&location).ok().await;
         if import["status"] == "failed" {
             return Ok(import);
         }
@@ -121,7 +121,7 @@ async fn a_planned_stop_returns_the_import_to_the_queue() {
     for stop in 0..3 {
         let ask = async || {
             let request = server.ask(Role::HeadOfService, Method::GET, &path);
-            request.send().await.expect(200).json()
+            request.ok().await
         };
         wait_closely(PATIENCE, async || match ask().await["progress"]["childrenDone"].as_u64() {
             Some(1..) => Ok(()),

@@ -4,8 +4,8 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
+use crate::support::{Callers, Day};
 
 const COLUMNS: &str = "CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC,REASON_PLACE_CHANGE,HOME_POST,PL_POST,URN\r\n";
 const IN_CARE: &str =
@@ -16,21 +16,16 @@ const CAME_BACK: &str = "WENT,01/05/2023,S,C2,N1,U4,PR1,20/11/2025,E4A,,,,SC1\r\
 
 async fn import(day: &Day, rows: &str) -> Value {
     let file = json!({ "name": "episodes.csv", "content": format!("{COLUMNS}{rows}"), "collectionYear": "2025-26" });
-    let body = json!({ "kind": "ssda903", "files": [file] });
-    let sent = day.post(Role::IntegrationClient, "/imports", &body).await;
-    let import = day.follow(&sent.expect(202)).await;
-    assert_eq!(import["status"], "succeeded", "{import}");
-    import
+    day.by(Role::IntegrationClient).import_files([file]).await
 }
 
 async fn case(day: &Day, reference: &str) -> Value {
-    let path = format!("/cases?reference={reference}");
-    day.get(Role::HeadOfService, &path).await.expect(200).json()["items"][0].clone()
+    day.by(Role::HeadOfService).find_case(reference).await
 }
 
 /// The references of children with a finding.
 async fn drifting(day: &Day) -> Vec<String> {
-    let page = day.get(Role::HeadOfService, "/exceptions?limit=200").await.expect(200).json();
+    let page = day.get(Role::HeadOfService, "/exceptions?limit=200").ok().await;
     let items = page["items"].as_array().expect("exceptions");
     let mut names: Vec<String> =
         items.iter().filter_map(|item| item["reference"].as_str().map(str::to_owned)).collect();
@@ -41,7 +36,7 @@ async fn drifting(day: &Day) -> Vec<String> {
 async fn lines(day: &Day, import: &Value, rule: &str) -> Value {
     let id = import["id"].as_str().expect("an id");
     let path = format!("/imports/{id}/issues?rule={rule}");
-    day.get(Role::IntegrationClient, &path).await.expect(200).json()["items"].clone()
+    day.get(Role::IntegrationClient, &path).ok().await["items"].clone()
 }
 
 on_both_databases!(
@@ -74,12 +69,9 @@ on_both_databases!(
         let stayed = case(&day, "STAYED").await;
         let path = format!("/cases/{}", stayed["id"].as_str().expect("an id"));
         let closed = json!({ "reason": "Moved to another council." });
-        let etag = day.get(Role::HeadOfService, &path).await.expect(200).etag().to_owned();
-        let put = day
-            .app
-            .put(&day.path(&format!("{path}/closure")))
-            .token(&day.token(Role::HeadOfService));
-        put.if_match(&etag).json(&closed).send().await.expect(200);
+        let etag = day.by(Role::HeadOfService).version(&path).await;
+        let place = format!("{path}/closure");
+        day.put(Role::HeadOfService, &place, &closed).if_match(&etag).await.expect(200);
 
         let back = import(&day, CAME_BACK).await;
         assert_eq!(back["result"]["casesReopened"], 1, "{back}");
@@ -107,22 +99,18 @@ on_both_databases!(
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let first = import(&day, IN_CARE).await;
         let second = import(&day, WENT_HOME).await;
-        let page = day.get(Role::HeadOfService, "/imports?limit=1").await.expect(200).json();
+        let page = day.get(Role::HeadOfService, "/imports?limit=1").ok().await;
         assert_eq!(page["items"][0]["id"], second["id"], "{page}");
         assert_eq!(page["items"][0]["result"]["casesClosed"], 1);
         let cursor = page["nextCursor"].as_str().expect("there is more");
-        let rest = day
-            .get(Role::HeadOfService, &format!("/imports?limit=1&cursor={cursor}"))
-            .await
-            .expect(200)
-            .json();
+        let rest =
+            day.get(Role::HeadOfService, &format!("/imports?limit=1&cursor={cursor}")).ok().await;
         assert_eq!(
             (&rest["items"][0]["id"], &rest["nextCursor"]),
             (&first["id"], &Value::Null),
             "{rest}"
         );
-        let failed =
-            day.get(Role::HeadOfService, "/imports?status=failed").await.expect(200).json();
+        let failed = day.get(Role::HeadOfService, "/imports?status=failed").ok().await;
         assert_eq!(failed["items"], json!([]));
         day.get(Role::SocialWorker, "/imports").await.problem(403, "forbidden");
     }

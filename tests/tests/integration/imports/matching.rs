@@ -6,25 +6,15 @@ use serde_json::{Value, json};
 
 use crate::imports::{assert_adds_up, episodes, import, issues, texts};
 use crate::on_both_servers;
-use crate::support::TestApp;
+use crate::support::{TestApp, text};
 
 async fn open(app: &TestApp, reference: &str) -> Value {
-    let token = app.token("derby", Role::HeadOfService);
-    let case = json!({ "reference": reference });
-    app.post("/v1/councils/derby/cases")
-        .token(&token)
-        .json(&case)
-        .send()
-        .await
-        .expect(201)
-        .json()["id"]
-        .clone()
+    app.client("derby", Role::HeadOfService).case(reference).id().await.into()
 }
 
 async fn events(app: &TestApp, case: &Value) -> usize {
-    let token = app.token("derby", Role::HeadOfService);
-    let path = format!("/v1/councils/derby/cases/{}/care-events", case.as_str().unwrap());
-    app.get(&path).token(&token).send().await.expect(200).json()["items"].as_array().unwrap().len()
+    let path = format!("/cases/{}/care-events", text(case));
+    app.client("derby", Role::HeadOfService).get(&path).items().await.len()
 }
 
 on_both_servers!(

@@ -26,7 +26,7 @@ use permanence_core::CouncilCode;
 use serde_json::{Value, json};
 
 use crate::on_both_servers;
-use crate::support::{Answered, TestApp, wait_until};
+use crate::support::{Answered, TestApp, id};
 
 pub(crate) const IMPORTS: &str = "/v1/councils/derby/imports";
 
@@ -72,7 +72,7 @@ pub(crate) fn texts(files: &[(&str, &str)]) -> Vec<Value> {
 }
 
 pub(crate) async fn send(app: &TestApp, body: &Value) -> Answered {
-    app.post(IMPORTS).token(&app.token("derby", Role::IntegrationClient)).json(body).send().await
+    app.client("derby", Role::IntegrationClient).post("/imports", body).await
 }
 
 /// Sends files and waits until the import has finished.
@@ -83,35 +83,12 @@ pub(crate) async fn import(app: &TestApp, files: Vec<Value>) -> Value {
 }
 
 pub(crate) async fn finished(app: &TestApp, location: &str) -> Value {
-    finished_for(app, &app.token("derby", Role::HeadOfService), location).await
-}
-
-/// The import once it has succeeded or failed.
-pub(crate) async fn finished_for(app: &TestApp, token: &str, location: &str) -> Value {
-    // Longer than the minute after which the import of a stopped worker continues.
-    wait_until(300, async || {
-        let import = app.get(location).token(token).send().await.expect(200).json();
-        match import["status"].as_str() {
-            Some("succeeded" | "failed") => Ok(import),
-            _ => Err(format!("the import does not finish: {import}")),
-        }
-    })
-    .await
+    app.client("derby", Role::HeadOfService).finished(location).await
 }
 
 pub(crate) async fn issues(app: &TestApp, import: &Value, query: &str) -> Vec<Value> {
-    let token = app.token("derby", Role::HeadOfService);
-    let path = format!("{IMPORTS}/{}/issues?limit=200{query}", import["id"].as_str().unwrap());
-    let mut all = Vec::new();
-    let mut next = path.clone();
-    loop {
-        let page = app.get(&next).token(&token).send().await.expect(200).json();
-        all.extend(page["items"].as_array().unwrap().clone());
-        match page["nextCursor"].as_str() {
-            Some(cursor) => next = format!("{path}&cursor={cursor}"),
-            None => return all,
-        }
-    }
+    let path = format!("/imports/{}/issues?limit=200{query}", id(import));
+    app.client("derby", Role::HeadOfService).all(&path).await
 }
 
 /// Asserts that every row of every file was used or reported.
@@ -236,28 +213,15 @@ on_both_servers!(
             .map(|name| done["result"][name].as_u64().unwrap());
         assert_eq!(counts, [0, 0, 2, 0], "the withdrawn event is active again");
 
-        let token = app.token("derby", Role::HeadOfService);
-        let cases = app
-            .get("/v1/councils/derby/cases?reference=007")
-            .token(&token)
-            .send()
-            .await
-            .expect(200)
-            .json();
+        let client = app.client("derby", Role::HeadOfService);
+        let cases = client.get("/cases?reference=007").ok().await;
         assert_eq!(cases["items"][0]["source"], "ssda903", "a reference is text");
     }
 
     async fn an_import_does_not_overwrite_what_a_person_recorded(app: &TestApp) {
-        let token = app.token("derby", Role::HeadOfService);
+        let client = app.client("derby", Role::HeadOfService);
         let case = json!({ "reference": "7", "dateOfBirth": "2015-02-01" });
-        let case = app
-            .post("/v1/councils/derby/cases")
-            .token(&token)
-            .json(&case)
-            .send()
-            .await
-            .expect(201)
-            .json();
+        let case = client.post("/cases", &case).created().await;
         let header = "CHILD,SEX,DOB,ETHNIC\n7,F,02/01/2015,WBRI\n";
         let files = texts(&[
             ("header.csv", header),
@@ -270,7 +234,7 @@ on_both_servers!(
             (&case["id"], &json!("value_not_used"))
         );
         let path = format!("/v1/councils/derby/cases/{}", case["id"].as_str().unwrap());
-        let kept = app.get(&path).token(&token).send().await.expect(200).json();
+        let kept = client.get(&path).ok().await;
         assert_eq!((&kept["dateOfBirth"], &kept["sex"]), (&json!("2015-02-01"), &json!("female")));
     }
 
@@ -290,18 +254,17 @@ on_both_servers!(
             .collect();
         assert_eq!(lines, [(json!(2), json!("144")), (json!(3), json!("child_missing"))]);
         assert!(issues(app, &done, "&severity=notice").await.is_empty());
-        let token = app.token("derby", Role::HeadOfService);
-        let cases =
-            app.get("/v1/councils/derby/cases").token(&token).send().await.expect(200).json();
+        let client = app.client("derby", Role::HeadOfService);
+        let cases = client.get("/cases").ok().await;
         assert_eq!(cases["items"], json!([]));
     }
 
     async fn a_key_gives_the_first_answer_again(app: &TestApp) {
-        let token = app.token("derby", Role::IntegrationClient);
+        let client = app.client("derby", Role::IntegrationClient);
         let ask = async |content: &str| {
             let body =
                 json!({ "kind": "ssda903", "dryRun": true, "files": texts(&[("a.csv", content)]) });
-            app.post(IMPORTS).token(&token).key("k-1").json(&body).send().await
+            client.post(IMPORTS, &body).key("k-1").await
         };
         let first = ask("CHILD,DOLO_START\n").await.expect(202);
         let again = ask("CHILD,DOLO_START\n").await.expect(202);
@@ -336,8 +299,8 @@ on_both_servers!(
                 assert_eq!(faults[0].1, code);
             }
         }
-        let token = app.token("derby", Role::SocialWorker);
-        app.post(IMPORTS).token(&token).json(&json!({})).send().await.problem(403, "forbidden");
+        let client = app.client("derby", Role::SocialWorker);
+        client.post(IMPORTS, json!({})).await.problem(403, "forbidden");
         let unknown = format!("{IMPORTS}/01980f0e-8a70-7c55-9d36-1b1f5a8f0c11");
         app.get(&unknown)
             .token(&app.token("derby", Role::HeadOfService))

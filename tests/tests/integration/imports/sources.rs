@@ -4,9 +4,8 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::support::{Answered, wait_until};
+use crate::support::{Answered, Callers, Day};
 
 const EPISODES: &str = "CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC,REASON_PLACE_CHANGE,HOME_POST,PL_POST,URN\r\n\
     A1,01/05/2023,S,V2,N1,U6,PR1,,,,,,SC1\r\nA2,01/05/2023,S,V2,N1,U6,PR1,01/02/2025,E4A,,,,SC2\r\n";
@@ -18,11 +17,7 @@ async fn import(day: &Day, name: &str, content: &str) -> Value {
     if content.starts_with("CHILD,") {
         file["collectionYear"] = json!("2024-25");
     }
-    let body = json!({ "kind": "ssda903", "files": [file] });
-    let sent = day.post(Role::IntegrationClient, "/imports", &body).await;
-    let import = day.follow(&sent.expect(202)).await;
-    assert_eq!(import["status"], "succeeded", "{import}");
-    import
+    day.by(Role::IntegrationClient).import_files([file]).await
 }
 
 async fn list(day: &Day, drawn: &str, rows: &str) -> Value {
@@ -31,24 +26,11 @@ async fn list(day: &Day, drawn: &str, rows: &str) -> Value {
 }
 
 pub(crate) async fn undo(day: &Day, import: &Value) {
-    let path = format!("/imports/{}/undo", import["id"].as_str().expect("an id"));
-    let why = json!({ "reason": "The list of another team." });
-    let sent = day.post(Role::IntegrationClient, &path, &why).await.expect(202);
-    let token = day.token(Role::IntegrationClient);
-    let import = wait_until(60, async || {
-        let request = day.app.get(sent.header("location")).token(&token);
-        let import = request.send().await.expect(200).json();
-        let is_finished = import["undo"]["finishedAt"].is_string();
-        is_finished.then_some(import).ok_or_else(|| "the import is not undone".to_owned())
-    })
-    .await;
-    assert_eq!(import["undo"]["status"], "succeeded", "{import}");
+    day.by(Role::IntegrationClient).undo_import(import, "The list of another team.").await;
 }
 
 async fn case(day: &Day, reference: &str) -> Value {
-    let path = format!("/cases?reference={reference}");
-    let page = day.get(Role::HeadOfService, &path).await.expect(200).json();
-    page["items"][0].clone()
+    day.by(Role::HeadOfService).find_case(reference).await
 }
 
 async fn fact(day: &Day, reference: &str, name: &str) -> Answered {
@@ -76,11 +58,7 @@ on_both_databases!(
         assert_eq!(status["others"][0]["value"], "section_20", "{status}");
         assert_eq!(status["others"][0]["source"], "ssda903", "{status}");
         let id = case(&day, "A1").await["id"].as_str().expect("an id").to_owned();
-        let page = day
-            .get(Role::HeadOfService, &format!("/cases/{id}/facts?limit=200"))
-            .await
-            .expect(200)
-            .json();
+        let page = day.get(Role::HeadOfService, &format!("/cases/{id}/facts?limit=200")).ok().await;
         let names: Vec<&str> = page["items"]
             .as_array()
             .expect("facts")
@@ -97,10 +75,9 @@ on_both_databases!(
         let id = case(&day, "A1").await["id"].as_str().expect("an id").to_owned();
         let path = day.path(&format!("/cases/{id}/facts/becameLookedAfterOn"));
         let put = |etag: &str| {
-            let request = day.app.put(&path).token(&day.token(Role::HeadOfService));
-            request.if_match(etag).json(&json!({ "value": "2023-04-28" }))
+            day.put(Role::HeadOfService, &path, json!({ "value": "2023-04-28" })).if_match(etag)
         };
-        let said = put(listed.etag()).send().await.expect(200).json();
+        let said = put(listed.etag()).ok().await;
         assert_eq!((&said["value"], &said["source"]), (&json!("2023-04-28"), &json!("api")));
         assert_eq!(
             said["others"],
@@ -157,14 +134,11 @@ on_both_databases!(
         undo(&day, &first).await;
         assert_eq!(status().await, (json!("section_20"), json!("ssda903"), json!("2025-03-31")));
 
-        let chain = day.get(Role::Auditor, "/audit-chain").await.expect(200).json();
+        let chain = day.get(Role::Auditor, "/audit-chain").ok().await;
         assert_eq!(chain["intact"], true, "{chain}");
         let id = case(&day, "A1").await["id"].as_str().expect("an id").to_owned();
-        let history = day
-            .get(Role::HeadOfService, &format!("/cases/{id}/history?limit=200"))
-            .await
-            .expect(200)
-            .json();
+        let history =
+            day.get(Role::HeadOfService, &format!("/cases/{id}/history?limit=200")).ok().await;
         let of_lists = history["items"]
             .as_array()
             .expect("changes")
@@ -177,11 +151,8 @@ on_both_databases!(
             ["undoImport", "undoImport", "createImport", "createImport"],
             "{history}"
         );
-        let undone = day
-            .get(Role::HeadOfService, &format!("/cases/{id}/history?limit=1"))
-            .await
-            .expect(200)
-            .json();
+        let undone =
+            day.get(Role::HeadOfService, &format!("/cases/{id}/history?limit=1")).ok().await;
         assert_eq!(
             undone["items"][0]["differences"]
                 .as_array()
@@ -232,13 +203,10 @@ on_both_databases!(
         }
         let id = case(&day, "A1").await["id"].as_str().expect("an id").to_owned();
         let changes = async || {
-            let chain = day.get(Role::Auditor, "/audit-chain").await.expect(200).json();
+            let chain = day.get(Role::Auditor, "/audit-chain").ok().await;
             assert_eq!(chain["intact"], true, "{chain}");
-            let page = day
-                .get(Role::HeadOfService, &format!("/cases/{id}/history?limit=200"))
-                .await
-                .expect(200)
-                .json();
+            let page =
+                day.get(Role::HeadOfService, &format!("/cases/{id}/history?limit=200")).ok().await;
             page["items"].as_array().expect("changes").len()
         };
         let mut before = changes().await;
@@ -255,7 +223,7 @@ on_both_databases!(
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         list(&day, "2025-11-10", "A3,04/05/2017,01/05/2023,01/05/2023,C2,,,,01/05/2023,U4,PR1\r\n")
             .await;
-        let page = day.get(Role::HeadOfService, "/exceptions?limit=200").await.expect(200).json();
+        let page = day.get(Role::HeadOfService, "/exceptions?limit=200").ok().await;
         let items = page["items"].as_array().expect("exceptions");
         assert!(items.iter().any(|item| item["reference"] == "A3"), "{page}");
     }
@@ -271,11 +239,8 @@ on_both_databases!(
             "{first}"
         );
         let id = case(&day, "A1").await["id"].as_str().expect("an id").to_owned();
-        let events = day
-            .get(Role::HeadOfService, &format!("/cases/{id}/care-events?limit=200"))
-            .await
-            .expect(200)
-            .json();
+        let events =
+            day.get(Role::HeadOfService, &format!("/cases/{id}/care-events?limit=200")).ok().await;
         let of = |source: &str| {
             events["items"]
                 .as_array()

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::imports::{IMPORTS, episodes, import, send, texts};
 use crate::on_both_servers;
-use crate::support::{Answered, TestApp, wait_until};
+use crate::support::{Answered, TestApp};
 
 const IN_CARE: &str = "7,01/05/2023,S,C2,N1,U6,PR1,,\n8,01/05/2023,S,C2,N1,U6,PR1,,\n";
 const LEFT: &str = "7,01/05/2023,S,C2,N1,U6,PR1,20/11/2025,E4A\n9,01/06/2024,S,C2,N1,U6,PR1,,\n";
@@ -16,27 +16,18 @@ fn path(import: &Value) -> String {
 }
 
 async fn undo(app: &TestApp, import: &Value) -> Answered {
-    let token = app.token("derby", Role::IntegrationClient);
+    let client = app.client("derby", Role::IntegrationClient);
     let why = json!({ "reason": "The files of another council." });
-    app.post(&format!("{}/undo", path(import))).token(&token).json(&why).send().await
+    client.post(&format!("{}/undo", path(import)), &why).await
 }
 
 async fn undone(app: &TestApp, import: &Value) -> Value {
-    let location = undo(app, import).await.expect(202).header("location").to_owned();
-    let token = app.token("derby", Role::HeadOfService);
-    let import = wait_until(60, async || {
-        let import = app.get(&location).token(&token).send().await.expect(200).json();
-        let is_finished = import["undo"]["finishedAt"].is_string();
-        is_finished.then_some(import).ok_or_else(|| "the import is not undone".to_owned())
-    })
-    .await;
-    assert_eq!(import["undo"]["status"], "succeeded", "{import}");
-    import["undo"].clone()
+    let accepted = undo(app, import).await.expect(202);
+    app.client("derby", Role::HeadOfService).follow_undo(&accepted).await["undo"].take()
 }
 
 async fn read(app: &TestApp, path: &str) -> Value {
-    let token = app.token("derby", Role::HeadOfService);
-    app.get(&format!("/v1/councils/derby/{path}")).token(&token).send().await.expect(200).json()
+    app.client("derby", Role::HeadOfService).get(&format!("/{path}")).ok().await
 }
 
 async fn case(app: &TestApp, reference: &str) -> Value {
@@ -44,9 +35,8 @@ async fn case(app: &TestApp, reference: &str) -> Value {
 }
 
 async fn assert_intact(app: &TestApp) {
-    let token = app.token("derby", Role::Auditor);
-    let chain =
-        app.get("/v1/councils/derby/audit-chain").token(&token).send().await.expect(200).json();
+    let client = app.client("derby", Role::Auditor);
+    let chain = client.get("/audit-chain").ok().await;
     assert_eq!(chain["intact"], true, "{chain}");
 }
 
@@ -119,16 +109,13 @@ on_both_servers!(
         );
         undone(app, &second).await;
 
-        let token = app.token("derby", Role::HeadOfService);
+        let client = app.client("derby", Role::HeadOfService);
         let eight = case(app, "8").await;
         let address = format!("/v1/councils/derby/cases/{}", eight["id"].as_str().unwrap());
-        let etag = app.get(&address).token(&token).send().await.expect(200).etag().to_owned();
-        let named = app
-            .patch(&address)
-            .token(&token)
+        let etag = client.get(&address).await.expect(200).etag().to_owned();
+        let named = client
+            .patch(&address, json!({ "givenName": "Wren" }))
             .if_match(&etag)
-            .merge_patch(&json!({ "givenName": "Wren" }))
-            .send()
             .await
             .expect(200);
         let problem = undo(app, &first).await.problem(409, "conflict");
@@ -137,11 +124,9 @@ on_both_servers!(
         assert!(fault["message"].as_str().unwrap().contains("updateCase"), "{problem}");
         assert!(!problem.to_string().contains("Wren"));
         // After that change is reverted, the import can be undone.
-        app.patch(&address)
-            .token(&token)
+        client
+            .patch(&address, json!({ "givenName": null }))
             .if_match(named.etag())
-            .merge_patch(&json!({ "givenName": null }))
-            .send()
             .await
             .expect(200);
         undone(app, &first).await;
@@ -162,11 +147,9 @@ on_both_servers!(
             .send()
             .await
             .problem(403, "forbidden");
-        let token = app.token("derby", Role::IntegrationClient);
-        app.post(&format!("{}/undo", path(&trial)))
-            .token(&token)
-            .json(&json!({ "reason": "" }))
-            .send()
+        let client = app.client("derby", Role::IntegrationClient);
+        client
+            .post(&format!("{}/undo", path(&trial)), json!({ "reason": "" }))
             .await
             .problem(422, "invalid");
     }

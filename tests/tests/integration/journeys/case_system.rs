@@ -14,7 +14,7 @@ use super::provider::Provider;
 use crate::journeys::panel::the_return;
 use crate::program::faults::postgres_cluster::Cluster;
 use crate::support::receiver::{Delivered, Receiver};
-use crate::support::{Asked, Process, Random, wait_until};
+use crate::support::{Asked, Process, Random, id, wait_until};
 
 /// The papers that Derby requires for a match.
 const PAPERS: [&str; 4] = [
@@ -124,10 +124,6 @@ impl Story {
             }
         }
     }
-}
-
-fn id(value: &Value) -> String {
-    value["id"].as_str().unwrap_or_else(|| panic!("no id: {value}")).to_owned()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 1)]

@@ -1,15 +1,16 @@
 //! The agenda lists the items that will be heard, in their order. The items of a cancelled sitting are deferred.
 
 use permanence_api::auth::Role;
+use reqwest::Method;
 use serde_json::{Value, json};
 
-use super::{book, booking, case, id};
-use crate::journeys::panel::Day;
+use super::{book, booking, case};
 use crate::on_both_databases;
+use crate::support::{Callers, Day, id};
 
 async fn agenda(day: &Day, role: Role, sitting: &str) -> Value {
     let path = format!("/sittings/{sitting}/agenda");
-    day.get(role, &path).await.expect(200).json()
+    day.get(role, &path).ok().await
 }
 
 fn references(agenda: &Value) -> Vec<&str> {
@@ -74,7 +75,7 @@ on_both_databases!(
         assert_eq!(references(&own).len(), 3);
         let other =
             day.app.mint("somebody-else", &["derby"], &[Role::SocialWorker], &["south"], 3600);
-        let shown = day.app.get(&path).token(&other).send().await.expect(200).json();
+        let shown = day.app.get(&path).token(&other).ok().await;
         assert_eq!(shown["entries"], json!([]), "{shown}");
     }
 
@@ -85,17 +86,14 @@ on_both_databases!(
         let path = format!("/sittings/{sitting}");
         let read = day.get(Role::PanelAdministrator, &path).await.expect(200);
         let cancel = json!({ "status": "cancelled", "reason": "The building is closed." });
-        let patch = || day.app.patch(&day.path(&path)).token(&day.token(Role::PanelAdministrator));
+        let patch = || day.by(Role::PanelAdministrator).request(Method::PATCH, &path);
         let gone = patch().if_match(read.etag()).merge_patch(&cancel).send().await.expect(200);
         assert_eq!(gone.json()["status"], "cancelled");
         patch().if_match(gone.etag()).merge_patch(&cancel).send().await.problem(409, "conflict");
 
         for booking in &bookings {
-            let view = day
-                .get(Role::PanelAdministrator, &format!("/bookings/{booking}"))
-                .await
-                .expect(200)
-                .json();
+            let view =
+                day.get(Role::PanelAdministrator, &format!("/bookings/{booking}")).ok().await;
             assert_eq!(view["booking"]["status"], "deferred", "{view}");
             assert_eq!(view["booking"]["statusReason"], "sitting_cancelled");
         }

@@ -1,10 +1,11 @@
 //! Calendar programs follow sittings and due dates by an address that can be revoked, and learn no child's name.
 
 use permanence_api::auth::Role;
+use reqwest::Method;
 use serde_json::{Value, json};
 
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
+use crate::support::{Callers, Day};
 
 /// The lines of a calendar, with folded lines joined.
 async fn calendar(day: &Day, made: &Value) -> String {
@@ -33,11 +34,11 @@ on_both_databases!(
     async fn a_panel_calendar_has_its_sittings_and_deadlines(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let body = json!({ "heldOn": "2026-03-25", "location": "Room 2\rURL:none" });
-        let made = day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+        let made = day.post(Role::PanelAdministrator, "/sittings", &body).created().await;
         let sitting = &made["made"][0];
         let id = sitting["id"].as_str().expect("an id");
         let feed = json!({ "panel": sitting["panel"], "description": "On the wall." });
-        let feed = day.post(Role::PanelMember, "/calendar-feeds", &feed).await.expect(201).json();
+        let feed = day.post(Role::PanelMember, "/calendar-feeds", &feed).created().await;
         let before = calendar(&day, &feed).await;
         let held = entry(&before, &format!("UID:{id}@permanence"));
         assert!(line(&held, "DTSTART").contains("20260325"), "{held}");
@@ -46,16 +47,8 @@ on_both_databases!(
         assert!(before.matches("BEGIN:VEVENT").count() > 1, "the deadlines are missing: {before}");
 
         let path = format!("/sittings/{id}");
-        let patch = day
-            .app
-            .patch(&day.path(&path))
-            .token(&day.token(Role::PanelAdministrator))
-            .if_match("*");
-        patch
-            .merge_patch(&json!({ "status": "cancelled", "reason": "The chair is ill." }))
-            .send()
-            .await
-            .expect(200);
+        let body = json!({ "status": "cancelled", "reason": "The chair is ill." });
+        day.patch(Role::PanelAdministrator, &path, body).if_match("*").await.expect(200);
         let after = calendar(&day, &feed).await;
         let cancelled = entry(&after, &format!("UID:{id}@permanence"));
         assert_eq!(line(&cancelled, "STATUS"), "STATUS:CANCELLED");
@@ -66,8 +59,8 @@ on_both_databases!(
             feed["feed"]["id"].as_str().expect("an id")
         ));
         let ask = async || {
-            let post = day.app.post(&revoke).token(&day.token(Role::PanelMember));
-            post.if_match(feed["feed"]["etag"].as_str().expect("a version")).send().await
+            let request = day.by(Role::PanelMember).request(Method::POST, &revoke);
+            request.if_match(feed["feed"]["etag"].as_str().expect("a version")).await
         };
         assert!(ask().await.expect(200).json()["revokedAt"].is_string());
         day.app.get(feed["path"].as_str().expect("a path")).send().await.problem(404, "not_found");
@@ -89,40 +82,31 @@ on_both_databases!(
         before.post(head, "/people", &person).await.expect(201);
         let sitting =
             json!({ "heldOn": "2026-03-24", "startTime": "13:00", "reason": "An extra one." });
-        let sitting = before.post(head, "/sittings", &sitting).await.expect(201).json()["made"][0]
-            ["id"]
-            .clone();
+        let sitting =
+            before.post(head, "/sittings", &sitting).created().await["made"][0]["id"].clone();
         let case = json!({ "reference": "CH-77", "dateOfBirth": "2017-05-04", "socialWorker": "test-social_worker" });
-        let case = before.post(head, "/cases", &case).await.expect(201).json();
+        let case = before.post(head, "/cases", &case).created().await;
         let case = case["id"].as_str().expect("an id");
         let booking = json!({ "caseId": case, "sittingId": sitting, "requestType": "permanent_fostering_match", "requestedBy": "social_worker" });
-        let booking = before.post(head, "/bookings", &booking).await.expect(201).json();
+        let booking = before.post(head, "/bookings", &booking).created().await;
         drop(before);
 
         let day = Day::at(database, "bradford", "2026-03-24T15:00:00Z").await;
         let patch = async |path: String, body: Value| {
-            let patch = day.app.patch(&day.path(&path)).token(&day.token(head)).if_match("*");
-            patch.merge_patch(&body).send().await.expect(200);
+            day.patch(head, &path, &body).if_match("*").await.expect(200);
         };
         let present = ["head_of_service", "through_care_service_manager", "iro_manager"]
             .map(|role| json!({ "role": role, "capacity": "member" }));
-        let attend = day
-            .app
-            .put(&day.path(&format!("/sittings/{}/attendance", sitting.as_str().expect("an id"))))
-            .token(&day.token(head));
-        attend
-            .if_match("*")
-            .json(&json!({ "chair": "head_of_service", "present": present }))
-            .send()
-            .await
-            .expect(200);
+        let path = format!("/sittings/{}/attendance", sitting.as_str().expect("an id"));
+        let body = json!({ "chair": "head_of_service", "present": present });
+        day.put(head, &path, body).if_match("*").await.expect(200);
         let decision = json!({ "outcome": "approved", "rationale": "It meets the child's needs.", "consensus": "reached",
             "actions": [{ "action": "tell_the_child", "dueOn": "2026-04-01" }] });
         let item = format!("/bookings/{}", booking["booking"]["id"].as_str().expect("an id"));
         day.change(Role::PanelChair, &item, &format!("{item}/decision"), &decision)
             .await
             .expect(201);
-        let tasks = day.get(head, "/tasks?limit=200").await.expect(200).json();
+        let tasks = day.get(head, "/tasks?limit=200").ok().await;
         let task = tasks["items"]
             .as_array()
             .expect("tasks")
@@ -130,19 +114,15 @@ on_both_databases!(
             .find(|task| task["followUp"]["code"] == "tell_the_child");
         let task = task.and_then(|task| task["followUp"]["id"].as_str()).expect("the action");
         patch(format!("/follow-ups/{task}"), json!({ "assigneeRef": "test-social_worker" })).await;
-        let feed =
-            day.post(Role::SocialWorker, "/calendar-feeds", &json!({})).await.expect(201).json();
+        let feed = day.post(Role::SocialWorker, "/calendar-feeds", json!({})).created().await;
         let named = entry(&calendar(&day, &feed).await, task);
 
         patch(format!("/cases/{case}"), json!({ "socialWorker": "another" })).await;
         let after = calendar(&day, &feed).await;
         assert!(!after.contains(task) && !after.contains(&line(&named, "SUMMARY")), "{after}");
         assert_eq!(line(&entry(&after, "Due: see your tasks"), "DTSTART"), line(&named, "DTSTART"));
-        let log = day
-            .get(Role::Auditor, &format!("/audit-events?limit=200&caseId={case}"))
-            .await
-            .expect(200)
-            .json();
+        let log =
+            day.get(Role::Auditor, &format!("/audit-events?limit=200&caseId={case}")).ok().await;
         let reads = log["items"]
             .as_array()
             .expect("events")
@@ -158,25 +138,22 @@ on_both_databases!(
         day.post(Role::PanelAdministrator, "/people", &person).await.expect(201);
         let case = json!({ "reference": "CH-77", "givenName": "Wren", "familyName": "Finch", "dateOfBirth": "2017-05-04",
             "socialWorker": "test-social_worker", "team": "north" });
-        let case = day.post(Role::HeadOfService, "/cases", &case).await.expect(201).json();
+        let case = day.post(Role::HeadOfService, "/cases", &case).created().await;
         let made = day
-            .post(Role::PanelAdministrator, "/sittings", &json!({ "heldOn": "2026-03-25" }))
-            .await
-            .expect(201)
-            .json();
+            .post(Role::PanelAdministrator, "/sittings", json!({ "heldOn": "2026-03-25" }))
+            .created()
+            .await;
         let booking = json!({ "caseId": case["id"], "sittingId": made["made"][0]["id"],
             "requestType": "permanent_fostering_match", "requestedBy": "social_worker" });
-        let booking =
-            day.post(Role::PanelAdministrator, "/bookings", &booking).await.expect(201).json();
-        let feed =
-            day.post(Role::SocialWorker, "/calendar-feeds", &json!({})).await.expect(201).json();
+        let booking = day.post(Role::PanelAdministrator, "/bookings", &booking).created().await;
+        let feed = day.post(Role::SocialWorker, "/calendar-feeds", json!({})).created().await;
         let mine = calendar(&day, &feed).await;
         let slot = entry(&mine, booking["booking"]["id"].as_str().expect("an id"));
         assert!(line(&slot, "DTSTART").contains("20260325"), "{slot}");
         for text in ["CH-77", "Wren", "Finch", "2017", case["id"].as_str().expect("an id")] {
             assert!(!mine.contains(text), "{text} is in the calendar: {mine}");
         }
-        let people = day.get(Role::PanelAdministrator, "/people").await.expect(200).json();
+        let people = day.get(Role::PanelAdministrator, "/people").ok().await;
         let other = json!({ "personId": people["items"][0]["id"] });
         let refused = day.post(Role::PanelMember, "/calendar-feeds", &other).await;
         assert_eq!(

@@ -3,10 +3,10 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{booking, case, id};
-use crate::journeys::panel::{Day, operations};
+use super::{booking, case};
+use crate::journeys::panel::operations;
 use crate::on_both_databases;
-use crate::support::Answered;
+use crate::support::{Answered, Callers, Day, id};
 
 const COUNCILS: [(&str, &str, &str); 5] = [
     ("bradford", "permanence_panel", "permanent_fostering_match"),
@@ -32,24 +32,19 @@ on_both_databases!(
             let mut sittings = Vec::new();
             for held_on in ["2026-04-14", "2026-04-21"] {
                 let body = json!({ "panel": panel, "heldOn": held_on });
-                let made =
-                    day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+                let made = day.post(Role::PanelAdministrator, "/sittings", &body).created().await;
                 sittings.push(id(&made["made"][0]));
             }
             let case = case(&day, "CH-1").await;
             let path = format!("/cases/{case}");
             let events = format!("{path}/care-events");
             let item = booking(&case, &sittings[0], request_type);
-            let made =
-                day.post(Role::PanelAdministrator, "/bookings", &item).await.expect(201).json();
+            let made = day.post(Role::PanelAdministrator, "/bookings", &item).created().await;
             let item = format!("/bookings/{}", id(&made["booking"]));
             let closure = json!({ "closedOn": "2026-02-20", "reason": "Adopted." });
             let etag = day.get(Role::HeadOfService, &path).await.etag().to_owned();
-            let put = day
-                .app
-                .put(&day.path(&format!("{path}/closure")))
-                .token(&day.token(Role::HeadOfService));
-            put.if_match(&etag).json(&closure).send().await.expect(200);
+            let place = format!("{path}/closure");
+            day.put(Role::HeadOfService, &place, &closure).if_match(&etag).await.expect(200);
 
             let again = booking(&case, &sittings[1], request_type);
             refused(&day.post(Role::PanelAdministrator, "/bookings", &again).await, "");
@@ -60,21 +55,21 @@ on_both_databases!(
                 "",
             );
             refused(
-                &day.post(Role::SocialWorker, &events, &episode("2026-02-21")).await,
+                &day.post(Role::SocialWorker, &events, episode("2026-02-21")).await,
                 "/startedOn",
             );
             refused(
-                &day.post(Role::PanelAdministrator, &format!("{path}/tracker-entries"), &json!({}))
+                &day.post(Role::PanelAdministrator, &format!("{path}/tracker-entries"), json!({}))
                     .await,
                 "",
             );
             // Its past can be corrected, and what was booked before can be settled.
-            day.post(Role::SocialWorker, &events, &episode("2026-02-20")).await.expect(201);
+            day.post(Role::SocialWorker, &events, episode("2026-02-20")).await.expect(201);
             let why = json!({ "reason": "The child was adopted." });
             day.change(Role::PanelAdministrator, &item, &format!("{item}/withdrawal"), &why)
                 .await
                 .expect(200);
-            let page = day.get(Role::HeadOfService, "/exceptions").await.expect(200).json();
+            let page = day.get(Role::HeadOfService, "/exceptions").ok().await;
             assert_eq!(page["items"], json!([]), "{page}");
 
             let why = json!({ "reason": "The adoption order was refused." });
@@ -87,7 +82,7 @@ on_both_databases!(
             );
             day.change(Role::SocialWorker, &path, &reopening, &why).await.problem(409, "conflict");
             day.post(Role::PanelAdministrator, "/bookings", &again).await.expect(201);
-            day.post(Role::SocialWorker, &events, &episode("2026-02-21")).await.expect(201);
+            day.post(Role::SocialWorker, &events, episode("2026-02-21")).await.expect(201);
 
             let done = operations(&day, &case).await;
             assert!(

@@ -4,11 +4,11 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{MATCH_PAPERS, attend, book, booking, case, id, submit};
+use super::{MATCH_PAPERS, attend, book, booking, case, submit};
 use crate::databases::TestDatabase;
-use crate::journeys::panel::{Day, follow_ups, refused};
+use crate::journeys::panel::{follow_ups, refused};
 use crate::on_both_databases;
-use crate::support::Answered;
+use crate::support::{Answered, Callers, Day, id};
 
 /// A match that the panel approved on 25 March, at 16:00 on that day.
 async fn decided(database: &TestDatabase) -> (Day, Value) {
@@ -37,8 +37,8 @@ async fn act(
     version: u32,
     body: &Value,
 ) -> Answered {
-    let asked = day.app.ask(method, &day.path(path)).token(&day.token(Role::PanelAdministrator));
-    asked.if_match(&format!("\"v{version}\"")).json(body).send().await
+    let request = day.by(Role::PanelAdministrator).request(method, path);
+    request.if_match(&format!("\"v{version}\"")).json(body).await
 }
 
 on_both_databases!(

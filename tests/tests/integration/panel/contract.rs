@@ -4,12 +4,12 @@ use permanence_api::auth::Role;
 use permanence_api::plugins::{LoadSettings, PoolLimits, load};
 use serde_json::{Value, json};
 
-use super::{attend, book, booking, case, id, submit};
+use super::{attend, book, booking, case, submit};
 use crate::databases::TestDatabase;
 use crate::host::workshop::{c_plugin_with, settings};
-use crate::journeys::panel::{Day, refused};
+use crate::journeys::panel::refused;
 use crate::on_both_databases;
-use crate::support::{Answered, TestApp};
+use crate::support::{Answered, Callers, Day, TestApp, id};
 
 const MATCH: &str = "permanent_fostering_match";
 const THREE: [&str; 3] = ["head_of_service", "through_care_service_manager", "iro_manager"];
@@ -43,7 +43,7 @@ impl Hearing {
         let app = TestApp::with(database.clone(), councils, "2026-03-24T15:00:00Z", &[]).await;
         let day = Day { app, council: "anytown" };
         let made = day
-            .post(Role::PanelAdministrator, "/sittings", &json!({ "heldOn": "2026-03-24" }))
+            .post(Role::PanelAdministrator, "/sittings", json!({ "heldOn": "2026-03-24" }))
             .await;
         let sitting = id(&made.expect(201).json()["made"][0]);
         let body = booking(&case(&day, "CH-1").await, &sitting, MATCH);
@@ -67,7 +67,7 @@ impl Hearing {
     }
 
     async fn read(&self) -> Value {
-        self.day.get(Role::PanelAdministrator, &self.path).await.expect(200).json()
+        self.day.get(Role::PanelAdministrator, &self.path).ok().await
     }
 }
 
@@ -128,12 +128,8 @@ on_both_databases!(
         hearing.decide("approved").await.expect(201);
 
         assert_eq!(hearing.attended_by(&THREE[..2]).await, "not_quorate");
-        let actions = hearing
-            .day
-            .get(Role::PanelChair, "/actions?code=confirm_decision")
-            .await
-            .expect(200)
-            .json();
+        let actions =
+            hearing.day.get(Role::PanelChair, "/actions?code=confirm_decision").ok().await;
         assert_eq!(actions["items"][0]["clauses"], json!(["ANY-RULE-02"]), "{actions}");
     }
 

@@ -5,11 +5,11 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::urgent::{TODAY, anytown, ratify, waiting};
-use super::{MATCH_PAPERS, book, booking, case, id, submit};
+use super::{MATCH_PAPERS, book, booking, case, submit};
 use crate::databases::TestDatabase;
-use crate::journeys::panel::{Day, follow_ups, refused};
+use crate::journeys::panel::{follow_ups, refused};
 use crate::on_both_databases;
-use crate::support::Answered;
+use crate::support::{Answered, Callers, Day, id};
 
 /// A match that Derby's panel approved on 25 March, on the next day.
 async fn decided(database: &TestDatabase) -> (Day, Value) {
@@ -28,7 +28,7 @@ async fn decided(database: &TestDatabase) -> (Day, Value) {
 
 async fn status_of(day: &Day, made: &Value) -> (Value, Value) {
     let path = format!("/bookings/{}", made["bookingId"].as_str().expect("a booking"));
-    let view = day.get(Role::PanelChair, &path).await.expect(200).json();
+    let view = day.get(Role::PanelChair, &path).ok().await;
     (view["booking"]["status"].clone(), view["booking"]["decisionId"].clone())
 }
 
@@ -42,11 +42,9 @@ on_both_databases!(
     async fn a_withdrawn_decision_leaves_its_booking_to_be_decided_again(database: &TestDatabase) {
         let (day, made) = decided(database).await;
         let action = follow_ups(&made, "action")[0].clone();
-        let done = day
-            .app
-            .post(&day.path(&format!("/actions/{}/completion", id(&action))))
-            .token(&day.token(Role::PanelAdministrator));
-        done.if_match("\"v1\"").json(&json!({})).send().await.expect(200);
+        let place = format!("/actions/{}/completion", id(&action));
+        let body = json!({});
+        day.post(Role::PanelAdministrator, &place, body).if_match("\"v1\"").await.expect(200);
 
         let reason = json!({ "reason": "It was recorded on the wrong child." });
         let gone = change(&day, &made, "withdrawal", &reason).await.expect(200).json();
@@ -70,8 +68,7 @@ on_both_databases!(
         assert!(!known.contains("panelDecisions"), "a withdrawn decision states no fact: {known}");
 
         let list = async |query: &str| {
-            let page =
-                day.get(Role::PanelChair, &format!("/decisions{query}")).await.expect(200).json();
+            let page = day.get(Role::PanelChair, &format!("/decisions{query}")).ok().await;
             page["items"].as_array().expect("items").len()
         };
         assert_eq!((list("").await, list("?status=withdrawn").await), (0, 1));
@@ -86,7 +83,7 @@ on_both_databases!(
         assert_eq!((list("").await, list("?status=withdrawn&status=in_force").await), (1, 2));
 
         let path = format!("/cases/{}/history?limit=200", made["caseId"].as_str().expect("a case"));
-        let history = day.get(Role::HeadOfService, &path).await.expect(200).json();
+        let history = day.get(Role::HeadOfService, &path).ok().await;
         let why = history["items"]
             .as_array()
             .expect("changes")
@@ -111,11 +108,7 @@ on_both_databases!(
         assert_eq!((&new["corrects"], &new["outcome"]), (&made["id"], &json!("deferred")));
         assert!(follow_ups(&new, "action").iter().all(|one| one["status"] == "open"), "{new}");
         assert_eq!(status_of(&day, &made).await, (json!("decided"), new["id"].clone()));
-        let old = day
-            .get(Role::PanelChair, &format!("/decisions/{}", id(&made)))
-            .await
-            .expect(200)
-            .json();
+        let old = day.get(Role::PanelChair, &format!("/decisions/{}", id(&made))).ok().await;
         assert_eq!(old["withdrawal"]["correctedBy"], new["id"]);
         change(&day, &made, "correction", &body).await.problem(409, "conflict");
     }
@@ -128,8 +121,7 @@ on_both_databases!(
         let outside = json!({ "id": urgent });
         change(&day, &outside, "withdrawal", &reason).await.problem(409, "conflict");
         change(&day, &made, "withdrawal", &reason).await.expect(200);
-        let view =
-            day.get(Role::PanelChair, &format!("/decisions/{urgent}")).await.expect(200).json();
+        let view = day.get(Role::PanelChair, &format!("/decisions/{urgent}")).ok().await;
         assert_eq!(view["ratification"]["status"], "awaited", "{view}");
         assert_eq!(view["ratification"]["ratifiedOn"], Value::Null);
         let action = follow_ups(&view, "action")
@@ -143,8 +135,8 @@ on_both_databases!(
         let (day, made) = decided(database).await;
         let letter = follow_ups(&made, "action")[0].clone();
         let act = async |path: String, version: u32, body: &Value| {
-            let asked = day.app.post(&day.path(&path)).token(&day.token(Role::PanelAdministrator));
-            asked.if_match(&format!("\"v{version}\"")).json(body).send().await
+            let request = day.post(Role::PanelAdministrator, &path, body);
+            request.if_match(&format!("\"v{version}\"")).await
         };
         let reopen = format!("/follow-ups/{}/reopening", id(&letter));
         let reason = json!({ "reason": "It was another child's." });

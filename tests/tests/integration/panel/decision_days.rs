@@ -3,9 +3,10 @@
 use permanence_api::auth::Role;
 use serde_json::json;
 
-use super::{MATCH_PAPERS, book, booking, case, id, submit};
-use crate::journeys::panel::{Day, refused};
+use super::{MATCH_PAPERS, book, booking, case, submit};
+use crate::journeys::panel::refused;
 use crate::on_both_databases;
+use crate::support::{Callers, Day, id};
 
 on_both_databases!(
     async fn a_decision_is_not_dated_before_its_sitting(database: &TestDatabase) {
@@ -31,7 +32,7 @@ on_both_databases!(
             );
         }
         let sitting = format!("/sittings/{}", sittings[0].1);
-        let shown = before.get(Role::PanelChair, &sitting).await.expect(200).json();
+        let shown = before.get(Role::PanelChair, &sitting).ok().await;
         assert_eq!(shown["sitting"]["status"], "scheduled");
         drop(before);
 
@@ -43,7 +44,7 @@ on_both_databases!(
         }
         body["decidedOn"] = "2026-03-25".into();
         later.change(Role::PanelChair, &path, &decide, &body).await.expect(201);
-        let shown = later.get(Role::PanelChair, &sitting).await.expect(200).json();
+        let shown = later.get(Role::PanelChair, &sitting).ok().await;
         assert_eq!(shown["sitting"]["status"], "held");
     }
 
@@ -54,8 +55,7 @@ on_both_databases!(
             "decidedBy": "head_of_childrens_social_care", "outcome": "supported",
             "rationale": "The child has lived there for two years."
         });
-        let made =
-            day.post(Role::HeadOfService, "/urgent-decisions", &body).await.expect(201).json();
+        let made = day.post(Role::HeadOfService, "/urgent-decisions", &body).created().await;
         assert_eq!((&made["outcome"], &made["kind"]), (&json!("supported"), &json!("urgent")));
         body["decidedBy"] = "team_manager".into();
         let wrong = day.post(Role::HeadOfService, "/urgent-decisions", &body).await;
@@ -75,7 +75,7 @@ on_both_databases!(
         let day = Day::at(database, "somerset", "2026-03-26T16:00:00Z").await;
         let made =
             json!({ "heldOn": "2026-03-26", "startTime": "14:00", "reason": "An extra one." });
-        let made = day.post(Role::PanelAdministrator, "/sittings", &made).await.expect(201).json();
+        let made = day.post(Role::PanelAdministrator, "/sittings", &made).created().await;
         let sitting = id(&made["made"][0]);
         for (reference, timescale) in [("CH-1", "Before the summer."), ("CH-2", "2026-06-30")] {
             let body = booking(&case(&day, reference).await, &sitting, "placement_move");

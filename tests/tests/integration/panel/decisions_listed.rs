@@ -4,9 +4,9 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::urgent::{TODAY, anytown, ratify, urgent, waiting};
-use super::{attend, case, id, reads};
-use crate::journeys::panel::Day;
+use super::{attend, case, reads};
 use crate::on_both_databases;
+use crate::support::{Callers, Day, id};
 
 /// The ids of the items on a page.
 fn ids(page: &Value) -> Vec<String> {
@@ -16,7 +16,7 @@ fn ids(page: &Value) -> Vec<String> {
 /// The ids that the chair gets from a list.
 async fn listed(day: &Day, query: &str) -> Vec<String> {
     let path = format!("/decisions?{query}");
-    ids(&day.get(Role::PanelChair, &path).await.expect(200).json())
+    ids(&day.get(Role::PanelChair, &path).ok().await)
 }
 
 /// Records decisions outside panel on these days, in this order, each on a separate case.
@@ -37,23 +37,22 @@ on_both_databases!(
         let day = anytown(database, TODAY).await;
         let (outside, item) = waiting(&day).await;
         let path = format!("/bookings/{item}");
-        let booked = day.get(Role::PanelChair, &path).await.expect(200).json()["booking"].clone();
+        let booked = day.get(Role::PanelChair, &path).ok().await["booking"].clone();
         assert_eq!((&booked["decisionId"], &booked["status"]), (&Value::Null, &json!("listed")));
 
         let made = ratify(&day, &outside, &item, "ratified").await.expect(201).json();
         let decision = made["id"].as_str().expect("an id");
-        let booked = day.get(Role::PanelChair, &path).await.expect(200).json()["booking"].clone();
+        let booked = day.get(Role::PanelChair, &path).ok().await["booking"].clone();
         assert_eq!(
             (&booked["decisionId"], &booked["status"]),
             (&json!(decision), &json!("decided"))
         );
-        let list = day.get(Role::PanelChair, "/bookings").await.expect(200).json();
+        let list = day.get(Role::PanelChair, "/bookings").ok().await;
         assert_eq!(list["items"][0]["decisionId"], decision, "{list}");
         let agenda = format!("/sittings/{}/agenda", booked["sittingId"].as_str().expect("an id"));
-        let agenda = day.get(Role::PanelChair, &agenda).await.expect(200).json();
+        let agenda = day.get(Role::PanelChair, &agenda).ok().await;
         assert_eq!(agenda["entries"][0]["decisionId"], decision, "{agenda}");
-        let read =
-            day.get(Role::PanelChair, &format!("/decisions/{decision}")).await.expect(200).json();
+        let read = day.get(Role::PanelChair, &format!("/decisions/{decision}")).ok().await;
         assert_eq!(read["bookingId"], item.as_str());
     }
 
@@ -66,7 +65,7 @@ on_both_databases!(
         let (later, earlier, outside, of_panel) =
             (later.as_str(), earlier.as_str(), outside.as_str(), of_panel.as_str());
 
-        let page = day.get(Role::PanelChair, "/decisions").await.expect(200).json();
+        let page = day.get(Role::PanelChair, "/decisions").ok().await;
         assert_eq!(ids(&page), [earlier, later, outside, of_panel], "{page}");
         assert_eq!(ids(&page), listed(&day, "sort=decidedOn").await);
         assert_eq!(listed(&day, "sort=-decidedOn").await, [of_panel, outside, later, earlier]);
@@ -136,8 +135,7 @@ on_both_databases!(
             (token("a-manager", Role::TeamManager, "south"), false),
             (token("a-member", Role::PanelMember, "north"), false),
         ] {
-            let page =
-                day.app.get(&day.path("/decisions")).token(&token).send().await.expect(200).json();
+            let page = day.app.get(&day.path("/decisions")).token(&token).ok().await;
             assert_eq!(ids(&page).len(), usize::from(sees), "{page}");
             let one = day.path(&format!("/decisions/{}", made[0].1));
             let read = day.app.get(&one).token(&token).send().await;
@@ -151,12 +149,8 @@ on_both_databases!(
     async fn panel_members_see_the_decisions_on_items_of_their_sittings(database: &TestDatabase) {
         let day = anytown(database, TODAY).await;
         let (outside, item) = waiting(&day).await;
-        let booked = day
-            .get(Role::PanelChair, &format!("/bookings/{item}"))
-            .await
-            .expect(200)
-            .json()["booking"]
-            .clone();
+        let booked =
+            day.get(Role::PanelChair, &format!("/bookings/{item}")).ok().await["booking"].clone();
         let other = case(&day, "CH-2").await;
         let body = urgent(&other, "placement_move", "noted");
         day.post(Role::HeadOfService, "/urgent-decisions", &body).await.expect(201);

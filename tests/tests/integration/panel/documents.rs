@@ -3,18 +3,18 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{MATCH_PAPERS, attend, book, booking, id, submit};
+use super::{MATCH_PAPERS, attend, book, booking, submit};
 use crate::databases::TestDatabase;
-use crate::journeys::panel::{Day, follow_ups};
+use crate::journeys::panel::follow_ups;
 use crate::on_both_databases;
-use crate::support::Answered;
+use crate::support::{Answered, Callers, Day, id};
 
 /// A name that would be markup, a formula or a placeholder if it were not text.
 const NAME: &str = "<b>Wren</b> {{ 7 * 7 }} & *Finch*";
 
 /// A page in this media type.
 async fn page(day: &Day, role: Role, path: &str, media_type: &str) -> Answered {
-    day.app.get(&day.path(path)).token(&day.token(role)).header("accept", media_type).send().await
+    day.get(role, path).header("accept", media_type).await
 }
 
 /// A case that Derby's panel decided on 25 March, at 16:00 on that day: the sitting and the decision.
@@ -23,7 +23,7 @@ async fn decided(database: &TestDatabase) -> (Day, String, Value) {
     let sittings = before.make_sittings("2026-03-01", "2026-03-31").await;
     let sitting = sittings[0].1.clone();
     let child = json!({ "reference": "CH-1", "givenName": NAME, "socialWorker": "test-social_worker", "team": "north" });
-    let child = id(&before.post(Role::HeadOfService, "/cases", &child).await.expect(201).json());
+    let child = id(&before.post(Role::HeadOfService, "/cases", &child).created().await);
     let item = id(&book(&before, &booking(&child, &sitting, "permanent_fostering_match")).await);
     submit(&before, &item, &MATCH_PAPERS).await;
     drop(before);
@@ -57,11 +57,7 @@ on_both_databases!(
         let pdf = page(&day, Role::PanelChair, &path, "application/pdf").await.expect(200);
         assert!(pdf.text.starts_with("%PDF-") && pdf.header("content-type") == "application/pdf");
         page(&day, Role::PanelChair, &path, "text/csv").await.problem(406, "not_acceptable");
-        let agenda = day
-            .get(Role::PanelChair, &format!("/sittings/{sitting}/agenda"))
-            .await
-            .expect(200)
-            .json();
+        let agenda = day.get(Role::PanelChair, &format!("/sittings/{sitting}/agenda")).ok().await;
         assert_eq!(
             agenda["entries"][0]["presenters"],
             json!([{ "role": "social_worker", "name": null }])
@@ -89,17 +85,16 @@ on_both_databases!(
         let (code, path) =
             (letter["code"].as_str().expect("a code"), format!("/letters/{}", id(&letter)));
         let template = format!("/letter-templates/{code}");
-        let known = day.get(Role::PanelChair, &template).await.expect(200).json();
+        let known = day.get(Role::PanelChair, &template).ok().await;
         assert_eq!(known["own"], false);
-        let listed = day.get(Role::PanelChair, "/letter-templates").await.expect(200).json();
+        let listed = day.get(Role::PanelChair, "/letter-templates").ok().await;
         assert_eq!(
             listed["items"],
             json!([known]),
             "a council finds the codes before it has saved a template"
         );
         let put = async |text: &str, etag: Option<&str>| {
-            let put = day.app.put(&day.path(&template)).token(&day.token(Role::PanelAdministrator));
-            let put = put.json(&json!({ "text": text }));
+            let put = day.put(Role::PanelAdministrator, &template, json!({ "text": text }));
             match etag {
                 Some(etag) => put.if_match(etag).send().await,
                 None => put.send().await,
@@ -115,13 +110,7 @@ on_both_databases!(
         let draft = json!({ "facts": { "childName": "Wren", "addresseeNames": ["Ash"], "decisionDate": "2026-03-25", "outcome": "approved",
             "rationale": "It fits.", "panelChairName": "Rowan Ashdown" } });
         let act = async |verb: reqwest::Method, path: &str, etag: &str, body: &Value| {
-            day.app
-                .ask(verb, &day.path(path))
-                .token(&day.token(Role::PanelAdministrator))
-                .if_match(etag)
-                .json(body)
-                .send()
-                .await
+            day.by(Role::PanelAdministrator).request(verb, path).if_match(etag).json(body).await
         };
         act(reqwest::Method::PUT, &format!("{path}/draft"), "\"v1\"", &draft).await.expect(200);
         let sent = json!({ "sentTo": ["social_worker"] });
@@ -151,8 +140,7 @@ on_both_databases!(
     async fn minutes_are_drafted_approved_sent_and_corrected(database: &TestDatabase) {
         let (day, sitting, made) = decided(database).await;
         let drafts = format!("/sittings/{sitting}/minutes");
-        let draft =
-            day.post(Role::PanelAdministrator, &drafts, &json!({})).await.expect(201).json();
+        let draft = day.post(Role::PanelAdministrator, &drafts, json!({})).created().await;
         assert_eq!(
             (&draft["minutes"]["status"], &draft["entries"][0]["decision"]["outcome"]),
             (&json!("draft"), &json!("approved"))
@@ -161,18 +149,12 @@ on_both_databases!(
             draft["entries"][0]["decision"]["actions"].to_string().contains("tell_the_child"),
             "{draft}"
         );
-        day.post(Role::PanelAdministrator, &drafts, &json!({})).await.problem(409, "conflict");
+        day.post(Role::PanelAdministrator, &drafts, json!({})).await.problem(409, "conflict");
 
         let path = format!("/minutes/{}", id(&draft["minutes"]));
         let patch = async |role, body: &Value| {
             let etag = day.get(role, &path).await.expect(200).etag().to_owned();
-            day.app
-                .patch(&day.path(&path))
-                .token(&day.token(role))
-                .if_match(&etag)
-                .merge_patch(body)
-                .send()
-                .await
+            day.patch(role, &path, body).if_match(&etag).await
         };
         let item = &draft["entries"][0]["bookingId"];
         let said = json!({ "opening": "The last minutes were agreed.", "refresh": true,
@@ -190,7 +172,7 @@ on_both_databases!(
             (&view["entries"][0]["privileged"], &view["opening"]),
             (&secret["entries"][0]["privileged"], &said["opening"])
         );
-        let seen = day.get(Role::PanelAdministrator, &path).await.expect(200).json();
+        let seen = day.get(Role::PanelAdministrator, &path).ok().await;
         assert_eq!(seen["entries"][0]["privileged"], Value::Null);
 
         let act = async |role, what: &str, body: &Value| {
@@ -211,11 +193,7 @@ on_both_databases!(
             .problem(409, "conflict");
         // The records that Derby's policy requires for the decision follow.
         act(Role::PanelAdministrator, "distribution", &sending).await.expect(200);
-        let decision = day
-            .get(Role::PanelChair, &format!("/decisions/{}", id(&made)))
-            .await
-            .expect(200)
-            .json();
+        let decision = day.get(Role::PanelChair, &format!("/decisions/{}", id(&made))).ok().await;
         let minutes =
             follow_ups(&decision, "record").into_iter().find(|one| one["code"] == "minutes");
         assert_eq!(minutes.expect("minutes")["details"]["approvedByChairOn"], "2026-03-25");
@@ -255,17 +233,17 @@ on_both_databases!(
                 .starts_with("%PDF-")
         );
 
-        let wrong = day.post(Role::PanelAdministrator, &drafts, &json!({})).await;
+        let wrong = day.post(Role::PanelAdministrator, &drafts, json!({})).await;
         assert_eq!(wrong.faults(), [("/reason".to_owned(), "required".to_owned())]);
         let why = json!({ "reason": "A name was spelt wrong." });
-        let second = day.post(Role::PanelAdministrator, &drafts, &why).await.expect(201).json();
+        let second = day.post(Role::PanelAdministrator, &drafts, &why).created().await;
         assert_eq!(
             (&second["minutes"]["revision"], &second["opening"]),
             (&json!(2), &said["opening"])
         );
         let at = format!("/minutes/{}", id(&second["minutes"]));
         day.change(Role::PanelChair, &at, &format!("{at}/approval"), &json!({})).await.expect(200);
-        let all = day.get(Role::PanelChair, &drafts).await.expect(200).json();
+        let all = day.get(Role::PanelChair, &drafts).ok().await;
         let states: Vec<&Value> =
             all["items"].as_array().expect("revisions").iter().map(|one| &one["status"]).collect();
         assert_eq!(states, ["superseded", "approved"]);

@@ -4,10 +4,11 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{MATCH_PAPERS, attend, book, booking, case, id, submit};
+use super::{MATCH_PAPERS, attend, book, booking, case, submit};
 use crate::databases::TestDatabase;
-use crate::journeys::panel::{Day, refused, run_jobs};
+use crate::journeys::panel::{refused, run_jobs};
 use crate::on_both_databases;
+use crate::support::{Callers, Day, id};
 
 /// For each council a panel, the day of a sitting, and a type of request that it hears.
 const SITTINGS: [(&str, &str, &str, &str); 5] = [
@@ -56,8 +57,7 @@ on_both_databases!(
         for (council, panel, held_on, request_type) in SITTINGS {
             let day = Day::at(database, council, "2026-03-02T09:30:00Z").await;
             let body = json!({ "panel": panel, "heldOn": held_on, "startTime": "14:00", "reason": "An extra one." });
-            let made =
-                day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+            let made = day.post(Role::PanelAdministrator, "/sittings", &body).created().await;
             let sitting = id(&made["made"][0]);
             let child = case(&day, "CH-1").await;
             let item = id(&book(&day, &booking(&child, &sitting, request_type)).await);
@@ -78,24 +78,15 @@ on_both_databases!(
         let (sitting, item) = booked(database).await;
         let day = Day::at(database, "derby", "2026-03-02T10:00:00Z").await;
         let notices = async || {
-            let page =
-                day.get(Role::PanelAdministrator, "/notices?status=open").await.expect(200).json();
+            let page = day.get(Role::PanelAdministrator, "/notices?status=open").ok().await;
             page["items"].as_array().expect("notices").len()
         };
         // Asked twice, because the answer is kept until something changes.
         assert_eq!((notices().await, notices().await), (0, 0));
         let path = format!("/sittings/{sitting}");
-        let etag = day.get(Role::PanelAdministrator, &path).await.expect(200).etag().to_owned();
-        let patch = day
-            .app
-            .patch(&day.path(&path))
-            .token(&day.token(Role::PanelAdministrator))
-            .if_match(&etag);
-        patch
-            .merge_patch(&json!({ "heldOn": "2026-03-11", "reason": "The room is taken." }))
-            .send()
-            .await
-            .expect(200);
+        let etag = day.by(Role::PanelAdministrator).version(&path).await;
+        let body = json!({ "heldOn": "2026-03-11", "reason": "The room is taken." });
+        day.patch(Role::PanelAdministrator, &path, body).if_match(&etag).await.expect(200);
         assert_eq!(notices().await, 1, "the reminder is due two weeks before the panel");
         let item = format!("/bookings/{item}");
         let reason = json!({ "reason": "The plan has changed." });
@@ -109,8 +100,7 @@ on_both_databases!(
         let (sitting, item) = booked(database).await;
         let path = format!("/bookings/{item}");
         let due = Day::at(database, "derby", "2026-03-18T20:00:00Z").await;
-        let page =
-            due.get(Role::PanelAdministrator, "/bookings?status=listed").await.expect(200).json();
+        let page = due.get(Role::PanelAdministrator, "/bookings?status=listed").ok().await;
         assert_eq!(
             page["items"].as_array().map(Vec::len),
             Some(1),
@@ -122,7 +112,7 @@ on_both_databases!(
         let agenda =
             past.get(Role::PanelAdministrator, &format!("/sittings/{sitting}/agenda")).await;
         assert_eq!(agenda.expect(200).json()["entries"], json!([]));
-        let view = past.get(Role::PanelAdministrator, &path).await.expect(200).json();
+        let view = past.get(Role::PanelAdministrator, &path).ok().await;
         assert_eq!(view["booking"]["status"], "removed_from_list", "{view}");
         assert_eq!(view["booking"]["statusReason"], "papers_missing");
         // Its slot is free for another case, whose papers are there.
@@ -151,7 +141,7 @@ on_both_databases!(
         let (_, item) = booked(database).await;
         let path = format!("/bookings/{item}");
         let late = Day::at(database, "derby", "2026-03-20T09:00:00Z").await;
-        let view = late.get(Role::PanelAdministrator, &path).await.expect(200).json();
+        let view = late.get(Role::PanelAdministrator, &path).ok().await;
         assert_eq!(view["booking"]["status"], "removed_from_list");
         let mut last = Value::Null;
         for document in MATCH_PAPERS {
@@ -190,7 +180,7 @@ on_both_databases!(
         drop(day);
         run_jobs(database, "derby", "2026-03-24T07:00:00Z", "2026-03-24").await;
         let eve = Day::at(database, "derby", "2026-03-24T09:00:00Z").await;
-        let view = eve.get(Role::PanelAdministrator, &path).await.expect(200).json();
+        let view = eve.get(Role::PanelAdministrator, &path).ok().await;
         assert_eq!(view["booking"]["status"], "listed", "{view}");
     }
 
@@ -231,8 +221,7 @@ on_both_databases!(
         for (council, panel, held_on, request_type) in SITTINGS {
             let day = Day::at(database, council, &format!("{held_on}T15:00:00Z")).await;
             let body = json!({ "panel": panel, "heldOn": held_on, "startTime": "14:00", "reason": "An extra one." });
-            let made =
-                day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+            let made = day.post(Role::PanelAdministrator, "/sittings", &body).created().await;
             let sitting = id(&made["made"][0]);
             let there =
                 json!({ "present": [{ "role": "social_worker", "capacity": "presenter" }] });
@@ -264,11 +253,7 @@ on_both_databases!(
         submit(&day, &item, &MATCH_PAPERS).await;
         drop(day);
         let panel = Day::at(database, "derby", "2026-03-25T09:00:00Z").await;
-        let view = panel
-            .get(Role::PanelAdministrator, &format!("/bookings/{item}"))
-            .await
-            .expect(200)
-            .json();
+        let view = panel.get(Role::PanelAdministrator, &format!("/bookings/{item}")).ok().await;
         assert_eq!(view["booking"]["status"], "listed", "{view}");
     }
 );

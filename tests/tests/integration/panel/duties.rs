@@ -3,13 +3,14 @@
 use permanence_api::auth::Role;
 
 use super::case;
-use crate::journeys::panel::{Day, run_jobs};
+use crate::journeys::panel::run_jobs;
 use crate::on_both_databases;
+use crate::support::{Callers, Day};
 
 /// The due dates of the weekly checks of admissions.
 async fn due(day: &Day) -> Vec<String> {
     let path = "/actions?code=check_weekly_admissions&limit=200";
-    let page = day.get(Role::PanelAdministrator, path).await.expect(200).json();
+    let page = day.get(Role::PanelAdministrator, path).ok().await;
     let actions = page["items"].as_array().expect("actions").iter();
     actions.map(|action| action["dueOn"].as_str().expect("a date").to_owned()).collect()
 }

@@ -10,10 +10,9 @@ use permanence_core::CouncilCode;
 use serde_json::json;
 use uuid::Uuid;
 
-use super::{book, booking, id};
-use crate::journeys::panel::Day;
+use super::{book, booking};
 use crate::on_both_databases;
-use crate::support::councils;
+use crate::support::{Callers, Day, councils, id};
 
 /// Returns of two years: one child is in both. The other is missing from the second, although no end was recorded.
 const FILES: [(&str, &str); 3] = [
@@ -35,10 +34,7 @@ async fn import(day: &Day) {
         .iter()
         .map(|(name, content)| json!({ "name": name, "content": content, "collectionYear": &name[..7] }))
         .collect();
-    let body = json!({ "kind": "ssda903", "files": files });
-    let sent = day.post(Role::IntegrationClient, "/imports", &body).await;
-    let import = day.follow(&sent.expect(202)).await;
-    assert_eq!(import["status"], "succeeded", "{import}");
+    day.by(Role::IntegrationClient).import_files(files).await;
 }
 
 on_both_databases!(
@@ -52,11 +48,8 @@ on_both_databases!(
         let policy = councils.get("derby").unwrap().policy().on(as_of).unwrap();
         let store = database.store().await;
         for (reference, is_in_the_later_return) in [("STAYED", true), ("LOST", false)] {
-            let page = day
-                .get(Role::HeadOfService, &format!("/cases?reference={reference}"))
-                .await
-                .expect(200)
-                .json();
+            let page =
+                day.get(Role::HeadOfService, &format!("/cases?reference={reference}")).ok().await;
             let case = id(&page["items"][0]);
             let booked =
                 book(&day, &booking(&case, &sittings[0].1, "permanent_fostering_match")).await;

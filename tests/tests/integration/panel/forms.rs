@@ -4,7 +4,7 @@
 use permanence_api::auth::Role;
 use serde_json::json;
 
-use crate::http::anytown::{anytown, at, codes, get, history, open, post, token};
+use crate::http::anytown::{anytown, at, codes, history, open, user};
 use crate::on_both_databases;
 use crate::support::Spec;
 
@@ -12,18 +12,17 @@ on_both_databases!(
     async fn a_form_is_submitted_completed_and_read_back(database: &TestDatabase) {
         let app = anytown(database).await;
         let (spec, case) = (Spec::of_this_build(), open(&app, "CH-1").await);
-        let token = token(&app, "sw-1", Role::SocialWorker);
-        let forms = get(&app, &token, "/forms?about=case").await.expect(200).json();
+        let caller = user(&app, "sw-1", Role::SocialWorker);
+        let forms = caller.get("/forms?about=case").ok().await;
         assert_eq!(forms["items"][0]["code"], "agency_report");
-        let form = get(&app, &token, "/forms/agency_report").await.expect(200);
+        let form = caller.get("/forms/agency_report").await.expect(200);
         assert_eq!(form.json()["schema"]["required"], json!(["childName"]));
         assert_eq!(form.json()["clauses"], json!(["ANY-FORM-01", "ANY-FORM-03"]));
-        get(&app, &token, "/forms/no_such_form").await.problem(404, "not_found");
+        caller.get("/forms/no_such_form").await.problem(404, "not_found");
 
         let (submit, read) = (spec.operation("submitForm"), spec.operation("getFormSubmission"));
         let body = submit.body_example().expect("an example");
-        let made =
-            post(&app, &token, &format!("/cases/{case}/form-submissions"), &body).await.expect(201);
+        let made = caller.post(&format!("/cases/{case}/form-submissions"), &body).await.expect(201);
         let answer = made.json();
         assert_eq!(spec.faults(&submit, 201, &answer), Vec::<String>::new());
         assert_eq!(answer["submission"]["content"], body["content"]);
@@ -37,23 +36,16 @@ on_both_databases!(
         assert_eq!(answer["check"]["results"], json!({ "complete": false }));
 
         let place = made.header("location").to_owned();
-        let stored = app.get(&place).token(&token).send().await.expect(200);
+        let stored = caller.get(&place).await.expect(200);
         assert_eq!(stored.json(), answer);
         assert_eq!(spec.faults(&read, 200, &stored.json()), Vec::<String>::new());
-        let patch = |tag: &str, body| {
-            app.patch(&place).token(&token).if_match(tag).merge_patch(&body).send()
-        };
+        let patch = |tag: &str, body| caller.patch(&place, &body).if_match(tag).send();
         let change = json!({ "content": { "carersViews": "They agree.", "seenOn": "2026-02-01" } });
         let changed = patch(stored.etag(), change.clone()).await.expect(200).json();
         assert_eq!(codes(&changed["check"]["findings"]), Vec::<&str>::new());
         assert_eq!(changed["check"]["results"], json!({ "complete": true }));
         patch(stored.etag(), change.clone()).await.problem(412, "version_conflict");
-        app.patch(&place)
-            .token(&token)
-            .merge_patch(&change)
-            .send()
-            .await
-            .problem(428, "precondition_required");
+        caller.patch(&place, &change).await.problem(428, "precondition_required");
         let cleared = patch(
             "\"v2\"",
             spec.operation("updateFormSubmission").body_example().expect("an example"),
@@ -78,26 +70,22 @@ on_both_databases!(
     async fn facts_of_the_case_do_not_fill_in_a_form(database: &TestDatabase) {
         let app = anytown(database).await;
         let case = open(&app, "CH-1").await;
-        let token = token(&app, "case-system", Role::IntegrationClient);
-        let fact = app.put(&at(&format!("/cases/{case}/facts/carersViews"))).token(&token);
-        fact.json(&json!({ "value": "They agreed in May." })).send().await.expect(200);
+        let caller = user(&app, "case-system", Role::IntegrationClient);
+        let change = json!({ "value": "They agreed in May." });
+        caller.put(&format!("/cases/{case}/facts/carersViews"), change).await.expect(200);
         let body = json!({ "form": "agency_report", "content": { "childName": "Wren Finch" } });
-        let made = post(&app, &token, &format!("/cases/{case}/form-submissions"), &body)
-            .await
-            .expect(201)
-            .json();
+        let made = caller.post(&format!("/cases/{case}/form-submissions"), &body).created().await;
         assert_eq!(codes(&made["check"]["findings"]), ["carers_views_missing"]);
     }
 
     async fn every_invalid_member_is_reported_without_its_value(database: &TestDatabase) {
         let app = anytown(database).await;
         let case = open(&app, "CH-1").await;
-        let token = token(&app, "sw-1", Role::SocialWorker);
+        let caller = user(&app, "sw-1", Role::SocialWorker);
         let place = format!("/cases/{case}/form-submissions");
         let content = json!({ "carersViews": 7, "seenOn": "Zaphod", "present": [{ "role": "Zaphod" }, {}], "colour": "Zaphod" });
         let refused =
-            post(&app, &token, &place, &json!({ "form": "agency_report", "content": content }))
-                .await;
+            caller.post(&place, json!({ "form": "agency_report", "content": content })).await;
         refused.problem(422, "invalid");
         let mut faults = refused.faults();
         faults.sort();
@@ -121,30 +109,30 @@ on_both_databases!(
                 "not_found",
             ),
         ] {
-            let refused = post(&app, &token, &place, &body).await;
+            let refused = caller.post(&place, &body).await;
             assert_eq!(
                 (refused.status, refused.faults()),
                 (422, vec![(pointer.to_owned(), code.to_owned())]),
                 "{body}"
             );
         }
-        let listed = get(&app, &token, &place).await.expect(200).json();
+        let listed = caller.get(&place).ok().await;
         assert_eq!(listed["items"], json!([]));
     }
 
     async fn a_form_is_submitted_once_per_key(database: &TestDatabase) {
         let app = anytown(database).await;
         let case = open(&app, "CH-1").await;
-        let token = token(&app, "sw-1", Role::SocialWorker);
+        let caller = user(&app, "sw-1", Role::SocialWorker);
         let place = at(&format!("/cases/{case}/form-submissions"));
         let send = |name: &str| {
             let body = json!({ "form": "agency_report", "content": { "childName": name } });
-            app.post(&place).token(&token).key("form-1").json(&body).send()
+            caller.post(&place, &body).key("form-1").send()
         };
         let first = send("Wren").await.expect(201).json();
         assert_eq!(send("Wren").await.expect(201).json()["submission"], first["submission"]);
         send("Robin").await.problem(422, "key_reused");
-        let listed = app.get(&place).token(&token).send().await.expect(200).json();
+        let listed = caller.get(&place).ok().await;
         assert_eq!(listed["items"], json!([first["submission"]]));
     }
 
@@ -152,20 +140,17 @@ on_both_databases!(
         let app = anytown(database).await;
         let case = open(&app, "CH-1").await;
         let (own, stranger) = (
-            token(&app, "sw-1", Role::SocialWorker),
-            app.mint("sw-2", &["anytown"], &[Role::SocialWorker], &[], 3600),
+            user(&app, "sw-1", Role::SocialWorker),
+            app.user("anytown", "sw-2", Role::SocialWorker, &[]),
         );
         let place = format!("/cases/{case}/form-submissions");
         let body = json!({ "form": "agency_report", "content": { "childName": "Wren" } });
-        let made = post(&app, &own, &place, &body).await.expect(201);
-        get(&app, &stranger, &place).await.problem(404, "not_found");
-        post(&app, &stranger, &place, &body).await.problem(404, "not_found");
-        app.get(made.header("location")).token(&stranger).send().await.problem(404, "not_found");
-        let change = app
-            .patch(made.header("location"))
-            .token(&stranger)
-            .if_match("*")
-            .merge_patch(&json!({ "content": {} }));
+        let made = own.post(&place, &body).await.expect(201);
+        stranger.get(&place).await.problem(404, "not_found");
+        stranger.post(&place, &body).await.problem(404, "not_found");
+        stranger.get(made.header("location")).await.problem(404, "not_found");
+        let change =
+            stranger.patch(made.header("location"), json!({ "content": {} })).if_match("*");
         change.send().await.problem(404, "not_found");
     }
 
@@ -175,20 +160,19 @@ on_both_databases!(
         let app = anytown(database).await;
         let spec = Spec::of_this_build();
         let (own, other) =
-            (token(&app, "sw-1", Role::SocialWorker), token(&app, "sw-2", Role::SocialWorker));
-        let all = token(&app, "iro-1", Role::IndependentReviewingOfficer);
+            (user(&app, "sw-1", Role::SocialWorker), user(&app, "sw-2", Role::SocialWorker));
+        let all = user(&app, "iro-1", Role::IndependentReviewingOfficer);
         let body = spec.operation("submitCouncilForm").body_example().expect("an example");
-        let made = post(&app, &own, "/form-submissions", &body).await.expect(201);
+        let made = own.post("/form-submissions", &body).await.expect(201);
         assert_eq!(made.json()["submission"]["caseId"], json!(null));
-        for (token, seen) in [(&own, 1), (&other, 0), (&all, 1)] {
-            let listed =
-                get(&app, token, "/form-submissions?form=panel_report").await.expect(200).json();
+        for (caller, seen) in [(&own, 1), (&other, 0), (&all, 1)] {
+            let listed = caller.get("/form-submissions?form=panel_report").ok().await;
             assert_eq!(listed["items"].as_array().map(Vec::len), Some(seen));
-            let read = app.get(made.header("location")).token(token).send().await;
+            let read = caller.get(made.header("location")).await;
             assert_eq!(read.status, if seen == 1 { 200 } else { 404 });
         }
         let wrong = json!({ "form": "agency_report", "content": { "childName": "Wren" } });
-        let refused = post(&app, &own, "/form-submissions", &wrong).await;
+        let refused = own.post("/form-submissions", &wrong).await;
         assert_eq!(refused.faults(), [("/form".to_owned(), "wrong_subject".to_owned())]);
     }
 );

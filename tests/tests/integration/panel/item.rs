@@ -3,11 +3,11 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{MATCH_PAPERS, attend, book, booking, case, id, submit};
+use super::{MATCH_PAPERS, attend, book, booking, case, submit};
 use crate::databases::TestDatabase;
-use crate::journeys::panel::{Day, follow_ups, refused};
+use crate::journeys::panel::{follow_ups, refused};
 use crate::on_both_databases;
-use crate::support::Answered;
+use crate::support::{Answered, Callers, Day, id};
 
 const MATCH: &str = "permanent_fostering_match";
 
@@ -15,7 +15,7 @@ const MATCH: &str = "permanent_fostering_match";
 async fn on_the_day(database: &TestDatabase, references: &[&str]) -> (Day, String, Vec<String>) {
     let before = Day::at(database, "bradford", "2026-03-02T09:30:00Z").await;
     let body = json!({ "heldOn": "2026-03-24", "startTime": "13:00", "reason": "An extra one." });
-    let made = before.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+    let made = before.post(Role::PanelAdministrator, "/sittings", &body).created().await;
     let sitting = id(&made["made"][0]);
     let mut items = Vec::new();
     for reference in references {
@@ -68,11 +68,9 @@ on_both_databases!(
             .await
             .etag()
             .to_owned();
-        let put = day
-            .app
-            .put(&day.path(&format!("/sittings/{sitting}/attendance")))
-            .token(&day.token(Role::PanelAdministrator));
-        let wrong = put.if_match(&etag).json(&elsewhere).send().await;
+        let path = format!("/sittings/{sitting}/attendance");
+        let request = day.put(Role::PanelAdministrator, &path, &elsewhere);
+        let wrong = request.if_match(&etag).await;
         assert_eq!(
             wrong.faults(),
             [("/present/0/interests/0/bookingId".to_owned(), "not_found".to_owned())]
@@ -97,13 +95,10 @@ on_both_databases!(
         )
         .await;
         let path = format!("/decisions/{}", id(&made));
-        let seen = async || day.get(Role::PanelChair, &path).await.expect(200).json();
+        let seen = async || day.get(Role::PanelChair, &path).ok().await;
         let open = async || {
-            let page = day
-                .get(Role::PanelChair, "/actions?code=confirm_decision&status=open")
-                .await
-                .expect(200)
-                .json();
+            let page =
+                day.get(Role::PanelChair, "/actions?code=confirm_decision&status=open").ok().await;
             page["items"].as_array().expect("actions").clone()
         };
         assert_eq!(seen().await["quorum"], "not_quorate");
@@ -116,7 +111,7 @@ on_both_databases!(
         );
         let history =
             format!("/cases/{}/history?limit=200", made["caseId"].as_str().expect("a case"));
-        let history = day.get(Role::HeadOfService, &history).await.expect(200).json();
+        let history = day.get(Role::HeadOfService, &history).ok().await;
         let why = |kind: &str| {
             let changes = history["items"].as_array().expect("changes");
             changes.iter().find(|one| one["subjectKind"] == kind).expect("a change")["why"].clone()
@@ -148,11 +143,8 @@ on_both_databases!(
             (&json!("2026-03-24"), &body["heard"])
         );
         let next = json!({ "heldOn": "2026-03-31", "startTime": "13:00" });
-        let next = id(&day
-            .post(Role::PanelAdministrator, "/sittings", &next)
-            .await
-            .expect(201)
-            .json()["made"][0]);
+        let next =
+            id(&day.post(Role::PanelAdministrator, "/sittings", &next).created().await["made"][0]);
         let to = json!({ "sittingId": next, "reason": "To go on with it." });
         let view = day
             .change(Role::PanelAdministrator, &path, &format!("{path}/relocation"), &to)
@@ -174,9 +166,8 @@ on_both_databases!(
         let sitting = json!({ "heldOn": "2026-03-25", "startTime": "13:00", "endTime": "13:30", "slotMinutes": 30 });
         let sitting = id(&before
             .post(Role::PanelAdministrator, "/sittings", &sitting)
-            .await
-            .expect(201)
-            .json()["made"][0]);
+            .created()
+            .await["made"][0]);
         let first = book(&before, &booking(&case(&before, "CH-1").await, &sitting, MATCH)).await;
         let mut body = booking(&case(&before, "CH-2").await, &sitting, MATCH);
         before.post(Role::PanelAdministrator, "/bookings", &body).await.problem(409, "conflict");
@@ -184,11 +175,8 @@ on_both_databases!(
         let second = book(&before, &body).await;
         assert_eq!(second["slotStartTime"], first["slotStartTime"]);
         assert!(second["itemId"].is_string(), "{second}");
-        let first = before
-            .get(Role::PanelAdministrator, &format!("/bookings/{}", id(&first)))
-            .await
-            .expect(200)
-            .json();
+        let first =
+            before.get(Role::PanelAdministrator, &format!("/bookings/{}", id(&first))).ok().await;
         assert_eq!(first["booking"]["itemId"], second["itemId"]);
         for item in [id(&first["booking"]), id(&second)] {
             submit(&before, &item, &MATCH_PAPERS).await;
@@ -199,11 +187,7 @@ on_both_databases!(
         let item = id(&first["booking"]);
         let made = decide(&day, Role::PanelChair, &item, json!({ "forSiblings": true })).await;
         let made = made.expect(201).json();
-        let all = day
-            .get(Role::PanelChair, &format!("/decisions?sittingId={sitting}"))
-            .await
-            .expect(200)
-            .json();
+        let all = day.get(Role::PanelChair, &format!("/decisions?sittingId={sitting}")).ok().await;
         let all = all["items"].as_array().expect("decisions").clone();
         assert_eq!(all.len(), 2, "{all:?}");
         let references: Vec<&Value> = all.iter().map(|one| &one["child"]["reference"]).collect();
@@ -225,7 +209,7 @@ on_both_databases!(
     async fn a_decision_for_siblings_passes_over_a_restricted_one(database: &TestDatabase) {
         let before = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let sitting = before
-            .post(Role::PanelAdministrator, "/sittings", &json!({ "heldOn": "2026-03-25" }))
+            .post(Role::PanelAdministrator, "/sittings", json!({ "heldOn": "2026-03-25" }))
             .await;
         let sitting = id(&sitting.expect(201).json()["made"][0]);
         let open =
@@ -237,22 +221,14 @@ on_both_databases!(
         for item in [&open, &hidden] {
             submit(&before, item, &MATCH_PAPERS).await;
         }
-        let restrict = before
-            .app
-            .put(&before.path(&format!("/cases/{child}/restriction")))
-            .token(&before.token(Role::HeadOfService));
-        restrict
-            .if_match("*")
-            .json(&json!({ "restricted": true, "reason": "A colleague's niece." }))
-            .send()
-            .await
-            .expect(200);
+        let path = format!("/cases/{child}/restriction");
+        let body = json!({ "restricted": true, "reason": "A colleague's niece." });
+        before.put(Role::HeadOfService, &path, body).if_match("*").await.expect(200);
         drop(before);
 
         let day = Day::at(database, "derby", "2026-03-25T15:00:00Z").await;
         decide(&day, Role::PanelChair, &open, json!({ "forSiblings": true })).await.expect(201);
-        let sibling =
-            day.get(Role::SocialWorker, &format!("/bookings/{hidden}")).await.expect(200).json();
+        let sibling = day.get(Role::SocialWorker, &format!("/bookings/{hidden}")).ok().await;
         assert_eq!(sibling["booking"]["status"], "listed");
     }
 
@@ -287,7 +263,7 @@ on_both_databases!(
         day.change(Role::PanelAdministrator, &item, &recommend, &named)
             .await
             .problem(409, "conflict");
-        let view = day.get(Role::PanelChair, &item).await.expect(200).json();
+        let view = day.get(Role::PanelChair, &item).ok().await;
         assert_eq!(
             (&view["booking"]["status"], &view["booking"]["decisionId"]),
             (&json!("listed"), &Value::Null)
@@ -314,8 +290,7 @@ on_both_databases!(
         assert_eq!(made["operations"], json!([]), "an administrator cannot withdraw it: {made}");
 
         let list = async |query: &str| {
-            let page =
-                day.get(Role::PanelChair, &format!("/decisions{query}")).await.expect(200).json();
+            let page = day.get(Role::PanelChair, &format!("/decisions{query}")).ok().await;
             page["items"].as_array().expect("items").iter().map(id).collect::<Vec<_>>()
         };
         assert_eq!(list("").await, [id(&made)]);
@@ -352,7 +327,7 @@ on_both_databases!(
             .await
             .expect(201)
             .json();
-        let view = day.post(Role::PanelAdministrator, "/bookings", &body).await.expect(201).json();
+        let view = day.post(Role::PanelAdministrator, "/bookings", &body).created().await;
         assert_eq!(
             (&view["papersComplete"], &view["booking"]["continuesId"]),
             (&json!(true), &json!(item)),
@@ -379,16 +354,14 @@ on_both_databases!(
         }
         submit(&day, &items[0], &["child_chronology"]).await;
         let read = async |item: &str| {
-            day.get(Role::PanelAdministrator, &format!("/bookings/{item}")).await.expect(200).json()
+            day.get(Role::PanelAdministrator, &format!("/bookings/{item}")).ok().await
         };
         let paper = read(&items[0]).await["papers"][0].clone();
         let body = json!({ "reason": "It is about another child.", "rightBookingId": items[1] });
         let withdraw = async |body: &Value| {
-            let post = day
-                .app
-                .post(&day.path(&format!("/papers/{}/withdrawal", id(&paper))))
-                .token(&day.token(Role::PanelAdministrator));
-            post.if_match(paper["etag"].as_str().expect("a version")).json(body).send().await
+            let path = format!("/papers/{}/withdrawal", id(&paper));
+            let request = day.post(Role::PanelAdministrator, &path, body);
+            request.if_match(paper["etag"].as_str().expect("a version")).await
         };
         let view = withdraw(&body).await.expect(200).json();
         assert_eq!(view["papers"], json!([]), "{view}");

@@ -3,9 +3,10 @@
 use permanence_api::auth::Role;
 use serde_json::json;
 
-use super::{attend, book, booking, case, id, reads};
-use crate::journeys::panel::{Day, codes};
+use super::{attend, book, booking, case, reads};
+use crate::journeys::panel::codes;
 use crate::on_both_databases;
+use crate::support::{Callers, Day, id};
 
 const SECRET: &str = "Privileged: the threshold is not met.";
 
@@ -55,7 +56,7 @@ on_both_databases!(
         let day = Day::at(database, "bradford", "2026-03-02T09:30:00Z").await;
         let (case, path) = discharge(&day).await;
         let place = format!("{path}/legal-advice");
-        let none = day.get(Role::LegalAdviser, &place).await.expect(200).json();
+        let none = day.get(Role::LegalAdviser, &place).ok().await;
         assert_eq!((&none["items"], &none["nextCursor"]), (&json!([]), &json!(null)));
         let first = json!({
             "givenBy": "local_authority_lawyer", "kind": "advice_remote", "advice": SECRET, "givenOn": "2026-02-27",
@@ -65,7 +66,7 @@ on_both_databases!(
         let second = json!({ "givenBy": "local_authority_lawyer", "kind": "advice_at_meeting" });
         day.post(Role::LegalAdviser, &place, &second).await.expect(201);
 
-        let page = day.get(Role::HeadOfService, &place).await.expect(200).json();
+        let page = day.get(Role::HeadOfService, &place).ok().await;
         let shown = &page["items"][0];
         for (name, said) in first.as_object().expect("members") {
             assert_eq!(shown[name], *said, "{name}: {page}");
@@ -80,13 +81,12 @@ on_both_databases!(
         );
         assert_eq!(page["items"].as_array().map(Vec::len), Some(2));
 
-        let half =
-            day.get(Role::LegalAdviser, &format!("{place}?limit=1")).await.expect(200).json();
+        let half = day.get(Role::LegalAdviser, &format!("{place}?limit=1")).ok().await;
         let rest = format!(
             "{place}?limit=1&cursor={}",
             half["nextCursor"].as_str().expect("a second page")
         );
-        let rest = day.get(Role::LegalAdviser, &rest).await.expect(200).json();
+        let rest = day.get(Role::LegalAdviser, &rest).ok().await;
         assert_eq!(
             ([&half["items"][0], &rest["items"][0]], &rest["nextCursor"]),
             ([shown, &page["items"][1]], &json!(null))
@@ -103,7 +103,7 @@ on_both_databases!(
         let advice = json!({ "givenBy": "local_authority_lawyer", "kind": "advice_at_meeting", "advice": SECRET });
         day.post(Role::LegalAdviser, &place, &advice).await.expect(201);
         for role in [Role::SocialWorker, Role::TeamManager, Role::PanelAdministrator] {
-            let read = day.get(role, &place).await.expect(200).json();
+            let read = day.get(role, &place).ok().await;
             assert_eq!(read["items"][0]["clauses"], json!(["BRA-RECORD-03"]));
         }
         day.get(Role::PanelMember, &place).await.problem(404, "not_found");
@@ -114,11 +114,11 @@ on_both_databases!(
         }
         // A chair reads it only for a sitting that they attend; otherwise the answer is 404.
         day.get(Role::PanelChair, &place).await.problem(404, "not_found");
-        let booked = day.get(Role::PanelChair, &path).await.expect(200).json();
+        let booked = day.get(Role::PanelChair, &path).ok().await;
         let sitting = booked["booking"]["sittingId"].as_str().expect("an id");
         let present = json!({ "present": [{ "role": "head_of_service", "capacity": "member", "personRef": "test-panel_chair" }] });
         attend(&day, sitting, &present).await;
-        let seen = day.get(Role::PanelChair, &place).await.expect(200).json();
+        let seen = day.get(Role::PanelChair, &place).ok().await;
         assert_eq!(seen["items"][0]["advice"], SECRET, "{seen}");
         let nowhere = "/bookings/01980f0e-8a70-7c55-9d36-1b1f5a8f0c11/legal-advice";
         day.get(Role::LegalAdviser, nowhere).await.problem(404, "not_found");

@@ -11,9 +11,9 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::journeys::panel::{Day, follow_ups};
+use crate::journeys::panel::follow_ups;
 use crate::on_both_databases;
-use crate::support::Random;
+use crate::support::{Callers, Day, Random, text};
 
 /// Sends calls in random order. Each must either make its move of the table or change nothing, and a move that the table does
 /// not contain is refused as a conflict.
@@ -54,7 +54,7 @@ impl Panel {
     async fn on(database: &TestDatabase) -> Self {
         let day = Day::at(database, "bradford", "2026-03-24T15:00:00Z").await;
         let body = json!({ "heldOn": "2026-03-24", "startTime": "13:00" });
-        let made = day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+        let made = day.post(Role::PanelAdministrator, "/sittings", &body).created().await;
         let sitting = text(&made["made"][0]["id"]);
         let path = format!("/sittings/{sitting}");
         let there = ["head_of_service", "through_care_service_manager", "iro_manager"];
@@ -82,17 +82,17 @@ impl Panel {
     }
 
     async fn read(&self, path: &str) -> Value {
-        self.day.get(Role::HeadOfService, path).await.expect(200).json()
+        self.day.get(Role::HeadOfService, path).ok().await
     }
 
     /// Books the case of another child.
     async fn book(&self, reference: &str) -> String {
-        let case = json!({ "reference": reference });
-        let case = self.day.post(Role::HeadOfService, "/cases", &case).await.expect(201).json();
-        let body = json!({ "caseId": case["id"], "sittingId": self.sitting, "requestType": "residential_match",
-            "requestedBy": "social_worker" });
-        let made = self.day.post(Role::PanelAdministrator, "/bookings", &body).await.expect(201);
-        text(&made.json()["booking"]["id"])
+        let case = self.day.by(Role::HeadOfService).case(reference).id().await;
+        self.day
+            .by(Role::PanelAdministrator)
+            .booking(&case, &self.sitting, "residential_match")
+            .id()
+            .await
     }
 
     /// Records a decision with an action, and returns its id.
@@ -102,10 +102,6 @@ impl Panel {
         self.day.change(Role::PanelChair, &path, &at, &decision()).await.expect(201);
         text(&self.read(&path).await["booking"]["decisionId"])
     }
-}
-
-fn text(value: &Value) -> String {
-    value.as_str().expect("text").to_owned()
 }
 
 fn decision() -> Value {
@@ -233,9 +229,8 @@ on_both_databases!(
                 &format!("/sittings/{}/minutes", panel.sitting),
                 &minutes,
             )
-            .await
-            .expect(201)
-            .json();
+            .created()
+            .await;
         let at = format!("/minutes/{}", text(&minutes["minutes"]["id"]));
         let state =
             async || match panel.read(&at).await["minutes"]["status"].as_str().expect("a status") {
@@ -288,9 +283,8 @@ on_both_databases!(
         let view = panel
             .day
             .post(Role::PanelAdministrator, &format!("{item}/papers"), &paper)
-            .await
-            .expect(201)
-            .json();
+            .created()
+            .await;
         let paper = text(&view["papers"][0]["id"]);
         let state =
             async || match panel.read(&item).await["papers"].as_array().expect("papers").len() {

@@ -3,7 +3,7 @@
 use permanence_api::auth::Role;
 use serde_json::json;
 
-use crate::http::anytown::{anytown, at, get, post, token};
+use crate::http::anytown::{anytown, at, user};
 use crate::on_both_databases;
 use crate::support::Spec;
 
@@ -11,10 +11,10 @@ on_both_databases!(
     async fn a_member_is_appointed_listed_and_leaves_the_panel(database: &TestDatabase) {
         let app = anytown(database).await;
         let spec = Spec::of_this_build();
-        let token = token(&app, "admin-1", Role::PanelAdministrator);
+        let caller = user(&app, "admin-1", Role::PanelAdministrator);
         let appoint = spec.operation("appointMember");
         let body = appoint.body_example().expect("an example");
-        let made = post(&app, &token, "/members", &body).await.expect(201);
+        let made = caller.post("/members", &body).await.expect(201);
         let member = made.json();
         assert_eq!(spec.faults(&appoint, 201, &member), Vec::<String>::new());
         assert_eq!(
@@ -25,13 +25,11 @@ on_both_databases!(
         for (day, there) in
             [("2026-03-01", 0), ("2026-03-02", 1), ("2027-03-01", 1), ("2027-03-02", 0)]
         {
-            let listed = get(&app, &token, &on(day)).await.expect(200).json();
+            let listed = caller.get(&on(day)).ok().await;
             assert_eq!(listed["items"].as_array().map(Vec::len), Some(there), "{day}");
         }
         let place = made.header("location").to_owned();
-        let patch = |tag: &str, body| {
-            app.patch(&place).token(&token).if_match(tag).merge_patch(&body).send()
-        };
+        let patch = |tag: &str, body| caller.patch(&place, &body).if_match(tag).send();
         let left =
             patch(made.etag(), json!({ "toOn": "2026-06-30", "note": null })).await.expect(200);
         assert_eq!((&left.json()["toOn"], left.etag()), (&json!("2026-06-30"), "\"v2\""));
@@ -40,13 +38,13 @@ on_both_databases!(
         assert_eq!(early.faults(), [("/toOn".to_owned(), "before_its_start".to_owned())]);
         let nobody = patch("\"v2\"", json!({ "name": null })).await;
         assert_eq!(nobody.faults(), [("/name".to_owned(), "required".to_owned())]);
-        assert_eq!(app.get(&place).token(&token).send().await.expect(200).json(), left.json());
+        assert_eq!(caller.get(&place).ok().await, left.json());
     }
 
     async fn an_unknown_panel_role_is_reported(database: &TestDatabase) {
         let app = anytown(database).await;
-        let token = token(&app, "admin-1", Role::PanelAdministrator);
-        get(&app, &token, "/members?role=AAA").await.problem(400, "bad_query");
+        let caller = user(&app, "admin-1", Role::PanelAdministrator);
+        caller.get("/members?role=AAA").await.problem(400, "bad_query");
         for (body, pointer, code) in [
             (json!({ "role": "lead_member", "name": "x" }), "/role", "unknown_code"),
             (
@@ -66,7 +64,7 @@ on_both_databases!(
             ),
             (json!({ "role": "panel_chair", "name": "" }), "/name", "length"),
         ] {
-            let refused = post(&app, &token, "/members", &body).await;
+            let refused = caller.post("/members", &body).await;
             assert_eq!(
                 (refused.status, refused.faults()),
                 (422, vec![(pointer.to_owned(), code.to_owned())]),
@@ -77,20 +75,19 @@ on_both_databases!(
 
     async fn attendance_can_refer_to_members_in_office(database: &TestDatabase) {
         let app = anytown(database).await;
-        let token = token(&app, "admin-1", Role::PanelAdministrator);
+        let caller = user(&app, "admin-1", Role::PanelAdministrator);
         let chair = |from: &str| json!({ "role": "panel_chair", "name": "Rowan Ashdown", "personRef": "p-1", "fromOn": from });
-        let member = post(&app, &token, "/members", &chair("2026-01-01")).await.expect(201).json();
-        let later = post(&app, &token, "/members", &chair("2026-12-01")).await.expect(201).json();
-        let made =
-            post(&app, &token, "/sittings", &json!({ "from": "2026-03-01", "to": "2026-03-31" }))
-                .await
-                .expect(201)
-                .json();
+        let member = caller.post("/members", chair("2026-01-01")).created().await;
+        let later = caller.post("/members", chair("2026-12-01")).created().await;
+        let made = caller
+            .post("/sittings", json!({ "from": "2026-03-01", "to": "2026-03-31" }))
+            .created()
+            .await;
         let sitting = made["made"][0]["id"].as_str().expect("a sitting").to_owned();
         let place = at(&format!("/sittings/{sitting}/attendance"));
         let put = |id: &serde_json::Value, role: &str| {
             let present = json!([{ "role": role, "capacity": "member", "memberId": id }]);
-            app.put(&place).token(&token).if_match("*").json(&json!({ "present": present })).send()
+            caller.put(&place, json!({ "present": present })).if_match("*").send()
         };
         let there = put(&member["id"], "panel_chair").await.expect(200).json();
         let found = there

@@ -3,10 +3,10 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{MATCH_PAPERS, attend, book, booking, case, id, submit};
-use crate::journeys::panel::{Day, follow_ups};
+use super::{MATCH_PAPERS, attend, book, booking, case, submit};
+use crate::journeys::panel::follow_ups;
 use crate::on_both_databases;
-use crate::support::Answered;
+use crate::support::{Answered, Callers, Day, id};
 
 fn named(answer: &Answered, pointer: &str, code: &str) {
     assert_eq!(answer.status, 422, "{}", answer.text);
@@ -21,13 +21,12 @@ on_both_databases!(
         let wrong = day.post(Role::PanelAdministrator, "/sittings", &body).await;
         named(&wrong, "/endTime", "out_of_order");
         body["endTime"] = "17:00".into();
-        let made = day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+        let made = day.post(Role::PanelAdministrator, "/sittings", &body).created().await;
         let sitting = id(&made["made"][0]);
-        let patch = day
-            .app
-            .patch(&day.path(&format!("/sittings/{sitting}")))
-            .token(&day.token(Role::PanelAdministrator));
-        let wrong = patch.if_match("*").merge_patch(&json!({ "startTime": "18:00" })).send().await;
+        let path = format!("/sittings/{sitting}");
+        let body = json!({ "startTime": "18:00" });
+        let request = day.patch(Role::PanelAdministrator, &path, body);
+        let wrong = request.if_match("*").await;
         named(&wrong, "/endTime", "out_of_order");
         let case = case(&day, "CH-1").await;
         let mut item = booking(&case, &sitting, "permanent_fostering_match");
@@ -55,18 +54,12 @@ on_both_databases!(
             "/actions?limit=1&decisionId={}",
             action["decisionId"].as_str().expect("an id")
         );
-        let listed = day.get(Role::PanelAdministrator, &first).await.expect(200).json();
+        let listed = day.get(Role::PanelAdministrator, &first).ok().await;
         assert_eq!(listed["items"][0]["etag"], action["etag"]);
-        let done = day
-            .app
-            .post(&day.path(&format!("/actions/{}/completion", id(&action))))
-            .token(&day.token(Role::SocialWorker));
-        let done = done
-            .if_match(action["etag"].as_str().expect("a version"))
-            .json(&json!({}))
-            .send()
-            .await
-            .expect(200);
+        let path = format!("/actions/{}/completion", id(&action));
+        let body = json!({});
+        let request = day.post(Role::SocialWorker, &path, body);
+        let done = request.if_match(action["etag"].as_str().expect("a version")).await.expect(200);
         assert_eq!(done.json()["etag"], "\"v2\"");
     }
 
@@ -109,8 +102,7 @@ on_both_databases!(
         let case = case(&day, "CH-1").await;
         let period =
             json!({ "panel": "early_permanence_panel", "from": "2026-03-16", "to": "2026-03-31" });
-        let made =
-            day.post(Role::PanelAdministrator, "/sittings", &period).await.expect(201).json();
+        let made = day.post(Role::PanelAdministrator, "/sittings", &period).created().await;
         let item = id(&book(
             &day,
             &booking(&case, &id(&made["made"][0]), "early_permanence_consideration"),
@@ -118,7 +110,7 @@ on_both_databases!(
         .await);
         let papers = format!("/bookings/{item}/papers");
         let view = day
-            .post(Role::SocialWorker, &papers, &json!({ "document": "placement_referral_form" }))
+            .post(Role::SocialWorker, &papers, json!({ "document": "placement_referral_form" }))
             .await;
         let view = view.expect(201).json();
         let either = "legal_gateway_referral|placement_referral_form";

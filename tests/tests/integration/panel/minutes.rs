@@ -4,11 +4,11 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{MATCH_PAPERS, attend, book, booking, case, id, submit};
+use super::{MATCH_PAPERS, attend, book, booking, case, submit};
 use crate::databases::TestDatabase;
-use crate::journeys::panel::{Day, codes, follow_ups, refused};
+use crate::journeys::panel::{codes, follow_ups, refused};
 use crate::on_both_databases;
-use crate::support::Answered;
+use crate::support::{Answered, Callers, Day, id};
 
 /// For each council a panel, the day of a sitting, a type of request that it hears, and a decision that it may make.
 fn decisions() -> [(&'static str, &'static str, &'static str, &'static str, Value); 5] {
@@ -45,7 +45,7 @@ async fn decided(
 ) -> (Day, Value) {
     let before = Day::at(database, council, "2026-03-02T09:30:00Z").await;
     let body = json!({ "panel": panel, "heldOn": held_on, "startTime": "14:00", "reason": "An extra one." });
-    let made = before.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+    let made = before.post(Role::PanelAdministrator, "/sittings", &body).created().await;
     let sitting = id(&made["made"][0]);
     let item = booking(&case(&before, "CH-1").await, &sitting, request_type);
     let item = id(&book(&before, &item).await);
@@ -67,8 +67,8 @@ async fn decided(
 }
 
 async fn act(day: &Day, path: &str, one: &Value, body: &Value) -> Answered {
-    let asked = day.app.post(&day.path(path)).token(&day.token(Role::PanelAdministrator));
-    asked.if_match(one["etag"].as_str().expect("a version")).json(body).send().await
+    let request = day.post(Role::PanelAdministrator, path, body);
+    request.if_match(one["etag"].as_str().expect("a version")).await
 }
 
 fn minutes(made: &Value) -> Value {
@@ -118,13 +118,13 @@ on_both_databases!(
     async fn somersets_notes_are_filed_once_the_chair_approved_them(database: &TestDatabase) {
         let (day, made) = decided(database, decisions()[4].clone()).await;
         let files = "/records?code=add_minutes_to_child_file";
-        let none = day.get(Role::PanelAdministrator, files).await.expect(200).json();
+        let none = day.get(Role::PanelAdministrator, files).ok().await;
         assert_eq!(none["items"], json!([]));
         let minutes = minutes(&made);
         act(&day, &format!("/records/{}/approval", id(&minutes)), &minutes, &json!({}))
             .await
             .expect(200);
-        let found = day.get(Role::PanelAdministrator, files).await.expect(200).json();
+        let found = day.get(Role::PanelAdministrator, files).ok().await;
         assert_eq!(codes(&found["items"]), ["add_minutes_to_child_file"], "{found}");
         let record = &found["items"][0];
         assert_eq!((&record["status"], &record["decisionId"]), (&json!("open"), &made["id"]));
@@ -151,11 +151,7 @@ on_both_databases!(
                         .expect(200);
                 }
             }
-            let read = day
-                .get(Role::PanelChair, &format!("/decisions/{}", id(&made)))
-                .await
-                .expect(200)
-                .json();
+            let read = day.get(Role::PanelChair, &format!("/decisions/{}", id(&made))).ok().await;
             for (kind, place) in
                 [("action", "actions"), ("record", "records"), ("distribution", "distribution")]
             {

@@ -41,7 +41,7 @@ mod year;
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use crate::journeys::panel::Day;
+use crate::support::{Callers, Day};
 
 /// The papers that Derby requires for a match.
 pub(crate) const MATCH_PAPERS: [&str; 4] = [
@@ -60,18 +60,10 @@ pub(crate) async fn submit(day: &Day, booking: &str, documents: &[&str]) {
     }
 }
 
-/// The id in a response.
-pub(crate) fn id(view: &Value) -> String {
-    view["id"].as_str().expect("an id").to_owned()
-}
-
 /// Creates a case of the test's social worker.
 pub(crate) async fn case(day: &Day, reference: &str) -> String {
-    let body = json!({
-        "reference": reference, "dateOfBirth": "2017-05-04", "socialWorker": "test-social_worker", "team": "north"
-    });
-    let made = day.post(Role::HeadOfService, "/cases", &body).await;
-    id(&made.expect(201).json())
+    let case = day.by(Role::HeadOfService).case(reference).set("dateOfBirth", "2017-05-04");
+    case.set("socialWorker", "test-social_worker").set("team", "north").id().await
 }
 
 /// The request body for a booking.
@@ -81,8 +73,7 @@ pub(crate) fn booking(case: &str, sitting: &str, request_type: &str) -> Value {
 
 /// Creates a booking and returns it.
 pub(crate) async fn book(day: &Day, body: &Value) -> Value {
-    let made = day.post(Role::PanelAdministrator, "/bookings", body).await;
-    made.expect(201).json()["booking"].clone()
+    day.post(Role::PanelAdministrator, "/bookings", body).created().await["booking"].clone()
 }
 
 /// The ids of the cases that these operations read, according to the audit. Waits until there are at least this many.
@@ -91,7 +82,7 @@ pub(crate) async fn reads(day: &Day, operation: &str, wanted: usize) -> Vec<Stri
     let mut cases = Vec::new();
     // The background task may be moving the journal to the audit at the moment; the events appear when it is finished.
     for _ in 0..100 {
-        let page = day.get(Role::Auditor, &path).await.expect(200).json();
+        let page = day.get(Role::Auditor, &path).ok().await;
         let items = page["items"].as_array().expect("items");
         let case = |item: &Value| item["caseId"].as_str().map(str::to_owned);
         cases = items.iter().filter_map(case).collect();
@@ -104,10 +95,5 @@ pub(crate) async fn reads(day: &Day, operation: &str, wanted: usize) -> Vec<Stri
 
 /// Records the attendance at a sitting.
 pub(crate) async fn attend(day: &Day, sitting: &str, list: &Value) -> Value {
-    let path = format!("/sittings/{sitting}");
-    let read = day.get(Role::PanelAdministrator, &path).await.expect(200);
-    let put = day.app.put(&day.path(&format!("{path}/attendance")));
-    let put = put.token(&day.token(Role::PanelAdministrator));
-    let put = put.if_match(read.etag()).json(list).send().await;
-    put.expect(200).json()
+    day.by(Role::PanelAdministrator).attend(sitting, list).await
 }

@@ -3,10 +3,10 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{MATCH_PAPERS, attend, book, booking, case, id, submit};
+use super::{MATCH_PAPERS, attend, book, booking, case, submit};
 use crate::databases::TestDatabase;
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
+use crate::support::{Callers, Day, id};
 
 const ADMINISTRATOR: Role = Role::PanelAdministrator;
 
@@ -29,7 +29,7 @@ async fn listed(database: &TestDatabase, council: &'static str) -> Listed {
     };
     let sitting_on = async |held_on: &str| {
         let body = json!({ "panel": panel, "heldOn": held_on, "reason": "An extra one." });
-        id(&day.post(ADMINISTRATOR, "/sittings", &body).await.expect(201).json()["made"][0])
+        id(&day.post(ADMINISTRATOR, "/sittings", &body).created().await["made"][0])
     };
     let (sitting, later) = (sitting_on("2026-03-25").await, sitting_on("2026-06-24").await);
     let case = case(&day, "CH-1").await;
@@ -42,7 +42,7 @@ async fn listed(database: &TestDatabase, council: &'static str) -> Listed {
 
 /// The tasks with this code on a role's own list.
 async fn own(day: &Day, role: Role, code: &str) -> Vec<Value> {
-    let page = day.get(role, "/tasks?mine=true&limit=200").await.expect(200).json();
+    let page = day.get(role, "/tasks?mine=true&limit=200").ok().await;
     let all = page["items"].as_array().expect("tasks").iter();
     all.filter(|task| task["followUp"]["code"] == code).cloned().collect()
 }
@@ -56,18 +56,13 @@ async fn act(day: &Day, role: Role, record: &str, what: &str, body: Value) -> Va
 
 /// The same for a follow-up, which has no path of its own to read.
 async fn act_on(day: &Day, one: &Value, place: &str, what: &str, body: Value) -> Value {
-    let post = day.app.post(&day.path(&format!("/{place}/{}/{what}", id(one))));
-    let post = post.token(&day.token(ADMINISTRATOR)).if_match(one["etag"].as_str().expect("a tag"));
-    post.json(&body).send().await.expect(200).json()
-}
-
-async fn patch(day: &Day, role: Role, path: &str, body: Value) -> Value {
-    let patch = day.app.patch(&day.path(path)).token(&day.token(role)).if_match("*");
-    patch.merge_patch(&body).send().await.expect(200).json()
+    let path = format!("/{place}/{}/{what}", id(one));
+    let request = day.post(ADMINISTRATOR, &path, &body);
+    request.if_match(one["etag"].as_str().expect("a tag")).ok().await
 }
 
 async fn first(day: &Day, list: &str) -> Value {
-    day.get(ADMINISTRATOR, list).await.expect(200).json()["items"][0].clone()
+    day.get(ADMINISTRATOR, list).ok().await["items"][0].clone()
 }
 
 async fn decide(day: &Day, it: &Listed, outcome: &str) -> Value {
@@ -77,7 +72,7 @@ async fn decide(day: &Day, it: &Listed, outcome: &str) -> Value {
 
 async fn approve_minutes(day: &Day, it: &Listed, body: Value) {
     let drafts = format!("/sittings/{}/minutes", it.sitting);
-    let draft = day.post(ADMINISTRATOR, &drafts, &body).await.expect(201).json();
+    let draft = day.post(ADMINISTRATOR, &drafts, &body).created().await;
     let path = format!("/minutes/{}", id(&draft["minutes"]));
     act(day, Role::PanelChair, &path, "approval", json!({})).await;
 }
@@ -85,9 +80,10 @@ async fn approve_minutes(day: &Day, it: &Listed, body: Value) {
 async fn issue_letter(day: &Day) -> Value {
     let letter = first(day, "/letters?status=open").await;
     let facts = json!({ "childName": "Wren", "addresseeNames": ["Ash"], "panelChairName": "Rowan Ashdown" });
-    let put = day.app.put(&day.path(&format!("/letters/{}/draft", id(&letter))));
-    let put = put.token(&day.token(ADMINISTRATOR)).if_match("*").json(&json!({ "facts": facts }));
-    let letter = put.send().await.expect(200).json();
+    let put = day
+        .put(ADMINISTRATOR, &format!("/letters/{}/draft", id(&letter)), json!({ "facts": facts }))
+        .if_match("*");
+    let letter = put.ok().await;
     act_on(day, &letter, "letters", "issue", json!({ "sentTo": ["foster_carer"] })).await
 }
 
@@ -126,7 +122,7 @@ on_both_databases!(
 
         let sitting = format!("/sittings/{}", it.sitting);
         let cancelled = json!({ "status": "cancelled", "reason": "Snow." });
-        patch(&day, ADMINISTRATOR, &sitting, cancelled).await;
+        day.patch(ADMINISTRATOR, &sitting, cancelled).if_match("*").ok().await;
         for code in ["sitting_cancelled", "find_new_sitting"] {
             assert_eq!(own(&day, ADMINISTRATOR, code).await.len(), 1, "{code}");
         }
@@ -140,8 +136,8 @@ on_both_databases!(
         let it = listed(database, "bradford").await;
         let day = Day::at(database, "bradford", "2026-03-03T09:00:00Z").await;
         let case = format!("/cases/{}", it.case);
-        let put = day.app.put(&day.path(&format!("{case}/closure"))).if_match("*");
-        put.token(&day.token(Role::HeadOfService)).json(&why()).send().await.expect(200);
+        let path = format!("{case}/closure");
+        day.put(Role::HeadOfService, &path, why()).if_match("*").await.expect(200);
         let agenda = day.get(ADMINISTRATOR, &format!("/sittings/{}/agenda", it.sitting)).await;
         assert_eq!(agenda.expect(200).json()["entries"], json!([]));
         assert!(own(&day, ADMINISTRATOR, "find_new_sitting").await.is_empty());
@@ -185,22 +181,28 @@ on_both_databases!(
         for (reference, name) in [("test-social_worker", "Rowan Ashdown"), ("sw-2", "Robin Teasel")]
         {
             let body = json!({ "reference": reference, "name": name, "kind": "staff" });
-            people.push(id(&day.post(ADMINISTRATOR, "/people", &body).await.expect(201).json()));
+            people.push(id(&day.post(ADMINISTRATOR, "/people", &body).created().await));
         }
         decide(&day, &it, "approved").await;
         let visit = async || first(&day, "/actions?code=visit_child").await;
         let given = json!({ "assigneeId": people[0] });
-        patch(&day, ADMINISTRATOR, &format!("/follow-ups/{}", id(&visit().await)), given).await;
+        day.patch(ADMINISTRATOR, &format!("/follow-ups/{}", id(&visit().await)), given)
+            .if_match("*")
+            .ok()
+            .await;
         let case = format!("/cases/{}", it.case);
-        patch(&day, Role::HeadOfService, &case, json!({ "socialWorker": "sw-2" })).await;
+        day.patch(Role::HeadOfService, &case, json!({ "socialWorker": "sw-2" }))
+            .if_match("*")
+            .ok()
+            .await;
         assert_eq!(visit().await["assigneeName"], "Robin Teasel");
 
         let left = json!({ "leftOn": "2026-03-25" });
-        patch(&day, ADMINISTRATOR, &format!("/people/{}", people[1]), left).await;
+        day.patch(ADMINISTRATOR, &format!("/people/{}", people[1]), left).if_match("*").ok().await;
         assert_eq!(visit().await["assigneeId"], Value::Null);
         assert_eq!(own(&day, Role::TeamManager, "allocate_social_worker").await.len(), 1);
         let back = json!({ "socialWorker": "test-social_worker" });
-        patch(&day, Role::HeadOfService, &case, back).await;
+        day.patch(Role::HeadOfService, &case, back).if_match("*").ok().await;
         assert!(own(&day, Role::TeamManager, "allocate_social_worker").await.is_empty());
         assert_eq!(own(&day, Role::SocialWorker, "visit_child").await.len(), 1);
     }

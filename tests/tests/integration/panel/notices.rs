@@ -3,11 +3,11 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{MATCH_PAPERS, book, booking, case, id, submit};
+use super::{MATCH_PAPERS, book, booking, case, submit};
 use crate::databases::TestDatabase;
-use crate::journeys::panel::{Day, run_jobs};
+use crate::journeys::panel::run_jobs;
 use crate::on_both_databases;
-use crate::support::Answered;
+use crate::support::{Answered, Callers, Day, id};
 
 /// A match booked into Derby's sitting on 25 March.
 async fn booked(database: &TestDatabase) -> String {
@@ -19,14 +19,14 @@ async fn booked(database: &TestDatabase) -> String {
 
 async fn notices(day: &Day, query: &str) -> Vec<Value> {
     let path = format!("/notices{query}");
-    let page = day.get(Role::PanelAdministrator, &path).await.expect(200).json();
+    let page = day.get(Role::PanelAdministrator, &path).ok().await;
     page["items"].as_array().expect("notices").clone()
 }
 
 async fn send(day: &Day, notice: &Value, role: Role, body: &Value) -> Answered {
     let path = day.path(&format!("/notices/{}/completion", id(notice)));
-    let asked = day.app.post(&path).token(&day.token(role));
-    asked.if_match(notice["etag"].as_str().expect("a version")).json(body).send().await
+    let request = day.post(role, &path, body);
+    request.if_match(notice["etag"].as_str().expect("a version")).await
 }
 
 on_both_databases!(
@@ -82,11 +82,7 @@ on_both_databases!(
             .await
             .problem(412, "version_conflict");
         assert_eq!(notices(&day, "?status=open").await, Vec::<Value>::new());
-        let view = day
-            .get(Role::PanelAdministrator, &format!("/bookings/{item}"))
-            .await
-            .expect(200)
-            .json();
+        let view = day.get(Role::PanelAdministrator, &format!("/bookings/{item}")).ok().await;
         assert_eq!(view["notices"][0]["status"], "completed_late", "{view}");
     }
 
@@ -125,11 +121,7 @@ on_both_databases!(
         // The item was not reached, and the task about that is overdue by now.
         all.retain(|notice| notice["details"]["code"] != "move_item_not_reached");
         assert_eq!(all.len(), stored.len(), "none is added after the sitting: {all:?}");
-        let events = day
-            .get(Role::Auditor, "/audit-events?operation=migrateDatabase")
-            .await
-            .expect(200)
-            .json();
+        let events = day.get(Role::Auditor, "/audit-events?operation=migrateDatabase").ok().await;
         assert!(stored.iter().any(|code| code == "removed_from_list"), "{stored:?}");
         for notice in all {
             assert_eq!(
@@ -166,7 +158,7 @@ on_both_databases!(
         let day = Day::at(database, "somerset", "2026-03-02T09:30:00Z").await;
         let body =
             json!({ "heldOn": "2026-03-26", "startTime": "14:00", "reason": "An extra one." });
-        let made = day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+        let made = day.post(Role::PanelAdministrator, "/sittings", &body).created().await;
         let child = case(&day, "CH-1").await;
         book(&day, &booking(&child, &id(&made["made"][0]), "placement_move")).await;
         drop(day);
@@ -199,7 +191,7 @@ on_both_databases!(
 
         // The minutes were due on 1 April.
         let late = Day::at(database, "derby", "2026-04-02T09:00:00Z").await;
-        let view = late.get(Role::PanelAdministrator, &path).await.expect(200).json();
+        let view = late.get(Role::PanelAdministrator, &path).ok().await;
         let about = |list: &[Value]| {
             list.iter().filter(|one| one["code"] == "overdue").cloned().collect::<Vec<_>>()
         };
@@ -214,11 +206,10 @@ on_both_databases!(
         assert!(said.contains(" 0 overdue"), "{said}");
 
         let record = shown[0]["details"]["followUpId"].as_str().expect("an id").to_owned();
-        let done = late
-            .app
-            .post(&late.path(&format!("/records/{record}/completion")))
-            .token(&late.token(Role::PanelAdministrator));
-        let done = done.if_match("\"v1\"").json(&json!({})).send().await.expect(200).json();
+        let path = format!("/records/{record}/completion");
+        let body = json!({});
+        let request = late.post(Role::PanelAdministrator, &path, body);
+        let done = request.if_match("\"v1\"").ok().await;
         assert_eq!(done["status"], "completed_late");
         assert_eq!(about(&notices(&late, "").await)[0]["status"], "cancelled");
     }

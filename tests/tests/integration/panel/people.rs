@@ -3,26 +3,21 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{case, id};
-use crate::journeys::panel::Day;
+use super::case;
 use crate::on_both_databases;
-use crate::support::Answered;
+use crate::support::{Answered, Callers, Day, id};
 
 async fn change(day: &Day, one: &Value, path: &str, body: &Value) -> Answered {
-    let at = day.path(&format!("/follow-ups/{}{path}", id(one)));
-    let (token, etag) =
-        (day.token(Role::PanelAdministrator), one["etag"].as_str().expect("a version"));
-    match path {
-        "" => day.app.patch(&at).token(&token).if_match(etag).merge_patch(body).send().await,
-        _ => day.app.post(&at).token(&token).if_match(etag).json(body).send().await,
-    }
+    let (at, clerk) = (format!("/follow-ups/{}{path}", id(one)), day.by(Role::PanelAdministrator));
+    let request = if path.is_empty() { clerk.patch(&at, body) } else { clerk.post(&at, body) };
+    request.if_match(one["etag"].as_str().expect("a version")).await
 }
 
 on_both_databases!(
     async fn an_action_is_given_to_a_person_who_finds_it(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let person = json!({ "reference": "test-social_worker", "name": "Rowan Ashdown", "kind": "staff", "roles": ["social_worker"], "team": "north" });
-        let made = day.post(Role::PanelAdministrator, "/people", &person).await.expect(201).json();
+        let made = day.post(Role::PanelAdministrator, "/people", &person).created().await;
         day.post(Role::PanelAdministrator, "/people", &person).await.problem(409, "already_exists");
         let wrong = json!({ "name": "Nobody", "kind": "staff", "roles": ["caretaker"] });
         let wrong = day.post(Role::PanelAdministrator, "/people", &wrong).await;
@@ -38,11 +33,11 @@ on_both_databases!(
             "outcome": "approved", "rationale": "The carers cannot wait for the panel.", "reason": "The carers move this week." });
         day.post(Role::HeadOfService, "/urgent-decisions", &body).await.expect(201);
         let mine = async |role| {
-            let page = day.get(role, "/tasks?mine=true&limit=200").await.expect(200).json();
+            let page = day.get(role, "/tasks?mine=true&limit=200").ok().await;
             page["items"].as_array().expect("tasks").clone()
         };
         let before = mine(Role::SocialWorker).await;
-        let page = day.get(Role::PanelAdministrator, "/tasks?limit=200").await.expect(200).json();
+        let page = day.get(Role::PanelAdministrator, "/tasks?limit=200").ok().await;
         let all = page["items"].as_array().expect("tasks");
         let is_free = |task: &&Value| {
             task["followUp"]["kind"] == "action"
@@ -73,8 +68,7 @@ on_both_databases!(
 
         let later = Day::at(database, "derby", "2026-03-04T09:30:00Z").await;
         let notices = async || {
-            let page =
-                later.get(Role::PanelAdministrator, "/notices?limit=200").await.expect(200).json();
+            let page = later.get(Role::PanelAdministrator, "/notices?limit=200").ok().await;
             page["items"].as_array().expect("notices").clone()
         };
         let reminders =

@@ -3,9 +3,9 @@
 use permanence_api::auth::Role;
 use serde_json::json;
 
-use super::{book, booking, id};
-use crate::journeys::panel::Day;
+use super::{book, booking};
 use crate::on_both_databases;
+use crate::support::{Callers, Day, id};
 
 on_both_databases!(
     async fn an_agenda_is_printed_and_warns_only_of_characters_without_a_font(
@@ -17,7 +17,7 @@ on_both_databases!(
         for (reference, name, warning) in [("CH-1", "ننھی چڑیا ሰላም ✓", ""), ("CH-2", "小鸟", "2")]
         {
             let child = json!({ "reference": reference, "givenName": name, "socialWorker": "test-social_worker", "team": "north" });
-            let child = day.post(Role::HeadOfService, "/cases", &child).await.expect(201).json();
+            let child = day.post(Role::HeadOfService, "/cases", &child).created().await;
             book(&day, &booking(&id(&child), &sitting, "permanent_fostering_match")).await;
 
             let asked = day.app.get(&path).token(&day.token(Role::PanelChair));

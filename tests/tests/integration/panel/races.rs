@@ -4,8 +4,9 @@ use permanence_api::auth::Role;
 use serde_json::Value;
 
 use super::{booking, case};
-use crate::journeys::panel::{Day, run_jobs};
+use crate::journeys::panel::run_jobs;
 use crate::on_both_databases;
+use crate::support::{Callers, Day};
 
 /// The number before `what` in the output of the jobs.
 fn number(said: &str, what: &str) -> u32 {
@@ -26,7 +27,8 @@ on_both_databases!(
             body["slotEndTime"] = "10:30".into();
             bodies.push(body);
         }
-        let asked = bodies.iter().map(|body| day.post(Role::PanelAdministrator, "/bookings", body));
+        let asked =
+            bodies.iter().map(|body| day.post(Role::PanelAdministrator, "/bookings", body).send());
         let answers = futures_util::future::join_all(asked).await;
         let mut statuses: Vec<u16> = answers.iter().map(|answer| answer.status).collect();
         statuses.sort_unstable();
@@ -34,7 +36,7 @@ on_both_databases!(
         for refused in answers.iter().filter(|answer| answer.status == 409) {
             refused.problem(409, "conflict");
         }
-        let listed = day.get(Role::PanelAdministrator, "/bookings").await.expect(200).json();
+        let listed = day.get(Role::PanelAdministrator, "/bookings").ok().await;
         assert_eq!(listed["items"].as_array().map(Vec::len), Some(1));
     }
 

@@ -7,11 +7,11 @@ use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
 use permanence_api::auth::Role;
+use reqwest::Method;
 use serde_json::{Value, json};
 
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::support::{Answered, Random};
+use crate::support::{Answered, Callers, Day, Random, id};
 
 const CLIENTS: u64 = 32;
 
@@ -31,10 +31,6 @@ struct Known {
     decided: Mutex<BTreeMap<String, String>>,
     /// Number of calls by what was called and the status.
     calls: Mutex<BTreeMap<(&'static str, u16), usize>>,
-}
-
-fn id(value: &Value) -> String {
-    value["id"].as_str().expect("an id").to_owned()
 }
 
 fn seconds() -> u64 {
@@ -86,8 +82,8 @@ async fn client(day: &Day, seed: u64, known: &Known, until: Instant) {
         }
         let Some((item, etag)) = known.any_booking(day, &mut random).await else { continue };
         let send = async |role, what: &str, body: &Value| {
-            let post = day.app.post(&day.path(&format!("/bookings/{item}/{what}")));
-            post.token(&day.token(role)).if_match(&etag).json(body).send().await
+            let path = format!("/bookings/{item}/{what}");
+            day.post(role, &path, body).if_match(&etag).await
         };
         match choice {
             4..=6 => {
@@ -120,27 +116,20 @@ async fn prepare(day: &Day) -> Known {
     let mut known = Known::default();
     for number in 0..40 {
         let body = json!({ "reference": format!("CH-{number}") });
-        known.cases.push(id(&day
-            .post(Role::HeadOfService, "/cases", &body)
-            .await
-            .expect(201)
-            .json()));
+        known.cases.push(id(&day.post(Role::HeadOfService, "/cases", &body).created().await));
     }
     for (held_on, ends, minutes) in
         [("2026-03-24", "17:00", 5), ("2026-03-31", "15:00", 15), ("2026-04-07", "15:00", 15)]
     {
         let body = json!({ "heldOn": held_on, "startTime": "13:00", "endTime": ends, "slotMinutes": minutes });
-        let made = day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+        let made = day.post(Role::PanelAdministrator, "/sittings", &body).created().await;
         known.sittings.push(id(&made["made"][0]));
     }
     let path = format!("/sittings/{}", known.sittings[0]);
     let there = ["head_of_service", "through_care_service_manager", "iro_manager"];
     let there = there.map(|role| json!({ "role": role, "capacity": "member" }));
-    let etag = day.get(Role::PanelAdministrator, &path).await.expect(200).etag().to_owned();
-    let put = day
-        .app
-        .put(&day.path(&format!("{path}/attendance")))
-        .token(&day.token(Role::PanelAdministrator));
+    let etag = day.by(Role::PanelAdministrator).version(&path).await;
+    let put = day.by(Role::PanelAdministrator).request(Method::PUT, &format!("{path}/attendance"));
     let list = json!({ "chair": "head_of_service", "present": there });
     put.if_match(&etag).json(&list).send().await.expect(200);
     known
@@ -149,7 +138,7 @@ async fn prepare(day: &Day) -> Known {
 /// Insists that no two cases of a sitting have the same time, and returns the decided ones with their decisions.
 async fn slots(day: &Day, sitting: &str) -> BTreeMap<String, String> {
     let path = format!("/bookings?sittingId={sitting}&status=listed&status=decided&limit=200");
-    let page = day.get(Role::PanelAdministrator, &path).await.expect(200).json();
+    let page = day.get(Role::PanelAdministrator, &path).ok().await;
     let items = page["items"].as_array().expect("bookings");
     let mut times: Vec<(&str, &str)> = items
         .iter()
@@ -185,11 +174,7 @@ on_both_databases!(
         }
         assert_eq!(decided, *known.decided.lock().expect("decisions"));
         for decision in decided.values() {
-            let view = one
-                .get(Role::PanelChair, &format!("/decisions/{decision}"))
-                .await
-                .expect(200)
-                .json();
+            let view = one.get(Role::PanelChair, &format!("/decisions/{decision}")).ok().await;
             assert_eq!(view["status"], "in_force");
         }
         let calls = known.calls.lock().expect("calls").clone();
@@ -201,7 +186,7 @@ on_both_databases!(
                 "no {what} had the status {status}: {calls:?}"
             );
         }
-        let chain = one.get(Role::Auditor, "/audit-chain").await.expect(200).json();
+        let chain = one.get(Role::Auditor, "/audit-chain").ok().await;
         assert_eq!(chain["intact"], true, "{chain}");
         if database.is_postgres() {
             // A connection reports its counts at the latest when it closes.

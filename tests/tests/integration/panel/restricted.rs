@@ -3,9 +3,9 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{book, booking, case, id};
-use crate::journeys::panel::Day;
+use super::{book, booking, case};
 use crate::on_both_databases;
+use crate::support::{Callers, Day, id};
 
 on_both_databases!(
     async fn a_restricted_case_is_hidden_unless_granted(database: &TestDatabase) {
@@ -16,16 +16,10 @@ on_both_databases!(
         let item = id(&book(&day, &body).await);
         let path = format!("/cases/{child}");
         let restriction = format!("{path}/restriction");
-        let etag = day.get(Role::HeadOfService, &restriction).await.expect(200).etag().to_owned();
+        let etag = day.by(Role::HeadOfService).version(&restriction).await;
         let set = async |role, etag: &str, restricted: bool| {
             let body = json!({ "restricted": restricted, "reason": "The child's aunt works for the council." });
-            day.app
-                .put(&day.path(&restriction))
-                .token(&day.token(role))
-                .if_match(etag)
-                .json(&body)
-                .send()
-                .await
+            day.put(role, &restriction, &body).if_match(etag).await
         };
         set(Role::PanelAdministrator, &etag, true).await.problem(403, "forbidden");
         let now = set(Role::HeadOfService, &etag, true).await.expect(200);
@@ -53,35 +47,25 @@ on_both_databases!(
         let page =
             day.get(Role::PanelAdministrator, &format!("{agenda}/page")).await.expect(200).text;
         assert!(!page.contains("CH-1"), "{page}");
-        assert!(day.get(Role::SocialWorker, &path).await.expect(200).json()["restricted"] == true);
+        assert!(day.get(Role::SocialWorker, &path).ok().await["restricted"] == true);
 
         let grant =
             json!({ "person": "test-panel_administrator", "reason": "Prepares the sitting." });
         day.post(Role::PanelAdministrator, &format!("{path}/access"), &grant)
             .await
             .problem(403, "forbidden");
-        let access = day
-            .post(Role::HeadOfService, &format!("{path}/access"), &grant)
-            .await
-            .expect(201)
-            .json();
+        let access =
+            day.post(Role::HeadOfService, &format!("{path}/access"), &grant).created().await;
         day.get(Role::PanelAdministrator, &path).await.expect(200);
         assert!(day.get(Role::PanelAdministrator, &agenda).await.expect(200).text.contains("CH-1"));
-        let revoke = day
-            .app
-            .post(&day.path(&format!("/case-access/{}/revocation", id(&access))))
-            .token(&day.token(Role::HeadOfService));
-        revoke
-            .if_match(access["etag"].as_str().unwrap())
-            .json(&json!({ "reason": "It is over." }))
-            .send()
-            .await
-            .expect(200);
+        let place = format!("/case-access/{}/revocation", id(&access));
+        let change = json!({ "reason": "It is over." });
+        let request = day.post(Role::HeadOfService, &place, change);
+        request.if_match(access["etag"].as_str().unwrap()).await.expect(200);
         day.get(Role::PanelAdministrator, &path).await.problem(404, "not_found");
 
         let need = json!({ "reference": "CH-1", "reason": "The child is missing tonight." });
-        let taken =
-            day.post(Role::PanelAdministrator, "/emergency-access", &need).await.expect(201).json();
+        let taken = day.post(Role::PanelAdministrator, "/emergency-access", &need).created().await;
         assert_eq!(
             (&taken["emergency"], &taken["untilAt"]),
             (&json!(true), &json!("2026-03-03T09:30:00Z"))
@@ -94,17 +78,13 @@ on_both_databases!(
         day.post(Role::PanelAdministrator, "/emergency-access", &nobody)
             .await
             .problem(404, "not_found");
-        let logged = day
-            .get(Role::Auditor, "/audit-events?operation=takeEmergencyAccess")
-            .await
-            .expect(200)
-            .json();
+        let logged =
+            day.get(Role::Auditor, "/audit-events?operation=takeEmergencyAccess").ok().await;
         assert_eq!(
             (&logged["items"][0]["caseId"], &logged["items"][0]["actor"]),
             (&json!(child), &json!("test-panel_administrator"))
         );
-        let list =
-            day.get(Role::HeadOfService, "/case-access?emergency=true").await.expect(200).json();
+        let list = day.get(Role::HeadOfService, "/case-access?emergency=true").ok().await;
         assert_eq!(
             (list["items"].as_array().map(Vec::len), &list["items"][0]["reason"]),
             (Some(1), &need["reason"])
@@ -112,14 +92,10 @@ on_both_databases!(
         drop(day);
         let later = Day::at(database, "derby", "2026-03-03T09:31:00Z").await;
         later.get(Role::PanelAdministrator, &path).await.problem(404, "not_found");
-        let etag = later.get(Role::HeadOfService, &restriction).await.expect(200).etag().to_owned();
-        let open =
-            later.app.put(&later.path(&restriction)).token(&later.token(Role::HeadOfService));
-        let open = open
-            .if_match(&etag)
-            .json(&json!({ "restricted": false, "reason": "She has left." }))
-            .send()
-            .await;
+        let etag = later.by(Role::HeadOfService).version(&restriction).await;
+        let body = json!({ "restricted": false, "reason": "She has left." });
+        let request = later.put(Role::HeadOfService, &restriction, body);
+        let open = request.if_match(&etag).await;
         assert_eq!(open.expect(200).json()["restricted"], Value::Bool(false));
         later.get(Role::PanelAdministrator, &path).await.expect(200);
     }

@@ -3,9 +3,9 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{book, booking, case, id};
-use crate::journeys::panel::Day;
+use super::{book, booking, case};
 use crate::on_both_databases;
+use crate::support::{Callers, Day, id};
 
 on_both_databases!(
     async fn one_call_returns_everything_about_a_child(database: &TestDatabase) {
@@ -22,10 +22,9 @@ on_both_databases!(
             "outcome": "approved", "rationale": "The carers cannot wait for the panel.", "reason": "The carers move this week." });
         day.post(Role::HeadOfService, "/urgent-decisions", &body).await.expect(201);
         let path = format!("/cases/{child}/overview");
-        let all = day.get(Role::HeadOfService, &path).await.expect(200).json();
-        let list = async |path: String| {
-            day.get(Role::HeadOfService, &path).await.expect(200).json()["items"].clone()
-        };
+        let all = day.get(Role::HeadOfService, &path).ok().await;
+        let list =
+            async |path: String| day.get(Role::HeadOfService, &path).ok().await["items"].clone();
         assert_eq!(
             all["case"],
             day.get(Role::HeadOfService, &format!("/cases/{child}")).await.json()
@@ -41,7 +40,7 @@ on_both_databases!(
         for name in ["exceptionReports", "trackerEntries", "formSubmissions"] {
             assert_eq!(all[name], json!([]), "{name}");
         }
-        let adviser = day.get(Role::LegalAdviser, &path).await.expect(200).json();
+        let adviser = day.get(Role::LegalAdviser, &path).ok().await;
         assert_eq!(
             (&adviser["exceptions"], &adviser["trackerEntries"]),
             (&Value::Null, &Value::Null)
@@ -63,7 +62,7 @@ on_both_databases!(
             { "bookingId": item, "document": "child_chronology", "approvals": ["caretaker"] }
         ] });
         let send = async || {
-            day.post_keyed(Role::PanelAdministrator, "/papers", "papers-1", &body).await.expect(200)
+            day.post(Role::PanelAdministrator, "/papers", &body).key("papers-1").await.expect(200)
         };
         let first = send().await;
         let results = first.json();
@@ -79,11 +78,7 @@ on_both_databases!(
         assert_eq!(said(2), (json!(false), json!("invalid")));
         assert_eq!(results["results"][2]["problem"]["errors"][0]["pointer"], "/approvals/0");
         assert_eq!(send().await.text, first.text);
-        let view = day
-            .get(Role::PanelAdministrator, &format!("/bookings/{item}"))
-            .await
-            .expect(200)
-            .json();
+        let view = day.get(Role::PanelAdministrator, &format!("/bookings/{item}")).ok().await;
         assert_eq!(
             view["papers"].as_array().map(Vec::len),
             Some(1),
@@ -101,8 +96,7 @@ on_both_databases!(
             { "sittingId": sittings[0].1, "etag": version(&sittings[0].1).await, "attendance": there },
             { "sittingId": sittings[1].1, "etag": "\"v9\"", "attendance": there }
         ] });
-        let results =
-            day.post(Role::PanelAdministrator, "/attendance-lists", &body).await.expect(200).json();
+        let results = day.post(Role::PanelAdministrator, "/attendance-lists", &body).ok().await;
         assert_eq!(
             (&results["results"][0]["done"], &results["results"][1]["problem"]["code"]),
             (&json!(true), &json!("version_conflict"))
@@ -111,29 +105,20 @@ on_both_databases!(
         let urgent = json!({ "caseId": child, "requestType": "special_guardianship_support", "decidedBy": "head_of_service",
             "outcome": "approved", "rationale": "The carers cannot wait for the panel.", "reason": "The carers move this week." });
         day.post(Role::HeadOfService, "/urgent-decisions", &urgent).await.expect(201);
-        let open = day
-            .get(Role::PanelAdministrator, "/actions?status=open&limit=200")
-            .await
-            .expect(200)
-            .json();
+        let open = day.get(Role::PanelAdministrator, "/actions?status=open&limit=200").ok().await;
         let open = open["items"].as_array().expect("actions").clone();
         let done = |one: &Value| json!({ "actionId": one["id"], "etag": one["etag"], "evidence": [{ "title": "Visit", "reference": "DOC-1" }] });
         let mut actions: Vec<Value> = open.iter().map(done).collect();
         actions.push(json!({ "actionId": nobody, "etag": "\"v1\"" }));
         let results = day
-            .post(Role::PanelAdministrator, "/action-completions", &json!({ "actions": actions }))
-            .await
-            .expect(200)
-            .json();
+            .post(Role::PanelAdministrator, "/action-completions", json!({ "actions": actions }))
+            .ok()
+            .await;
         assert_eq!(results["refused"], 1, "{results}");
-        let left = day
-            .get(Role::PanelAdministrator, "/actions?status=open&status=overdue")
-            .await
-            .expect(200)
-            .json();
+        let left =
+            day.get(Role::PanelAdministrator, "/actions?status=open&status=overdue").ok().await;
         assert_eq!(left["items"], json!([]));
-        let done =
-            day.get(Role::PanelAdministrator, "/actions?status=completed").await.expect(200).json();
+        let done = day.get(Role::PanelAdministrator, "/actions?status=completed").ok().await;
         assert_eq!(done["items"][0]["details"]["evidence"][0]["reference"], "DOC-1");
     }
 );

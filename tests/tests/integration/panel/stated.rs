@@ -3,9 +3,10 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{attend, book, booking, case, id};
-use crate::journeys::panel::{Day, codes};
+use super::{attend, book, booking, case};
+use crate::journeys::panel::codes;
 use crate::on_both_databases;
+use crate::support::{Callers, Day, id};
 
 const PLAN_MISSING: &str = "statutory_permanence_plan_overdue";
 
@@ -29,7 +30,7 @@ pub(crate) async fn in_care(day: &Day, reference: &str) -> String {
 /// The codes of the findings on a child, as of today, with their certainty.
 async fn drift(day: &Day, case: &str) -> Vec<(String, String)> {
     let path = format!("/exceptions?caseId={case}&limit=200");
-    let page = day.get(Role::HeadOfService, &path).await.expect(200).json();
+    let page = day.get(Role::HeadOfService, &path).ok().await;
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
     let items = page["items"].as_array().expect("items").iter().map(|item| &item["finding"]);
     items.map(|finding| (text(&finding["code"]), text(&finding["certainty"]))).collect()
@@ -42,7 +43,7 @@ async fn has(day: &Day, case: &str, code: &str) -> bool {
 /// A fact of the case, as the API shows it.
 async fn fact(day: &Day, case: &str, name: &str) -> (Value, Value) {
     let path = format!("/cases/{case}/facts/{name}");
-    let fact = day.get(Role::HeadOfService, &path).await.expect(200).json();
+    let fact = day.get(Role::HeadOfService, &path).ok().await;
     (fact["value"].clone(), fact["source"].clone())
 }
 
@@ -66,12 +67,9 @@ on_both_databases!(
             "permanencePlanOn": "2025-08-01", "option": "permanent_fostering" } });
         let path = format!("/cases/{}/form-submissions", cases[1]);
         day.post(Role::SocialWorker, &path, &form).await.expect(201);
-        let put = day.app.put(&day.path(&format!("/cases/{}/facts/permanencePlanOn", cases[2])));
-        put.token(&day.token(Role::SocialWorker))
-            .json(&json!({ "value": "2025-08-01" }))
-            .send()
-            .await
-            .expect(200);
+        let path = format!("/cases/{}/facts/permanencePlanOn", cases[2]);
+        let body = json!({ "value": "2025-08-01" });
+        day.put(Role::SocialWorker, &path, body).await.expect(200);
         for (case, source) in cases.iter().zip(["api", "form", "api"]) {
             assert!(
                 !has(&day, case, PLAN_MISSING).await,
@@ -104,11 +102,8 @@ on_both_databases!(
             json!({ "assessment": "viability", "outcome": "negative" }),
         )
         .await;
-        let list = day
-            .get(Role::HeadOfService, &format!("/cases/{case}/facts?limit=200"))
-            .await
-            .expect(200)
-            .json();
+        let list =
+            day.get(Role::HeadOfService, &format!("/cases/{case}/facts?limit=200")).ok().await;
         let shown = |name: &str| {
             let items = list["items"].as_array().unwrap();
             items
@@ -137,7 +132,7 @@ on_both_databases!(
             .await
             .problem(404, "not_found");
         let path = format!("/bookings/{booked}");
-        let view = day.get(Role::HeadOfService, &path).await.expect(200).json();
+        let view = day.get(Role::HeadOfService, &path).ok().await;
         for paper in
             view["checklist"].as_array().unwrap().iter().filter(|paper| paper["required"] == true)
         {
@@ -175,7 +170,7 @@ on_both_databases!(
         let sittings = day.make_sittings("2026-03-20", "2026-04-10").await;
         let case = in_care(&day, "DISCHARGE").await;
         let asked = booking(&case, &sittings[0].1, "care_order_discharge");
-        let view = day.post(Role::PanelAdministrator, "/bookings", &asked).await.expect(201).json();
+        let view = day.post(Role::PanelAdministrator, "/bookings", &asked).created().await;
         let found = codes(&view["findings"]);
         assert!(
             found.contains(&"legal_advice_missing") && found.contains(&"approval_missing"),
@@ -184,14 +179,10 @@ on_both_databases!(
         let path = format!("/bookings/{}", id(&view["booking"]));
         let advice = json!({ "givenBy": "local_authority_lawyer", "kind": "advice_at_meeting", "advice": "The grounds are met." });
         day.post(Role::LegalAdviser, &format!("{path}/legal-advice"), &advice).await.expect(201);
-        let view = day.get(Role::HeadOfService, &path).await.expect(200).json();
+        let view = day.get(Role::HeadOfService, &path).ok().await;
         assert!(!codes(&view["findings"]).contains(&"legal_advice_missing"), "{view}");
         let paper = json!({ "document": "discharge_care_order_referral_form", "approvals": ["team_manager"] });
-        let view = day
-            .post(Role::SocialWorker, &format!("{path}/papers"), &paper)
-            .await
-            .expect(201)
-            .json();
+        let view = day.post(Role::SocialWorker, &format!("{path}/papers"), &paper).created().await;
         let lacking = view["findings"]
             .as_array()
             .unwrap()

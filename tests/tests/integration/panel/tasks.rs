@@ -4,8 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::case;
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
+use crate::support::{Callers, Day};
 
 on_both_databases!(
     async fn open_work_of_all_kinds_is_one_list(database: &TestDatabase) {
@@ -15,7 +15,7 @@ on_both_databases!(
             "outcome": "approved", "rationale": "The carers cannot wait for the panel.", "reason": "The carers move this week." });
         day.post(Role::HeadOfService, "/urgent-decisions", &body).await.expect(201);
         let list = async |role, query: &str| {
-            let page = day.get(role, &format!("/tasks?limit=200{query}")).await.expect(200).json();
+            let page = day.get(role, &format!("/tasks?limit=200{query}")).ok().await;
             page["items"].as_array().unwrap().clone()
         };
         let all = list(Role::HeadOfService, "").await;
@@ -41,12 +41,9 @@ on_both_databases!(
         let task = all.iter().find(|it| it["followUp"]["kind"] == "action").unwrap();
         assert_eq!(task["operation"], "completeAction");
         let path = format!("/actions/{}/completion", task["followUp"]["id"].as_str().unwrap());
-        let done = day.app.post(&day.path(&path)).token(&day.token(Role::HeadOfService));
-        done.if_match(task["followUp"]["etag"].as_str().unwrap())
-            .json(&json!({}))
-            .send()
-            .await
-            .expect(200);
+        let body = json!({});
+        let request = day.post(Role::HeadOfService, &path, body);
+        request.if_match(task["followUp"]["etag"].as_str().unwrap()).await.expect(200);
         let rest = list(Role::HeadOfService, "").await;
         assert_eq!(rest.len(), all.len() - 1);
         assert!(list(Role::HeadOfService, "&overdue=true").await.is_empty());

@@ -5,12 +5,12 @@ use permanence_api::auth::Role;
 use permanence_api::plugins::Councils;
 use serde_json::{Value, json};
 
-use super::{attend, book, booking, case, id};
+use super::{attend, book, booking, case};
 use crate::databases::TestDatabase;
 use crate::host::workshop::{c_plugin_with, council, settings};
-use crate::journeys::panel::{Day, codes, refused};
+use crate::journeys::panel::{codes, refused};
 use crate::on_both_databases;
-use crate::support::TestApp;
+use crate::support::{Callers, Day, TestApp, id};
 
 /// The time of the decisions.
 pub(super) const TODAY: &str = "2026-03-02T09:30:00Z";
@@ -40,8 +40,9 @@ async fn sittings(day: &Day) -> Vec<String> {
     let mut made = Vec::new();
     for held_on in ["2026-03-02", "2026-03-12"] {
         let body = json!({ "heldOn": held_on, "startTime": "10:00" });
-        let answer = day.post(Role::PanelAdministrator, "/sittings", &body).await;
-        let sitting = answer.expect(201).json()["made"][0].clone();
+        let sitting =
+            day.post(Role::PanelAdministrator, "/sittings", &body).created().await["made"][0]
+                .clone();
         // A panel without a regular pattern has no sittings off the pattern.
         assert_eq!(sitting["offPattern"], false, "{sitting}");
         made.push(id(&sitting));
@@ -68,8 +69,7 @@ pub(super) async fn ratify(
         "decision": { "outcome": outcome, "rationale": "The panel heard it." }
     });
     let path = day.path(&format!("/decisions/{decision}/ratification"));
-    let asked = day.app.post(&path).token(&day.token(Role::PanelChair));
-    asked.if_match(&etag).json(&body).send().await
+    day.post(Role::PanelChair, &path, &body).if_match(&etag).await
 }
 
 /// Records an urgent decision, and books the item that brings it back into the sitting of the same day.
@@ -77,7 +77,7 @@ pub(super) async fn waiting(day: &Day) -> (String, String) {
     let sittings = sittings(day).await;
     let case = case(day, "CH-1").await;
     let body = urgent(&case, "placement_move", "ratified");
-    let made = day.post(Role::HeadOfService, "/urgent-decisions", &body).await.expect(201).json();
+    let made = day.post(Role::HeadOfService, "/urgent-decisions", &body).created().await;
     let item = book(day, &booking(&case, &sittings[0], "placement_move")).await;
     attend(
         day,
@@ -93,8 +93,7 @@ on_both_databases!(
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let case = case(&day, "CH-1").await;
         let mut body = urgent(&case, "special_guardianship_support", "approved");
-        let made =
-            day.post(Role::HeadOfService, "/urgent-decisions", &body).await.expect(201).json();
+        let made = day.post(Role::HeadOfService, "/urgent-decisions", &body).created().await;
         assert_eq!(
             (&made["kind"], &made["decidedBy"]),
             (&json!("urgent"), &json!("head_of_service"))
@@ -120,8 +119,10 @@ on_both_databases!(
         let (_, etag) = read(&day, &id(&made)).await;
         let path = day.path(&format!("/decisions/{}/ratification", id(&made)));
         let ratification = json!({ "bookingId": case, "decision": { "outcome": "approved", "rationale": "Heard." } });
-        let asked = day.app.post(&path).token(&day.token(Role::PanelChair)).if_match(&etag);
-        asked.json(&ratification).send().await.problem(409, "conflict");
+        day.post(Role::PanelChair, &path, &ratification)
+            .if_match(&etag)
+            .await
+            .problem(409, "conflict");
     }
 
     async fn a_decision_to_be_ratified_is_listed_with_its_due_date_until_it_is(
@@ -134,7 +135,7 @@ on_both_databases!(
         assert_eq!(view["ratification"]["dueOn"], "2026-03-12");
         assert_eq!(view["ratification"]["clauses"], json!(["ANY-RETROSPECTIVE-01"]));
         let todo = "/actions?code=ratify_urgent_decision&status=open";
-        let open = day.get(Role::PanelAdministrator, todo).await.expect(200).json();
+        let open = day.get(Role::PanelAdministrator, todo).ok().await;
         assert_eq!(open["items"][0]["decisionId"], decision.as_str(), "{open}");
         assert_eq!(open["items"][0]["dueOn"], "2026-03-12");
         assert_eq!(open["items"][0]["responsibleRole"], "panel_administrator");
@@ -147,7 +148,7 @@ on_both_databases!(
         assert_eq!(ratification["status"], "ratified", "{view}");
         assert_eq!(ratification["ratifiedOn"], "2026-03-02");
         assert_eq!(ratification["decisionId"], made["id"]);
-        let open = day.get(Role::PanelAdministrator, todo).await.expect(200).json();
+        let open = day.get(Role::PanelAdministrator, todo).ok().await;
         assert_eq!(open["items"], json!([]));
         ratify(&day, &decision, &item, "ratified").await.problem(409, "conflict");
     }
@@ -165,7 +166,7 @@ on_both_databases!(
         assert_eq!(view["ratification"]["status"], "awaited", "{view}");
 
         let case = view["caseId"].as_str().expect("a case");
-        let page = day.get(Role::PanelAdministrator, "/sittings").await.expect(200).json();
+        let page = day.get(Role::PanelAdministrator, "/sittings").ok().await;
         // The sitting accepts items until the end of its day.
         let sitting = id(&page["items"][0]);
         let wrong = id(&book(&day, &booking(case, &sitting, "staying_put")).await);
@@ -188,8 +189,7 @@ on_both_databases!(
         let (decision, _) = waiting(&day).await;
         drop(day);
         let later = anytown(database, "2026-03-13T09:30:00Z").await;
-        let late =
-            later.get(Role::PanelAdministrator, "/actions?overdue=true").await.expect(200).json();
+        let late = later.get(Role::PanelAdministrator, "/actions?overdue=true").ok().await;
         assert_eq!(codes(&late["items"]), ["move_item_not_reached", "ratify_urgent_decision"]);
         assert_eq!(late["items"][1]["decisionId"], decision.as_str(), "{late}");
         assert_eq!(late["items"][1]["status"], "overdue");

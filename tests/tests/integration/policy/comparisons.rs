@@ -8,9 +8,7 @@ use crate::on_both_servers;
 use crate::support::{Answered, Spec, TestApp};
 
 async fn compare(app: &TestApp, role: Role, council: &str, query: &str, body: &Value) -> Answered {
-    let token = app.token(council, role);
-    let path = format!("/v1/councils/{council}/comparisons{query}");
-    app.post(&path).token(&token).json(body).send().await
+    app.client(council, role).post(&format!("/comparisons{query}"), body).await
 }
 
 /// Facts for which any two councils have different findings.
@@ -133,22 +131,18 @@ on_both_servers!(
     }
 
     async fn a_caseload_is_compared_page_by_page_within_the_callers_scope(app: &TestApp) {
-        let token = app.token("bradford", Role::HeadOfService);
+        let client = app.client("bradford", Role::HeadOfService);
         for (number, stated) in [(1, "2025-01-15"), (2, "2026-02-20"), (3, "2025-03-03")] {
-            let case = app
-                .post("/v1/councils/bradford/cases")
-                .token(&token)
-                .json(&json!({ "reference": format!("CH-{number}") }))
-                .send()
-                .await
-                .expect(201)
-                .json();
+            let case = client
+                .post("/cases", json!({ "reference": format!("CH-{number}") }))
+                .created()
+                .await;
             let put = |name: &str, value: Value| {
                 let path = format!(
                     "/v1/councils/bradford/cases/{}/facts/{name}",
                     case["id"].as_str().expect("an id")
                 );
-                app.put(&path).token(&token).json(&json!({ "value": value })).send()
+                client.put(&path, json!({ "value": value })).send()
             };
             for (name, value) in facts().as_object().expect("facts") {
                 let value = if name == "placementOrderOn" { json!(stated) } else { value.clone() };

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use crate::databases::TestDatabase;
 use crate::host::workshop::{c_plugin_with, digest, settings};
 use crate::on_both_databases;
-use crate::support::{Answered, TestApp};
+use crate::support::{Answered, Client, TestApp};
 
 /// One edition of an invented policy. It sets how long after coming into care the plan is due. With `conditions`, an
 /// approval must list its conditions.
@@ -83,35 +83,23 @@ async fn server(database: &TestDatabase, library: &Path, now: &str) -> TestApp {
 }
 
 async fn ask(app: &TestApp, question: Value) -> Answered {
-    let token = app.token("anytown", Role::CouncilOfficer);
-    let path = "/v1/councils/anytown/evaluations/checkpoints";
-    app.post(path).token(&token).json(&question).send().await
+    app.client("anytown", Role::CouncilOfficer).post("/evaluations/checkpoints", question).await
 }
 
-async fn make(app: &TestApp, path: &str, body: Value) -> Value {
-    let token = app.token("anytown", Role::HeadOfService);
-    let path = format!("/v1/councils/anytown{path}");
-    app.post(&path).token(&token).json(&body).send().await.expect(201).json()
-}
-
-/// Books an item into a sitting and returns its id.
-async fn book(app: &TestApp, case: &str, sitting: &str) -> String {
-    let body = json!({ "caseId": case, "sittingId": sitting, "requestType": "permanent_fostering_match", "requestedBy": "social_worker" });
-    let made = make(app, "/bookings", body).await;
-    made["booking"]["id"].as_str().expect("an id").to_owned()
+fn head(app: &TestApp) -> Client {
+    app.client("anytown", Role::HeadOfService)
 }
 
 async fn decide(app: &TestApp, booking: &str, more: Value) -> Answered {
-    let token = app.token("anytown", Role::HeadOfService);
+    let client = app.client("anytown", Role::HeadOfService);
     let path = format!("/v1/councils/anytown/bookings/{booking}");
-    let etag = app.get(&path).token(&token).send().await.expect(200).etag().to_owned();
+    let etag = client.get(&path).await.expect(200).etag().to_owned();
     let mut body = json!({ "outcome": "approved", "rationale": "It is right for the child." });
     for (name, value) in more.as_object().expect("members") {
         body[name] = value.clone();
     }
-    let chair = app.token("anytown", Role::PanelChair);
-    let decide = app.post(&format!("{path}/decision")).token(&chair).if_match(&etag);
-    decide.json(&body).send().await
+    let chair = app.client("anytown", Role::PanelChair);
+    chair.post(&format!("{path}/decision"), &body).if_match(&etag).await
 }
 
 on_both_databases!(
@@ -149,11 +137,9 @@ on_both_databases!(
         let unknown = ask(&app, json!({ "edition": "2025", "facts": facts })).await;
         unknown.problem(422, "invalid");
         assert_eq!(unknown.faults(), [("/edition".to_owned(), "unknown_edition".to_owned())]);
-        let token = app.token("anytown", Role::CouncilOfficer);
+        let client = app.client("anytown", Role::CouncilOfficer);
         let clause = |edition: &str| {
-            app.get(&format!("/v1/councils/anytown/clauses/ANY-DECISION-01?edition={edition}"))
-                .token(&token)
-                .send()
+            client.get(&format!("/clauses/ANY-DECISION-01?edition={edition}")).send()
         };
         assert_eq!(clause("2024").await.expect(200).json()["edition"], "2024");
         let unknown = clause("2025").await;
@@ -170,21 +156,34 @@ on_both_databases!(
         let before = server(database, &old, "2026-02-10T09:30:00Z").await;
         let mut children = Vec::new();
         for number in 1..=3 {
-            let case =
-                make(&before, "/cases", json!({ "reference": format!("CH-{number}") })).await;
+            let case = head(&before)
+                .post("/cases", json!({ "reference": format!("CH-{number}") }))
+                .created()
+                .await;
             children.push(case["id"].as_str().expect("an id").to_owned());
         }
-        let made =
-            make(&before, "/sittings", json!({ "from": "2026-02-24", "to": "2026-03-03" })).await;
+        let made = head(&before)
+            .post("/sittings", json!({ "from": "2026-02-24", "to": "2026-03-03" }))
+            .created()
+            .await;
         let sittings: Vec<String> = made["made"]
             .as_array()
             .expect("sittings")
             .iter()
             .map(|sitting| sitting["id"].as_str().expect("an id").to_owned())
             .collect();
-        let first = book(&before, &children[0], &sittings[0]).await;
-        let late = book(&before, &children[1], &sittings[0]).await;
-        let later = book(&before, &children[2], &sittings[1]).await;
+        let first = head(&before)
+            .booking(&children[0], &sittings[0], "permanent_fostering_match")
+            .id()
+            .await;
+        let late = head(&before)
+            .booking(&children[1], &sittings[0], "permanent_fostering_match")
+            .id()
+            .await;
+        let later = head(&before)
+            .booking(&children[2], &sittings[1], "permanent_fostering_match")
+            .id()
+            .await;
         drop(before);
 
         let panel = server(database, &old, "2026-02-24T16:00:00Z").await;
@@ -196,8 +195,8 @@ on_both_databases!(
         let path =
             format!("/v1/councils/anytown/decisions/{}", decided["id"].as_str().expect("an id"));
         let read = async |app: &TestApp| {
-            let token = app.token("anytown", Role::PanelChair);
-            app.get(&path).token(&token).send().await.expect(200).json()
+            let client = app.client("anytown", Role::PanelChair);
+            client.get(&path).ok().await
         };
         let (stored, answered) =
             (read(&panel).await, ask(&panel, past.clone()).await.expect(200).json());

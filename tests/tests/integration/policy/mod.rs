@@ -74,8 +74,8 @@ on_both_servers!(
                 .header("if-none-match", council.etag());
             assert_eq!(held.send().await.expect(304).text, "");
         }
-        let unknown = app.token("atlantis", Role::CouncilOfficer);
-        app.get("/v1/councils/atlantis").token(&unknown).send().await.problem(404, "not_found");
+        let unknown = app.client("atlantis", Role::CouncilOfficer);
+        unknown.get("/v1/councils/atlantis").await.problem(404, "not_found");
     }
 
     async fn a_policy_is_listed_completely_with_any_page_size(app: &TestApp) {
@@ -102,12 +102,10 @@ on_both_servers!(
             for rule in rules {
                 let id = rule["id"].as_str().expect("an id");
                 let place = [("council", code.as_str()), ("clauseId", id)];
-                let clause =
-                    app.get(&read.at(&place)).token(&token).send().await.expect(200).json();
+                let clause = app.get(&read.at(&place)).token(&token).ok().await;
                 assert_eq!(spec.faults(&read, 200, &clause), Vec::<String>::new(), "{id}");
                 let question = json!({"asOf": "2026-03-02", "facts": {}});
-                let answer = app.post(&ask.at(&place)).token(&token).json(&question).send().await;
-                let body = answer.expect(200).json();
+                let body = app.post(&ask.at(&place)).token(&token).json(&question).ok().await;
                 assert_eq!(spec.faults(&ask, 200, &body), Vec::<String>::new(), "{id}");
                 for finding in body["findings"].as_array().expect("findings") {
                     assert!(
@@ -155,7 +153,7 @@ on_both_servers!(
 
     async fn invalid_questions_are_rejected(app: &TestApp) {
         for code in codes() {
-            let token = app.token(&code, Role::CouncilOfficer);
+            let client = app.client(&code, Role::CouncilOfficer);
             let path = format!("/v1/councils/{code}/evaluations/exceptions");
             let cases = [
                 (json!({"facts": {"xyz": 1}}), "/facts/xyz", "unknown_fact"),
@@ -176,23 +174,23 @@ on_both_servers!(
                 (json!({"facts": {}, "edition": "no such"}), "/edition", "unknown_edition"),
             ];
             for (question, pointer, fault) in cases {
-                let answer = app.post(&path).token(&token).json(&question).send().await;
+                let answer = client.post(&path, &question).await;
                 answer.problem(422, "invalid");
                 assert_eq!(answer.faults(), [(pointer.to_owned(), fault.to_owned())], "{question}");
             }
             let many = json!({"facts": {"xyz": 1, "becameLookedAfterOn": 7}});
-            assert_eq!(app.post(&path).token(&token).json(&many).send().await.faults().len(), 2);
+            assert_eq!(client.post(&path, &many).await.faults().len(), 2);
         }
     }
 
     async fn an_extreme_date_never_causes_a_server_error(app: &TestApp) {
         for code in codes() {
-            let token = app.token(&code, Role::CouncilOfficer);
+            let client = app.client(&code, Role::CouncilOfficer);
             for capability in CAPABILITIES {
                 for day in ["0001-01-01", "1899-12-31", "2100-02-28", "9999-12-31"] {
                     let question = json!({"asOf": day, "facts": {"becameLookedAfterOn": day}});
                     let path = format!("/v1/councils/{code}/evaluations/{capability}");
-                    let answer = app.post(&path).token(&token).json(&question).send().await;
+                    let answer = client.post(&path, &question).await;
                     assert!(answer.status < 500, "{capability} on {day}: {}", answer.text);
                 }
             }
@@ -225,10 +223,9 @@ on_both_servers!(
             let example = operation.body_example().expect("an example");
             let mut unused_everywhere: Option<Vec<Value>> = None;
             for code in codes() {
-                let token = app.token(&code, Role::CouncilOfficer);
-                let asked =
-                    app.post(&operation.at(&[("council", &code)])).token(&token).json(&example);
-                let answer = asked.send().await.expect(200).json();
+                let client = app.client(&code, Role::CouncilOfficer);
+                let asked = client.post(&operation.at(&[("council", &code)]), &example);
+                let answer = asked.ok().await;
                 let unused = answer["unusedFacts"].as_array().cloned().unwrap_or_default();
                 unused_everywhere = Some(match unused_everywhere {
                     None => unused,
@@ -246,7 +243,7 @@ on_both_servers!(
         let spec = Spec::of_this_build();
         let mut silences = 0;
         for code in codes() {
-            let token = app.token(&code, Role::CouncilOfficer);
+            let client = app.client(&code, Role::CouncilOfficer);
             for (operation, capability) in [
                 ("evaluateRouting", "routing"),
                 ("evaluateTracking", "tracking"),
@@ -261,9 +258,8 @@ on_both_servers!(
                 let editions = council.expect("it is loaded").policy().editions();
                 let has_rules = editions.iter().any(|policy| policy.rules(wanted).next().is_some());
                 let example = operation.body_example().expect("an example");
-                let asked =
-                    app.post(&operation.at(&[("council", &code)])).token(&token).json(&example);
-                let answer = asked.send().await.expect(200).json();
+                let asked = client.post(&operation.at(&[("council", &code)]), &example);
+                let answer = asked.ok().await;
                 assert_eq!(spec.faults(&operation, 200, &answer), Vec::<String>::new());
                 let silent =
                     answer["silent"].as_array().expect("topics").contains(&json!(capability));

@@ -21,9 +21,9 @@ fn after(days: i64) -> String {
 
 async fn ask(app: &TestApp, council: &str, question: &str, facts: Value) -> Answered {
     let path = format!("/v1/councils/{council}/evaluations/{question}");
-    let token = app.token(council, Role::CouncilOfficer);
+    let client = app.client(council, Role::CouncilOfficer);
     let body = json!({ "asOf": "2060-03-02", "facts": facts });
-    app.post(&path).token(&token).json(&body).send().await
+    client.post(&path, &body).await
 }
 
 fn too_long(answer: &Answered, pointer: &str) {
@@ -55,13 +55,13 @@ on_both_servers!(
     }
 
     async fn a_comparison_has_the_same_limit(app: &TestApp) {
-        let token = app.token("derby", Role::CouncilOfficer);
+        let client = app.client("derby", Role::CouncilOfficer);
         let compare = async |to: String| {
             let facts = json!({ "from": FROM, "to": to });
             let body = json!({
                 "asOf": "2060-03-02", "against": { "council": "dudley" }, "capabilities": ["reports"], "facts": facts
             });
-            app.post("/v1/councils/derby/comparisons").token(&token).json(&body).send().await
+            client.post("/comparisons", &body).await
         };
         compare(after(Period::LONGEST_DAYS)).await.expect(200);
         too_long(&compare(after(Period::LONGEST_DAYS + 1)).await, "/facts/to");
@@ -71,11 +71,11 @@ on_both_servers!(
         let facts = json!({ "weeksChecked": ["0001-01-01"], "weekStarting": "0001-01-01" });
         let known: Vec<&str> =
             facts.as_object().expect("facts").keys().map(String::as_str).collect();
-        let token = app.token("dudley", Role::CouncilOfficer);
+        let client = app.client("dudley", Role::CouncilOfficer);
         for name in known {
             let body = json!({ "asOf": "9999-12-31", "facts": { name: facts[name] } });
             let path = "/v1/councils/dudley/evaluations/reports";
-            let answer = app.post(path).token(&token).json(&body).send().await;
+            let answer = client.post(path, &body).await;
             assert_eq!(answer.status, 200, "{name}: {}", answer.text);
         }
     }
@@ -83,10 +83,10 @@ on_both_servers!(
     async fn sittings_are_created_within_the_limits_and_an_empty_result_is_explained(
         app: &TestApp,
     ) {
-        let token = app.token("derby", Role::PanelAdministrator);
+        let client = app.client("derby", Role::PanelAdministrator);
         let make = async |from: &str, to: &str| {
             let body = json!({ "from": from, "to": to });
-            app.post("/v1/councils/derby/sittings").token(&token).json(&body).send().await
+            client.post("/sittings", &body).await
         };
         too_long(&make(FROM, &after(Period::LONGEST_DAYS + 1)).await, "/to");
         let many = make(FROM, &after(Period::LONGEST_DAYS)).await;
@@ -106,8 +106,7 @@ on_both_servers!(
             clauses.iter().any(|id| id.as_str().is_some_and(|id| id.starts_with("DER-"))),
             "{problem}"
         );
-        let listed =
-            app.get("/v1/councils/derby/sittings").token(&token).send().await.expect(200).json();
+        let listed = client.get("/sittings").ok().await;
         assert_eq!(listed["items"], json!([]));
 
         let made = make("2026-03-01", "2026-03-25").await.expect(201).json();

@@ -57,14 +57,10 @@ on_both_servers!(
         }
         assert!(shapes.contains("comparison") && shapes.contains("for_and_against"), "{shapes:?}");
         let code = codes().remove(0);
-        let token = app.token(&code, Role::SocialWorker);
+        let client = app.client(&code, Role::SocialWorker);
         let path = format!("/v1/councils/{code}/guidance");
-        app.get(&format!("{path}?edition=none"))
-            .token(&token)
-            .send()
-            .await
-            .problem(400, "bad_query");
-        app.get(&format!("{path}?shape=poem")).token(&token).send().await.problem(400, "bad_query");
+        client.get(&format!("{path}?edition=none")).await.problem(400, "bad_query");
+        client.get(&format!("{path}?shape=poem")).await.problem(400, "bad_query");
     }
 
     async fn every_clause_on_reports_belongs_to_a_report(app: &TestApp) {

@@ -65,11 +65,11 @@ on_both_servers!(
         let facts = json!({ "becameLookedAfterOn": "2025-09-01", "firstStatutoryReviewOn": "2025-09-26",
             "secondStatutoryReviewOn": null, "proceedingsIssuedOn": "2025-09-01", "proceedingsConcludedOn": null });
         for code in codes() {
-            let token = app.token(&code, Role::SocialWorker);
+            let client = app.client(&code, Role::SocialWorker);
             let ask = async |question: &str| {
                 let path = format!("/v1/councils/{code}/evaluations/{question}");
                 let body = json!({ "asOf": "2026-03-02", "facts": facts });
-                app.post(&path).token(&token).json(&body).send().await.expect(200).json()
+                client.post(&path, &body).ok().await
             };
             for question in ["checkpoints", "exceptions"] {
                 let answer = ask(question).await;
@@ -121,7 +121,7 @@ on_both_servers!(
                 all(app, &token, &path).await.remove(0)["id"].as_str().expect("an id").to_owned();
             let path = format!("/v1/councils/{code}/clauses/{clause}/evaluations");
             let body = json!({ "asOf": "2026-03-02", "facts": { "becameLookedAfterOn": "2025-09-01", "reviews": [] } });
-            let answer = app.post(&path).token(&token).json(&body).send().await.expect(200).json();
+            let answer = app.post(&path).token(&token).json(&body).ok().await;
             assert!(
                 answer.get("statute").is_none()
                     && !answer["findings"].as_array().expect("findings").iter().any(statutory)

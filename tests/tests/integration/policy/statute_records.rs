@@ -3,8 +3,8 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
+use crate::support::{Callers, Day};
 
 const NOW: &str = "2026-04-03T09:30:00Z";
 
@@ -32,13 +32,6 @@ const LIST_10: &str = "Child Unique ID,Date of Decision that Child Should be Pla
     Date of Placement Order,Date Placed for Adoption,\
     Date of Decision that Child Should No Longer be Placed for Adoption\n";
 
-async fn import(day: &Day, files: Value) {
-    let body = json!({ "kind": "ssda903", "files": files });
-    let sent = day.post(Role::IntegrationClient, "/imports", &body).await;
-    let import = day.follow(&sent.expect(202)).await;
-    assert_eq!(import["status"], "succeeded", "{import}");
-}
-
 async fn import_return(day: &Day) {
     let mut reviews = "CHILD,REVIEW,REVIEW_CODE\n".to_owned();
     for child in ["PLACED1", "ORDER1", "BACK1", "COURT1", "REMAND1", "BOTH1"] {
@@ -56,12 +49,12 @@ async fn import_return(day: &Day) {
     let files = [("episodes.csv", episodes), ("reviews.csv", reviews)].map(
         |(name, content)| json!({ "name": name, "content": content, "collectionYear": "2025-26" }),
     );
-    import(day, json!(files)).await;
+    day.by(Role::IntegrationClient).import_files(json!(files)).await;
 }
 
 /// The findings of the law for a child: clause, last day in time, and the missing fact or the certainty.
 async fn law(day: &Day, reference: &str) -> Vec<String> {
-    let page = day.get(Role::HeadOfService, "/exceptions?limit=200").await.expect(200).json();
+    let page = day.get(Role::HeadOfService, "/exceptions?limit=200").ok().await;
     let items = page["items"].as_array().expect("findings").iter();
     let line = |it: &Value| {
         let certainty = it["missing"].get(0).unwrap_or(&it["certainty"]);
@@ -106,12 +99,10 @@ on_both_databases!(
             TEN1,02/04/2024,,,10/12/2025,,,,Adoption\n"
         );
         let adoptions = format!("{LIST_10}TEN1,01/05/2025,01/07/2025,20/11/2025,\n");
-        import(
-            &day,
-            json!([{ "name": "list 8 2026-04-01.csv", "content": looked_after },
-            { "name": "list 10 2026-04-01.csv", "content": adoptions }]),
-        )
-        .await;
+        day.by(Role::IntegrationClient)
+            .import_files(json!([{ "name": "list 8 2026-04-01.csv", "content": looked_after },
+            { "name": "list 10 2026-04-01.csv", "content": adoptions }]))
+            .await;
         for (child, expected) in [
             ("PLACED1", &["ENG-ADOPTION-03 2026-01-12 at_least"][..]),
             ("ORDER1", &[]),
@@ -134,12 +125,13 @@ on_both_databases!(
             "ssd_permanence": [{ "perm_person_id": "SSD1", "perm_adm_decision_date": "2025-08-01",
                 "perm_decision_reversed_date": null, "perm_placement_order_date": "2025-10-20", "perm_placed_for_adoption_date": "2025-12-15" }],
         });
-        import(&day, json!([{ "name": "ssd 2026-04-01.json", "content": tables.to_string() }]))
+        day.by(Role::IntegrationClient)
+            .import_files(json!([{ "name": "ssd 2026-04-01.json", "content": tables.to_string() }]))
             .await;
         assert_eq!(law(&day, "SSD1").await, ["ENG-ADOPTION-03 2026-01-12 certain"]);
 
         let case = json!({ "reference": "TYPED", "dateOfBirth": "2024-05-04" });
-        let case = day.post(Role::IntegrationClient, "/cases", &case).await.expect(201).json();
+        let case = day.post(Role::IntegrationClient, "/cases", &case).created().await;
         let path = format!("/cases/{}/care-events", case["id"].as_str().expect("an id"));
         for event in [
             json!({ "kind": "episode", "startedOn": "2025-11-20", "details": { "start": "S", "legalStatus": "E1", "placement": "A6" } }),

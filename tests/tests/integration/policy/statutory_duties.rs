@@ -54,20 +54,20 @@ async fn an_imported_caseload_gets_dates_and_no_rows_on_the_weekly_list() {
     let invented = well_run(&Wanted::new(150, "2026-03-02".parse().unwrap()));
     let files: Value =
         invented.files.iter().map(|it| json!({ "name": it.name, "content": it.text })).collect();
-    let client = app.token("derby", Role::IntegrationClient);
+    let client = app.client("derby", Role::IntegrationClient);
     let body = json!({ "kind": "ssda903", "files": files });
-    let sent = app.post("/v1/councils/derby/imports").token(&client).json(&body).send().await;
+    let sent = client.post("/imports", &body).await;
     let sent = sent.expect(202);
     wait_until(300, async || {
-        let import = app.get(sent.header("location")).token(&client).send().await.json();
+        let import = client.get(sent.header("location")).await.json();
         if import["status"] == "succeeded" { Ok(()) } else { Err(import.to_string()) }
     })
     .await;
 
-    let head = app.token("derby", Role::HeadOfService);
+    let head = app.client("derby", Role::HeadOfService);
     let get = async |path: String| {
         let path = format!("/v1/councils/derby/{path}");
-        app.get(&path).token(&head).send().await.expect(200).json()
+        head.get(&path).ok().await
     };
     for list in ["", "&list=due_soon", "&list=missing_data"] {
         let page = get(format!("overdue-children?limit=200{list}")).await;

@@ -58,13 +58,13 @@ async fn through_the_compiled_library() {
 async fn over_http() {
     let app = TestApp::on(TestDatabase::sqlite()).await;
     for council in councils().iter() {
-        let token = app.token(council.code().as_str(), Role::SocialWorker);
+        let client = app.client(council.code().as_str(), Role::SocialWorker);
         let cases = cases(council);
         let mut differences = Vec::new();
         for case in &cases {
             let path =
                 format!("/v1/councils/{}/clauses/{}/evaluations", council.code(), case.clause);
-            let answered = app.post(&path).token(&token).json(&case.request()).send().await;
+            let answered = client.post(&path, case.request()).await;
             if answered.status != 200 {
                 differences.push(format!(
                     "{}: {} {}",

@@ -5,9 +5,8 @@ use std::process::{Command, Output};
 
 use permanence_api::auth::Role;
 
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::support::library;
+use crate::support::{Day, library};
 
 /// The program with the councils of this build, started in a folder of its own.
 fn permanence(home: &Path, arguments: &[&str]) -> Command {
@@ -66,7 +65,7 @@ async fn a_configured_bank_holiday_applies_to_coded_rules() {
         reqwest::Method::POST,
         "/clauses/DUD-BOOKING-01/evaluations",
     );
-    let answer = ask.json(&question).send().await.expect(200).json();
+    let answer = ask.json(&question).ok().await;
     assert!(answer["results"]["ruledOut"].to_string().contains("bank_holiday"), "{answer}");
 }
 

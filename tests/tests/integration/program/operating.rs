@@ -48,16 +48,16 @@ async fn config_check_names_what_cannot_be_used() {
 
 on_both_servers!(
     async fn the_address_of_the_next_page_does_not_contain_a_name(app: &TestApp) {
-        let token = app.token("derby", Role::HeadOfService);
+        let client = app.client("derby", Role::HeadOfService);
         for number in 0..3 {
             let body = json!({ "reference": number.to_string(), "familyName": "Exampleton" });
-            app.post("/v1/councils/derby/cases").token(&token).json(&body).send().await.expect(201);
+            client.post("/cases", &body).await.expect(201);
         }
         let first = "/v1/councils/derby/cases?sort=familyName&limit=1";
         let mut next = Some(first.to_owned());
         let mut found = Vec::new();
         while let Some(path) = next.take() {
-            let page = app.get(&path).token(&token).send().await.expect(200);
+            let page = client.get(&path).await.expect(200);
             let json = page.json();
             found.push(json["items"][0]["reference"].clone());
             if let Some(cursor) = json["nextCursor"].as_str() {

@@ -3,15 +3,14 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::support::wait_until;
+use crate::support::{Callers, Day, wait_until};
 
 async fn case(day: &Day, reference: &str) -> String {
     let body = json!({ "reference": reference, "givenName": "Wren", "familyName": "Finch", "dateOfBirth": "2017-05-04",
         "socialWorker": "test-social_worker", "team": "north",
         "externalRefs": [{ "system": "lcs", "id": format!("lcs-{reference}") }] });
-    let made = day.post(Role::HeadOfService, "/cases", &body).await.expect(201).json();
+    let made = day.post(Role::HeadOfService, "/cases", &body).created().await;
     made["id"].as_str().expect("an id").to_owned()
 }
 
@@ -29,16 +28,14 @@ on_both_databases!(
         let child = case(&day, "CH-1").await;
         let other = case(&day, "CH-2").await;
         let made = day
-            .post(Role::PanelAdministrator, "/sittings", &json!({ "heldOn": "2026-03-02" }))
-            .await
-            .expect(201)
-            .json();
+            .post(Role::PanelAdministrator, "/sittings", json!({ "heldOn": "2026-03-02" }))
+            .created()
+            .await;
         let sitting = made["made"][0]["id"].as_str().expect("an id");
         let mut bookings = Vec::new();
         for case in [&child, &other] {
             let body = json!({ "caseId": case, "sittingId": sitting, "requestType": "permanent_fostering_match", "requestedBy": "social_worker" });
-            let made =
-                day.post(Role::PanelAdministrator, "/bookings", &body).await.expect(201).json();
+            let made = day.post(Role::PanelAdministrator, "/bookings", &body).created().await;
             let id = made["booking"]["id"].as_str().expect("an id").to_owned();
             for document in [
                 "updated_single_assessment",
@@ -60,7 +57,7 @@ on_both_databases!(
             .expect(201);
         drop(day);
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
-        day.post(Role::PanelAdministrator, &format!("/sittings/{sitting}/minutes"), &json!({}))
+        day.post(Role::PanelAdministrator, &format!("/sittings/{sitting}/minutes"), json!({}))
             .await
             .expect(201);
 
@@ -75,9 +72,9 @@ on_both_databases!(
         assert_eq!((restricted, others), (json!(["", "/advice"]), json!(["/advice"])));
         marks(&export, "booking");
         marks(&export, "minutes_item");
-        let page =
-            day.app.get(&day.path(&format!("{path}/page"))).token(&day.token(Role::HeadOfService));
-        let page = page.header("accept", "text/html").send().await.expect(200);
+        let place = format!("{path}/page");
+        let request = day.get(Role::HeadOfService, &place);
+        let page = request.header("accept", "text/html").await.expect(200);
         assert!(page.text.contains("Restricted") && page.text.contains("Wren"), "{}", page.text);
         assert!(
             page.text.contains("lcs-CH-1"),
@@ -87,7 +84,7 @@ on_both_databases!(
         day.get(Role::PanelAdministrator, &path).await.problem(403, "forbidden");
         // A background task moves the reads to the audit trail.
         wait_until(30, async || {
-            let later = day.get(Role::HeadOfService, &path).await.expect(200).json();
+            let later = day.get(Role::HeadOfService, &path).ok().await;
             let readers = later["readers"].as_array().expect("readers");
             let is_there =
                 readers.iter().any(|one| one["role"] == "head_of_service" && one["people"] == 1);

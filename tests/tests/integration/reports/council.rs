@@ -4,9 +4,9 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::panel::{MATCH_PAPERS, book, booking, case, id, submit};
+use crate::panel::{MATCH_PAPERS, book, booking, case, submit};
+use crate::support::{Callers, Day, id};
 
 /// Seven children for whom Derby's panel decided on 25 March; the first one was turned down. All came into care in 2025, and
 /// the last one moved in March.
@@ -59,8 +59,7 @@ on_both_databases!(
     async fn the_activity_of_a_panel_is_counted(database: &TestDatabase) {
         let day = decided(database).await;
         let path = format!("/reports/panel_activity?{PERIOD}");
-        let report =
-            day.get(Role::HeadOfService, &format!("{path}&children=true")).await.expect(200).json();
+        let report = day.get(Role::HeadOfService, &format!("{path}&children=true")).ok().await;
         let count = |code: &str| figure(&report, code)["count"].clone();
         for (code, wanted) in [
             ("sittings_held", 1),
@@ -81,18 +80,16 @@ on_both_databases!(
                 Role::HeadOfService,
                 "/reports/panel_activity?periodFrom=2026-01-01&periodTo=2026-02-28",
             )
-            .await
-            .expect(200)
-            .json();
+            .ok()
+            .await;
         assert_eq!(figure(&other, "bookings_decided")["count"], 0);
         let year = day
             .get(
                 Role::HeadOfService,
                 "/reports/panel_activity?periodFrom=2025-04-01&periodTo=2026-03-31",
             )
-            .await
-            .expect(200)
-            .json();
+            .ok()
+            .await;
         assert_eq!(figure(&year, "children_began")["count"], 7);
 
         let analyst =
@@ -137,9 +134,8 @@ on_both_databases!(
         let day = decided(database).await;
         let get = async |report: &str, period: &str| {
             day.get(Role::HeadOfService, &format!("/reports/{report}?{period}&children=true"))
+                .ok()
                 .await
-                .expect(200)
-                .json()
         };
         let annual = get("annual_panel_report", "periodFrom=2025-04-01&periodTo=2026-03-31").await;
         let agreed = figure(&annual, "agreed.permanent_fostering_match");
@@ -178,7 +174,7 @@ on_both_databases!(
         for council in ["bradford", "derby", "dudley", "east-riding", "somerset"] {
             let day = Day::at(database, council, "2026-04-01T16:00:00Z").await;
             case(&day, "CH-1").await;
-            let all = day.get(Role::HeadOfService, "/reports?limit=200").await.expect(200).json();
+            let all = day.get(Role::HeadOfService, "/reports?limit=200").ok().await;
             for report in all["items"].as_array().expect("reports") {
                 let path = format!("/reports/{}", report["code"].as_str().expect("a code"));
                 let said = day

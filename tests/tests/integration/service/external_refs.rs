@@ -3,13 +3,8 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::support::Answered;
-
-async fn put(day: &Day, role: Role, path: &str, body: &Value) -> Answered {
-    day.app.put(&day.path(path)).token(&day.token(role)).json(body).send().await
-}
+use crate::support::{Callers, Day};
 
 on_both_databases!(
     async fn a_case_is_created_once_and_then_updated(database: &TestDatabase) {
@@ -17,10 +12,10 @@ on_both_databases!(
         let path = "/external/mosaic/cases/A%2F1%2B2%20%25";
         day.get(Role::IntegrationClient, path).await.problem(404, "not_found");
         let body = json!({ "reference": "CH-1", "givenName": "Wren", "team": "north" });
-        let made = put(&day, Role::IntegrationClient, path, &body).await.expect(200).json();
+        let made = day.put(Role::IntegrationClient, path, &body).ok().await;
         assert_eq!(made["externalRefs"], json!([{ "system": "mosaic", "id": "A/1+2 %" }]));
         let body = json!({ "reference": "CH-1", "givenName": null, "team": "south" });
-        let changed = put(&day, Role::IntegrationClient, path, &body).await.expect(200).json();
+        let changed = day.put(Role::IntegrationClient, path, &body).ok().await;
         assert_eq!(
             (&changed["id"], &changed["givenName"], &changed["team"]),
             (&made["id"], &json!("Wren"), &json!("south"))
@@ -30,13 +25,10 @@ on_both_databases!(
 
         // A case that is already here gets the id by its reference, but never a second one of the same system.
         let body = json!({ "reference": "CH-2" });
-        let second = day.post(Role::HeadOfService, "/cases", &body).await.expect(201).json();
-        let found = put(&day, Role::IntegrationClient, "/external/mosaic/cases/2", &body)
-            .await
-            .expect(200)
-            .json();
+        let second = day.post(Role::HeadOfService, "/cases", &body).created().await;
+        let found = day.put(Role::IntegrationClient, "/external/mosaic/cases/2", &body).ok().await;
         assert_eq!(found["id"], second["id"]);
-        let mixed = put(&day, Role::IntegrationClient, "/external/mosaic/cases/3", &body).await;
+        let mixed = day.put(Role::IntegrationClient, "/external/mosaic/cases/3", &body).await;
         assert_eq!(
             mixed.faults(),
             [("/reference".to_owned(), "already_used".to_owned())],
@@ -50,48 +42,31 @@ on_both_databases!(
         assert_eq!(taken.faults(), [("/externalRefs/0".to_owned(), "already_used".to_owned())]);
 
         // Without the id in the list it is free again.
-        let patch =
-            day.app.patch(&day.path(&format!("/cases/{}", second["id"].as_str().expect("an id"))));
-        let patch = patch.token(&day.token(Role::HeadOfService)).if_match("*");
-        patch.merge_patch(&json!({ "externalRefs": [] })).send().await.expect(200);
+        let path = format!("/cases/{}", second["id"].as_str().expect("an id"));
+        let change = json!({ "externalRefs": [] });
+        day.patch(Role::HeadOfService, &path, change).if_match("*").await.expect(200);
         day.post(Role::HeadOfService, "/cases", &body).await.expect(201);
-        put(&day, Role::IntegrationClient, "/external/Not a code/cases/1", &body)
+        day.put(Role::IntegrationClient, "/external/Not a code/cases/1", &body)
             .await
             .problem(400, "bad_request");
-        let stale = day
-            .app
-            .put(&day.path("/external/mosaic/cases/9"))
-            .token(&day.token(Role::IntegrationClient));
-        stale
-            .if_match("\"v1\"")
-            .json(&json!({ "reference": "CH-9" }))
-            .send()
-            .await
-            .problem(412, "version_conflict");
+        let body = json!({ "reference": "CH-9" });
+        let request = day.put(Role::IntegrationClient, "/external/mosaic/cases/9", body);
+        request.if_match("\"v1\"").await.problem(412, "version_conflict");
     }
 
     async fn an_id_that_is_not_utf8_names_no_case(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let body = json!({ "reference": "CH-1" });
-        put(&day, Role::IntegrationClient, "/external/mosaic/cases/x%E9", &body)
+        day.put(Role::IntegrationClient, "/external/mosaic/cases/x%E9", &body)
             .await
             .problem(400, "bad_request");
-        put(&day, Role::IntegrationClient, "/external/mosaic/cases/x%C3%A9", &body)
-            .await
-            .expect(200);
+        day.put(Role::IntegrationClient, "/external/mosaic/cases/x%C3%A9", &body).await.expect(200);
     }
 
     async fn a_request_for_a_new_record_never_changes_an_existing_one(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let create_once = async |role, path: &str, body: Value| {
-            let send = || {
-                day.app
-                    .put(&day.path(path))
-                    .token(&day.token(role))
-                    .header("if-none-match", "*")
-                    .json(&body)
-                    .send()
-            };
+            let send = || day.put(role, path, &body).header("if-none-match", "*").send();
             let created = send().await.expect(200).json();
             send().await.problem(412, "version_conflict");
             created
@@ -109,11 +84,8 @@ on_both_databases!(
             json!({ "reference": "CH-1", "dateOfBirth": "2017-05-04" }),
         )
         .await;
-        let sitting = day
-            .post(admin, "/sittings", &json!({ "heldOn": "2026-03-25" }))
-            .await
-            .expect(201)
-            .json();
+        let sitting =
+            day.post(admin, "/sittings", json!({ "heldOn": "2026-03-25" })).created().await;
         let booking = json!({ "caseId": case["id"], "sittingId": sitting["made"][0]["id"],
             "requestType": "permanent_fostering_match", "requestedBy": "social_worker" });
         let booking = create_once(admin, "/external/mosaic/bookings/b1", booking).await;
@@ -126,55 +98,41 @@ on_both_databases!(
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let admin = Role::PanelAdministrator;
         let body = json!({ "reference": "sw-1", "name": "Rowan Ashdown", "kind": "staff", "team": "north" });
-        let person = put(&day, Role::IntegrationClient, "/external/hr/people/7", &body)
-            .await
-            .expect(200)
-            .json();
+        let person = day.put(Role::IntegrationClient, "/external/hr/people/7", &body).ok().await;
         let body = json!({ "name": "Rowan Ash", "kind": "staff" });
-        let again = put(&day, Role::IntegrationClient, "/external/hr/people/7", &body)
-            .await
-            .expect(200)
-            .json();
+        let again = day.put(Role::IntegrationClient, "/external/hr/people/7", &body).ok().await;
         assert_eq!(
             (&again["id"], &again["name"], &again["reference"]),
             (&person["id"], &json!("Rowan Ash"), &json!("sw-1"))
         );
 
         let case = json!({ "reference": "CH-1", "dateOfBirth": "2017-05-04" });
-        let case = put(&day, admin, "/external/mosaic/cases/1", &case).await.expect(200).json();
+        let case = day.put(admin, "/external/mosaic/cases/1", &case).ok().await;
         let mut sittings = Vec::new();
         for on in ["2026-03-25", "2026-04-29"] {
-            let made =
-                day.post(admin, "/sittings", &json!({ "heldOn": on })).await.expect(201).json();
+            let made = day.post(admin, "/sittings", json!({ "heldOn": on })).created().await;
             sittings.push(made["made"][0]["id"].clone());
         }
         let booking = |sitting: &Value| {
             json!({ "caseId": case["id"], "sittingId": sitting,
             "requestType": "permanent_fostering_match", "requestedBy": "social_worker" })
         };
-        let first = put(&day, admin, "/external/mosaic/bookings/b1", &booking(&sittings[0]))
-            .await
-            .expect(200)
-            .json();
-        let same = put(&day, admin, "/external/mosaic/bookings/b1", &booking(&sittings[0]))
-            .await
-            .expect(200)
-            .json();
+        let first =
+            day.put(admin, "/external/mosaic/bookings/b1", booking(&sittings[0])).ok().await;
+        let same = day.put(admin, "/external/mosaic/bookings/b1", booking(&sittings[0])).ok().await;
         assert_eq!(
             (&first["booking"]["id"], &first["booking"]["updatedAt"]),
             (&same["booking"]["id"], &same["booking"]["updatedAt"])
         );
-        let moved = put(&day, admin, "/external/mosaic/bookings/b1", &booking(&sittings[1]))
-            .await
-            .expect(200)
-            .json();
+        let moved =
+            day.put(admin, "/external/mosaic/bookings/b1", booking(&sittings[1])).ok().await;
         assert_eq!(
             (&moved["booking"]["id"], &moved["heldOn"]),
             (&first["booking"]["id"], &json!("2026-04-29"))
         );
         let mut other = booking(&sittings[1]);
         other["requestType"] = json!("special_guardianship_support");
-        let other = put(&day, admin, "/external/mosaic/bookings/b1", &other).await;
+        let other = day.put(admin, "/external/mosaic/bookings/b1", &other).await;
         assert_eq!(
             other.faults(),
             [("/requestType".to_owned(), "already_used".to_owned())],
@@ -184,9 +142,9 @@ on_both_databases!(
 
         let id = &first["booking"]["id"];
         let paper = json!({ "bookingId": id, "document": "child_chronology", "receivedAt": "2026-03-01T10:00:00Z" });
-        put(&day, admin, "/external/edrms/papers/d1", &paper).await.expect(200);
+        day.put(admin, "/external/edrms/papers/d1", &paper).await.expect(200);
         let paper = json!({ "bookingId": id, "document": "child_chronology", "approvals": ["team_manager"] });
-        let kept = put(&day, admin, "/external/edrms/papers/d1", &paper).await.expect(200).json();
+        let kept = day.put(admin, "/external/edrms/papers/d1", &paper).ok().await;
         let papers = kept["papers"].as_array().expect("papers");
         assert_eq!(papers.len(), 1, "{kept}");
         assert_eq!(
@@ -194,7 +152,7 @@ on_both_databases!(
             (&json!("2026-03-01T10:00:00Z"), &json!(["team_manager"]))
         );
         assert_eq!(papers[0]["externalRefs"], json!([{ "system": "edrms", "id": "d1" }]));
-        let found = day.get(admin, "/external/edrms/papers/d1").await.expect(200).json();
+        let found = day.get(admin, "/external/edrms/papers/d1").ok().await;
         assert_eq!(found["papers"][0]["etag"], papers[0]["etag"]);
         assert_eq!(papers[0]["etag"], "\"v2\"");
         assert_eq!(&found["booking"]["id"], id);
@@ -206,21 +164,19 @@ on_both_databases!(
         let mut cases = Vec::new();
         for reference in ["CH-1", "CH-2"] {
             let body = json!({ "reference": reference, "dateOfBirth": "2017-05-04" });
-            cases.push(day.post(Role::HeadOfService, "/cases", &body).await.expect(201).json());
+            cases.push(day.post(Role::HeadOfService, "/cases", &body).created().await);
         }
         drop(day);
         let later = Day::at(database, "derby", "2026-03-04T09:30:00Z").await;
         let made = later
-            .post(Role::PanelAdministrator, "/sittings", &json!({ "heldOn": "2026-03-25" }))
-            .await
-            .expect(201)
-            .json();
+            .post(Role::PanelAdministrator, "/sittings", json!({ "heldOn": "2026-03-25" }))
+            .created()
+            .await;
         let changed = async || {
             let page = later
                 .get(Role::IntegrationClient, "/cases?updatedFromAt=2026-03-03T00:00:00Z")
-                .await
-                .expect(200)
-                .json();
+                .ok()
+                .await;
             page["items"]
                 .as_array()
                 .expect("cases")
@@ -236,12 +192,7 @@ on_both_databases!(
         later.post(Role::PanelAdministrator, "/bookings", &booking).await.expect(201);
         assert_eq!(changed().await, [cases[0]["id"].clone()]);
         // The case itself did not change: whoever read it before can still update it.
-        let patch = later.app.patch(&later.path(&path)).token(&later.token(Role::HeadOfService));
-        patch
-            .if_match(before.etag())
-            .merge_patch(&json!({ "team": "south" }))
-            .send()
-            .await
-            .expect(200);
+        let body = json!({ "team": "south" });
+        later.patch(Role::HeadOfService, &path, body).if_match(before.etag()).await.expect(200);
     }
 );

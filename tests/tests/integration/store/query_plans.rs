@@ -32,8 +32,10 @@ async fn one_childs_records_are_found_by_an_index() {
     let token = app.token("derby", Role::HeadOfService);
     let base = "/v1/councils/derby";
     let body = json!({ "reference": "one" });
-    let case = app.post(&format!("{base}/cases")).token(&token).json(&body).send().await;
-    let id = case.expect(201).json()["id"].as_str().expect("an id").to_owned();
+    let id = app.post(&format!("{base}/cases")).token(&token).json(&body).created().await["id"]
+        .as_str()
+        .expect("an id")
+        .to_owned();
     for path in [
         format!("cases/{id}"),
         format!("cases/{id}/history"),

@@ -1,8 +1,9 @@
 use permanence_api::auth::Role;
 use serde_json::json;
 
-use super::{CLIENT, Council, HEAD, NEXT_WEEK, OFFICER, id};
+use super::{CLIENT, Council, HEAD, NEXT_WEEK, OFFICER};
 use crate::on_both_databases;
+use crate::support::{Callers, id};
 
 const REASON: &str = "The Larkspur inquiry";
 
@@ -16,7 +17,7 @@ on_both_databases!(
         let (case, twin) = (council.case("CH-1", None).await, council.case("CH-2", None).await);
         let body = json!({ "caseId": twin, "reason": REASON });
         council.post(Role::PanelAdministrator, "/holds", body.clone()).await.expect(403);
-        let hold = council.post(OFFICER, "/holds", body.clone()).await.expect(201).json();
+        let hold = council.post(OFFICER, "/holds", body.clone()).created().await;
         assert!(is_held(&council, &twin).await && !is_held(&council, &case).await);
         let history = format!("/cases/{twin}/history");
         assert!(council.get(OFFICER, &history).await.text.contains(REASON));
@@ -32,12 +33,12 @@ on_both_databases!(
         council.merge(&case, &twin).await;
         assert!(is_held(&council, &case).await);
         let of_case = format!("/holds?caseId={case}");
-        assert_eq!(council.items(OFFICER, &of_case).await, std::slice::from_ref(&hold));
+        assert_eq!(council.get(OFFICER, &of_case).items().await, std::slice::from_ref(&hold));
         council.post(OFFICER, "/holds", body).await.expect(409);
         let (release, why) =
             (format!("/holds/{}/release", id(&hold)), json!({ "reason": "Over." }));
         council.restrict(&case, true).await;
-        assert!(council.items(OFFICER, "/holds").await.is_empty());
+        assert!(council.get(OFFICER, "/holds").items().await.is_empty());
         council.post(OFFICER, &release, why.clone()).await.expect(404);
         let hidden = json!({ "caseId": case, "reason": REASON });
         council.post(OFFICER, "/holds", hidden).await.expect(404);
@@ -49,8 +50,8 @@ on_both_databases!(
         council.post(OFFICER, &release, why.clone()).await.expect(200);
         council.post(OFFICER, &release, why).await.expect(409);
         assert!(!is_held(&council, &twin).await);
-        assert!(council.items(OFFICER, "/holds").await.is_empty());
-        let ended = council.items(OFFICER, "/holds?ended=true").await;
+        assert!(council.get(OFFICER, "/holds").items().await.is_empty());
+        let ended = council.get(OFFICER, "/holds?ended=true").items().await;
         assert_eq!(ended[0]["releasedBy"], "test-data_protection_officer");
     }
 
@@ -63,15 +64,15 @@ on_both_databases!(
         council.post(OFFICER, "/holds", until("2026-03-02")).await.expect(201);
         assert!(is_held(&council, &case).await);
         council.close(&case, "Left care.").await;
-        let due = council.items(OFFICER, "/cases?disposalDueOn=2026-03-02").await;
+        let due = council.get(OFFICER, "/cases?disposalDueOn=2026-03-02").items().await;
         assert_eq!(due[0]["retention"]["onHold"], true);
         let new = council.post(HEAD, "/cases", json!({ "reference": "CH-2" })).await.expect(201);
         assert_eq!(new.json()["retention"]["onHold"], true);
 
         let later = Council::with(database, NEXT_WEEK, &[]).await;
-        let read = later.ask(HEAD, "GET", &format!("/cases/{}", id(&new.json())));
+        let read = later.get(HEAD, &format!("/cases/{}", id(&new.json())));
         let read = read.header("if-none-match", new.etag()).send().await.expect(200);
         assert_eq!(read.json()["retention"]["onHold"], false);
-        assert!(later.items(OFFICER, "/holds").await.is_empty());
+        assert!(later.get(OFFICER, "/holds").items().await.is_empty());
     }
 );

@@ -8,7 +8,7 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::support::{Answered, NOW, TestApp, councils, wait_until};
+use crate::support::{Callers, Client, NOW, TestApp, councils, id};
 
 const HEAD: Role = Role::HeadOfService;
 const OFFICER: Role = Role::DataProtectionOfficer;
@@ -18,6 +18,12 @@ const NEXT_WEEK: &str = "2026-03-10T09:30:00Z";
 
 /// A council on one day.
 struct Council(TestApp);
+
+impl Callers for Council {
+    fn by(&self, role: Role) -> Client {
+        self.0.client("derby", role).any_version()
+    }
+}
 
 impl Council {
     async fn new(database: &TestDatabase) -> Self {
@@ -33,30 +39,9 @@ impl Council {
         Self(TestApp::with(database.clone(), councils(), now, &settings).await)
     }
 
-    fn ask(&self, role: Role, method: &str, path: &str) -> crate::support::Asked {
-        let path = format!("/v1/councils/derby{path}");
-        self.0.ask(method.parse().unwrap(), &path).token(&self.0.token("derby", role))
-    }
-
-    async fn get(&self, role: Role, path: &str) -> Answered {
-        self.ask(role, "GET", path).send().await
-    }
-
-    async fn items(&self, role: Role, path: &str) -> Vec<Value> {
-        self.get(role, path).await.expect(200).json()["items"].as_array().unwrap().clone()
-    }
-
-    async fn post(&self, role: Role, path: &str, body: Value) -> Answered {
-        self.ask(role, "POST", path).if_match("*").json(&body).send().await
-    }
-
-    async fn put(&self, path: &str, body: Value) {
-        self.ask(HEAD, "PUT", path).if_match("*").json(&body).send().await.expect(200);
-    }
-
     async fn case(&self, reference: &str, born: Option<&str>) -> String {
-        let body = json!({ "reference": reference, "givenName": "Wren", "dateOfBirth": born, "socialWorker": "test-social_worker" });
-        id(&self.post(HEAD, "/cases", body).await.expect(201).json())
+        let case = self.by(HEAD).case(reference).set("givenName", "Wren").set("dateOfBirth", born);
+        case.set("socialWorker", "test-social_worker").id().await
     }
 
     /// Returns the path of the event.
@@ -68,16 +53,18 @@ impl Council {
 
     async fn withdraw(&self, event: &str) {
         let body = json!({ "withdrawnOn": "2026-03-02", "why": "Entered for the wrong child." });
-        self.ask(HEAD, "PATCH", event).if_match("*").merge_patch(&body).send().await.expect(200);
+        self.patch(HEAD, event, body).await.expect(200);
     }
 
     async fn close(&self, case: &str, reason: &str) {
-        self.put(&format!("/cases/{case}/closure"), json!({ "reason": reason })).await;
+        self.put(HEAD, &format!("/cases/{case}/closure"), json!({ "reason": reason }))
+            .await
+            .expect(200);
     }
 
     async fn restrict(&self, case: &str, restricted: bool) {
         let body = json!({ "restricted": restricted, "reason": "As agreed." });
-        self.put(&format!("/cases/{case}/restriction"), body).await;
+        self.put(HEAD, &format!("/cases/{case}/restriction"), body).await.expect(200);
     }
 
     async fn merge(&self, case: &str, duplicate: &str) {
@@ -87,36 +74,20 @@ impl Council {
     }
 
     async fn retention(&self, case: &str) -> Value {
-        self.get(OFFICER, &format!("/cases/{case}")).await.expect(200).json()["retention"].clone()
+        self.get(OFFICER, &format!("/cases/{case}")).ok().await["retention"].clone()
     }
 
     async fn references(&self, role: Role, query: &str) -> Vec<Value> {
-        let cases = self.items(role, &format!("/cases?sort=reference&{query}")).await;
+        let cases = self.get(role, &format!("/cases?sort=reference&{query}")).items().await;
         cases.iter().map(|case| case["reference"].clone()).collect()
     }
 
     /// Imports files, each a name and its content. Returns the path of the import.
     async fn import(&self, files: &[(&str, &str)]) -> String {
         let files = files.iter().map(|(name, content)| json!({ "name": name, "content": content }));
-        let body = json!({ "kind": "ssda903", "files": files.collect::<Vec<_>>() });
-        let sent = self.post(CLIENT, "/imports", body).await.expect(202);
-        let path = format!("/imports/{}", id(&sent.json()));
-        self.succeeds(&path, "/status").await;
-        path
+        let import = self.by(CLIENT).import_files(files.collect::<Value>()).await;
+        format!("/imports/{}", id(&import))
     }
-
-    async fn succeeds(&self, path: &str, status: &str) {
-        wait_until(60, async || {
-            let import = self.get(CLIENT, path).await.json();
-            let is_done = import.pointer(status).is_some_and(|it| it == "succeeded");
-            is_done.then_some(()).ok_or_else(|| import.to_string())
-        })
-        .await;
-    }
-}
-
-fn id(record: &Value) -> String {
-    record["id"].as_str().expect("an id").to_owned()
 }
 
 fn episode(started: &str, end: Option<(&str, &str)>) -> Value {

@@ -1,7 +1,9 @@
+use reqwest::Method;
 use serde_json::{Value, json};
 
-use super::{Council, HEAD, NEXT_WEEK, OFFICER, id};
+use super::{Council, HEAD, NEXT_WEEK, OFFICER};
 use crate::on_both_databases;
+use crate::support::{Callers, id};
 
 async fn kept(council: &Council, case: &str) -> Value {
     let found = council.retention(case).await;
@@ -16,9 +18,8 @@ on_both_databases!(
         let first = council.get(HEAD, &path).await;
         assert_eq!(first.etag(), "\"v1\"");
         assert_eq!(kept(&council, &case).await, json!(["birth", "2091-03-01", null]));
-        let again = async |tag: &str| {
-            council.ask(HEAD, "GET", &path).header("if-none-match", tag).send().await
-        };
+        let again =
+            async |tag: &str| council.get(HEAD, &path).header("if-none-match", tag).send().await;
 
         let wrong = council.episode(&case, "2020-01-10", Some(("2024-06-03", "E2"))).await;
         let second = again(first.etag()).await.expect(200);
@@ -43,13 +44,13 @@ on_both_databases!(
         assert!(retention["citation"].as_str().unwrap().ends_with("2005/888), regulation 6"));
         let overview = council.get(HEAD, &format!("{path}/overview")).await.json();
         assert_eq!(overview["case"]["retention"], retention);
-        let patch = council.ask(HEAD, "PATCH", &path).if_match(adopted.etag());
+        let patch = council.by(HEAD).request(Method::PATCH, &path).if_match(adopted.etag());
         let changed = patch.merge_patch(&json!({ "team": "north" })).send().await.expect(200);
         assert_eq!(changed.json()["retention"], retention);
 
         let longer = Council::with(database, NEXT_WEEK, &[("YEARS_FROM_ADOPTION", "125")]).await;
-        let read = longer.ask(HEAD, "GET", &path).header("if-none-match", changed.etag());
-        let found = read.send().await.expect(200).json()["retention"].clone();
+        let read = longer.get(HEAD, &path).header("if-none-match", changed.etag());
+        let found = read.ok().await["retention"].clone();
         assert_eq!(found["retainUntil"], "2149-06-04");
         assert_eq!((&found["years"], &found["statutoryYears"]), (&json!(125), &json!(100)));
     }
@@ -72,7 +73,8 @@ on_both_databases!(
         let event = json!({ "kind": "adoption", "startedOn": "2024-01-10" });
         council.post(HEAD, &format!("/cases/{case}/care-events"), event).await.expect(201);
         assert_eq!(kept(&council, &case).await, undated);
-        let fact = council.ask(HEAD, "PUT", &format!("/cases/{case}/facts/adoptionOrderOn"));
+        let fact =
+            council.by(HEAD).request(Method::PUT, &format!("/cases/{case}/facts/adoptionOrderOn"));
         let set = fact.json(&json!({ "value": "2025-02-03" })).send().await;
         assert!(set.status < 300, "{}", set.text);
         assert_eq!(kept(&council, &case).await, json!(["adoption", "2125-02-03", null]));
@@ -90,7 +92,7 @@ on_both_databases!(
             A1,01/02/2016,01/05/2023,02/06/2024,E1,,05/11/2025,E11,01/05/2025,A6,PR1\n\
             A2,01/02/2016,01/05/2023,02/06/2024,C2,,,,01/05/2023,U6,PR1\n";
         council.import(&[("list 8 2026-01-10.csv", list)]).await;
-        let adopted = council.items(OFFICER, "/cases?adopted=true").await;
+        let adopted = council.get(OFFICER, "/cases?adopted=true").items().await;
         assert_eq!(adopted.len(), 1);
         assert_eq!(adopted[0]["retention"]["retainUntil"], "2125-11-05");
         assert_eq!(council.references(OFFICER, "adopted=false").await, ["A2"]);
@@ -120,14 +122,14 @@ on_both_databases!(
         let (mut seen, mut cursor) = (Vec::new(), Some(String::new()));
         while let Some(after) = cursor {
             let path = format!("/cases?disposalDueOn=2060-01-01&limit=1&sort=reference{after}");
-            let page = council.get(OFFICER, &path).await.expect(200).json();
+            let page = council.get(OFFICER, &path).ok().await;
             seen.push(page["items"][0]["reference"].clone());
             cursor = page["nextCursor"].as_str().map(|next| format!("&cursor={next}"));
         }
         assert_eq!(seen, ["CH-1", "CH-2", "CH-3", "CH-4"]);
 
         council.restrict(&old, true).await;
-        let due = council.items(OFFICER, "/cases?disposalDueOn=2026-03-02").await;
+        let due = council.get(OFFICER, "/cases?disposalDueOn=2026-03-02").items().await;
         assert_eq!(due.iter().map(id).collect::<Vec<_>>(), [died]);
     }
 );

@@ -1,9 +1,10 @@
 use permanence_api::auth::Role;
+use reqwest::Method;
 use serde_json::{Value, json};
 
-use super::{CLIENT, Council, HEAD, NEXT_WEEK, episode, id};
+use super::{CLIENT, Council, HEAD, NEXT_WEEK, episode};
 use crate::on_both_databases;
-use crate::support::NOW;
+use crate::support::{Callers, NOW, id};
 
 const AUTOMATIC: &[(&str, &str)] = &[("SEALING", "automatic")];
 const ADOPTED: Option<(&str, &str)> = Some(("2026-02-10", "E11"));
@@ -18,14 +19,13 @@ const RETURN: [(&str, &str); 3] =
 
 /// The cases whose sealing is proposed to this role.
 async fn proposed(council: &Council, role: Role) -> Vec<Value> {
-    let tasks = council.items(role, "/tasks?mine=true&limit=200").await;
+    let tasks = council.get(role, "/tasks?mine=true&limit=200").items().await;
     let own = tasks.iter().map(|task| &task["followUp"]);
     own.filter(|it| it["code"] == "seal_adopted_case").map(|it| it["caseId"].clone()).collect()
 }
 
 async fn is_restricted(council: &Council, case: &str) -> bool {
-    let found = council.get(HEAD, &format!("/cases/{case}/restriction")).await;
-    found.expect(200).json()["restricted"] == true
+    council.get(HEAD, &format!("/cases/{case}/restriction")).ok().await["restricted"] == true
 }
 
 on_both_databases!(
@@ -43,10 +43,14 @@ on_both_databases!(
         assert!(proposed(&council, HEAD).await.is_empty());
 
         council.episode(&case, "2024-01-11", ADOPTED).await;
-        council.put(&format!("/cases/{case}/closure"), json!({ "reason": "Left care." })).await;
+        council
+            .put(HEAD, &format!("/cases/{case}/closure"), json!({ "reason": "Left care." }))
+            .await
+            .expect(200);
         assert_eq!(proposed(&council, HEAD).await, [case.as_str()]);
         council.restrict(&case, true).await;
-        let actions = council.items(Role::SocialWorker, &format!("/actions?caseId={case}")).await;
+        let actions =
+            council.get(Role::SocialWorker, &format!("/actions?caseId={case}")).items().await;
         let own = actions.iter().filter(|it| it["code"] == "seal_adopted_case");
         let ends: Vec<&Value> = own.map(|it| &it["details"]["cancelledBecause"]).collect();
         assert_eq!(ends, ["no_longer_needed"; 2]);
@@ -64,11 +68,16 @@ on_both_databases!(
         council.episode(&back, "2016-01-10", Some(("2018-02-12", "E12"))).await;
         council.episode(&back, "2025-11-10", None).await;
         let undated = council.case("CH-3", Some("2020-05-04")).await;
-        council.put(&format!("/cases/{undated}/closure"), json!({ "reason": "Adopted." })).await;
+        council
+            .put(HEAD, &format!("/cases/{undated}/closure"), json!({ "reason": "Adopted." }))
+            .await
+            .expect(200);
         let (unborn, future) =
             (council.case("CH-4", Some("2020-05-04")).await, council.case("CH-5", None).await);
         for (case, day) in [(&unborn, "1925-01-05"), (&future, "2027-01-05")] {
-            let fact = council.ask(HEAD, "PUT", &format!("/cases/{case}/facts/adoptionOrderOn"));
+            let fact = council
+                .by(HEAD)
+                .request(Method::PUT, &format!("/cases/{case}/facts/adoptionOrderOn"));
             assert!(fact.json(&json!({ "value": day })).send().await.status < 300);
         }
         assert_eq!(council.retention(&unborn).await["missing"], "adoption_order_on");
@@ -83,7 +92,7 @@ on_both_databases!(
         let history = format!("/cases/{case}/history");
         council.get(Role::PanelAdministrator, &history).await.expect(404);
         council.get(Role::SocialWorker, &history).await.expect(200);
-        let events = council.items(CLIENT, &format!("/events?caseId={case}")).await;
+        let events = council.get(CLIENT, &format!("/events?caseId={case}")).items().await;
         assert_eq!(events.last().unwrap()["data"]["restricted"], true);
 
         council.restrict(&case, false).await;
@@ -95,13 +104,13 @@ on_both_databases!(
     async fn a_first_import_proposes_only_recent_adoptions(database: &TestDatabase) {
         let council = Council::new(database).await;
         let import = council.import(&RETURN).await;
-        let new = id(&council.items(HEAD, "/cases?reference=NEW").await[0]);
+        let new = id(&council.get(HEAD, "/cases?reference=NEW").items().await[0]);
         assert_eq!(proposed(&council, HEAD).await, [new]);
         assert_eq!(council.references(HEAD, "adopted=true").await, ["NEW", "OLD"]);
 
         let reason = json!({ "reason": "The wrong files." });
         council.post(CLIENT, &format!("{import}/undo"), reason).await.expect(202);
-        council.succeeds(&import, "/undo/status").await;
+        council.by(CLIENT).poll(60, &import, |it| it["undo"]["status"] == "succeeded").await;
         assert!(proposed(&council, HEAD).await.is_empty());
     }
 
@@ -119,7 +128,7 @@ on_both_databases!(
         let placed = ("placed_for_adoption.csv", decisions.as_str());
         council.import(&[("header.csv", &header), ("episodes.csv", &episodes), placed]).await;
         let counted = async || {
-            let report = council.get(HEAD, "/reports/national_measures").await.expect(200).json();
+            let report = council.get(HEAD, "/reports/national_measures").ok().await;
             let groups = report["groups"].as_array().unwrap().iter();
             let mut all = groups.flat_map(|group| group["figures"].as_array().unwrap());
             all.find(|figure| figure["code"] == "a10_counted").unwrap()["count"].clone()
@@ -150,7 +159,7 @@ on_both_databases!(
             proposed(&council, HEAD).await;
         };
         sync(None).await;
-        let case = id(&council.items(HEAD, "/cases").await[0]);
+        let case = id(&council.get(HEAD, "/cases").items().await[0]);
         for _ in 0..2 {
             sync(ADOPTED).await;
             assert!(is_restricted(&council, &case).await);

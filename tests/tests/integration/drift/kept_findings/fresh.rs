@@ -8,9 +8,9 @@ use permanence_api::clock::Clock;
 use reqwest::Method;
 use serde_json::{Value, json};
 
-use super::{COUNCIL, all, book, create, get, id, import, send, sitting, token};
+use super::{head, import, sitting, user};
 use crate::on_both_databases;
-use crate::support::{Random, TestApp, councils};
+use crate::support::{Random, TestApp, councils, id};
 
 const DAY: i64 = 86_400;
 /// 20 February 2026, 09:30.
@@ -37,7 +37,7 @@ async fn answers(app: &TestApp) -> Vec<(String, Value)> {
     let mut found = Vec::new();
     for role in ROLES {
         for path in paths {
-            let mut answer = get(app, role, path).await;
+            let mut answer = user(app, role).get(path).ok().await;
             answer["nextCursor"] = json!(answer["nextCursor"].is_string());
             found.push((format!("{} {path}", role.as_str()), answer));
         }
@@ -48,12 +48,12 @@ async fn answers(app: &TestApp) -> Vec<(String, Value)> {
 /// The scope is applied in memory, so it is compared with that of the database.
 async fn has_the_scope_of_the_list_of_cases(app: &TestApp, change: &str) {
     for role in ROLES {
-        let open = all(app, role, "/cases?status=open&limit=200").await;
+        let open = user(app, role).all("/cases?status=open&limit=200").await;
         let open: BTreeSet<String> = open.iter().map(id).collect();
-        let findings = all(app, role, "/exceptions?limit=200").await;
+        let findings = user(app, role).all("/exceptions?limit=200").await;
         let is_open = |it: &Value| open.contains(it["caseId"].as_str().unwrap());
         assert!(!findings.is_empty() && findings.iter().all(is_open), "{change}, {role:?}");
-        let summary = get(app, role, "/exceptions/summary").await;
+        let summary = user(app, role).get("/exceptions/summary").ok().await;
         assert_eq!(summary["cases"], open.len(), "{change}, {role:?}");
     }
 }
@@ -61,10 +61,10 @@ async fn has_the_scope_of_the_list_of_cases(app: &TestApp, change: &str) {
 /// Removes a closed case, which is on the list of what was resolved since last week.
 async fn dispose(app: &TestApp, case: &str) {
     let body = json!({ "caseId": case, "scope": "case", "reason": "entered_in_error" });
-    let request = id(&create(app, "/redactions", body).await);
-    let second = app.post(&format!("{COUNCIL}/redactions/{request}/decision"));
-    let second = second.token(&token(app, Role::DataProtectionOfficer));
-    second.json(&json!({ "status": "approved" })).send().await.expect(200);
+    let request = id(&head(app).post("/redactions", body).created().await);
+    let path = format!("/redactions/{request}/decision");
+    let second = user(app, Role::DataProtectionOfficer);
+    second.post(&path, json!({ "status": "approved" })).await.expect(200);
     for (asked, answer) in answers(app).await {
         assert!(!answer.to_string().contains(case), "{asked}");
     }
@@ -82,7 +82,7 @@ struct Office {
 impl Office {
     /// An overdue child of the team that the manager sees, for whom the change makes a difference.
     async fn pick(&mut self, change: &str) -> Value {
-        let mut rows = all(&self.app, Role::TeamManager, "/overdue-children?limit=200").await;
+        let mut rows = user(&self.app, Role::TeamManager).all("/overdue-children?limit=200").await;
         let needed = match change {
             "plan" => "statutory_permanence_plan_overdue",
             "review" | "close" => "statutory_review_overdue",
@@ -99,9 +99,11 @@ impl Office {
         let is_undo = ["reopen", "unmerge"].contains(&change);
         let case = format!("/cases/{}", if is_undo { &self.last } else { &picked });
         let of_case = async |method: Method, rest: &str, body: Value| {
-            let needs_version = !["/care-events", "/access", "/exception-reports"].contains(&rest);
-            let of = if needs_version { case.as_str() } else { "" };
-            let answer = send(app, method, &format!("{case}{rest}"), of, body).await;
+            let request = head(app).step(&format!("{method} {case}{rest}"), body);
+            let answer = match rest {
+                "/care-events" | "/access" | "/exception-reports" => request.await,
+                _ => request.if_match(&head(app).version(&case).await).await,
+            };
             assert!(answer.status < 300, "{change}: {}", answer.json());
         };
         match change {
@@ -129,19 +131,22 @@ impl Office {
             }
             "person" => {
                 let person = json!({ "reference": "sw-1", "name": "Sam Example", "kind": "staff" });
-                create(app, "/people", person).await;
+                head(app).post("/people", person).created().await;
             }
             "sitting" => {
                 let path = format!("/sittings/{}", self.sitting);
                 let moved = json!({ "heldOn": "2026-07-16", "reason": why });
-                send(app, Method::PATCH, &path, &path, moved).await.expect(200);
+                head(app).edit(&path, moved).await.expect(200);
             }
             "new" => {
                 let new = json!({ "reference": "N-1", "team": "north", "socialWorker": "sw-1" });
-                let path = format!("/cases/{}/care-events", id(&create(app, "/cases", new).await));
+                let path = format!(
+                    "/cases/{}/care-events",
+                    id(&head(app).post("/cases", new).created().await)
+                );
                 let episode = json!({ "kind": "episode", "startedOn": "2025-05-01",
                     "details": { "start": "S", "legalStatus": "C2", "placement": "U6" } });
-                create(app, &path, episode).await;
+                head(app).post(&path, episode).created().await;
             }
             "close" => {
                 let closure = json!({ "closedOn": "2026-03-01", "reason": why });
@@ -158,10 +163,10 @@ impl Office {
                 of_case(Method::POST, "/access", body).await;
             }
             "merge" => {
-                let other = &get(app, Role::HeadOfService, "/cases?reference=K0003").await;
+                let other = &head(app).get("/cases?reference=K0003").ok().await;
                 let body = json!({ "caseId": id(&other["items"][0]), "duplicateId": picked,
                     "confirm": true, "reason": why });
-                send(app, Method::POST, "/case-merges", "", body).await.expect(200);
+                head(app).post("/case-merges", body).await.expect(200);
             }
             "unmerge" => of_case(Method::POST, "/merge-undo", json!({ "reason": why })).await,
             "import" => import(app, "2026-03-01", CHILDREN + 2).await,
@@ -182,12 +187,11 @@ on_both_databases!(
         let app = start().await;
         import(&app, "2026-02-19", CHILDREN).await;
         // Whether this child is overdue depends on the day of the sitting.
-        let booked =
-            id(&get(&app, Role::HeadOfService, "/cases?reference=K0001").await["items"][0]);
+        let booked = id(&head(&app).get("/cases?reference=K0001").ok().await["items"][0]);
         let requested = format!("/cases/{booked}/facts/formalRequestReceivedOn");
-        send(&app, Method::PUT, &requested, "", json!({ "value": "2026-01-05" })).await.expect(200);
+        head(&app).put(&requested, json!({ "value": "2026-01-05" })).await.expect(200);
         let sitting = sitting(&app, "2026-04-02").await;
-        book(&app, &booked, &sitting).await;
+        head(&app).booking(&booked, &sitting, "special_guardianship_support").create().await;
         now.fetch_add(10 * DAY, Ordering::SeqCst);
 
         // The changes are made through another server.

@@ -3,10 +3,10 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{all, book, create, get, id, import, sitting};
+use super::{head, import, sitting, user};
 use crate::databases::TestDatabase;
 use crate::store::statement_counts::meter::Meter;
-use crate::support::{TestApp, councils};
+use crate::support::{TestApp, councils, id};
 
 const LISTS: [&str; 5] = [
     "/overdue-children?limit=5",
@@ -21,9 +21,10 @@ async fn work_with(children: usize) -> Vec<(String, usize, usize)> {
     let database = TestDatabase::postgres();
     let earlier = TestApp::with(database.clone(), councils(), "2026-02-20T09:30:00Z", &[]).await;
     import(&earlier, "2026-02-19", children).await;
-    let cases = all(&earlier, Role::HeadOfService, "/cases?sort=reference&limit=200").await;
+    let cases = head(&earlier).all("/cases?sort=reference&limit=200").await;
     for (case, week) in cases.iter().skip(1).step_by(30).zip(1..) {
-        book(&earlier, &id(case), &sitting(&earlier, &format!("2026-06-{week:02}")).await).await;
+        let sitting = sitting(&earlier, &format!("2026-06-{week:02}")).await;
+        head(&earlier).booking(&id(case), &sitting, "special_guardianship_support").create().await;
     }
     drop(earlier);
     let meter = Meter::before(&database).await;
@@ -37,9 +38,9 @@ async fn work_with(children: usize) -> Vec<(String, usize, usize)> {
                 ("/people", json!({ "name": "Sam Example", "kind": "staff" })),
             ];
             for (path, change) in changes {
-                get(&app, role, list).await;
-                create(&app, path, change).await;
-                let (_, work) = meter.count(get(&app, role, list)).await;
+                user(&app, role).get(list).ok().await;
+                head(&app).post(path, change).created().await;
+                let (_, work) = meter.count(user(&app, role).get(list).ok()).await;
                 let kind = path.rsplit('/').next().unwrap();
                 found.push((format!("{role:?} {list} {kind}"), work.statements.len(), work.rows));
             }
@@ -51,18 +52,18 @@ async fn work_with(children: usize) -> Vec<(String, usize, usize)> {
 
 /// A large team is in several groups, whose rows are merged.
 async fn pages_are_in_order(app: &TestApp, children: usize) {
-    let summary = get(app, Role::HeadOfService, "/exceptions/summary").await;
+    let summary = head(app).get("/exceptions/summary").ok().await;
     assert_eq!(summary["cases"], children);
-    let rows = all(app, Role::HeadOfService, "/overdue-children?limit=37").await;
+    let rows = head(app).all("/overdue-children?limit=37").await;
     assert_eq!(summary["children"]["overdue"], rows.len());
-    assert_eq!(rows, all(app, Role::HeadOfService, "/overdue-children?limit=200").await);
-    let findings = all(app, Role::HeadOfService, "/exceptions?sort=ranOutOn&limit=199").await;
+    assert_eq!(rows, head(app).all("/overdue-children?limit=200").await);
+    let findings = head(app).all("/exceptions?sort=ranOutOn&limit=199").await;
     let key = |it: &Value| {
         let day = it["finding"]["ranOutOn"].as_str().unwrap_or("none");
         format!("{day} {}", it["caseId"])
     };
     assert!(findings.iter().map(key).is_sorted());
-    assert_eq!(findings.len(), all(app, Role::HeadOfService, "/exceptions?limit=199").await.len());
+    assert_eq!(findings.len(), head(app).all("/exceptions?limit=199").await.len());
 }
 
 #[tokio::test]

@@ -5,6 +5,7 @@ use serde_json::json;
 
 use super::{first_week, page, references};
 use crate::on_both_databases;
+use crate::support::Callers;
 
 on_both_databases!(
     async fn each_overdue_child_has_one_row_in_the_stated_order(database: &TestDatabase) {
@@ -79,7 +80,7 @@ on_both_databases!(
             );
         }
         let all = page(&day, Role::HeadOfService, "").await;
-        let counts = day.get(Role::HeadOfService, "/exceptions/summary").await.expect(200).json();
+        let counts = day.get(Role::HeadOfService, "/exceptions/summary").ok().await;
         assert_eq!(counts["children"], all["summary"]);
         let coarse = day.get(Role::PerformanceAnalyst, "/exceptions/summary").await.expect(200);
         assert_eq!(

@@ -9,7 +9,7 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::journeys::panel::Day;
+use crate::support::{Callers, Day};
 
 /// A child in care since 3 March 2025: reference, date of birth, latest review, plan, day of leaving, team and worker.
 type Child = [&'static str; 7];
@@ -46,9 +46,7 @@ async fn on(database: &TestDatabase, day: &str) -> Day {
 
 async fn import(day: &Day, drawn_on: &str, children: &[Child]) {
     let file = json!({ "name": format!("List 8 {drawn_on}.csv"), "content": list_8(children) });
-    let body = json!({ "kind": "ssda903", "files": [file] });
-    let sent = day.post(Role::IntegrationClient, "/imports", &body).await.expect(202);
-    let import = day.follow(&sent).await;
+    let import = day.by(Role::IntegrationClient).import_files([file]).await;
     assert_eq!(import["result"]["rowsUsed"], children.len(), "{import}");
 }
 
@@ -60,7 +58,7 @@ async fn first_week(database: &TestDatabase) -> Day {
 }
 
 async fn page(day: &Day, role: Role, query: &str) -> Value {
-    day.get(role, &format!("/overdue-children?{query}")).await.expect(200).json()
+    day.get(role, &format!("/overdue-children?{query}")).ok().await
 }
 
 fn references(page: &Value) -> Vec<&str> {

@@ -5,6 +5,7 @@ use serde_json::json;
 
 use super::{CHILDREN, PLAN, first_week, import, on, page, references};
 use crate::on_both_databases;
+use crate::support::Callers;
 
 on_both_databases!(
     async fn new_and_resolved_compare_with_the_list_that_people_saw(database: &TestDatabase) {
@@ -44,13 +45,12 @@ on_both_databases!(
             json!({ "code": row["reason"]["code"], "acceptedUntil": date,
             "reasons": "The child is in hospital.", "plan": "The review follows the discharge." })
         };
-        day.post(Role::SocialWorker, &path, &until("2026-03-16")).await.problem(403, "forbidden");
+        day.post(Role::SocialWorker, &path, until("2026-03-16")).await.problem(403, "forbidden");
         for date in ["2026-03-02", "2027-03-03"] {
-            let refused = day.post(Role::TeamManager, &path, &until(date)).await.expect(422);
+            let refused = day.post(Role::TeamManager, &path, until(date)).await.expect(422);
             assert_eq!(refused.faults()[0].0, "/acceptedUntil");
         }
-        let report =
-            day.post(Role::TeamManager, &path, &until("2026-03-16")).await.expect(201).json();
+        let report = day.post(Role::TeamManager, &path, until("2026-03-16")).created().await;
         assert_eq!(report["acceptedUntil"], "2026-03-16");
 
         let day = on(database, "2026-03-15").await;
@@ -64,8 +64,7 @@ on_both_databases!(
 
         let day = on(database, "2026-03-16").await;
         assert_eq!(references(&page(&day, Role::SocialWorker, "list=new").await), ["0071"]);
-        let reported =
-            day.get(Role::SocialWorker, "/exceptions?reported=true").await.expect(200).json();
+        let reported = day.get(Role::SocialWorker, "/exceptions?reported=true").ok().await;
         assert_eq!(reported["items"], json!([]));
     }
 );

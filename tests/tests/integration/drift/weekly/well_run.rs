@@ -8,7 +8,7 @@ use serde_json::json;
 
 use super::{page, references};
 use crate::databases::TestDatabase;
-use crate::journeys::panel::Day;
+use crate::support::{Callers, Day};
 
 /// The delays for which only some policies have a limit.
 const OF_POLICIES: [Delay; 4] = [
@@ -24,7 +24,9 @@ async fn lists(database: TestDatabase, council: &'static str, covered: &[Delay])
     let files: Vec<_> =
         invented.files.iter().map(|it| json!({ "name": it.name, "content": it.text })).collect();
     let body = json!({ "kind": "ssda903", "files": files });
-    day.follow(&day.post(Role::IntegrationClient, "/imports", &body).await.expect(202)).await;
+    day.by(Role::IntegrationClient)
+        .follow(&day.post(Role::IntegrationClient, "/imports", &body).await.expect(202))
+        .await;
     let list = page(&day, Role::HeadOfService, "limit=200").await;
     let extended = page(&day, Role::HeadOfService, "fact=proceedingsExtendedTo").await;
     assert_eq!(list["summary"]["knownTo"], json!(invented.drawn_on));

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{ADMINISTRATOR, Council, id};
+use super::{ADMINISTRATOR, Council};
 use crate::on_both_databases;
-use crate::support::NOW;
+use crate::support::{Callers, NOW, id};
 
 /// The properties of an entry by their names, with any parameters.
 type Entry = BTreeMap<String, String>;
@@ -22,7 +22,7 @@ struct Subscriber {
 
 impl Subscriber {
     async fn new(council: &Council, role: Role, feed: Value) -> Self {
-        let path = council.post(role, "/calendar-feeds", feed).await["path"].clone();
+        let path = council.post(role, "/calendar-feeds", feed).success().await["path"].clone();
         let path = path.as_str().expect("a path").to_owned();
         let mut new = Self { path, text: String::new(), entries: BTreeMap::new() };
         new.refresh(council).await;
@@ -32,7 +32,7 @@ impl Subscriber {
     async fn of_worker(council: &Council) -> Self {
         let person =
             json!({ "reference": "test-social_worker", "name": "Rowan Ashdown", "kind": "staff" });
-        council.post(ADMINISTRATOR, "/people", person).await;
+        council.post(ADMINISTRATOR, "/people", person).success().await;
         Self::new(council, Role::SocialWorker, json!({})).await
     }
 
@@ -100,7 +100,7 @@ on_both_databases!(
         let mut panel =
             Subscriber::new(&council, ADMINISTRATOR, json!({ "panel": march["panel"] })).await;
         let booking = council.book(&council.case("CH-1").await, &march, MATCH).await;
-        let (slot, papers) = (id(&booking), &format!("{}-papers", id(&booking)));
+        let (slot, papers) = (&id(&booking), &format!("{}-papers", id(&booking)));
         worker.refresh(&council).await;
         worker.has(slot, &[("DTSTART", "20260324T130000Z"), ("LOCATION", "Room 2")]);
         let title = "Paperwork due at 13:00 (Permanence panel: one of your cases, 24 March)";
@@ -118,7 +118,7 @@ on_both_databases!(
             json!({ "location": "Room 4" }),
             json!({ "heldOn": "2026-04-07", "reason": "Wren asked." }),
         ] {
-            council.patch(ADMINISTRATOR, &first, change).await;
+            council.by(ADMINISTRATOR).patch_json(&first, change).success().await;
             worker.refresh(&council).await;
             panel.refresh(&council).await;
         }
@@ -130,8 +130,8 @@ on_both_databases!(
         let mut act = async |path: String, mut body: Value, title: &str| {
             body["reason"] = json!("Wren Finch is ill.");
             match body["status"].is_string() {
-                true => council.patch(ADMINISTRATOR, &path, body).await,
-                false => council.post(Role::HeadOfService, &path, body).await,
+                true => council.by(ADMINISTRATOR).patch_json(&path, body).success().await,
+                false => council.post(Role::HeadOfService, &path, body).success().await,
             };
             worker.refresh(&council).await;
             panel.refresh(&council).await;
@@ -173,7 +173,7 @@ on_both_databases!(
         worker.has(&format!("{}-papers", id(&booking)), &[("DTSTART;VALUE=DATE", "20260318")]);
         worker.refresh(&Council::at(database, "derby", "2026-03-24T09:00:00Z").await).await;
         let title = "Cancelled: Permanence panel: one of your cases (papers missing)";
-        worker.has(id(&booking), &[("SUMMARY", title)]);
+        worker.has(&id(&booking), &[("SUMMARY", title)]);
     }
 
     async fn a_booking_on_the_waiting_list_is_not_confirmed(database: &TestDatabase) {
@@ -181,17 +181,19 @@ on_both_databases!(
         let mut worker = Subscriber::of_worker(&council).await;
         let sitting = council.sitting("2026-03-25", "Room 2").await;
         council
-            .patch(ADMINISTRATOR, &format!("/sittings/{}", id(&sitting)), json!({ "capacity": 1 }))
+            .by(ADMINISTRATOR)
+            .patch_json(&format!("/sittings/{}", id(&sitting)), json!({ "capacity": 1 }))
+            .success()
             .await;
         let first = council.book(&council.case("CH-1").await, &sitting, MATCH).await;
         let waits = json!({ "caseId": council.case("CH-2").await["id"], "sittingId": sitting["id"], "requestType": MATCH,
             "requestedBy": "social_worker", "waitIfFull": true });
-        let waits = council.post(ADMINISTRATOR, "/bookings", waits).await;
+        let waits = council.post(ADMINISTRATOR, "/bookings", waits).success().await;
         worker.refresh(&council).await;
-        worker.has(id(&waits["booking"]), &[("STATUS", "TENTATIVE")]);
+        worker.has(&id(&waits["booking"]), &[("STATUS", "TENTATIVE")]);
         let path = format!("/bookings/{}/withdrawal", id(&first));
-        council.post(ADMINISTRATOR, &path, json!({ "reason": "Not needed." })).await;
+        council.post(ADMINISTRATOR, &path, json!({ "reason": "Not needed." })).success().await;
         worker.refresh(&council).await;
-        worker.has(id(&waits["booking"]), &[("STATUS", "CONFIRMED")]);
+        worker.has(&id(&waits["booking"]), &[("STATUS", "CONFIRMED")]);
     }
 );

@@ -1,15 +1,14 @@
 //! One read gives a decision as a case note, which says whether the decision applies.
 
 use permanence_api::auth::Role;
-use reqwest::Method;
 use serde_json::{Value, json};
 
-use super::{ADMINISTRATOR, CLIENT, Council, HEAD, id};
+use super::{ADMINISTRATOR, CLIENT, Council, HEAD};
 use crate::on_both_databases;
-use crate::support::NOW;
+use crate::support::{Callers, NOW, id};
 
 async fn note(council: &Council, decision: &Value) -> Value {
-    council.get(CLIENT, &format!("/decisions/{}", id(decision))).await["caseNote"].clone()
+    council.get(CLIENT, &format!("/decisions/{}", id(decision))).ok().await["caseNote"].clone()
 }
 
 #[track_caller]
@@ -32,31 +31,31 @@ on_both_databases!(
             id(&council.book(&case, &sitting, "permanent_fostering_match").await)
         );
         let advice = json!({ "givenBy": "local_authority_lawyer", "advice": "Privileged words." });
-        council.post(Role::LegalAdviser, &format!("{item}/legal-advice"), advice).await;
+        council.post(Role::LegalAdviser, &format!("{item}/legal-advice"), advice).success().await;
 
         let council = Council::at(database, "bradford", "2026-03-24T15:00:00Z").await;
         let present = ["head_of_service", "through_care_service_manager", "iro_manager"]
             .map(|role| json!({ "role": role, "capacity": "member" }));
         let attendance = json!({ "chair": "head_of_service", "present": present });
         council
-            .done(
-                ADMINISTRATOR,
-                Method::PUT,
-                &format!("/sittings/{}/attendance", id(&sitting)),
-                attendance,
-            )
+            .put(ADMINISTRATOR, &format!("/sittings/{}/attendance", id(&sitting)), attendance)
+            .success()
             .await;
         let advised = json!({ "outcome": "approved", "rationale": "Wren is settled." });
-        let advised =
-            council.post(Role::PanelChair, &format!("{item}/recommendation"), advised).await;
+        let advised = council
+            .post(Role::PanelChair, &format!("{item}/recommendation"), advised)
+            .success()
+            .await;
         assert_says(&note(&council, &advised).await, "recommended", "This is not a decision.");
 
         let decision = json!({ "outcome": "approved", "rationale": "It meets her needs.", "consensus": "reached",
             "conditions": ["Contact goes on."], "timescale": "2026-06-01", "facts": { "legalAdvice": "not_required" },
             "memberViews": [{ "role": "iro_manager", "view": "A member's words.", "dissents": false }],
             "actions": [{ "action": "tell_the_child", "description": "At home.", "responsibleRole": "social_worker", "dueOn": "2026-04-01" }] });
-        let first =
-            council.post(Role::PanelChair, &format!("{item}/decision"), decision.clone()).await;
+        let first = council
+            .post(Role::PanelChair, &format!("{item}/decision"), decision.clone())
+            .success()
+            .await;
         let read = note(&council, &first).await;
         let title = "Decision: Approved (Permanent fostering match)";
         let text = format!(
@@ -72,7 +71,7 @@ on_both_databases!(
             "actions": [{ "label": "Tell the child", "description": "At home.", "responsibleLabel": "Social worker", "dueOn": "2026-04-01" }] });
         assert_eq!(read, expected);
         assert_eq!(
-            council.get(HEAD, &format!("/decisions/{}", id(&first))).await["caseNote"],
+            council.get(HEAD, &format!("/decisions/{}", id(&first))).ok().await["caseNote"],
             read
         );
 
@@ -80,6 +79,7 @@ on_both_databases!(
         let correction = json!({ "reason": "The reasons were incomplete.", "decision": decision });
         let second = council
             .post(Role::PanelChair, &format!("/decisions/{}/correction", id(&first)), correction)
+            .success()
             .await;
         let old = note(&council, &first).await;
         assert_says(
@@ -97,7 +97,10 @@ on_both_databases!(
             [(&second, "Withdrawn decision: "), (&advised, "Withdrawn recommendation: ")]
         {
             let path = format!("/decisions/{}/withdrawal", id(one));
-            council.post(Role::PanelChair, &path, json!({ "reason": "The wrong child." })).await;
+            council
+                .post(Role::PanelChair, &path, json!({ "reason": "The wrong child." }))
+                .success()
+                .await;
             assert_says(&note(&council, one).await, "withdrawn", title);
         }
     }
@@ -110,7 +113,7 @@ on_both_databases!(
             let case = council.case(reference).await;
             let urgent = json!({ "caseId": case["id"], "requestType": "adoption_review", "outcome": "ratified", "reason": "It could not wait.",
                 "decidedBy": "deputy_director_children_and_families", "rationale": "The plan stays.", "timescale": "2026-03-31" });
-            let urgent = council.post(HEAD, "/urgent-decisions", urgent).await;
+            let urgent = council.post(HEAD, "/urgent-decisions", urgent).success().await;
             let read = note(&council, &urgent).await;
             assert_says(
                 &read,
@@ -127,12 +130,8 @@ on_both_databases!(
         let council = Council::at(database, "somerset", "2026-03-26T15:00:00Z").await;
         let attendance = json!({ "present": [{ "role": "head_of_service", "capacity": "member" }, { "role": "team_manager", "capacity": "member" }] });
         council
-            .done(
-                ADMINISTRATOR,
-                Method::PUT,
-                &format!("/sittings/{}/attendance", id(&sitting)),
-                attendance,
-            )
+            .put(ADMINISTRATOR, &format!("/sittings/{}/attendance", id(&sitting)), attendance)
+            .success()
             .await;
         let endings = [
             ("ratified", "decided", "Ratified on 26 March 2026."),
@@ -141,7 +140,10 @@ on_both_databases!(
         for ((urgent, booking), (outcome, effect, words)) in made.iter().zip(endings) {
             let body = json!({ "bookingId": booking["id"], "decision": { "outcome": outcome, "rationale": "Discussed.",
                 "timescale": "2026-04-30", "facts": { "explanation": "It is too early." } } });
-            council.post(HEAD, &format!("/decisions/{}/ratification", id(urgent)), body).await;
+            council
+                .post(HEAD, &format!("/decisions/{}/ratification", id(urgent)), body)
+                .success()
+                .await;
             assert_says(&note(&council, urgent).await, effect, words);
         }
     }

@@ -1,12 +1,11 @@
 //! The kinds of event in the API description and in webhooks.
 
 use permanence_api::auth::Role;
-use reqwest::Method;
 use serde_json::{Value, json};
 
-use super::{ADMINISTRATOR, CLIENT, Council, HEAD, id};
+use super::{ADMINISTRATOR, CLIENT, Council, HEAD};
 use crate::on_both_databases;
-use crate::support::{NOW, Spec, TestApp, councils};
+use crate::support::{Callers, NOW, Spec, TestApp, councils, id};
 
 on_both_databases!(
     async fn a_webhook_for_an_unknown_kind_gets_a_warning(database: &TestDatabase) {
@@ -23,8 +22,10 @@ on_both_databases!(
             "zebra",
         ];
         let url = format!("{}/health/live", council.app.address());
-        let made =
-            council.post(CLIENT, "/webhooks", json!({ "url": url, "recordKinds": kinds })).await;
+        let made = council
+            .post(CLIENT, "/webhooks", json!({ "url": url, "recordKinds": kinds }))
+            .success()
+            .await;
         let path = format!("/webhooks/{}", id(&made["webhook"]));
         let warnings = made["webhook"]["warnings"].as_array().expect("warnings");
         let meant = ["paperwork", "decision", "paperwork", "case_fact", "care_event", "recordKind"];
@@ -33,14 +34,18 @@ on_both_databases!(
             assert_eq!(warning["pointer"], format!("/recordKinds/{index}"));
             assert!(warning["message"].to_string().contains(&format!("`{meant}`")), "{warning}");
         }
-        assert_eq!(council.get(CLIENT, &path).await["warnings"], json!(warnings));
-        let corrected = council.patch(CLIENT, &path, json!({ "recordKinds": ["paperwork"] })).await;
+        assert_eq!(council.get(CLIENT, &path).ok().await["warnings"], json!(warnings));
+        let corrected = council
+            .by(CLIENT)
+            .patch_json(&path, json!({ "recordKinds": ["paperwork"] }))
+            .success()
+            .await;
         assert_eq!(corrected["warnings"], json!([]));
     }
 
     async fn only_the_current_format_describes_the_request_to_a_webhook(database: &TestDatabase) {
         let app = TestApp::on(database.clone()).await;
-        let read = async |path: &str| app.get(path).send().await.expect(200).json();
+        let read = async |path: &str| app.get(path).ok().await;
         let request = &read("/openapi.json").await["webhooks"]["change"]["post"];
         let body = &request["requestBody"]["content"]["application/cloudevents+json"];
         assert_eq!(body["example"]["type"], "permanence.booking.created", "{request}");
@@ -64,25 +69,25 @@ on_both_databases!(
             (format!("/cases/{}", id(&case)), format!("/events?caseId={}", id(&case)));
         council.book(&case, &sitting, "permanent_fostering_match").await;
         let restrict = json!({ "restricted": true, "reason": "Her aunt works here.", "people": ["test-head_of_service"] });
-        council.done(HEAD, Method::PUT, &format!("{path}/restriction"), restrict).await;
-        council.patch(HEAD, &path, json!({ "team": "south" })).await;
-        let events = council.get(CLIENT, &feed).await["items"].clone();
+        council.put(HEAD, &format!("{path}/restriction"), restrict).success().await;
+        council.by(HEAD).patch_json(&path, json!({ "team": "south" })).success().await;
+        let events = council.get(CLIENT, &feed).ok().await["items"].clone();
         assert_eq!(events.as_array().map(Vec::len), Some(1), "{events}");
         assert_eq!(
             events[0]["data"],
             json!({ "operation": "setCaseRestriction", "recordKind": "case", "recordId": case["id"], "caseId": case["id"],
                 "recordVersion": 2, "restricted": true, "path": format!("/v1/councils/derby{path}") })
         );
-        council.send(CLIENT, Method::GET, &path, Value::Null).await.expect(404);
+        council.get(CLIENT, &path).await.expect(404);
         let child = json!({ "id": "case-CH-1", "reference": "CH-1", "givenName": "Robin", "careEvents": [] });
-        council.post(CLIENT, "/external/lcs/cases", json!({ "cases": [child] })).await;
-        assert_eq!(council.get(HEAD, &path).await["givenName"], "Robin");
+        council.post(CLIENT, "/external/lcs/cases", json!({ "cases": [child] })).success().await;
+        assert_eq!(council.get(HEAD, &path).ok().await["givenName"], "Robin");
 
         let grant =
             json!({ "person": "test-integration_client", "reason": "It writes our case notes." });
-        council.post(HEAD, &format!("{path}/access"), grant).await;
-        assert_eq!(council.get(CLIENT, &path).await["team"], "south");
-        let events = council.get(CLIENT, &feed).await["items"].to_string();
+        council.post(HEAD, &format!("{path}/access"), grant).success().await;
+        assert_eq!(council.get(CLIENT, &path).ok().await["team"], "south");
+        let events = council.get(CLIENT, &feed).ok().await["items"].to_string();
         assert!(events.contains("createBooking") && events.contains("updateCase"), "{events}");
     }
 
@@ -91,8 +96,10 @@ on_both_databases!(
         let (case, duplicate, other) =
             (council.case("CH-1").await, council.case("CH-2").await, council.case("CH-3").await);
         let review = json!({ "kind": "review", "startedOn": "2026-01-05" });
-        let review =
-            council.post(CLIENT, &format!("/cases/{}/care-events", id(&duplicate)), review).await;
+        let review = council
+            .post(CLIENT, &format!("/cases/{}/care-events", id(&duplicate)), review)
+            .success()
+            .await;
         council
             .book(
                 &duplicate,
@@ -100,13 +107,14 @@ on_both_databases!(
                 "permanent_fostering_match",
             )
             .await;
-        council.post(ADMINISTRATOR, "/actions", json!({ "description": "Visit her.", "caseId": duplicate["id"], "responsibleRole": "social_worker" })).await;
+        council.post(ADMINISTRATOR, "/actions", json!({ "description": "Visit her.", "caseId": duplicate["id"], "responsibleRole": "social_worker" })).success().await;
         council
             .post(
                 ADMINISTRATOR,
                 "/actions",
                 json!({ "description": "Book a room.", "responsibleRole": "panel_administrator" }),
             )
+            .success()
             .await;
         let at = |case: &Value| format!("/cases/{}/care-events/{}", id(case), id(&review));
         let merge = json!({ "caseId": case["id"], "duplicateId": duplicate["id"], "reason": "Entered twice." });
@@ -117,23 +125,25 @@ on_both_databases!(
         for ((path, body), owner) in
             [(("/case-merges".to_owned(), merge), &case), (undo, &duplicate)]
         {
-            council.post(CLIENT, &path, body).await;
-            for event in
-                council.get(CLIENT, "/events?limit=200").await["items"].as_array().expect("events")
+            council.post(CLIENT, &path, body).success().await;
+            for event in council.get(CLIENT, "/events?limit=200").ok().await["items"]
+                .as_array()
+                .expect("events")
             {
                 let path = event["data"]["path"].as_str().expect("a path");
-                council.get(CLIENT, &path.replace("/v1/councils/derby", "")).await;
+                council.get(CLIENT, &path.replace("/v1/councils/derby", "")).ok().await;
             }
             for case in [&case, &duplicate] {
-                assert_eq!(council.get(CLIENT, &at(case)).await["caseId"], owner["id"]);
+                assert_eq!(council.get(CLIENT, &at(case)).ok().await["caseId"], owner["id"]);
             }
-            council.send(CLIENT, Method::GET, &at(&other), Value::Null).await.expect(404);
+            council.get(CLIENT, &at(&other)).await.expect(404);
         }
         let path = format!("/cases/{}/restriction", id(&duplicate));
         council
-            .done(HEAD, Method::PUT, &path, json!({ "restricted": true, "reason": "Adopted." }))
+            .put(HEAD, &path, json!({ "restricted": true, "reason": "Adopted." }))
+            .success()
             .await;
-        council.send(CLIENT, Method::GET, &at(&case), Value::Null).await.expect(404);
+        council.get(CLIENT, &at(&case)).await.expect(404);
     }
 
     async fn a_follow_up_is_read_as_its_list_has_it(database: &TestDatabase) {
@@ -142,13 +152,15 @@ on_both_databases!(
             (council.case("CH-1").await, council.sitting("2026-03-25", "Room 2").await);
         council.book(&case, &sitting, "permanent_fostering_match").await;
         let council = Council::at(database, "derby", "2026-03-20T09:00:00Z").await;
-        let listed =
-            council.get(ADMINISTRATOR, &format!("/notices?caseId={}", id(&case))).await["items"][0]
-                .clone();
+        let listed = council
+            .get(ADMINISTRATOR, &format!("/notices?caseId={}", id(&case)))
+            .ok()
+            .await["items"][0]
+            .clone();
         let path = format!("/follow-ups/{}", id(&listed));
-        assert_eq!(council.get(Role::SocialWorker, &path).await, listed);
+        assert_eq!(council.get(Role::SocialWorker, &path).ok().await, listed);
         for stranger in [Role::TeamManager, Role::PanelMember] {
-            council.send(stranger, Method::GET, &path, Value::Null).await.problem(404, "not_found");
+            council.get(stranger, &path).await.problem(404, "not_found");
         }
     }
 );

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::{Home, THREE_LINES, text};
 use crate::on_both_databases;
-use crate::support::{Spec, wait_until};
+use crate::support::{Callers, Spec, wait_until};
 
 /// Writes the return and the Annex A lists of an invented council. Returns the children whose review is overdue.
 fn returns(home: &Home) -> BTreeSet<String> {

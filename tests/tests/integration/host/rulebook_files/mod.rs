@@ -9,12 +9,11 @@ use std::process::Command;
 
 use permanence_api::auth::Role;
 use permanence_api::plugins::Digest;
-use reqwest::Method;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use crate::databases::TestDatabase;
-use crate::support::{Answered, NOW, Process, library};
+use crate::support::{Callers, Client, NOW, Process, library};
 
 const THREE_LINES: &str = "council: { code: anytown, name: Anytown Council, gss: E06000099 }\n\
     edition: { id: '1', title: Permanence procedure }\n";
@@ -124,21 +123,15 @@ impl Home {
 /// A server, and requests to Anytown on it.
 struct Anytown(Process);
 
+impl Callers for Anytown {
+    fn by(&self, role: Role) -> Client {
+        self.0.client("anytown", role)
+    }
+}
+
 impl Anytown {
-    async fn get(&self, role: Role, path: &str) -> Answered {
-        self.0.ask_at("anytown", role, Method::GET, path).send().await
-    }
-
     async fn read(&self, path: &str) -> Value {
-        self.get(Role::HeadOfService, path).await.expect(200).json()
-    }
-
-    async fn send(&self, role: Role, method: Method, path: &str, body: Value) -> Answered {
-        self.0.ask_at("anytown", role, method, path).json(&body).send().await
-    }
-
-    async fn post(&self, role: Role, path: &str, body: Value) -> Answered {
-        self.send(role, Method::POST, path, body).await
+        self.get(Role::HeadOfService, path).ok().await
     }
 }
 

@@ -13,7 +13,7 @@ use tokio::net::TcpStream;
 use super::{Anytown, Home, NOW, rulebook, text};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
-use crate::support::{library, pinned, wait_until};
+use crate::support::{Callers, library, pinned, wait_until};
 
 const LIST_8: &str = "Child Unique ID,Date of Birth,Date Started to be Looked After,Child's Legal Status,Placement Type\n\
     0071,01/02/2016,03/03/2025,C2,U4\n";
@@ -21,37 +21,26 @@ const LIST_8: &str = "Child Unique ID,Date of Birth,Date Started to be Looked Af
 impl Anytown {
     /// A child with one fact.
     async fn child(&self, reference: &str, fact: &str, value: Value) -> String {
-        let case =
-            self.post(Role::HeadOfService, "/cases", json!({ "reference": reference })).await;
-        let id = text(&case.expect(201).json()["id"]).to_owned();
-        let path = format!("/cases/{id}/facts/{fact}");
-        let put =
-            self.send(Role::HeadOfService, Method::PUT, &path, json!({ "value": value })).await;
-        assert!(put.status < 300, "{}", put.text);
-        id
+        let head = self.by(Role::HeadOfService);
+        let case = head.case(reference).id().await;
+        head.fact(&case, fact, value).success().await;
+        case
     }
 
     /// Books a child on today's sitting, and returns the path of the booking.
     async fn book(&self, case: &str, sitting: &Value, request: &str) -> String {
-        let body = json!({ "caseId": case, "sittingId": sitting, "requestType": request, "requestedBy": "social_worker" });
-        let made = self.post(Role::PanelAdministrator, "/bookings", body).await.expect(201).json();
-        format!("/bookings/{}", text(&made["booking"]["id"]))
+        let booking = self.by(Role::PanelAdministrator).booking(case, text(sitting), request);
+        format!("/bookings/{}", booking.id().await)
     }
 
     async fn sitting(&self, panel: &str, day: &str) -> Value {
-        let body = json!({ "panel": panel, "heldOn": day });
-        self.post(Role::PanelAdministrator, "/sittings", body).await.expect(201).json()["made"][0]["id"].clone()
+        self.by(Role::PanelAdministrator).sitting(day).set("panel", panel).id().await.into()
     }
 
     async fn decide(&self, booking: &str, outcome: &str) -> Value {
         let body = json!({ "outcome": outcome, "rationale": "It meets the child's needs." });
-        let request = self.0.ask_at(
-            "anytown",
-            Role::PanelChair,
-            Method::POST,
-            &format!("{booking}/decision"),
-        );
-        request.if_match("*").json(&body).send().await.expect(201).json()
+        let path = format!("{booking}/decision");
+        self.post(Role::PanelChair, &path, body).if_match("*").created().await
     }
 
     async fn digest(&self) -> String {

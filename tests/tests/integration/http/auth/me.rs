@@ -10,7 +10,7 @@ use crate::support::TestApp;
 async fn a_caller_reads_their_own_roles_and_permissions() {
     let app = TestApp::on(TestDatabase::sqlite()).await;
     let token = app.mint("sw-7", &["derby", "bradford"], &[Role::TeamManager], &["north"], 60);
-    let me = app.get("/v1/me").token(&token).send().await.expect(200).json();
+    let me = app.get("/v1/me").token(&token).ok().await;
     assert_eq!(
         (&me["subject"], &me["councils"], &me["roles"], &me["teams"]),
         (

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex};
 use tempfile::TempDir;
 
 use crate::databases::TestDatabase;
-use crate::support::{Answered, library, wait_until};
+use crate::support::{Answered, Asked, library, wait_until};
 
 /// A running `permanence serve` without councils.
 pub struct Served {
@@ -65,9 +65,7 @@ impl Served {
     /// Requests the list of councils, which every role may read.
     pub async fn councils(&self, token: &str) -> Answered {
         let request = reqwest::Client::new().get(format!("{}/v1/councils", self.address));
-        let response = request.bearer_auth(token).send().await.expect("an answer");
-        let (status, headers) = (response.status().as_u16(), response.headers().clone());
-        Answered { status, headers, text: response.text().await.expect("a body") }
+        Asked::new(request).token(token).await
     }
 }
 

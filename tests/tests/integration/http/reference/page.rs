@@ -13,7 +13,7 @@ use crate::support::{Spec, TestApp};
 const WHERE: &str = "see the groups in api/src/reference.rs";
 
 async fn reference(app: &TestApp) -> Value {
-    app.get("/docs/reference.json").send().await.expect(200).json()
+    app.get("/docs/reference.json").ok().await
 }
 
 #[tokio::test]

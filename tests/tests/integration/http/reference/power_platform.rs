@@ -15,7 +15,7 @@ use crate::support::{NOW, TestApp, councils};
 const DERBY: &str = "/v1/councils/derby";
 
 async fn file(app: &TestApp) -> Value {
-    app.get("/openapi-2.0.json").send().await.expect(200).json()
+    app.get("/openapi-2.0.json").ok().await
 }
 
 /// Each operation with its path and method.
@@ -192,8 +192,7 @@ on_both_databases!(
         let change =
             ask(Method::PATCH, &path).if_match(read.etag()).json(&json!({ "team": "south" }));
         change.send().await.expect(200);
-        let found =
-            ask(Method::GET, "/cases?team=south&status=open").send().await.expect(200).json();
+        let found = ask(Method::GET, "/cases?team=south&status=open").ok().await;
         assert_eq!(found["items"][0]["reference"], "CH-1");
 
         // It deletes the `Location`, which must be below the connector's address, without a further header.

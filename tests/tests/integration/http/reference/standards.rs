@@ -93,7 +93,7 @@ async fn a_filter_refuses_a_format_exactly_if_its_schema_does() {
     let roles = [Role::HeadOfService, Role::IntegrationClient, Role::PanelAdministrator];
     let token = app.mint("reader", &["derby"], &roles, &[], 3600);
     let create = app.post("/v1/councils/derby/cases").token(&token);
-    let case = create.json(&json!({ "reference": "CH-1" })).send().await.expect(201).json();
+    let case = create.json(&json!({ "reference": "CH-1" })).created().await;
     let (spec, long) = (Spec::of_this_build(), "a".repeat(81));
     let mut refused = 0;
     for operation in spec.operations() {
@@ -126,7 +126,7 @@ async fn a_template_is_checked_in_every_branch_and_prints_lists_and_links() {
     let app = TestApp::on(TestDatabase::sqlite()).await;
     let token = app.token("derby", Role::PanelAdministrator);
     let path = "/v1/councils/derby/letter-templates/decision_letter";
-    let standard = app.get(path).token(&token).send().await.expect(200).json();
+    let standard = app.get(path).token(&token).ok().await;
     let put = async |text: &str| {
         app.put(path).token(&token).if_match("*").json(&json!({ "text": text })).send().await
     };

@@ -34,11 +34,7 @@ impl Limited {
         Self { server, _home: home }
     }
 
-    async fn get(&self, path: &str) -> Value {
-        self.server.ask(Role::IntegrationClient, Method::GET, path).send().await.expect(200).json()
-    }
-
-    async fn post(&self, role: Role, path: &str, body: String) -> Answered {
+    async fn post_text(&self, role: Role, path: &str, body: String) -> Answered {
         let request = self.server.ask(role, Method::POST, path);
         request.header("content-type", "application/json").raw(|it| it.body(body)).send().await
     }
@@ -52,7 +48,7 @@ impl Limited {
         let sent = request.raw(|it| it.multipart(form)).send().await.expect(202).json();
         let path = format!("/imports/{}", sent["id"].as_str().expect("an id"));
         let import = wait_until(120, async || {
-            let import = self.get(&path).await;
+            let import = self.server.client("derby", Role::IntegrationClient).get(&path).ok().await;
             match import["status"].as_str() {
                 Some("succeeded" | "failed") => Ok(import),
                 _ => Err(format!("{import}\n{}", self.server.log())),
@@ -60,7 +56,12 @@ impl Limited {
         })
         .await;
         assert_eq!(import["status"], "succeeded", "{import}\n{}", self.server.log());
-        let errors = self.get(&format!("{path}/issues?severity=error")).await;
+        let errors = self
+            .server
+            .client("derby", Role::IntegrationClient)
+            .get(&format!("{path}/issues?severity=error"))
+            .ok()
+            .await;
         (import["result"]["rowsUsed"].clone(), errors["items"].as_array().expect("issues").clone())
     }
 
@@ -210,7 +211,7 @@ async fn too_many_rows_issues_or_tables_reject_the_file() {
 async fn an_invalid_body_needs_little_memory() {
     let server = Limited::start();
     let files = format!(r#"{{"kind":"ssda903","files":[{}{{}}]}}"#, r#"{"a":0},"#.repeat(MIB));
-    let answer = server.post(Role::IntegrationClient, "/imports", files).await;
+    let answer = server.post_text(Role::IntegrationClient, "/imports", files).await;
     let problem = answer.problem(413, "payload_too_large");
     assert!(problem["detail"].as_str().is_some_and(|text| text.contains("50000 values")));
     // Each error would have a copy of the long name.
@@ -220,7 +221,7 @@ async fn an_invalid_body_needs_little_memory() {
         format!(r#"{{"{name}": [{}0]}}"#, r#""\u0000","#.repeat(40_000)),
         format!(r#"{{"reference": "CH-1", "externalRefs": [{}{{}}]}}"#, "{},".repeat(300_000)),
     ] {
-        let answer = server.post(Role::HeadOfService, "/cases", body).await;
+        let answer = server.post_text(Role::HeadOfService, "/cases", body).await;
         answer.problem(422, "invalid");
         assert!(answer.text.len() < 2_000, "{} bytes", answer.text.len());
     }

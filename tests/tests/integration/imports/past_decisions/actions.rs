@@ -23,13 +23,13 @@ on_both_databases!(
     async fn an_action_on_its_own_lasts_until_a_user_ends_it(database: &TestDatabase) {
         let office = Office::on(database, "derby", MONDAY).await;
         let (case, worker) = (office.fostered("CH-1").await, Role::SocialWorker);
-        let person = office.person("social_worker", "Rowan Ashdown").await;
+        let person =
+            office.by(Role::PanelAdministrator).person("social_worker", "Rowan Ashdown").id().await;
         let body = json!({
             "caseId": case, "description": "Visit the aunt.", "assigneeRef": "social_worker", "dueOn": "2026-03-05",
             "externalRefs": [{ "system": "case_system", "id": "T-1" }]
         });
-        let made =
-            office.post(Role::TeamManager, "/actions", body.clone()).await.expect(201).json();
+        let made = office.post(Role::TeamManager, "/actions", body.clone()).created().await;
         assert_eq!(made["assigneeName"], "Rowan Ashdown");
         let again = office.post(Role::TeamManager, "/actions", body).await.expect(409);
         assert_eq!(again.faults(), [("/externalRefs/0".to_owned(), "already_used".to_owned())]);
@@ -47,11 +47,11 @@ on_both_databases!(
         let tasks = office.list(worker, "/tasks?mine=true").await;
         let task = tasks.iter().find(|it| it["followUp"]["id"] == made["id"]).expect("the task");
         assert_eq!(task["followUp"]["status"], "overdue");
-        let overview = office.get(worker, &format!("/cases/{case}/overview")).await;
+        let overview = office.get(worker, &format!("/cases/{case}/overview")).ok().await;
         assert!(overview.to_string().contains("Visit the aunt."), "{overview}");
         let path = format!("/follow-ups/{}", id(&made));
         let change = json!({ "description": "Visit the uncle.", "dueOn": "2026-03-20", "responsibleRole": "team_manager" });
-        let changed = office.patch(worker, &path, change).await.expect(200).json();
+        let changed = office.patch(worker, &path, change).ok().await;
         assert_eq!(changed["responsibleRole"], "team_manager");
         let reason = json!({ "to": "head_of_service", "reason": "No reply." });
         office.post(worker, &format!("{path}/escalation"), reason).await.expect(200);
@@ -61,8 +61,8 @@ on_both_databases!(
         assert_eq!(refused.faults(), [("/description".to_owned(), "not_allowed".to_owned())]);
 
         let reason = json!({ "reason": "left_care" });
-        let close = office.app.put(&office.path(&format!("/cases/{case}/closure")));
-        close.token(&office.token(worker)).if_match("*").json(&reason).send().await.expect(200);
+        let path = format!("/cases/{case}/closure");
+        office.put(worker, &path, &reason).await.expect(200);
         assert_eq!(actions(&office, "").await, ["Visit the uncle.: open 2026-03-20"]);
         let body = json!({ "caseId": case, "description": "Too late." });
         office.post(worker, "/actions", body).await.expect(409);
@@ -79,8 +79,7 @@ on_both_databases!(
     async fn an_action_needs_its_case_in_scope_or_access_to_all(database: &TestDatabase) {
         let office = Office::on(database, "bradford", MONDAY).await;
         let admin = Role::PanelAdministrator;
-        let other =
-            office.post(admin, "/cases", json!({ "reference": "CH-2" })).await.expect(201).json();
+        let other = office.post(admin, "/cases", json!({ "reference": "CH-2" })).created().await;
         for (body, pointer, code) in [
             (json!({ "description": "Book a room." }), "/caseId", "required"),
             (json!({ "description": "Visit.", "caseId": id(&other) }), "/caseId", "not_found"),
@@ -100,7 +99,7 @@ on_both_databases!(
             assert_eq!(refused.faults(), [(pointer.to_owned(), code.to_owned())]);
         }
         let body = json!({ "description": "Book a room.", "dueOn": "2026-03-04" });
-        let made = office.post(Role::HeadOfService, "/actions", body).await.expect(201).json();
+        let made = office.post(Role::HeadOfService, "/actions", body).created().await;
         drop(office);
 
         let office = Office::on(database, "bradford", A_WEEK_LATER).await;
@@ -115,8 +114,8 @@ on_both_databases!(
     async fn a_later_table_updates_actions_but_not_a_users_changes(database: &TestDatabase) {
         let office = Office::on(database, "somerset", MONDAY).await;
         let case = office.fostered("CH-1").await;
-        office.person("social_worker", "Rowan Ashdown").await;
-        office.person("sw-2", "Ellis Marlow").await;
+        office.by(Role::PanelAdministrator).person("social_worker", "Rowan Ashdown").id().await;
+        office.by(Role::PanelAdministrator).person("sw-2", "Ellis Marlow").id().await;
         let heading = "reference,description,owner,dueOn,status,completedOn\n";
         let rows = "CH-1,Visit,Rowan Ashdown,10/03/2026,,\nCH-1,Write,,11/03/2026,open,\nCH-1,Ring,,12/03/2026,,\n\
             CH-1,Old,,,completed,\nCH-1,Lost,Sam Unknown,,,\nCH-1,Ring,,12/03/2026,,\n";

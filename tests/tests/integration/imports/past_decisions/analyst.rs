@@ -12,20 +12,20 @@ on_both_databases!(
         let files = invented.files.iter().map(|it| json!({ "name": it.name, "content": it.text }));
         let body = json!({ "kind": "ssda903", "files": files.collect::<Value>() });
         office.post(Role::PerformanceAnalyst, "/imports", body.clone()).await.expect(403);
-        office.ask(Role::PerformanceAnalyst, "/overdue-children").await.expect(403);
+        office.get(Role::PerformanceAnalyst, "/overdue-children").await.expect(403);
 
-        let import = office.import(body).await;
+        let import = office.by(Role::DataAnalyst).import(&body).await;
         office.issues(&import).await;
         let path = "/overdue-children?list=missing_data";
         let missing = office.list(Role::DataAnalyst, path).await;
         let of_case = format!("/cases/{}", text(&missing[0], "caseId"));
-        let case = office.get(Role::DataAnalyst, &of_case).await;
-        let csv = office.app.get(&office.path(path)).token(&office.token(Role::DataAnalyst));
-        let csv = csv.header("accept", "text/csv").send().await.expect(200);
+        let case = office.get(Role::DataAnalyst, &of_case).ok().await;
+        let request = office.get(Role::DataAnalyst, path);
+        let csv = request.header("accept", "text/csv").await.expect(200);
         assert!(csv.text.contains(&text(&case, "reference")), "{}", csv.text);
 
         office.patch(Role::DataAnalyst, &of_case, json!({ "team": "south" })).await.expect(403);
-        office.ask(Role::DataAnalyst, "/decisions").await.expect(200);
+        office.get(Role::DataAnalyst, "/decisions").await.expect(200);
         office.undo(&import).await;
         assert_eq!(office.list(Role::DataAnalyst, "/cases?status=open").await, Vec::<Value>::new());
     }

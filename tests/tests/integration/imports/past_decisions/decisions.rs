@@ -46,8 +46,9 @@ async fn work(office: &Office, case: &str) -> BTreeSet<String> {
     let tasks = office.list(Role::HeadOfService, "/tasks").await;
     let mut codes: BTreeSet<String> =
         tasks.iter().map(|it| text(&it["followUp"], "code")).collect();
-    let checkpoints = office.get(Role::HeadOfService, &format!("/cases/{case}/checkpoints")).await;
-    let findings = office.get(Role::HeadOfService, "/exceptions?limit=200").await;
+    let checkpoints =
+        office.get(Role::HeadOfService, &format!("/cases/{case}/checkpoints")).ok().await;
+    let findings = office.get(Role::HeadOfService, "/exceptions?limit=200").ok().await;
     let all = format!("{checkpoints}{findings}");
     let about_records = [
         "minutes_overdue",
@@ -72,9 +73,9 @@ on_both_databases!(
         office.table(&format!("{HEADING}{row}")).await;
         let events = office.list(Role::IntegrationClient, "/events").await;
         let event = events.iter().find(|it| it["type"] == "permanence.decision.created").unwrap();
-        let path = text(&event["data"], "path").replace(&office.path(""), "");
+        let path = text(&event["data"], "path");
         assert_eq!(
-            office.get(Role::IntegrationClient, &path).await["caseNote"]["text"],
+            office.get(Role::IntegrationClient, &path).ok().await["caseNote"]["text"],
             "Decision: Approved (Permanent fostering match)\n\
              Decided on 1 June 2018 by Permanence panel.\n\nReasons: She is settled."
         );
@@ -119,7 +120,7 @@ on_both_databases!(
         let office = Office::on(database, "dudley", MONDAY).await;
         office.fostered("CH-1").await;
         let is_flagged = async || {
-            let list = office.get(Role::DataAnalyst, "/exceptions").await;
+            let list = office.get(Role::DataAnalyst, "/exceptions").ok().await;
             list["items"].to_string().contains("DUD-DEADLINE-01")
         };
         assert!(is_flagged().await);
@@ -128,7 +129,7 @@ on_both_databases!(
             .await;
         assert!(!is_flagged().await);
         // The tracker does not show whether the planning meeting followed.
-        let listed = office.get(Role::DataAnalyst, "/overdue-children").await;
+        let listed = office.get(Role::DataAnalyst, "/overdue-children").ok().await;
         assert_eq!(listed["items"], json!([]));
         assert!(listed["summary"]["missingFacts"].to_string().contains("firstPlanningMeetingOn"));
         office.undo(&import).await;
@@ -143,7 +144,7 @@ on_both_databases!(
             .await;
         let listed = office.list(Role::SocialWorker, "/decisions").await.remove(0);
         assert_eq!((&listed["history"], &listed["bookingId"]), (&json!(true), &Value::Null));
-        let decision = office.get(head, &format!("/decisions/{}", id(&listed))).await;
+        let decision = office.get(head, &format!("/decisions/{}", id(&listed))).ok().await;
         let spec = crate::support::Spec::of_this_build();
         assert_eq!(
             spec.faults(&spec.operation("getDecision"), 200, &decision),
@@ -154,10 +155,11 @@ on_both_databases!(
             (&timeline[0]["dayOn"], &timeline[0]["status"]),
             (&json!("2026-01-14"), &json!("history"))
         );
-        let export = office.get(head, &format!("/cases/{case}/export")).await.to_string();
+        let export = office.get(head, &format!("/cases/{case}/export")).ok().await.to_string();
         assert!(export.contains(r#""history":true"#), "{export}");
         let report = office
             .get(head, "/reports/panel_activity?periodFrom=2026-01-01&periodTo=2026-02-28")
+            .ok()
             .await;
         let report = report.to_string();
         assert!(
@@ -172,7 +174,7 @@ on_both_databases!(
         let rows = format!("{HEADING}CH-1,16/04/2025,,deferred,,\nCH-1,14/01/2026,,rejected,,\n");
         let mut dry = table(&rows);
         dry["dryRun"] = json!(true);
-        assert_eq!(office.import(dry).await["result"]["recordsCreated"], 2);
+        assert_eq!(office.by(Role::DataAnalyst).import(&dry).await["result"]["recordsCreated"], 2);
         assert_eq!(outcomes(&office).await, Vec::<String>::new());
         let first = office.table(&rows).await;
         let before = office.changes(&case).await;
@@ -198,9 +200,9 @@ on_both_databases!(
         let refused = office.post(Role::PanelChair, &path, body.clone()).await;
         assert_eq!(refused.faults(), [("/decision/actions".to_owned(), "not_allowed".to_owned())]);
         body["decision"]["actions"] = json!([]);
-        let made = office.post(Role::PanelChair, &path, body).await.expect(201).json();
+        let made = office.post(Role::PanelChair, &path, body).created().await;
         assert_eq!((&made["history"], &made["followUps"]), (&json!(true), &json!([])));
-        let read = office.get(Role::PanelChair, &format!("/decisions/{}", id(&made))).await;
+        let read = office.get(Role::PanelChair, &format!("/decisions/{}", id(&made))).ok().await;
         assert_eq!(read["caseNote"]["requestType"], "staying_put");
         let path = format!("/decisions/{}/withdrawal", id(&listed[0]));
         office
@@ -230,7 +232,7 @@ on_both_databases!(
         );
         let columns = json!({ "reference": "Mosaic ID", "decidedOn": "Panel date", "requestType": "Item", "outcome": "Result" });
         body["mapping"] = json!([{ "table": "decisions", "columns": columns }]);
-        let import = office.import(body.clone()).await;
+        let import = office.by(Role::DataAnalyst).import(&body).await;
         let expected = [
             "2 Item code_unknown",
             "3 Result code_unknown",
@@ -249,7 +251,7 @@ on_both_databases!(
             "requestType": { "Early permanence": "early_permanence_consideration" },
             "outcome": { "Approved": "ratified", "Defered": "deferred" }
         });
-        let import = office.import(body).await;
+        let import = office.by(Role::DataAnalyst).import(&body).await;
         assert_eq!(
             outcomes(&office).await,
             ["2025-04-16 agreed", "2026-01-14 ratified", "2026-02-18 deferred"]

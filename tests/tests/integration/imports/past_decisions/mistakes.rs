@@ -28,7 +28,7 @@ on_both_databases!(
             )
         };
         let findings =
-            async || office.get(Role::DataAnalyst, "/exceptions").await["items"].to_string();
+            async || office.get(Role::DataAnalyst, "/exceptions").ok().await["items"].to_string();
         let import = office.table(&row("15/01/2024")).await;
         assert_eq!(office.rules(&import).await, ["2 decidedOn before_care"]);
         let found = findings().await;
@@ -114,7 +114,7 @@ on_both_databases!(
         let body = json!({ "caseId": case, "description": "Ring", "assigneeRef": "sw-2" });
         office.post(admin, "/actions", body).await.expect(201);
         let body = json!({ "description": "Train", "assigneeRef": "sw-2", "responsibleRole": "social_worker" });
-        let made = office.post(admin, "/actions", body).await.expect(201).json();
+        let made = office.post(admin, "/actions", body).created().await;
         assert_eq!(mine(&office, Role::SocialWorker).await, ["Visit", "Ring"]);
         assert_eq!(mine(&office, admin).await, ["Train"]);
 

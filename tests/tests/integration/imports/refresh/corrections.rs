@@ -5,12 +5,13 @@ use serde_json::{Value, json};
 
 use super::{Council, Files, good};
 use crate::on_both_databases;
+use crate::support::Callers;
 
 async fn correct(council: &Council, reference: &str, started_on: &str, change: Value) {
     let path = format!("{}/care-events", council.path(reference).await);
     let events = council.list(&format!("{path}?")).await;
     let event = events.iter().find(|event| event["startedOn"] == started_on).unwrap();
-    council.patch(&format!("{path}/{}", event["id"].as_str().unwrap()), change).await;
+    council.edit(&format!("{path}/{}", event["id"].as_str().unwrap()), change).await;
 }
 
 on_both_databases!(
@@ -18,7 +19,7 @@ on_both_databases!(
         let council = Council::on(database).await;
         council.import(&good()).await;
         council
-            .patch(
+            .edit(
                 &council.path("K1").await,
                 json!({ "dateOfBirth": "2019-01-02", "reference": "N1" }),
             )
@@ -34,16 +35,9 @@ on_both_databases!(
         correct(&council, "K2", "2025-09-25", json!({ "startedOn": "2025-09-26" })).await;
         let (day, path) = (&council.0, council.path("K2").await);
         let read = day.get(Role::HeadOfService, &path).await;
-        let close = day
-            .app
-            .put(&day.path(&format!("{path}/closure")))
-            .token(&day.token(Role::HeadOfService));
-        close
-            .if_match(read.etag())
-            .json(&json!({ "reason": "left_care" }))
-            .send()
-            .await
-            .expect(200);
+        let place = format!("{path}/closure");
+        let body = json!({ "reason": "left_care" });
+        day.put(Role::HeadOfService, &place, body).if_match(read.etag()).await.expect(200);
         let records = council.records().await;
 
         for week in ["next", "later"] {
@@ -80,7 +74,7 @@ on_both_databases!(
         let list = |day: &str| Files::default().with("list 8.csv", heading, rows).under(day);
         let fact = async |reference: &str, name: &str| {
             let path = format!("{}/facts/{name}", council.path(reference).await);
-            council.0.get(Role::HeadOfService, &path).await.expect(200).json()["value"].clone()
+            council.0.get(Role::HeadOfService, &path).ok().await["value"].clone()
         };
         council.import(&good().and(list("2026-06-01"))).await;
         correct(&council, "K1", "2026-01-22", json!({ "withdrawnOn": "2026-07-01" })).await;

@@ -40,15 +40,8 @@ fn extract(day: &str) -> Files {
 
 async fn seen_by(council: &Council, subject: &str, role: Role, teams: &[&str]) -> Vec<Value> {
     let Council(day) = council;
-    let token = day.app.mint(subject, &["bradford"], &[role], teams, 3600);
-    let page = day
-        .app
-        .get(&day.path("/cases?sort=reference"))
-        .token(&token)
-        .send()
-        .await
-        .expect(200)
-        .json();
+    let page =
+        day.app.user("bradford", subject, role, teams).get("/cases?sort=reference").ok().await;
     page["items"].as_array().unwrap().iter().map(|case| case["reference"].clone()).collect()
 }
 
@@ -96,7 +89,7 @@ on_both_databases!(
         assert_eq!(seen_by(&council, "w1", Role::SocialWorker, &[]).await, ["K1"]);
         assert_eq!(seen_by(&council, "m1", Role::TeamManager, &["Dale"]).await, ["K2"]);
 
-        council.patch(&council.path("K2").await, json!({ "socialWorker": "w9" })).await;
+        council.edit(&council.path("K2").await, json!({ "socialWorker": "w9" })).await;
         let report = council.import(&list("2026-06-08").replace("Dale,w2", "Moor,w3")).await;
         assert_eq!(report.members("correction_kept"), ["socialWorker"]);
         assert_eq!(seen_by(&council, "m2", Role::TeamManager, &["Moor"]).await, ["K1", "K2"]);

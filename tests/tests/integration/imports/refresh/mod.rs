@@ -13,7 +13,7 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::journeys::panel::Day;
+use crate::support::{Callers, Day};
 
 const HEADER: &str = "CHILD,SEX,DOB\n";
 const EPISODES: &str =
@@ -117,9 +117,7 @@ impl Council {
         let files: Vec<_> =
             files.0.iter().map(|(name, text)| json!({ "name": name, "content": text })).collect();
         let body = json!({ "kind": "ssda903", "confirm": confirm, "files": files });
-        let sent = self.0.post(Role::IntegrationClient, "/imports", &body).await.expect(202);
-        let import = self.0.follow(&sent).await;
-        assert_eq!(import["status"], "succeeded", "{import}");
+        let import = self.0.by(Role::IntegrationClient).import(&body).await;
         let lines =
             self.list(&format!("/imports/{}/issues?", import["id"].as_str().unwrap())).await;
         Report { import, lines }
@@ -131,7 +129,7 @@ impl Council {
 
     async fn list(&self, path: &str) -> Vec<Value> {
         let path = format!("{path}limit=200");
-        let page = self.0.get(Role::HeadOfService, &path).await.expect(200).json();
+        let page = self.0.get(Role::HeadOfService, &path).ok().await;
         assert!(page["nextCursor"].is_null(), "{path}");
         page["items"].as_array().unwrap().clone()
     }
@@ -144,11 +142,8 @@ impl Council {
         format!("/cases/{}", self.case(reference).await["id"].as_str().unwrap())
     }
 
-    async fn patch(&self, path: &str, change: Value) {
-        let read = self.0.get(Role::HeadOfService, path).await.expect(200);
-        let request =
-            self.0.app.patch(&self.0.path(path)).token(&self.0.token(Role::HeadOfService));
-        request.if_match(read.etag()).merge_patch(&change).send().await.expect(200);
+    async fn edit(&self, path: &str, change: Value) {
+        self.0.by(Role::HeadOfService).edit(path, change).await.expect(200);
     }
 
     /// All cases and their care events, without ids and times.
@@ -189,7 +184,7 @@ impl Council {
     /// The last day of the data behind a child's time in care.
     async fn known_on(&self, reference: &str) -> Value {
         let path = format!("{}/facts/becameLookedAfterOn", self.path(reference).await);
-        self.0.get(Role::HeadOfService, &path).await.expect(200).json()["knownOn"].clone()
+        self.0.get(Role::HeadOfService, &path).ok().await["knownOn"].clone()
     }
 }
 

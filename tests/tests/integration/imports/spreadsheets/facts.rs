@@ -3,13 +3,13 @@
 use super::*;
 use crate::on_both_servers;
 
-async fn to_fill_in(user: &User<'_>) -> String {
-    user.answer("overdue-children?fillIn=true").await.expect(200).text
+async fn to_fill_in(user: &User) -> String {
+    user.0.get("/overdue-children?fillIn=true").await.expect(200).text
 }
 
-async fn fact(user: &User<'_>, reference: &str, name: &str) -> Value {
-    let path = format!("{}/facts/{name}", user.path("cases", reference).await);
-    user.answer(&path).await.json()["value"].take()
+async fn fact(user: &User, reference: &str, name: &str) -> Value {
+    let path = format!("{}/facts/{name}", user.path("/cases", reference).await);
+    user.0.get(&path).await.json()["value"].take()
 }
 
 fn table(rows: &str) -> Value {
@@ -58,7 +58,7 @@ on_both_servers!(
                 "11 Reference value_missing",
             ]
         );
-        let case = analyst.get(&analyst.path("cases", "1002").await).await;
+        let case = analyst.0.get(&analyst.path("/cases", "1002").await).ok().await;
         assert_eq!(case["dateOfBirth"], "2022-05-04");
         assert!(!json!(done.issues).to_string().contains("secret"));
         assert_eq!(fact(&analyst, "1002", "hasPermanencePlan").await, true);
@@ -78,9 +78,9 @@ on_both_servers!(
         assert_eq!(fact(&analyst, "001001", "shobpaDecisionOn").await, "2026-01-05");
 
         let admin = User::of(app, Role::PanelAdministrator);
-        let path = format!("{}/care-events", admin.path("cases", "1003").await);
+        let path = format!("{}/care-events", admin.path("/cases", "1003").await);
         let event = json!({ "kind": "placed_for_adoption", "startedOn": "2026-02-02" });
-        admin.post(&path, &event).await.expect(201);
+        admin.0.post(&path, &event).await.expect(201);
         assert_eq!(fact(&analyst, "1003", "shobpaDecisionOn").await, "2026-02-02");
     }
 
@@ -88,12 +88,13 @@ on_both_servers!(
         let analyst = User::analyst(app).await;
         analyst.import(table("1002,matchedOn,03/02/2026\n")).await;
         let admin = User::of(app, Role::PanelAdministrator);
-        let own = format!("{DERBY}/{}/facts/matchedOn", admin.path("cases", "1003").await);
-        app.put(&own).token(&admin.token).json(&json!({ "value": "2026-01-05" })).send().await;
-        let path = format!("{}/facts/matchedOn", admin.path("cases", "1002").await);
-        let version = admin.answer(&path).await;
-        let asked = app.post(&format!("{DERBY}/{path}/withdrawal")).token(&admin.token);
-        asked.if_match(version.etag()).json(&json!({ "reason": "Another child." })).send().await;
+        let own = format!("{}/facts/matchedOn", admin.path("/cases", "1003").await);
+        admin.0.put(&own, json!({ "value": "2026-01-05" })).await;
+        let path = format!("{}/facts/matchedOn", admin.path("/cases", "1002").await);
+        let version = admin.0.get(&path).await;
+        let place = format!("{path}/withdrawal");
+        let body = json!({ "reason": "Another child." });
+        admin.0.post(&place, body).if_match(version.etag()).await;
 
         let done =
             analyst.import(table("1002,matchedOn,03/02/2026\n1003,matchedOn,06/01/2026\n")).await;

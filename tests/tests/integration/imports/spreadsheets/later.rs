@@ -42,7 +42,7 @@ on_both_servers!(
         analyst.import(table("reference,team,givenName\n1002,north,Robin\n")).await;
         let child = json!({ "id": "x2", "reference": "1002", "team": "north", "givenName": "Robin", "careEvents": [] });
         let system = User::of(app, Role::IntegrationClient);
-        system.post("external/case_system/cases", &json!({ "cases": [child] })).await.expect(200);
+        system.0.post("/external/case_system/cases", json!({ "cases": [child] })).await.expect(200);
         let done = analyst.import(table("reference,team,givenName\n1002,south,Rob\n")).await;
         assert_eq!(done.problems(), ["2 team value_synced", "2 givenName value_synced"]);
         assert_eq!(done.counts(), [0, 0, 0]);
@@ -82,7 +82,8 @@ on_both_servers!(
         assert_eq!(analyst.import(plan("01/06/2025")).await.problems(), [""; 0]);
         let is_missing = async || {
             analyst
-                .answer("overdue-children?fillIn=true")
+                .0
+                .get("/overdue-children?fillIn=true")
                 .await
                 .text
                 .contains("1002,permanencePlanOn,")
@@ -96,11 +97,9 @@ on_both_servers!(
         analyst.import(json!({ "files": [later] })).await;
         analyst.import(plan("01/06/2025")).await;
         assert!(is_missing().await);
-        let path = format!("{}/facts/permanencePlanOn", analyst.path("cases", "1002").await);
-        analyst.answer(&path).await.expect(404);
-        let put = app
-            .put(&format!("{DERBY}/{path}"))
-            .token(&app.token("derby", Role::PanelAdministrator));
+        let path = format!("{}/facts/permanencePlanOn", analyst.path("/cases", "1002").await);
+        analyst.0.get(&path).await.expect(404);
+        let put = app.client("derby", Role::PanelAdministrator).request(Method::PUT, &path);
         assert!(put.json(&json!({ "value": "2025-10-01" })).send().await.status < 300);
         assert!(!is_missing().await);
     }

@@ -69,7 +69,7 @@ on_both_servers!(
             assert!(error["message"].as_str().unwrap().contains(advice), "{problem}");
             assert!(!problem.to_string().contains("Wren"), "{problem}");
         }
-        assert_eq!(analyst.get("imports").await["items"], json!([]));
+        assert_eq!(analyst.0.get("/imports").ok().await["items"], json!([]));
     }
 
     async fn a_form_has_the_mapping_as_a_part(app: &TestApp) {
@@ -78,8 +78,8 @@ on_both_servers!(
             let file = Part::text(TRACKER.replace('|', ";")).file_name("tracker.csv");
             let form = Form::new().text("kind", "tables").part("files", file);
             let form = form.text("mapping", mapping.to_owned());
-            let asked = app.post(&format!("{DERBY}/imports")).token(&analyst.token);
-            asked.raw(|request| request.multipart(form)).send().await
+            let request = analyst.0.request(Method::POST, "/imports");
+            request.raw(|request| request.multipart(form)).await
         };
         let pointer = |answer: Answered| answer.expect(422).faults().remove(0).0;
         assert_eq!(pointer(send("[{").await), "/mapping");

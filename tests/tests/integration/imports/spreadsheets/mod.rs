@@ -11,11 +11,10 @@ use std::io::{Cursor, Write as _};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use permanence_api::auth::Role;
+use reqwest::Method;
 use serde_json::{Value, json};
 
-use crate::support::{Answered, TestApp, wait_until};
-
-const DERBY: &str = "/v1/councils/derby";
+use crate::support::{Answered, Client, TestApp, id};
 
 const EPISODES: &str = "CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC,REASON_PLACE_CHANGE,URN
 001001,06/05/2025,S,C2,N1,U6,PR1,,,,
@@ -66,10 +65,7 @@ fn workbook(sheets: &[(&str, &str)]) -> Value {
 }
 
 /// A caller with one token.
-struct User<'a> {
-    app: &'a TestApp,
-    token: String,
-}
+struct User(Client);
 
 /// An import that has succeeded, with its report.
 struct Done {
@@ -77,55 +73,37 @@ struct Done {
     issues: Vec<Value>,
 }
 
-impl<'a> User<'a> {
-    fn of(app: &'a TestApp, role: Role) -> Self {
-        Self { app, token: app.token("derby", role) }
+impl User {
+    fn of(app: &TestApp, role: Role) -> Self {
+        Self(app.client("derby", role))
     }
 
-    fn named(app: &'a TestApp, subject: &str, roles: &[Role], teams: &[&str]) -> Self {
-        Self { app, token: app.mint(subject, &["derby"], roles, teams, 3600) }
+    fn named(app: &TestApp, subject: &str, roles: &[Role], teams: &[&str]) -> Self {
+        Self(app.client_with("derby", &app.mint(subject, &["derby"], roles, teams, 3600)))
     }
 
     /// The analyst, who has imported the returns.
-    async fn analyst(app: &'a TestApp) -> Self {
+    async fn analyst(app: &TestApp) -> Self {
         let analyst = Self::of(app, Role::DataAnalyst);
         analyst.import(json!({ "files": [returns()] })).await;
         analyst
     }
 
-    async fn answer(&self, path: &str) -> Answered {
-        self.app.get(&format!("{DERBY}/{path}")).token(&self.token).send().await
-    }
-
-    async fn get(&self, path: &str) -> Value {
-        self.answer(path).await.expect(200).json()
-    }
-
-    async fn post(&self, path: &str, body: &Value) -> Answered {
-        self.app.post(&format!("{DERBY}/{path}")).token(&self.token).json(body).send().await
-    }
-
-    async fn patch(&self, path: &str, body: Value) {
-        let version = self.answer(path).await;
-        let asked = self.app.patch(&format!("{DERBY}/{path}")).token(&self.token);
-        asked.if_match(version.etag()).merge_patch(&body).send().await.expect(200);
-    }
-
     /// These members of each item of a list, joined by spaces and sorted.
     async fn list(&self, path: &str, members: &[&str]) -> Vec<String> {
-        let page = self.get(path).await;
+        let page = self.0.get(path).ok().await;
         let mut lines = lines(page["items"].as_array().unwrap(), members);
         lines.sort();
         lines
     }
 
     async fn cases(&self) -> Vec<String> {
-        self.list("cases", &["reference", "socialWorker", "team"]).await
+        self.list("/cases", &["reference", "socialWorker", "team"]).await
     }
 
     /// The address of the case or person with this reference.
     async fn path(&self, list: &str, reference: &str) -> String {
-        let page = self.get(list).await;
+        let page = self.0.get(list).ok().await;
         let mut items = page["items"].as_array().unwrap().iter();
         let id = &items.find(|item| item["reference"] == reference).unwrap()["id"];
         format!("{list}/{}", id.as_str().unwrap())
@@ -133,7 +111,7 @@ impl<'a> User<'a> {
 
     async fn send(&self, mut body: Value) -> Answered {
         body["kind"] = json!("tables");
-        self.post("imports", &body).await
+        self.0.post("/imports", &body).await
     }
 
     async fn import(&self, body: Value) -> Done {
@@ -141,10 +119,10 @@ impl<'a> User<'a> {
     }
 
     async fn follow(&self, accepted: Answered) -> Done {
-        let path = format!("imports/{}", accepted.expect(202).json()["id"].as_str().unwrap());
-        let import = self.succeeded(&path, "/status").await;
-        let issues = self.get(&format!("{path}/issues?limit=200")).await["items"].take();
-        let issues: Vec<Value> = serde_json::from_value(issues).unwrap();
+        let import = self.0.follow(&accepted.expect(202)).await;
+        assert_eq!(import["status"], "succeeded", "{import}");
+        let issues =
+            self.0.get(&format!("/imports/{}/issues?limit=200", id(&import))).items().await;
         let unused = issues.iter().filter(|it| it["action"] == "row_not_used").count();
         let sections = import["result"]["sections"].as_array().unwrap().iter();
         let known = sections.filter(|it| !it["table"].is_null());
@@ -153,22 +131,7 @@ impl<'a> User<'a> {
     }
 
     async fn undo(&self, done: &Done) -> Value {
-        let path = format!("imports/{}", done.import["id"].as_str().unwrap());
-        self.post(&format!("{path}/undo"), &json!({ "reason": "Wrong file." })).await.expect(202);
-        self.succeeded(&path, "/undo/status").await["undo"].take()
-    }
-
-    async fn succeeded(&self, path: &str, status: &str) -> Value {
-        let import = wait_until(120, async || {
-            let import = self.get(path).await;
-            match import.pointer(status).and_then(Value::as_str) {
-                Some("succeeded" | "failed") => Ok(import),
-                _ => Err(format!("it does not end: {import}")),
-            }
-        });
-        let import = import.await;
-        assert_eq!(import.pointer(status).unwrap(), "succeeded", "{import}");
-        import
+        self.0.undo_import(&done.import, "Wrong file.").await["undo"].take()
     }
 }
 

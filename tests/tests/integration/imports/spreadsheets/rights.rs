@@ -7,14 +7,10 @@ on_both_servers!(
     async fn a_restricted_case_is_like_an_unknown_one(app: &TestApp) {
         let analyst = User::analyst(app).await;
         let head = User::of(app, Role::HeadOfService);
-        let path = format!("{}/restriction", head.path("cases", "1002").await);
-        let version = head.answer(&path).await;
-        let asked = app.put(&format!("{DERBY}/{path}")).token(&head.token).if_match(version.etag());
-        asked
-            .json(&json!({ "restricted": true, "reason": "A relative works here." }))
-            .send()
-            .await
-            .expect(200);
+        let path = format!("{}/restriction", head.path("/cases", "1002").await);
+        let version = head.0.get(&path).await;
+        let body = json!({ "restricted": true, "reason": "A relative works here." });
+        head.0.put(&path, body).if_match(version.etag()).await.expect(200);
 
         let table = text("a.csv", "reference,team\n1002,north\n9999,north\n1003,north\n");
         let mut done = analyst.import(json!({ "files": [table] })).await;
@@ -43,7 +39,7 @@ on_both_servers!(
         );
         assert_eq!(sender.cases().await, ["001001 - -", "1002 - -", "1003 - south"]);
         let admin = User::of(app, Role::PanelAdministrator);
-        assert_eq!(admin.list("people", &["reference", "team", "roles"]).await, ["tm-1 - []"]);
+        assert_eq!(admin.list("/people", &["reference", "team", "roles"]).await, ["tm-1 - []"]);
 
         let system = User::named(app, "tm-1", &[Role::IntegrationClient], &["north"]);
         system.import(body).await;

@@ -30,17 +30,17 @@ fn request(staff: &str, tracker: &str) -> Value {
 
 async fn people(app: &TestApp) -> Vec<String> {
     let members = ["reference", "name", "team", "leftOn"];
-    User::of(app, Role::PanelAdministrator).list("people?includeLeft=true", &members).await
+    User::of(app, Role::PanelAdministrator).list("/people?includeLeft=true", &members).await
 }
 
-async fn decided_on(user: &User<'_>) -> Value {
-    let path = format!("{}/facts/shobpaDecisionOn", user.path("cases", "1002").await);
-    user.answer(&path).await.json()["value"].take()
+async fn decided_on(user: &User) -> Value {
+    let path = format!("{}/facts/shobpaDecisionOn", user.path("/cases", "1002").await);
+    user.0.get(&path).await.json()["value"].take()
 }
 
 /// The number of events, without those about imports themselves.
 async fn events(app: &TestApp) -> usize {
-    let all = User::of(app, Role::IntegrationClient).list("events?limit=200", &["type"]).await;
+    let all = User::of(app, Role::IntegrationClient).list("/events?limit=200", &["type"]).await;
     all.iter().filter(|kind| !kind.contains("import")).count()
 }
 
@@ -60,8 +60,8 @@ on_both_servers!(
         assert_eq!(analyst.cases().await, ["001001 sw-104 north", "1002 sw-105 south", "1003 - -"]);
         assert_eq!(decided_on(&analyst).await, "2025-06-03");
         let worker = User::named(app, "sw-104", &[Role::SocialWorker], &[]);
-        assert_eq!(worker.list("cases", &["givenName"]).await, ["Wren"]);
-        assert_eq!(worker.get("overdue-children").await["summary"]["checked"], 1);
+        assert_eq!(worker.list("/cases", &["givenName"]).await, ["Wren"]);
+        assert_eq!(worker.0.get("/overdue-children").ok().await["summary"]["checked"], 1);
 
         let notices = lines(&done.issues, &["file", "column", "rule"]);
         for unread in [
@@ -81,8 +81,12 @@ on_both_servers!(
 
         let admin = User::of(app, Role::PanelAdministrator);
         let correction = json!({ "socialWorker": "sw-200", "givenName": "Wrenna" });
-        admin.patch(&admin.path("cases", "001001").await, correction).await;
-        admin.patch(&admin.path("people", "sw-104").await, json!({ "name": "Rowan Oak" })).await;
+        admin.0.edit(&admin.path("/cases", "001001").await, correction).await.expect(200);
+        admin
+            .0
+            .edit(&admin.path("/people", "sw-104").await, json!({ "name": "Rowan Oak" }))
+            .await
+            .expect(200);
         let staff = STAFF.replace("south|", "east|31/03/2026");
         let tracker = TRACKER
             .replace("Ashdown, Rowan", "sw-104")
@@ -180,16 +184,15 @@ on_both_servers!(
     async fn a_tracker_follows_a_merged_case(app: &TestApp) {
         let analyst = User::analyst(app).await;
         let admin = User::of(app, Role::PanelAdministrator);
-        let duplicate =
-            admin.post("cases", &json!({ "reference": "D-1" })).await.expect(201).json();
+        let duplicate = admin.0.post("/cases", json!({ "reference": "D-1" })).created().await;
         let table = |day: &str| {
             let content = format!("reference,fact,value\nD-1,shobpaDecisionOn,{day}\n");
             json!({ "files": [text("facts.csv", &content)] })
         };
         analyst.import(table("03/06/2025")).await;
-        let remaining = admin.get(&admin.path("cases", "1002").await).await;
+        let remaining = admin.0.get(&admin.path("/cases", "1002").await).ok().await;
         let merge = json!({ "caseId": remaining["id"], "duplicateId": duplicate["id"], "reason": "One child." });
-        assert!(admin.post("case-merges", &merge).await.status < 300);
+        assert!(admin.0.post("/case-merges", &merge).await.status < 300);
         assert_eq!(analyst.import(table("04/06/2025")).await.counts(), [0, 0, 1]);
         assert_eq!(decided_on(&analyst).await, "2025-06-04");
     }
@@ -199,7 +202,7 @@ on_both_servers!(
         let body = json!({ "files": [text("a.csv", "reference,team\nCH 7,north\n")] });
         assert_eq!(analyst.import(body.clone()).await.problems(), ["2 reference case_unknown"]);
         let admin = User::of(app, Role::PanelAdministrator);
-        admin.post("cases", &json!({ "reference": "CH 7" })).await.expect(201);
+        admin.0.post("/cases", json!({ "reference": "CH 7" })).await.expect(201);
         assert_eq!(analyst.import(body.clone()).await.counts(), [1, 0, 0]);
         assert_eq!(analyst.cases().await, ["CH 7 - north"]);
         assert_eq!(analyst.import(body).await.counts(), [0, 0, 0]);

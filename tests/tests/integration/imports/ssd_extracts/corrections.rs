@@ -1,9 +1,11 @@
 //! Corrections and deletions in the case system reach the records and the findings.
 
+use permanence_api::auth::Role;
 use serde_json::json;
 
-use super::{BASE, Council, extract, text};
+use super::{Council, extract};
 use crate::on_both_databases;
+use crate::support::{Callers, text};
 
 const NONE: [&str; 0] = [];
 
@@ -13,7 +15,7 @@ on_both_databases!(
         council.partial(&extract(), 2).await;
         let review = council.events("S2", "review").await.remove(0);
         let path = format!("{}/care-events/{}", council.path("S2").await, text(&review["id"]));
-        council.patch(&path, json!({ "details": { "participation": "PN2" } })).await;
+        council.edit(&path, json!({ "details": { "participation": "PN2" } })).await;
 
         let corrected = extract()
             .replace("2025-01-28", "2025-01-30")
@@ -87,9 +89,9 @@ on_both_databases!(
         let council = Council::on(database).await;
         let missing = extract().without(&["r11"]);
         council.complete(&missing, 10).await;
-        let path = format!("{BASE}{}/care-events", council.path("S1").await);
+        let path = format!("{}/care-events", council.path("S1").await);
         let review = json!({ "kind": "review", "startedOn": "2025-12-04" });
-        council.0.post(&path).token(&council.token()).json(&review).send().await.expect(201);
+        council.post(Role::HeadOfService, &path, review).await.expect(201);
         assert_eq!(council.overdue("S1", 10).await, ["second_review_overdue certain"]);
         council.complete(&missing.add("reviews", "r12,c1,2025-12-05,N,PN1"), 11).await;
         assert_eq!(council.overdue("S1", 11).await, ["second_review_overdue certain"]);
@@ -165,7 +167,7 @@ on_both_databases!(
             assert_eq!(council.fact(child, "dateOfBirth").await.unwrap(), born);
         }
 
-        council.patch(&council.path("S1").await, json!({ "dateOfBirth": "2018-11-24" })).await;
+        council.edit(&council.path("S1").await, json!({ "dateOfBirth": "2018-11-24" })).await;
         council.complete(&corrected, 4).await.line("correction_kept");
         assert_eq!(council.case("S1").await["dateOfBirth"], "2018-11-24");
     }

@@ -1,9 +1,11 @@
 //! A child is followed from one extract to the next.
 
+use permanence_api::auth::Role;
 use serde_json::json;
 
-use super::{BASE, Council, extract};
+use super::{Council, extract};
 use crate::on_both_databases;
+use crate::support::Callers;
 
 on_both_databases!(
     async fn a_new_reference_is_reported_for_the_former_case(database: &TestDatabase) {
@@ -18,16 +20,15 @@ on_both_databases!(
     ) {
         let council = Council::empty(database, &[]).await;
         for reference in ["S1", "S2"] {
-            let request = council.0.post(&format!("{BASE}/cases")).token(&council.token());
-            request.json(&json!({ "reference": reference })).send().await.expect(201);
+            council.by(Role::HeadOfService).case(reference).create().await;
         }
         // This reference was mistyped, and belongs to another child.
-        council.patch(&council.path("S2").await, json!({ "reference": "N2" })).await;
+        council.edit(&council.path("S2").await, json!({ "reference": "N2" })).await;
         council.complete(&extract(), 2).await;
         assert!(council.events("N2", "episode").await.is_empty());
 
-        council.patch(&council.path("S1").await, json!({ "reference": "N1" })).await;
-        council.patch(&council.path("S3").await, json!({ "reference": "N3" })).await;
+        council.edit(&council.path("S1").await, json!({ "reference": "N1" })).await;
+        council.edit(&council.path("S3").await, json!({ "reference": "N3" })).await;
         council.complete(&extract(), 3).await.expect([0, 0, 0]);
         council.complete(&extract().replace("S1", "N1"), 4).await.expect([0, 0, 0]);
         assert_eq!(council.list("/cases?").await.len(), 5);

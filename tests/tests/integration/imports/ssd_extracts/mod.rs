@@ -11,9 +11,8 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::support::{TestApp, councils, wait_until};
+use crate::support::{Callers, Client, TestApp, councils, text};
 
-const BASE: &str = "/v1/councils/bradford";
 const TODAY: &str = "2026-03-16";
 
 /// The tables of one extract, by name.
@@ -119,6 +118,12 @@ impl Report {
 
 struct Council(TestApp);
 
+impl Callers for Council {
+    fn by(&self, role: Role) -> Client {
+        self.0.client("bradford", role)
+    }
+}
+
 impl Council {
     async fn empty(database: &TestDatabase, settings: &[(&str, &str)]) -> Self {
         let now = format!("{TODAY}T09:00:00Z");
@@ -143,39 +148,20 @@ impl Council {
     async fn send(&self, files: Vec<Value>, switches: &[&str]) -> Report {
         let mut body = json!({ "kind": "ssd", "files": files });
         switches.iter().for_each(|name| body[*name] = json!(true));
-        let import = self.finish("/imports", &body, "/finishedAt").await;
-        assert_eq!(import["status"], "succeeded", "{import}");
+        let import = self.by(Role::IntegrationClient).import(&body).await;
+        assert!(import["finishedAt"].is_string(), "{import}");
         let lines = self.list(&format!("/imports/{}/issues?", text(&import["id"]))).await;
         Report { import, lines }
     }
 
     async fn undo(&self, report: &Report) {
-        let path = format!("/imports/{}/undo", text(&report.import["id"]));
-        let why = json!({ "reason": "The export had a filter." });
-        let import = self.finish(&path, &why, "/undo/finishedAt").await;
-        assert_eq!(import["undo"]["status"], "succeeded", "{import}");
-    }
-
-    /// Sends a request as the case system, and waits until the import has a value at this place.
-    async fn finish(&self, path: &str, body: &Value, place: &str) -> Value {
-        let token = self.0.token("bradford", Role::IntegrationClient);
-        let request = self.0.post(&format!("{BASE}{path}")).token(&token);
-        let sent = request.json(body).send().await.expect(202);
-        wait_until(60, async || {
-            let import = self.0.get(sent.header("location")).token(&token).send().await.json();
-            let is_finished = import.pointer(place).is_some_and(Value::is_string);
-            is_finished.then_some(import).ok_or_else(|| "the import has not ended".to_owned())
-        })
-        .await
-    }
-
-    fn token(&self) -> String {
-        self.0.token("bradford", Role::HeadOfService)
+        self.by(Role::IntegrationClient)
+            .undo_import(&report.import, "The export had a filter.")
+            .await;
     }
 
     async fn list(&self, path: &str) -> Vec<Value> {
-        let request = self.0.get(&format!("{BASE}{path}limit=200")).token(&self.token());
-        request.send().await.expect(200).json()["items"].as_array().unwrap().clone()
+        self.get(Role::HeadOfService, &format!("{path}limit=200")).items().await
     }
 
     async fn case(&self, reference: &str) -> Value {
@@ -186,11 +172,8 @@ impl Council {
         format!("/cases/{}", text(&self.case(reference).await["id"]))
     }
 
-    async fn patch(&self, path: &str, change: Value) {
-        let (path, token) = (format!("{BASE}{path}"), self.token());
-        let read = self.0.get(&path).token(&token).send().await.expect(200);
-        let request = self.0.patch(&path).token(&token).if_match(read.etag());
-        request.merge_patch(&change).send().await.expect(200);
+    async fn edit(&self, path: &str, change: Value) {
+        self.by(Role::HeadOfService).edit(path, change).await.expect(200);
     }
 
     /// A child's care events of a kind that are not withdrawn, earliest first.
@@ -207,9 +190,8 @@ impl Council {
 
     /// The value of a fact; `None` if it is unknown.
     async fn fact(&self, reference: &str, name: &str) -> Option<Value> {
-        let path = format!("{BASE}{}/facts/{name}", self.path(reference).await);
-        let answer = self.0.get(&path).token(&self.token()).send().await;
-        answer.json().get("value").cloned()
+        let path = format!("{}/facts/{name}", self.path(reference).await);
+        self.get(Role::HeadOfService, &path).await.json().get("value").cloned()
     }
 
     /// The law's findings on a child's reviews on a day in March.
@@ -227,15 +209,8 @@ impl Council {
 
     /// The number of events in the feed that are not about an import itself.
     async fn feed(&self) -> usize {
-        let token = self.0.token("bradford", Role::IntegrationClient);
-        let request = self.0.get(&format!("{BASE}/events?limit=200")).token(&token);
-        let page = request.send().await.expect(200).json();
-        let events = page["items"].as_array().unwrap();
+        let events = self.get(Role::IntegrationClient, "/events?limit=200").items().await;
         assert!(events.len() < 200);
         events.iter().filter(|event| !text(&event["type"]).contains("import")).count()
     }
-}
-
-fn text(value: &Value) -> String {
-    value.as_str().unwrap_or_else(|| panic!("not a text: {value}")).to_owned()
 }

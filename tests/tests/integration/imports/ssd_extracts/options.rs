@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::{Council, Extract, extract};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
-use crate::support::{Process, wait_until};
+use crate::support::{Callers, Process, wait_until};
 
 fn names(case: &Value) -> Value {
     json!([case["givenName"], case["familyName"]])
@@ -16,7 +16,7 @@ on_both_databases!(
     async fn names_are_stored_on_request_and_those_of_users_stay(database: &TestDatabase) {
         let council = Council::on(database).await;
         assert_eq!(names(&council.case("S1").await), json!([null, null]));
-        council.patch(&council.path("S2").await, json!({ "givenName": "Ashley" })).await;
+        council.edit(&council.path("S2").await, json!({ "givenName": "Ashley" })).await;
 
         let report = council.send(extract().files(2), &["complete", "storeNames"]).await;
         assert_eq!(report.import["result"]["casesUpdated"], 4);
@@ -44,7 +44,10 @@ async fn the_kind_is_kept_and_an_option_without_use_is_reported() {
     let files = vec![json!({ "name": "episodes.csv", "content": content })];
     for kind in ["ssda903", "ssd", "annex_a", "csc_api"] {
         let body = json!({ "kind": kind, "dryRun": true, "files": files });
-        assert_eq!(council.finish("/imports", &body, "/finishedAt").await["kind"], kind);
+        let system = council.by(Role::IntegrationClient);
+        let import = system.follow(&system.post("/imports", body).await.expect(202)).await;
+        assert!(import["finishedAt"].is_string(), "{import}");
+        assert_eq!(import["kind"], kind);
     }
     let report = council.send(files, &["complete", "storeNames"]).await.expect([1, 0, 0]);
     report.line("complete_not_used");

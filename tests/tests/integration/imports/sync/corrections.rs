@@ -16,7 +16,7 @@ on_both_servers!(
         .await;
         child["team"] = "south".into();
         assert_eq!(issues(&sync(app, &child).await), ["correction_kept socialWorker"]);
-        let case = get(app, Role::HeadOfService, &path).await;
+        let case = head(app).get(&path).ok().await;
         assert_eq!(
             [&case["socialWorker"], &case["team"], &case["service"]],
             ["sw-2", "south", "leaving_care"]
@@ -25,7 +25,7 @@ on_both_servers!(
         for worker in ["sw-2", "sw-3"] {
             child["socialWorker"] = worker.into();
             assert_eq!(issues(&sync(app, &child).await), [""; 0]);
-            assert_eq!(get(app, Role::HeadOfService, &path).await["socialWorker"], worker);
+            assert_eq!(head(app).get(&path).ok().await["socialWorker"], worker);
         }
     }
 
@@ -65,24 +65,23 @@ on_both_servers!(
         let made = sync(app, &child(1)).await;
         let path = case_path(&made);
         let meeting = json!({ "kind": "planning_meeting", "startedOn": "2025-11-03" });
-        post(app, Role::HeadOfService, &format!("{path}/care-events"), &meeting).await.expect(201);
+        head(app).post(&format!("{path}/care-events"), &meeting).await.expect(201);
         let other = json!({ "cases": [{ "id": "x", "reference": "CH-1", "careEvents": [review("9", "2026-01-12")] }] });
-        post(app, Role::IntegrationClient, "/external/reviews/cases", &other).await.expect(200);
-        let close = app
-            .put(&format!("{DERBY}{path}/closure"))
-            .token(&app.token("derby", Role::HeadOfService));
-        close.if_match("*").json(&json!({ "reason": "left_care" })).send().await.expect(200);
+        system(app).post("/external/reviews/cases", &other).await.expect(200);
+        let place = format!("{path}/closure");
+        let body = json!({ "reason": "left_care" });
+        head(app).put(&place, body).if_match("*").await.expect(200);
         for _ in 0..2 {
             assert_eq!(issues(&sync(app, &child(1)).await), ["correction_kept status"]);
         }
-        let case = get(app, Role::HeadOfService, &path).await;
+        let case = head(app).get(&path).ok().await;
         assert_eq!([&case["status"], &case["givenName"]], ["closed", "Linnet"]);
         assert_eq!(events(app, &made).await.len(), 4);
     }
 
     async fn a_correction_from_before_the_first_sync_stays(app: &TestApp) {
         import_return(app).await;
-        let id = get(app, Role::HeadOfService, "/cases").await["items"][0]["id"].clone();
+        let id = head(app).get("/cases").ok().await["items"][0]["id"].clone();
         let path = case_path(&json!({ "caseId": id }));
         correct(app, &path, json!({ "dateOfBirth": "2018-11-06" })).await;
         let mut child = child(1);
@@ -90,6 +89,6 @@ on_both_servers!(
         for _ in 0..2 {
             assert_eq!(issues(&sync(app, &child).await), ["correction_kept dateOfBirth"]);
         }
-        assert_eq!(get(app, Role::HeadOfService, &path).await["dateOfBirth"], "2018-11-06");
+        assert_eq!(head(app).get(&path).ok().await["dateOfBirth"], "2018-11-06");
     }
 );

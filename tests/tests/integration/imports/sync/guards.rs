@@ -47,10 +47,9 @@ on_both_servers!(
         assert_eq!(feed_length(app).await, before);
 
         let without_events = json!({ "cases": [{ "id": "1", "reference": "CH-1" }] });
-        post(app, Role::IntegrationClient, "/external/lcs/cases", &without_events)
-            .await
-            .expect(422);
-        post(app, Role::SocialWorker, "/external/lcs/cases", &json!({ "cases": [] }))
+        system(app).post("/external/lcs/cases", &without_events).await.expect(422);
+        app.client("derby", Role::SocialWorker)
+            .post("/external/lcs/cases", json!({ "cases": [] }))
             .await
             .expect(403);
     }
@@ -88,25 +87,18 @@ on_both_servers!(
     async fn a_restricted_case_stays_up_to_date_unseen(app: &TestApp) {
         let mut child = child(1);
         let path = case_path(&sync(app, &child).await);
-        let head = app.token("derby", Role::HeadOfService);
         let restriction = json!({ "restricted": true, "people": ["test-head_of_service"], "reason": "A relative works here." });
-        let asked = app.put(&format!("{DERBY}{path}/restriction")).token(&head).if_match("*");
-        asked.json(&restriction).send().await.expect(200);
+        let request = head(app).put(&format!("{path}/restriction"), restriction);
+        request.if_match("*").await.expect(200);
         child["team"] = "south".into();
         let hidden = json!({
             "id": "1", "status": "restricted", "caseId": null, "eventsCreated": 0, "eventsChanged": 0, "eventsWithdrawn": 0, "issues": []
         });
         assert_eq!([sync(app, &child).await, sync(app, &child).await], [hidden.clone(), hidden]);
         child["team"] = "west".into();
-        let other = post(
-            app,
-            Role::IntegrationClient,
-            "/external/other/cases",
-            &json!({ "cases": [child] }),
-        )
-        .await;
+        let other = system(app).post("/external/other/cases", json!({ "cases": [child] })).await;
         assert_eq!(issues(&other.expect(200).json()["results"][0]), ["case_restricted id"]);
-        assert_eq!(get(app, Role::HeadOfService, &path).await["team"], "south");
+        assert_eq!(head(app).get(&path).ok().await["team"], "south");
     }
 
     async fn jobs_that_run_at_once_store_each_child_once(app: &TestApp) {

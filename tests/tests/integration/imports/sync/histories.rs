@@ -38,18 +38,12 @@ on_both_servers!(
 
     async fn an_allocation_ends_and_a_leaver_returns(app: &TestApp) {
         let mut child = child(1);
-        let upsert = app
-            .put(&format!("{DERBY}/external/lcs/cases/1"))
-            .token(&app.token("derby", Role::IntegrationClient));
-        upsert
-            .json(&json!({ "reference": "CH-1", "socialWorker": "sw-1" }))
-            .send()
-            .await
-            .expect(200);
+        let body = json!({ "reference": "CH-1", "socialWorker": "sw-1" });
+        system(app).put("/external/lcs/cases/1", body).await.expect(200);
         child["socialWorker"] = Value::Null;
         let path = case_path(&sync(app, &child).await);
-        let worker = app.mint("sw-1", &["derby"], &[Role::SocialWorker], &[], 3600);
-        let read = async || app.get(&format!("{DERBY}{path}")).token(&worker).send().await.status;
+        let worker = app.user("derby", "sw-1", Role::SocialWorker, &[]);
+        let read = async || worker.get(&path).await.status;
         assert_eq!(read().await, 404);
         child["socialWorker"] = "sw-1".into();
         sync(app, &child).await;
@@ -59,36 +53,32 @@ on_both_servers!(
         child["careEvents"][0] = ended(episode("1", "2025-10-01"), "2026-01-09", "E4A");
         assert_eq!(issues(&sync(app, &child).await), ["left_care null"]);
         assert_eq!(read().await, 404);
-        assert_eq!(get(app, Role::HeadOfService, &path).await["closedOn"], "2026-01-09");
+        assert_eq!(head(app).get(&path).ok().await["closedOn"], "2026-01-09");
         assert_eq!(sync(app, &child).await["status"], "unchanged");
         child["careEvents"].as_array_mut().unwrap().push(episode("2", "2026-02-02"));
         assert_eq!(issues(&sync(app, &child).await), ["in_care_again null"]);
-        assert_eq!(get(app, Role::HeadOfService, &path).await["status"], "open");
+        assert_eq!(head(app).get(&path).ok().await["status"], "open");
     }
 
     async fn an_event_that_is_recorded_twice_counts_once(app: &TestApp) {
-        let case = post(
-            app,
-            Role::IntegrationClient,
-            "/cases",
-            &json!({ "reference": "CH-1", "dateOfBirth": "2018-06-11" }),
-        )
-        .await;
+        let case = system(app)
+            .post("/cases", json!({ "reference": "CH-1", "dateOfBirth": "2018-06-11" }))
+            .await;
         let case = case.expect(201).json()["id"].clone();
         let path = format!("/cases/{}/care-events", case.as_str().unwrap());
         let [mut episode, mut review] = [episode("1", "2025-10-01"), review("1", "2025-10-20")];
         for event in [&mut episode, &mut review] {
             event.as_object_mut().unwrap().remove("id");
             for _ in 0..2 {
-                post(app, Role::IntegrationClient, &path, event).await.expect(201);
+                system(app).post(&path, &*event).await.expect(201);
             }
         }
         assert_eq!(overdue_reviews(app, &case).await, SECOND);
 
         review["externalRefs"] = json!([{ "system": "lcs", "id": "1" }]);
-        let made = post(app, Role::IntegrationClient, &path, &review).await.expect(201).json();
+        let made = system(app).post(&path, &review).created().await;
         assert_eq!(made["externalRefs"], review["externalRefs"]);
-        let again = post(app, Role::IntegrationClient, &path, &review).await;
+        let again = system(app).post(&path, &review).await;
         assert_eq!(again.faults(), [("/externalRefs/0".to_owned(), "already_used".to_owned())]);
         let synced = sync(app, &child(1)).await;
         assert_eq!((&synced["caseId"], &synced["eventsCreated"]), (&case, &json!(0)));
@@ -105,7 +95,7 @@ on_both_servers!(
         child["dateOfBirth"] = "2018-06-12".into();
         let synced = sync(app, &child).await;
         for _ in 0..2 {
-            let cases = get(app, Role::HeadOfService, "/cases").await;
+            let cases = head(app).get("/cases").ok().await;
             let [case] = &cases["items"].as_array().unwrap()[..] else { panic!("{cases}") };
             assert_eq!(
                 (&case["reference"], &case["dateOfBirth"]),
@@ -120,12 +110,10 @@ on_both_servers!(
     async fn an_upsert_finds_a_reference_as_an_import_does(app: &TestApp) {
         import_return(app).await;
         let put = async |id: &str, body: Value| {
-            let asked = app
-                .put(&format!("{DERBY}/external/{id}"))
-                .token(&app.token("derby", Role::IntegrationClient));
-            asked.json(&body).send().await.expect(200).json()["id"].clone()
+            let path = format!("/external/{id}");
+            system(app).put(&path, &body).ok().await["id"].clone()
         };
-        let imported = get(app, Role::HeadOfService, "/cases").await["items"][0]["id"].clone();
+        let imported = head(app).get("/cases").ok().await["items"][0]["id"].clone();
         assert_ne!(
             put("lcs/cases/2", json!({ "reference": "0504", "dateOfBirth": "2011-01-01" })).await,
             imported

@@ -12,7 +12,7 @@ fn two_records() -> [Value; 2] {
 
 async fn merge_here(app: &TestApp, case: &Value, duplicate: &Value) {
     let body = json!({ "caseId": case, "duplicateId": duplicate, "reason": "One child.", "confirm": true });
-    post(app, Role::HeadOfService, "/case-merges", &body).await.expect(200);
+    head(app).post("/case-merges", &body).await.expect(200);
 }
 
 on_both_servers!(
@@ -41,16 +41,16 @@ on_both_servers!(
         // The system merges them the other way round, and drops the earlier episode.
         let [kept, gone] = ["2", "1"].map(|id| json!({ "system": "lcs", "id": id }));
         let body = json!({ "caseRef": kept, "duplicateRef": gone, "reason": "Merged there." });
-        post(app, Role::IntegrationClient, "/case-merges", &body).await.expect(200);
+        system(app).post("/case-merges", &body).await.expect(200);
         let result = sync(app, &both[1]).await;
         assert_eq!((&result["eventsWithdrawn"], &result["eventsCreated"]), (&json!(1), &json!(0)));
-        assert_eq!(get(app, Role::HeadOfService, &case_path(&result)).await["team"], "south");
+        assert_eq!(head(app).get(&case_path(&result)).ok().await["team"], "south");
         assert_eq!(sync(app, &both[0]).await["status"], "refused");
     }
 
     async fn an_undo_takes_back_what_was_synced_under_the_duplicates_id(app: &TestApp) {
         import_return(app).await;
-        let other = get(app, Role::HeadOfService, "/cases").await["items"][0].clone();
+        let other = head(app).get("/cases").ok().await["items"][0].clone();
         let other_events = events(app, &json!({ "caseId": other["id"] })).await;
         let mut child = child(1);
         let made = sync(app, &child).await;
@@ -60,19 +60,17 @@ on_both_servers!(
         child["careEvents"].as_array_mut().unwrap().push(review("2", "2026-01-12"));
         assert_eq!(sync(app, &child).await["caseId"], other["id"]);
         let undo = format!("{}/merge-undo", case_path(&made));
-        post(app, Role::HeadOfService, &undo, &json!({ "reason": "Two children." }))
-            .await
-            .expect(200);
+        head(app).post(&undo, json!({ "reason": "Two children." })).await.expect(200);
 
         let again = sync(app, &child).await;
-        let case = get(app, Role::HeadOfService, &case_path(&again)).await;
+        let case = head(app).get(&case_path(&again)).ok().await;
         assert_eq!(
             [&case["id"], &case["socialWorker"], &case["status"]],
             [&made["caseId"], &json!("sw-5"), &json!("closed")]
         );
         assert_eq!(events(app, &again).await.len(), 3);
         let result = json!({ "caseId": other["id"] });
-        let after = get(app, Role::HeadOfService, &case_path(&result)).await;
+        let after = head(app).get(&case_path(&result)).ok().await;
         for member in ["reference", "givenName", "socialWorker", "team", "status", "externalRefs"] {
             assert_eq!(after[member], other[member], "{member}");
         }

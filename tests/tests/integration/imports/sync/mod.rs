@@ -9,9 +9,7 @@ mod month;
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use crate::support::{Answered, TestApp, wait_until};
-
-const DERBY: &str = "/v1/councils/derby";
+use crate::support::{Client, TestApp};
 
 fn episode(id: &str, from: &str) -> Value {
     json!({ "id": id, "kind": "episode", "startedOn": from, "details": { "start": "S", "legalStatus": "C2", "placement": "U6" } })
@@ -36,24 +34,21 @@ fn child(number: usize) -> Value {
     })
 }
 
-async fn post(app: &TestApp, role: Role, path: &str, body: &Value) -> Answered {
-    app.post(&format!("{DERBY}{path}")).token(&app.token("derby", role)).json(body).send().await
+fn head(app: &TestApp) -> Client {
+    app.client("derby", Role::HeadOfService)
 }
 
-async fn get(app: &TestApp, role: Role, path: &str) -> Value {
-    let asked = app.get(&format!("{DERBY}{path}")).token(&app.token("derby", role));
-    asked.send().await.expect(200).json()
+fn system(app: &TestApp) -> Client {
+    app.client("derby", Role::IntegrationClient)
 }
 
 /// A correction by the head of service.
 async fn correct(app: &TestApp, path: &str, body: Value) {
-    let asked =
-        app.patch(&format!("{DERBY}{path}")).token(&app.token("derby", Role::HeadOfService));
-    asked.if_match("*").merge_patch(&body).send().await.expect(200);
+    head(app).patch(path, body).if_match("*").await.expect(200);
 }
 
 async fn send(app: &TestApp, body: Value) -> Vec<Value> {
-    let answer = post(app, Role::IntegrationClient, "/external/lcs/cases", &body).await;
+    let answer = system(app).post("/external/lcs/cases", &body).await;
     answer.expect(200).json()["results"].as_array().unwrap().clone()
 }
 
@@ -73,7 +68,7 @@ fn issues(result: &Value) -> Vec<String> {
 
 /// The care events that count.
 async fn events(app: &TestApp, result: &Value) -> Vec<Value> {
-    let page = get(app, Role::HeadOfService, &format!("{}/care-events", case_path(result))).await;
+    let page = head(app).get(&format!("{}/care-events", case_path(result))).ok().await;
     let all = page["items"].as_array().unwrap().iter();
     all.filter(|event| event["withdrawnOn"].is_null()).cloned().collect()
 }
@@ -81,7 +76,7 @@ async fn events(app: &TestApp, result: &Value) -> Vec<Value> {
 /// The codes of the certain findings on reviews.
 async fn overdue_reviews(app: &TestApp, case: &Value) -> Vec<String> {
     let path = format!("/exceptions?certainty=certain&caseId={}", case.as_str().unwrap());
-    let page = get(app, Role::HeadOfService, &path).await;
+    let page = head(app).get(&path).ok().await;
     let codes =
         page["items"].as_array().unwrap().iter().map(|it| it["finding"]["code"].as_str().unwrap());
     codes
@@ -91,7 +86,7 @@ async fn overdue_reviews(app: &TestApp, case: &Value) -> Vec<String> {
 }
 
 async fn feed_length(app: &TestApp) -> usize {
-    let page = get(app, Role::IntegrationClient, "/events?limit=200").await;
+    let page = system(app).get("/events?limit=200").ok().await;
     assert!(page["nextCursor"].is_null());
     page["items"].as_array().unwrap().len()
 }
@@ -112,12 +107,5 @@ async fn import_return(app: &TestApp) {
     let files = files.map(
         |(name, content)| json!({ "name": name, "content": content, "collectionYear": "2025-26" }),
     );
-    let body = json!({ "kind": "ssda903", "files": files });
-    let import = post(app, Role::IntegrationClient, "/imports", &body).await.expect(202).json();
-    let path = format!("/imports/{}", import["id"].as_str().unwrap());
-    wait_until(60, async || {
-        let import = get(app, Role::IntegrationClient, &path).await;
-        if import["status"] == "succeeded" { Ok(()) } else { Err(import.to_string()) }
-    })
-    .await;
+    system(app).import_files(files).await;
 }

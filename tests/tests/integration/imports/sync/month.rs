@@ -105,9 +105,7 @@ impl CaseSystem {
 }
 
 async fn read(app: &TestApp, path: &str) -> Value {
-    let asked =
-        app.get(&format!("{COUNCIL}{path}")).token(&app.token("east-riding", Role::HeadOfService));
-    asked.send().await.expect(200).json()
+    app.client("east-riding", Role::HeadOfService).get(path).ok().await
 }
 
 async fn case_of(app: &TestApp, child: &Value) -> Value {
@@ -116,23 +114,16 @@ async fn case_of(app: &TestApp, child: &Value) -> Value {
 
 /// The head of service decides on a child, and withdraws some of the decisions.
 async fn decide(app: &TestApp, child: &Value, withdraws: bool) {
-    let head = app.token("east-riding", Role::HeadOfService);
+    let head = app.client("east-riding", Role::HeadOfService);
     let body = json!({
         "caseId": case_of(app, child).await["id"], "requestType": "special_guardianship_application",
         "decidedBy": "head_of_childrens_social_care", "outcome": "supported", "rationale": "The child is settled."
     });
-    let made = app
-        .post(&format!("{COUNCIL}/urgent-decisions"))
-        .token(&head)
-        .json(&body)
-        .send()
-        .await
-        .expect(201)
-        .json();
+    let made = head.post(&format!("{COUNCIL}/urgent-decisions"), &body).created().await;
     if withdraws {
         let path = format!("{COUNCIL}/decisions/{}/withdrawal", made["id"].as_str().unwrap());
         let body = json!({ "reason": "Entered for the wrong child." });
-        app.post(&path).token(&head).if_match("*").json(&body).send().await.expect(200);
+        head.post(&path, &body).if_match("*").await.expect(200);
     }
 }
 

@@ -3,11 +3,11 @@
 use std::cell::{Cell, RefCell};
 
 use permanence_api::auth::Role;
+use reqwest::Method;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::journeys::panel::Day;
-use crate::support::Answered;
+use crate::support::{Answered, Callers, Day, text};
 
 /// The day of the decisions, after all sittings.
 pub(super) const TODAY: &str = "2026-04-30";
@@ -20,10 +20,6 @@ pub(super) struct Desk {
 
 pub(super) fn items(list: &Value) -> impl Iterator<Item = &Value> {
     list.as_array().into_iter().flatten()
-}
-
-pub(super) fn text(value: &Value) -> String {
-    value.as_str().unwrap_or_else(|| panic!("{value} is no text")).to_owned()
 }
 
 impl Desk {
@@ -61,18 +57,12 @@ impl Desk {
     /// All pages of a list.
     pub(super) async fn all(&self, path: &str) -> Vec<Value> {
         let first = format!("{path}{}limit=200", if path.contains('?') { '&' } else { '?' });
-        let (mut all, mut next) = (Vec::new(), Some(first.clone()));
-        while let Some(path) = next {
-            let page = self.day.get(Role::SocialWorker, &path).await.expect(200).json();
-            all.extend(items(&page["items"]).cloned());
-            next = page["nextCursor"].as_str().map(|cursor| format!("{first}&cursor={cursor}"));
-        }
-        all
+        self.day.by(Role::SocialWorker).all(&first).await
     }
 
     /// Each type of request with its panel.
     pub(super) async fn types_of_request(&self) -> Vec<(Value, String)> {
-        let council = self.day.get(Role::SocialWorker, "").await.expect(200).json();
+        let council = self.day.get(Role::SocialWorker, "").ok().await;
         let of_panel = |panel: &Value| -> Vec<(Value, String)> {
             items(&panel["requestTypes"]).map(|kind| (panel.clone(), text(kind))).collect()
         };
@@ -116,8 +106,11 @@ impl Desk {
         let member = |role: &Value| json!({ "role": role, "capacity": "member" });
         let present: Vec<Value> = items(&panel["posts"]).map(member).collect();
         let list = json!({ "present": present, "chair": panel["chair"][0] });
-        let put = self.day.app.put(&self.day.path(&format!("/sittings/{sitting}/attendance")));
-        let put = put.token(&self.day.token(Role::PanelAdministrator)).if_match("*");
+        let put = self
+            .day
+            .by(Role::PanelAdministrator)
+            .request(Method::PUT, &format!("/sittings/{sitting}/attendance"))
+            .if_match("*");
         self.keep("attendance", &put.json(&list).send().await);
     }
 
@@ -128,8 +121,11 @@ impl Desk {
     /// Records the decision, after the recommendation if the outcome asks for one.
     pub(super) async fn decide(&self, booking: &str, outcome: &Value, body: &Value) -> Value {
         let send = async |step: &str, body: &Value| {
-            let post = self.day.app.post(&self.day.path(&format!("{booking}/{step}")));
-            let post = post.token(&self.day.token(Role::PanelChair)).if_match("*");
+            let post = self
+                .day
+                .by(Role::PanelChair)
+                .request(Method::POST, &format!("{booking}/{step}"))
+                .if_match("*");
             self.keep(&format!("{step} {body}"), &post.json(body).send().await)
         };
         if outcome["recommendationFirst"] == true {

@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::desk::{Desk, items, text};
+use super::desk::{Desk, items};
+use crate::support::text;
 
 /// Members with codes, each with the list that labels them; any list will do where none is named.
 const MEMBERS: [(&str, Option<&str>); 10] = [

@@ -8,12 +8,13 @@ use permanence_api::auth::Role;
 use permanence_core::Capability;
 use serde_json::{Value, json};
 
-use self::desk::{Desk, items, text};
+use self::desk::{Desk, items};
 use self::filling::filled;
 use self::labels::Labels;
 use crate::databases::TestDatabase;
+use crate::journeys::panel::import_child;
 use crate::policy::worked_cases::cases;
-use crate::support::councils;
+use crate::support::{Callers, councils, text};
 
 fn council_codes() -> Vec<&'static str> {
     councils().iter().map(|council| &*council.code().to_string().leak()).collect()
@@ -151,7 +152,7 @@ async fn the_facts_say_who_reads_them_and_where_they_are_recorded() {
 async fn a_drift_row_says_whom_to_ask_and_what_to_book() {
     let database = TestDatabase::sqlite();
     let desk = Desk::before(&database, "bradford").await;
-    let case = desk.day.import().await;
+    let case = import_child(&desk.day).await;
     let worker =
         json!({ "name": "Rowan Invented", "kind": "staff", "reference": "test-social_worker" });
     desk.post(Role::PanelAdministrator, "/people", &worker).await;

@@ -3,14 +3,17 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{Day, booking_at, codes, day, follow_ups, operations, refused, run_jobs};
+use super::{
+    booking_at, codes, day, exception, follow_ups, import_child, operations, refused, run_jobs,
+};
 use crate::databases::TestDatabase;
+use crate::support::{Callers, Day};
 
 async fn journey(database: TestDatabase) {
     let first = Day::at(&database, "bradford", "2026-03-02T09:30:00Z").await;
-    let case = first.import().await;
+    let case = import_child(&first).await;
 
-    let finding = first.exception(&case, "placement_order_not_placed_over_26_weeks").await;
+    let finding = exception(&first, &case, "placement_order_not_placed_over_26_weeks").await;
     assert_eq!(finding["clauses"], json!(["BRA-EXCEPTION-01"]));
     assert_eq!(finding["since"], "2025-01-15");
     // "More than" 26 weeks: the day after 182 days.
@@ -21,7 +24,7 @@ async fn journey(database: TestDatabase) {
     let days: Vec<&str> = sittings.iter().map(|(day, _)| day.as_str()).collect();
     assert_eq!(days, ["2026-03-24", "2026-03-31", "2026-04-07"]);
     let odd = json!({ "heldOn": "2026-04-08", "startTime": "10:00", "reason": "An urgent one." });
-    let odd = first.post(Role::PanelAdministrator, "/sittings", &odd).await.expect(201).json();
+    let odd = first.post(Role::PanelAdministrator, "/sittings", &odd).created().await;
     assert_eq!(odd["made"][0]["offPattern"], true);
     assert_eq!(
         codes(&odd["made"][0]["findings"]),
@@ -44,7 +47,7 @@ async fn book(day_one: &Day, case: &str, sitting: &str) -> String {
     let wrong = day_one.post(Role::SocialWorker, "/bookings", &body).await;
     refused(&wrong, "request_type_not_panel_business", "BRA-ROUTE-02");
     body["requestType"] = "permanent_fostering_match".into();
-    let view = day_one.post(Role::SocialWorker, "/bookings", &body).await.expect(201).json();
+    let view = day_one.post(Role::SocialWorker, "/bookings", &body).created().await;
     assert_eq!(view["booking"]["session"], Value::Null);
     assert_eq!(day(&view, "paperworkDueAt")["at"], "2026-03-19T13:00:00+00:00");
     assert_eq!(day(&view, "minutesDueOn")["on"], "2026-03-27");
@@ -58,8 +61,7 @@ async fn papers(database: &TestDatabase, path: &str, next: &str) {
     let late = Day::at(database, "bradford", "2026-03-20T09:00:00Z").await;
     let paper =
         json!({ "document": "long_term_fostering_matching_report", "approvals": ["team_manager"] });
-    let view =
-        late.post(Role::SocialWorker, &format!("{path}/papers"), &paper).await.expect(201).json();
+    let view = late.post(Role::SocialWorker, &format!("{path}/papers"), &paper).created().await;
     assert_eq!(view["papersComplete"], true);
     assert_eq!(view["checklist"][0]["late"], true);
     let found = codes(&view["findings"]);
@@ -158,16 +160,10 @@ async fn decision(database: &TestDatabase, sitting: &str, path: &str) {
 }
 
 async fn attend(panel: &Day, sitting: &str, roles: &[&str]) -> Value {
-    let place = format!("/sittings/{sitting}");
-    let etag = panel.get(Role::PanelAdministrator, &place).await.expect(200).etag().to_owned();
     let present: Vec<Value> =
         roles.iter().map(|role| json!({ "role": role, "capacity": "member" })).collect();
     let list = json!({ "chair": "head_of_service", "present": present });
-    let put = panel
-        .app
-        .put(&panel.path(&format!("{place}/attendance")))
-        .token(&panel.token(Role::PanelAdministrator));
-    put.if_match(&etag).json(&list).send().await.expect(200).json()
+    panel.by(Role::PanelAdministrator).attend(sitting, &list).await
 }
 
 /// Step 7: the history shows all of it, as of any moment.

@@ -3,8 +3,11 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{Day, booking_at, codes, day, follow_ups, operations, refused, run_jobs};
+use super::{
+    booking_at, codes, day, exception, follow_ups, import_child, operations, refused, run_jobs,
+};
 use crate::databases::TestDatabase;
+use crate::support::{Callers, Day};
 
 const PAPERS: [&str; 4] = [
     "updated_single_assessment",
@@ -15,9 +18,9 @@ const PAPERS: [&str; 4] = [
 
 async fn journey(database: TestDatabase) {
     let first = Day::at(&database, "derby", "2026-03-02T09:30:00Z").await;
-    let case = first.import().await;
+    let case = import_child(&first).await;
 
-    let finding = first.exception(&case, "sgo_exploration_due").await;
+    let finding = exception(&first, &case, "sgo_exploration_due").await;
     assert_eq!(finding["clauses"], json!(["DER-CHECKPOINT-01"]));
     assert_eq!(finding["since"], "2023-05-01");
     assert_eq!(finding["ranOutOn"], "2025-05-02");
@@ -53,7 +56,7 @@ async fn book(day_one: &Day, case: &str, sitting: &str) -> String {
     refused(&wrong, "request_type_not_panel_business", "DER-ROLE-07");
     body["requestType"] = "permanent_fostering_match".into();
     let made =
-        day_one.post_keyed(Role::SocialWorker, "/bookings", "booking-1", &body).await.expect(201);
+        day_one.post(Role::SocialWorker, "/bookings", &body).key("booking-1").await.expect(201);
     let view = made.json();
     assert_eq!(view["booking"]["session"], "permanent_fostering");
     assert_eq!(view["booking"]["status"], "listed");
@@ -73,7 +76,7 @@ async fn book(day_one: &Day, case: &str, sitting: &str) -> String {
     assert_eq!(view["policyStatus"], "listed");
     // The same request again is the same booking; another one in the slot is refused.
     let again =
-        day_one.post_keyed(Role::SocialWorker, "/bookings", "booking-1", &body).await.expect(201);
+        day_one.post(Role::SocialWorker, "/bookings", &body).key("booking-1").await.expect(201);
     assert_eq!(again.text, made.text);
     body["requestType"] = "staying_put".into();
     body["session"] = "permanent_fostering".into();
@@ -81,7 +84,7 @@ async fn book(day_one: &Day, case: &str, sitting: &str) -> String {
     // A wrong session is taken and flagged; the item is withdrawn again.
     body["slotStartTime"] = "11:00".into();
     body["slotEndTime"] = "11:30".into();
-    let odd = day_one.post(Role::SocialWorker, "/bookings", &body).await.expect(201).json();
+    let odd = day_one.post(Role::SocialWorker, "/bookings", &body).created().await;
     assert!(codes(&odd["findings"]).contains(&"wrong_session"), "{odd}");
     let odd = format!("/bookings/{}", odd["booking"]["id"].as_str().expect("an id"));
     let reason = json!({ "reason": "Booked into the wrong session." });
@@ -97,8 +100,7 @@ async fn book(day_one: &Day, case: &str, sitting: &str) -> String {
 async fn papers(database: &TestDatabase, case: &str, path: &str) {
     let late = Day::at(database, "derby", "2026-03-19T07:00:00Z").await;
     let paper = json!({ "document": PAPERS[0], "submittedBy": "social_worker", "approvals": ["team_manager"] });
-    let view =
-        late.post(Role::SocialWorker, &format!("{path}/papers"), &paper).await.expect(201).json();
+    let view = late.post(Role::SocialWorker, &format!("{path}/papers"), &paper).created().await;
     let entry = view["checklist"]
         .as_array()
         .and_then(|list| list.iter().find(|one| one["document"] == PAPERS[0]));
@@ -110,7 +112,7 @@ async fn papers(database: &TestDatabase, case: &str, path: &str) {
     assert!(said.starts_with("derby: 0 notices, 0 removed from the list"), "{said}");
 
     let kept = Day::at(database, "derby", "2026-03-19T10:00:00Z").await;
-    let view = kept.get(Role::TeamManager, path).await.expect(200).json();
+    let view = kept.get(Role::TeamManager, path).ok().await;
     assert_eq!(view["booking"]["status"], "removed_from_list");
     let told = view["notices"]
         .as_array()
@@ -153,7 +155,7 @@ async fn papers(database: &TestDatabase, case: &str, path: &str) {
 async fn decision(database: &TestDatabase, case: &str, sitting: &str, path: &str) {
     let panel = Day::at(database, "derby", "2026-03-25T16:00:00Z").await;
     let place = format!("/sittings/{sitting}");
-    let etag = panel.get(Role::PanelAdministrator, &place).await.expect(200).etag().to_owned();
+    let etag = panel.by(Role::PanelAdministrator).version(&place).await;
     let list = json!({
         "chair": "head_of_service_specialist_services",
         "present": [
@@ -162,11 +164,8 @@ async fn decision(database: &TestDatabase, case: &str, sitting: &str, path: &str
             { "role": "social_worker", "capacity": "presenter", "mode": "remote" }
         ]
     });
-    let put = panel
-        .app
-        .put(&panel.path(&format!("{place}/attendance")))
-        .token(&panel.token(Role::PanelAdministrator));
-    let attended = put.if_match(&etag).json(&list).send().await.expect(200).json();
+    let request = panel.put(Role::PanelAdministrator, &format!("{place}/attendance"), &list);
+    let attended = request.if_match(&etag).ok().await;
     assert_eq!(attended["sitting"]["status"], "held");
     let quorum = &attended["quorum"][0];
     assert_eq!(quorum["session"], "permanent_fostering");
@@ -221,25 +220,14 @@ async fn decision(database: &TestDatabase, case: &str, sitting: &str, path: &str
     );
     panel.change(Role::PanelChair, path, &decide, &body).await.problem(409, "conflict");
 
-    let open = panel
-        .get(Role::SocialWorker, "/actions?role=social_worker&status=open")
-        .await
-        .expect(200)
-        .json();
+    let open = panel.get(Role::SocialWorker, "/actions?role=social_worker&status=open").ok().await;
     let first = open["items"][0].clone();
     assert_eq!(first["caseId"].as_str(), Some(case));
     let action = first["id"].as_str().expect("an id");
-    let done = panel
-        .app
-        .post(&panel.path(&format!("/actions/{action}/completion")))
-        .token(&panel.token(Role::SocialWorker));
-    let done = done
-        .if_match("\"v1\"")
-        .json(&json!({ "note": "Told at home." }))
-        .send()
-        .await
-        .expect(200)
-        .json();
+    let path = format!("/actions/{action}/completion");
+    let body = json!({ "note": "Told at home." });
+    let request = panel.post(Role::SocialWorker, &path, body);
+    let done = request.if_match("\"v1\"").ok().await;
     assert_eq!(done["status"], "completed_on_time");
 }
 
@@ -263,10 +251,9 @@ async fn history(database: &TestDatabase, case: &str) {
     ] {
         assert!(names.iter().any(|known| known == name), "{name} is not in {names:?}");
     }
-    let overdue =
-        later.get(Role::PanelAdministrator, "/records?overdue=true").await.expect(200).json();
+    let overdue = later.get(Role::PanelAdministrator, "/records?overdue=true").ok().await;
     assert_eq!(overdue["items"][0]["status"], "overdue");
-    let chain = later.get(Role::Auditor, "/audit-chain").await.expect(200).json();
+    let chain = later.get(Role::Auditor, "/audit-chain").ok().await;
     assert_eq!(chain["intact"], true, "{chain}");
 }
 

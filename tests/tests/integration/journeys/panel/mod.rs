@@ -8,8 +8,7 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::imports::finished_for;
-use crate::support::{Answered, TestApp, councils, library, pinned};
+use crate::support::{Answered, Callers, Day, id, library, pinned};
 
 /// The child of the return, by the council's reference.
 const CHILD: &str = "0031415";
@@ -29,110 +28,26 @@ pub(crate) fn the_return() -> Value {
     })
 }
 
-/// A council's service at one moment, over a database that lives on.
-pub(crate) struct Day {
-    pub(crate) app: TestApp,
-    pub(crate) council: &'static str,
+/// Step 2: the return goes in, and the child is given a social worker. Returns the id of the case.
+pub(crate) async fn import_child(day: &Day) -> String {
+    let (system, head) = (day.by(Role::IntegrationClient), day.by(Role::HeadOfService));
+    let sent = system.post("/imports", the_return()).key("return-1").await.expect(202);
+    let import = system.follow(&sent).await;
+    assert_eq!(import["status"], "succeeded", "{import}");
+    assert_eq!(import["result"]["children"], 1, "{import}");
+    assert_eq!(import["result"]["rowsRead"], 3, "{import}");
+    let case = id(&head.find_case(CHILD).await);
+    let worker = json!({ "socialWorker": "test-social_worker", "team": "north", "service": "children_in_care" });
+    head.edit(&format!("/cases/{case}"), worker).await.expect(200);
+    case
 }
 
-impl Day {
-    pub(crate) async fn at(database: &TestDatabase, council: &'static str, now: &str) -> Self {
-        let app = TestApp::with(database.clone(), councils(), now, &[]).await;
-        Self { app, council }
-    }
-
-    pub(crate) fn path(&self, rest: &str) -> String {
-        format!("/v1/councils/{}{rest}", self.council)
-    }
-
-    pub(crate) fn token(&self, role: Role) -> String {
-        let subject = format!("test-{}", role.as_str());
-        self.app.mint(&subject, &[self.council], &[role], &["north"], 3600)
-    }
-
-    pub(crate) async fn get(&self, role: Role, path: &str) -> Answered {
-        self.app.get(&self.path(path)).token(&self.token(role)).send().await
-    }
-
-    pub(crate) async fn post(&self, role: Role, path: &str, body: &Value) -> Answered {
-        self.app.post(&self.path(path)).token(&self.token(role)).json(body).send().await
-    }
-
-    pub(crate) async fn post_keyed(
-        &self,
-        role: Role,
-        path: &str,
-        key: &str,
-        body: &Value,
-    ) -> Answered {
-        self.app.post(&self.path(path)).token(&self.token(role)).key(key).json(body).send().await
-    }
-
-    /// Changes a record at its current version.
-    pub(crate) async fn change(
-        &self,
-        role: Role,
-        thing: &str,
-        path: &str,
-        body: &Value,
-    ) -> Answered {
-        let etag = self.get(Role::HeadOfService, thing).await.expect(200).etag().to_owned();
-        self.app
-            .post(&self.path(path))
-            .token(&self.token(role))
-            .if_match(&etag)
-            .json(body)
-            .send()
-            .await
-    }
-
-    /// Step 2: the return goes in, and the child is given a social worker.
-    pub(crate) async fn import(&self) -> String {
-        let sent = self
-            .post_keyed(Role::IntegrationClient, "/imports", "return-1", &the_return())
-            .await
-            .expect(202);
-        let import = self.follow(&sent).await;
-        assert_eq!(import["status"], "succeeded", "{import}");
-        assert_eq!(import["result"]["children"], 1, "{import}");
-        assert_eq!(import["result"]["rowsRead"], 3, "{import}");
-        let path = format!("/cases?reference={CHILD}");
-        let case =
-            self.get(Role::HeadOfService, &path).await.expect(200).json()["items"][0].clone();
-        let id = case["id"].as_str().expect("a case").to_owned();
-        let path = format!("/cases/{id}");
-        let etag = self.get(Role::HeadOfService, &path).await.etag().to_owned();
-        let worker = json!({ "socialWorker": "test-social_worker", "team": "north", "service": "children_in_care" });
-        let changed = self
-            .app
-            .patch(&self.path(&path))
-            .token(&self.token(Role::HeadOfService))
-            .if_match(&etag);
-        changed.merge_patch(&worker).send().await.expect(200);
-        id
-    }
-
-    /// Follows an import that was sent to its end.
-    pub(crate) async fn follow(&self, sent: &Answered) -> Value {
-        finished_for(&self.app, &self.token(Role::IntegrationClient), sent.header("location")).await
-    }
-
-    /// Step 3: the finding of this code on the child, as of today.
-    async fn exception(&self, case: &str, code: &str) -> Value {
-        let path = format!("/exceptions?caseId={case}&code={code}");
-        let page = self.get(Role::PanelAdministrator, &path).await.expect(200).json();
-        assert_eq!(page["items"].as_array().map(Vec::len), Some(1), "{page}");
-        page["items"][0]["finding"].clone()
-    }
-
-    /// Sittings of the pattern, by their days.
-    pub(crate) async fn make_sittings(&self, from: &str, to: &str) -> Vec<(String, String)> {
-        let body = json!({ "from": from, "to": to, "location": "Room 2" });
-        let made = self.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
-        let text = |value: &Value| value.as_str().expect("text").to_owned();
-        let list = made["made"].as_array().expect("sittings");
-        list.iter().map(|sitting| (text(&sitting["heldOn"]), text(&sitting["id"]))).collect()
-    }
+/// Step 3: the finding of this code on the child, as of today.
+async fn exception(day: &Day, case: &str, code: &str) -> Value {
+    let path = format!("/exceptions?caseId={case}&code={code}");
+    let found = day.get(Role::PanelAdministrator, &path).items().await;
+    assert_eq!(found.len(), 1, "{found:?}");
+    found[0]["finding"].clone()
 }
 
 /// Runs `permanence jobs run` as an operator does, at a moment, and gives what it printed of a council.
@@ -205,7 +120,7 @@ pub(crate) fn follow_ups<'a>(decision: &'a Value, kind: &str) -> Vec<&'a Value> 
 /// The status of a booking of a case, as it stood at a moment.
 async fn booking_at(day: &Day, case: &str, booking: &str, moment: &str) -> Option<String> {
     let path = format!("/cases/{case}/as-of?at={moment}");
-    let view = day.get(Role::HeadOfService, &path).await.expect(200).json();
+    let view = day.get(Role::HeadOfService, &path).ok().await;
     let records = view["records"].as_array().expect("records");
     let booking =
         records.iter().find(|record| record["kind"] == "booking" && record["id"] == booking)?;
@@ -215,7 +130,7 @@ async fn booking_at(day: &Day, case: &str, booking: &str, moment: &str) -> Optio
 /// The operations in the history of a case.
 pub(crate) async fn operations(day: &Day, case: &str) -> Vec<String> {
     let path = format!("/cases/{case}/history?limit=200");
-    let page = day.get(Role::HeadOfService, &path).await.expect(200).json();
+    let page = day.get(Role::HeadOfService, &path).ok().await;
     let items = page["items"].as_array().expect("changes");
     let mut names: Vec<String> =
         items.iter().filter_map(|item| item["operation"].as_str().map(str::to_owned)).collect();

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
 use crate::support::smtp::{MailServer, Received};
-use crate::support::{Answered, TestApp, councils};
+use crate::support::{Client, TestApp, councils};
 
 const ADMINISTRATOR: Who = ("admin", Role::PanelAdministrator);
 const ALEX: Who = ("alex", Role::SocialWorker);
@@ -53,24 +53,12 @@ impl Office {
         self.time.store(now.timestamp(), Ordering::SeqCst);
     }
 
-    async fn ask(&self, (user, role): Who, call: &str, body: Value) -> Answered {
-        let (app, (method, path)) = (&self.servers[0], call.split_once(' ').unwrap());
-        let asked =
-            app.ask(method.parse().unwrap(), &format!("/v1/councils/{}{path}", self.council));
-        let asked = asked.token(&app.mint(user, &[self.council], &[role], &["north"], 3600));
-        match method {
-            "GET" => asked.send().await,
-            // A new fact has no version.
-            "PUT" if path.contains("/facts/") => asked.json(&body).send().await,
-            "PATCH" => asked.if_match("*").merge_patch(&body).send().await,
-            _ => asked.if_match("*").json(&body).send().await,
-        }
+    fn user(&self, (user, role): Who) -> Client {
+        self.servers[0].user(self.council, user, role, &["north"]).any_version()
     }
 
     async fn call(&self, who: Who, call: &str, body: Value) -> Value {
-        let answer = self.ask(who, call, body).await;
-        assert!(answer.status < 300, "{call}: {}", answer.text);
-        answer.json()
+        self.user(who).step(call, body).success().await
     }
 
     async fn create(&self, who: Who, path: &str, body: Value, id: &str) -> String {
@@ -79,11 +67,9 @@ impl Office {
     }
 
     async fn person(&self, user: &str, role: &str, team: &str) -> String {
-        let body = json!({
-            "reference": user, "name": format!("{user} Invented"), "kind": "staff", "roles": [role], "team": team,
-            "email": format!("{user}@anytown.example"),
-        });
-        self.create(ADMINISTRATOR, "/people", body, "/id").await
+        let person = self.user(ADMINISTRATOR).person(user, &format!("{user} Invented"));
+        let email = format!("{user}@anytown.example");
+        person.set("roles", [role]).set("team", team).set("email", email).id().await
     }
 
     /// Two social workers with their manager, and the manager of another team.
@@ -98,9 +84,7 @@ impl Office {
 
     async fn member(&self, user: &str, role: &str) {
         let email = format!("{user}@anytown.example");
-        let person =
-            json!({ "reference": user, "name": "Kit Invented", "kind": "staff", "email": email });
-        self.call(ADMINISTRATOR, "POST /people", person).await;
+        self.user(ADMINISTRATOR).person(user, "Kit Invented").set("email", email).create().await;
         let term = json!({ "role": role, "name": "Kit Invented", "personRef": user });
         self.call(ADMINISTRATOR, "POST /members", term).await;
     }
@@ -141,14 +125,11 @@ impl Office {
     }
 
     async fn list(&self, who: Who, path: &str) -> Vec<Value> {
-        self.call(who, &format!("GET {path}"), Value::Null).await["items"]
-            .as_array()
-            .unwrap()
-            .clone()
+        self.user(who).get(path).items().await
     }
 
     /// Lets all servers send at once, and returns the messages that have arrived since the last time.
-    async fn post(&mut self) -> Vec<Received> {
+    async fn deliver(&mut self) -> Vec<Received> {
         match self.servers.as_slice() {
             [one, other] => {
                 tokio::join!(one.send_mail(self.council), other.send_mail(self.council));

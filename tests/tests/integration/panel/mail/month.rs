@@ -32,7 +32,7 @@ impl Month {
                 );
                 self.office.smtp.restart();
             }
-            let mut arrived = self.office.post().await;
+            let mut arrived = self.office.deliver().await;
             // No policy prescribes these, and they have their own test.
             arrived.retain(|message| message.subject != "Overdue panel tasks");
             assert_eq!(headings(&arrived), expected, "on {} March", self.day);

@@ -32,8 +32,8 @@ async fn a_missing_or_refused_address_is_one_task_until_it_is_corrected() {
     change(&office, &manager, json!({ "email": "refused@anytown.example" })).await;
     office.person("second", "team_manager", "north").await;
     let second = ["second: Invitation: Permanence panel, 19 March [REQUEST]"];
-    assert_eq!(headings(&office.post().await), second);
-    assert_eq!(headings(&office.post().await), NONE);
+    assert_eq!(headings(&office.deliver().await), second);
+    assert_eq!(headings(&office.deliver().await), NONE);
     let tasks = office.list(ADMINISTRATOR, TASKS).await;
     let people: Vec<&Value> = tasks.iter().map(|task| &task["details"]["personId"]).collect();
     assert_eq!(people, [alex.as_str(), manager.as_str()]);
@@ -45,7 +45,7 @@ async fn a_missing_or_refused_address_is_one_task_until_it_is_corrected() {
     office.on(11);
     change(&office, &alex, json!({ "email": "alex@anytown.example" })).await;
     change(&office, &manager, json!({ "email": "manager@anytown.example" })).await;
-    assert_eq!(headings(&office.post().await), INVITED);
+    assert_eq!(headings(&office.deliver().await), INVITED);
     assert!(office.list(ADMINISTRATOR, TASKS).await.is_empty());
     assert!(office.list(ADMINISTRATOR, "/notices?code=booking_email&status=open").await.is_empty());
 }
@@ -60,7 +60,7 @@ async fn the_invitation_follows_the_case_to_those_who_may_know_of_it() {
     office
         .call(("head", Role::HeadOfService), &format!("POST /cases/{case}/access"), exclusion)
         .await;
-    assert_eq!(headings(&office.post().await), INVITED[..1]);
+    assert_eq!(headings(&office.deliver().await), INVITED[..1]);
     // No manager has the notice, so the administrator still has to send it.
     let tasks = office.list(ADMINISTRATOR, "/tasks?mine=true&role=team_manager").await;
     assert!(tasks.iter().any(|task| task["followUp"]["code"] == "booking_email"), "{tasks:#?}");
@@ -71,7 +71,7 @@ async fn the_invitation_follows_the_case_to_those_who_may_know_of_it() {
         "alex: No need to attend: Permanence panel, 19 March [CANCEL]",
         "bo: Invitation: Permanence panel, 19 March [REQUEST]",
     ];
-    assert_eq!(headings(&office.post().await), expected);
+    assert_eq!(headings(&office.deliver().await), expected);
 }
 
 #[tokio::test]
@@ -83,14 +83,14 @@ async fn what_stopped_mattering_is_not_sent() {
     let cancelled = json!({ "status": "cancelled", "reason": "Flooded." });
     office.call(ADMINISTRATOR, &format!("PATCH /sittings/{sitting}"), cancelled).await;
     office.smtp.restart();
-    assert_eq!(headings(&office.post().await), NONE);
+    assert_eq!(headings(&office.deliver().await), NONE);
 
     // No message was sent before this sitting, as if mail had been off.
     let (other, sitting) =
         (office.child(BO, "CH-2", "2025-06-02").await, office.sitting("2026-03-12").await);
     office.book(BO, &other, &sitting, MATCH).await;
     office.on(13);
-    assert_eq!(headings(&office.post().await), NONE);
+    assert_eq!(headings(&office.deliver().await), NONE);
 }
 
 #[tokio::test]
@@ -101,12 +101,15 @@ async fn those_who_were_invited_by_hand_learn_of_a_cancellation() {
         let path = format!("POST /notices/{}/completion", notice["id"].as_str().unwrap());
         office.call(ADMINISTRATOR, &path, json!({})).await;
     }
-    assert_eq!(headings(&office.post().await), ["alex: Papers needed: Permanence panel, 19 March"]);
+    assert_eq!(
+        headings(&office.deliver().await),
+        ["alex: Papers needed: Permanence panel, 19 March"]
+    );
     let cancelled = json!({ "status": "cancelled", "reason": "Flooded." });
     office.call(ADMINISTRATOR, &format!("PATCH /sittings/{sitting}"), cancelled).await;
     let expected =
         ["alex", "manager"].map(|to| format!("{to}: Cancelled: Permanence panel, 19 March"));
-    assert_eq!(headings(&office.post().await), expected);
+    assert_eq!(headings(&office.deliver().await), expected);
 }
 
 #[tokio::test]
@@ -114,10 +117,14 @@ async fn those_who_were_invited_by_hand_learn_of_a_cancellation() {
 async fn people_choose_one_message_a_day_for_themselves() {
     let (mut office, [alex, bo, ..], case, _) = booked(&TestDatabase::sqlite()).await;
     let (own, summary) = (format!("PATCH /people/{alex}"), json!({ "dailySummary": true }));
-    office.ask(BO, &own, summary.clone()).await.problem(403, "forbidden");
-    office.ask(ALEX, &own, json!({ "roles": ["team_manager"] })).await.problem(403, "forbidden");
+    office.user(BO).step(&own, summary.clone()).await.problem(403, "forbidden");
+    office
+        .user(ALEX)
+        .step(&own, json!({ "roles": ["team_manager"] }))
+        .await
+        .problem(403, "forbidden");
     assert_eq!(office.call(ALEX, &own, summary).await["dailySummary"], true);
-    assert_eq!(headings(&office.post().await), INVITED);
+    assert_eq!(headings(&office.deliver().await), INVITED);
 
     let action = json!({ "caseId": case, "description": "Visit Wren.", "dueOn": "2026-03-10" });
     let mut for_bo = action.clone();
@@ -126,7 +133,7 @@ async fn people_choose_one_message_a_day_for_themselves() {
         office.call(ADMINISTRATOR, "POST /actions", body.clone()).await;
     }
     office.on(11);
-    let arrived = office.post().await;
+    let arrived = office.deliver().await;
     assert_eq!(
         headings(&arrived),
         ["alex: Your panel summary for 11 March", "bo: Overdue panel tasks"]
@@ -137,31 +144,31 @@ async fn people_choose_one_message_a_day_for_themselves() {
     for body in [action, for_bo] {
         office.call(ADMINISTRATOR, "POST /actions", body).await;
     }
-    assert_eq!(headings(&office.post().await), ["bo: Overdue panel tasks"]);
+    assert_eq!(headings(&office.deliver().await), ["bo: Overdue panel tasks"]);
     office.on(12);
-    assert_eq!(headings(&office.post().await), ["alex: Your panel summary for 12 March"]);
+    assert_eq!(headings(&office.deliver().await), ["alex: Your panel summary for 12 March"]);
     office.on(13);
-    assert_eq!(headings(&office.post().await), NONE);
+    assert_eq!(headings(&office.deliver().await), NONE);
 }
 
 #[tokio::test]
 #[ignore = "needs aiosmtpd: run ./test --all"]
 async fn a_corrected_address_gets_the_invitation_again() {
     let (mut office, [alex, ..], ..) = booked(&TestDatabase::sqlite()).await;
-    assert_eq!(headings(&office.post().await), INVITED);
+    assert_eq!(headings(&office.deliver().await), INVITED);
     change(&office, &alex, json!({ "email": "right@anytown.example" })).await;
     let again = ["right: Invitation: Permanence panel, 19 March [REQUEST]"];
-    assert_eq!(headings(&office.post().await), again);
-    assert_eq!(headings(&office.post().await), NONE);
+    assert_eq!(headings(&office.deliver().await), again);
+    assert_eq!(headings(&office.deliver().await), NONE);
 
     let term = json!({ "role": "operations_manager_cla", "name": "Kit Invented" });
     let member = office.create(ADMINISTRATOR, "/members", term, "/id").await;
-    assert_eq!(headings(&office.post().await), NONE);
+    assert_eq!(headings(&office.deliver().await), NONE);
     let open = "/actions?code=correct_email_address&status=open";
     assert_eq!(office.list(ADMINISTRATOR, open).await[0]["details"]["operation"], "updateMember");
     let link = format!("PATCH /members/{member}");
     office.call(ADMINISTRATOR, &link, json!({ "personRef": "stranger" })).await;
-    assert_eq!(office.post().await[0].to, ["stranger@anytown.example"]);
+    assert_eq!(office.deliver().await[0].to, ["stranger@anytown.example"]);
     assert!(office.list(ADMINISTRATOR, open).await.is_empty());
 }
 
@@ -172,13 +179,13 @@ async fn a_listed_case_that_is_hidden_from_its_worker_is_a_task() {
     const TASKS: &str = "/actions?code=case_hidden_from_recipient&status=open";
     let (mut office, _, case, _) = booked(&TestDatabase::sqlite()).await;
     office.person("head", "head_of_service", "north").await;
-    assert_eq!(headings(&office.post().await), INVITED);
+    assert_eq!(headings(&office.deliver().await), INVITED);
     let restriction = json!({ "restricted": true, "people": ["head"], "reason": "A relative." });
     office.call(HEAD, &format!("PUT /cases/{case}/restriction"), restriction).await;
     let withdrawn = ["alex", "manager"]
         .map(|to| format!("{to}: Invitation withdrawn: Permanence panel, 19 March [CANCEL]"));
-    assert_eq!(headings(&office.post().await), withdrawn);
-    assert_eq!(headings(&office.post().await), NONE);
+    assert_eq!(headings(&office.deliver().await), withdrawn);
+    assert_eq!(headings(&office.deliver().await), NONE);
     assert!(office.list(ADMINISTRATOR, TASKS).await.is_empty());
     assert_eq!(office.list(HEAD, TASKS).await.len(), 1);
     let own = office.list(HEAD, "/tasks?mine=true").await;
@@ -187,7 +194,7 @@ async fn a_listed_case_that_is_hidden_from_its_worker_is_a_task() {
 
     let access = json!({ "person": "alex", "reason": "The social worker." });
     office.call(HEAD, &format!("POST /cases/{case}/access"), access).await;
-    assert_eq!(headings(&office.post().await), INVITED[..1]);
+    assert_eq!(headings(&office.deliver().await), INVITED[..1]);
     assert!(office.list(HEAD, TASKS).await.is_empty());
 }
 
@@ -217,10 +224,10 @@ async fn messages_follow_removals_and_returns() {
         "alex: Reminder: Permanence panel, 25 March [REQUEST]",
         "bo: Papers needed: Permanence panel, 25 March [REQUEST]",
     ];
-    assert_eq!(headings(&office.post().await)[..2], reminders);
+    assert_eq!(headings(&office.deliver().await)[..2], reminders);
 
     office.on(19);
-    let arrived = office.post().await;
+    let arrived = office.deliver().await;
     let counted = arrived.iter().filter(|it| it.body.contains("2 of your cases have been removed"));
     assert_eq!(counted.count(), 2, "{arrived:#?}");
     assert!(office.list(ADMINISTRATOR, "/notices?status=open").await.is_empty());
@@ -234,6 +241,6 @@ async fn messages_follow_removals_and_returns() {
         "chair: Papers ready: Permanence panel, 25 March",
         "manager: Case back on the list: Permanence panel, 25 March",
     ];
-    assert_eq!(headings(&office.post().await), expected);
-    assert_eq!(headings(&office.post().await), NONE);
+    assert_eq!(headings(&office.deliver().await), expected);
+    assert_eq!(headings(&office.deliver().await), NONE);
 }

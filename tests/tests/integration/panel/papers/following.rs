@@ -3,9 +3,9 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{CLERK, HEAD, Panel, id};
+use super::{CLERK, HEAD, Panel};
 use crate::on_both_databases;
-use crate::support::pdf;
+use crate::support::{Callers, id, pdf};
 
 const REQUIRED: [&str; 4] = [
     "child_chronology",
@@ -67,14 +67,14 @@ on_both_databases!(
         }
         let kept = (format!("withdrawn/{}/care_plan-v1.txt", papers[0]), b"An old plan".to_vec());
         assert_eq!(panel.exported(&wrong).await, [kept]);
-        let view = panel.get(HEAD, &format!("/bookings/{other}")).await.expect(200).json();
+        let view = panel.get(HEAD, &format!("/bookings/{other}")).ok().await;
         assert_eq!(panel.file(&id(&view["papers"][0])).await, b"The other child");
         assert_eq!(panel.exported(&right).await.len(), 1);
     }
 
     async fn a_file_follows_a_merge_and_its_undo(database: &TestDatabase) {
         let (panel, sittings) = Panel::on(database).await;
-        let remaining = panel.case("CH-1").await;
+        let remaining = panel.by(HEAD).case("CH-1").id().await;
         let (duplicate, booking) = panel.booked("CH-2", &sittings[0]).await;
         let paper = panel.paper(&booking, "care_plan").await;
         panel.upload(&paper, b"A plan").await.expect(200);
@@ -98,19 +98,20 @@ on_both_databases!(
         let (path, link) = ("/external/case_system/papers/D1", "https://documents.example.org/1");
         let sent = |document: &str, link: Option<&str>| json!({ "bookingId": booking, "document": document, "link": link });
         let advice = "written_legal_advice";
-        let paper = id(&panel.put(path, sent(advice, None)).await.expect(200).json()["papers"][0]);
+        let paper = id(&panel.clerk().put(path, sent(advice, None)).ok().await["papers"][0]);
         panel.upload(&paper, b"Wait").await.expect(200);
-        panel.put(path, sent(advice, Some(link))).await.expect(200);
-        let view = panel.put(path, sent(advice, None)).await.expect(200).json();
+        panel.clerk().put(path, sent(advice, Some(link))).await.expect(200);
+        let view = panel.clerk().put(path, sent(advice, None)).ok().await;
         assert_eq!(view["papers"][0]["link"], link);
         assert_eq!(panel.file(&paper).await, b"Wait");
 
         panel.get(CLERK, &format!("/papers/{paper}/file")).await.problem(403, "forbidden");
         panel.upload(&paper, b"Go ahead").await.problem(403, "forbidden");
         assert_eq!(panel.file(&paper).await, b"Wait");
-        let plain = panel.put(path, sent(advice, Some("http://documents.example.org/1"))).await;
+        let plain =
+            panel.clerk().put(path, sent(advice, Some("http://documents.example.org/1"))).await;
         assert!(plain.expect(422).text.contains("must begin with `https://`"));
-        panel.put(path, sent("care_plan", None)).await.problem(409, "conflict");
+        panel.clerk().put(path, sent("care_plan", None)).await.problem(409, "conflict");
         assert!(panel.exported(&case).await[0].0.starts_with("restricted/"));
     }
 );

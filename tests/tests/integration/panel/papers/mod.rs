@@ -9,11 +9,12 @@ use std::io::{Cursor, Read as _};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use permanence_api::auth::Role;
+use reqwest::Method;
 use reqwest::multipart::{Form, Part};
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::support::{Answered, NOW, TestApp, councils};
+use crate::support::{Answered, Callers, Client, NOW, TestApp, councils, id};
 
 const DERBY: &str = "/v1/councils/derby";
 
@@ -24,10 +25,6 @@ const HEAD: Role = Role::HeadOfService;
 /// Derby's panel, whose files may have 3,000,000 bytes.
 struct Panel {
     app: TestApp,
-}
-
-fn id(record: &Value) -> String {
-    record["id"].as_str().unwrap_or_else(|| panic!("no id in {record}")).to_owned()
 }
 
 fn form(name: &str, media_type: &str, content: &[u8]) -> Form {
@@ -45,6 +42,12 @@ fn large(size: usize) -> Vec<u8> {
     file
 }
 
+impl Callers for Panel {
+    fn by(&self, role: Role) -> Client {
+        self.app.client("derby", role).any_version()
+    }
+}
+
 impl Panel {
     async fn at(database: &TestDatabase, now: &str) -> Self {
         let settings = [("PERMANENCE__SERVER__FILE_LIMIT", "3000000")];
@@ -55,65 +58,46 @@ impl Panel {
     async fn on(database: &TestDatabase) -> (Self, Vec<String>) {
         let panel = Self::at(database, NOW).await;
         let days = json!({ "from": "2026-03-01", "to": "2026-04-30" });
-        let made = panel.post(CLERK, "/sittings", days).await.expect(201).json();
+        let made = panel.post(CLERK, "/sittings", days).created().await;
         (panel, made["made"].as_array().expect("sittings").iter().map(id).collect())
     }
 
-    async fn get(&self, role: Role, path: &str) -> Answered {
-        self.app.get(&format!("{DERBY}{path}")).token(&self.app.token("derby", role)).send().await
-    }
-
-    async fn post(&self, role: Role, path: &str, body: Value) -> Answered {
-        let call = self.app.post(&format!("{DERBY}{path}")).token(&self.app.token("derby", role));
-        call.if_match("*").json(&body).send().await
-    }
-
-    async fn put(&self, path: &str, body: Value) -> Answered {
-        let call = self.app.put(&format!("{DERBY}{path}")).token(&self.app.token("derby", CLERK));
-        call.json(&body).send().await
-    }
-
-    async fn case(&self, reference: &str) -> String {
-        id(&self.post(HEAD, "/cases", json!({ "reference": reference })).await.expect(201).json())
+    /// The clerk, without a version in the requests.
+    fn clerk(&self) -> Client {
+        self.app.client("derby", CLERK)
     }
 
     async fn book(&self, case: &str, sitting: &str, continues: Option<&str>) -> Value {
-        let body = json!({
-            "caseId": case, "sittingId": sitting, "requestType": "permanent_fostering_match",
-            "requestedBy": "social_worker", "continuesId": continues,
-        });
-        self.post(CLERK, "/bookings", body).await.expect(201).json()
+        let booking = self.by(CLERK).booking(case, sitting, "permanent_fostering_match");
+        booking.set("continuesId", continues).request().created().await
     }
 
     /// A new case and its booking.
     async fn booked(&self, reference: &str, sitting: &str) -> (String, String) {
-        let case = self.case(reference).await;
+        let case = self.by(HEAD).case(reference).id().await;
         let booking = id(&self.book(&case, sitting, None).await["booking"]);
         (case, booking)
     }
 
     async fn paper(&self, booking: &str, document: &str) -> String {
         let (path, body) = (format!("/bookings/{booking}/papers"), json!({ "document": document }));
-        let view = self.post(CLERK, &path, body).await.expect(201).json();
+        let view = self.post(CLERK, &path, body).created().await;
         id(view["papers"].as_array().and_then(|all| all.last()).expect("a paper"))
     }
 
     async fn upload(&self, paper: &str, content: &[u8]) -> Answered {
-        self.put(&format!("/papers/{paper}/file"), json!({ "content": STANDARD.encode(content) }))
+        self.clerk()
+            .put(&format!("/papers/{paper}/file"), json!({ "content": STANDARD.encode(content) }))
             .await
     }
 
     async fn upload_form(&self, paper: &str, form: Form) -> Answered {
-        let call = self.app.put(&format!("{DERBY}/papers/{paper}/file"));
-        call.token(&self.app.token("derby", CLERK)).raw(|it| it.multipart(form)).send().await
+        let request = self.by(CLERK).request(Method::PUT, &format!("/papers/{paper}/file"));
+        request.raw(|it| it.multipart(form)).await
     }
 
     async fn bytes(&self, path: &str, accept: &str) -> Vec<u8> {
-        let call = reqwest::Client::new().get(format!("{}{DERBY}{path}", self.app.address()));
-        let call = call.bearer_auth(self.app.token("derby", HEAD)).header("accept", accept);
-        let response = call.send().await.expect("a response");
-        assert_eq!(response.status(), 200, "{path}");
-        response.bytes().await.expect("a body").to_vec()
+        self.get(HEAD, path).header("accept", accept).download().await.1
     }
 
     async fn file(&self, paper: &str) -> Vec<u8> {

@@ -5,9 +5,9 @@ use std::path::Path;
 use reqwest::Method;
 use serde_json::{Value, json};
 
-use super::{CLERK, DERBY, HEAD, Panel, form, id, large};
+use super::{CLERK, DERBY, HEAD, Panel, form, large};
 use crate::on_both_databases;
-use crate::support::{NOW, Process};
+use crate::support::{NOW, Process, id};
 
 fn run(home: &Path, arguments: &[&str], settings: &[(&str, &str)]) {
     let ended = Process::command(home, arguments, settings).output().expect("it starts");
@@ -41,7 +41,7 @@ async fn the_largest_file_is_streamed_and_restored_from_a_backup() {
     let server = Process::start(home.path(), &settings);
     let post = async |path: &str, body: Value| {
         let call = server.ask(HEAD, Method::POST, path);
-        call.json(&body).send().await.expect(201).json()
+        call.json(&body).created().await
     };
     let sitting = post("/sittings", json!({ "heldOn": "2026-03-25" })).await;
     let case = post("/cases", json!({ "reference": "CH-1" })).await;

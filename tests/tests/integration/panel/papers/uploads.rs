@@ -3,13 +3,14 @@
 use std::io::{Cursor, Write as _};
 
 use permanence_api::auth::Role;
+use reqwest::Method;
 use serde_json::json;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 
 use super::{CLERK, DERBY, HEAD, Panel, form, large};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
-use crate::support::{pdf, wait_until};
+use crate::support::{Callers, pdf, wait_until};
 
 const ANY: &str = "application/octet-stream";
 
@@ -80,10 +81,9 @@ async fn the_content_decides_the_type() {
         assert_eq!(refused.faults(), fault("/content", "unsupported_file_type"), "{content:?}");
     }
     assert!(panel.upload(&paper, b"\xff\xfeA\0").await.expect(422).text.contains("UTF-16"));
-    let call = panel.app.put(&format!("{DERBY}/papers/{paper}/file"));
-    let call = call.token(&panel.app.token("derby", CLERK));
-    let raw =
-        call.raw(|it| it.header("content-type", "application/pdf").body("%PDF-")).send().await;
+    let path = format!("/papers/{paper}/file");
+    let request = panel.clerk().request(Method::PUT, &path);
+    let raw = request.raw(|it| it.header("content-type", "application/pdf").body("%PDF-")).await;
     assert!(raw.expect(415).text.contains("multipart/form-data"));
     assert_eq!(panel.stored().await, (accepted.len(), 0));
 }
@@ -97,9 +97,9 @@ on_both_databases!(
         panel.get(HEAD, &path).await.problem(404, "not_found");
 
         let create = async || {
-            let call = panel.app.put(&format!("{DERBY}{path}")).header("if-none-match", "*");
-            let call = call.token(&panel.app.token("derby", CLERK));
-            call.json(&json!({ "content": "dGVzdA==" })).send().await
+            let body = json!({ "content": "dGVzdA==" });
+            let request = panel.clerk().put(&path, body);
+            request.header("if-none-match", "*").await
         };
         let first = create().await.expect(200);
         create().await.expect(412);
@@ -119,9 +119,8 @@ on_both_databases!(
         assert_eq!(panel.bytes(&format!("{path}?version=1"), ANY).await, b"test");
         panel.get(HEAD, &format!("{path}?version=3")).await.problem(404, "not_found");
 
-        let stale = panel.app.put(&format!("{DERBY}{path}")).if_match(first.etag());
-        let stale = stale.token(&panel.app.token("derby", CLERK));
-        stale.json(&json!({ "content": "dGV4dA==" })).send().await.expect(412);
+        let body = json!({ "content": "dGV4dA==" });
+        panel.clerk().put(&path, body).if_match(first.etag()).await.expect(412);
 
         let read = panel.get(Role::PanelChair, &path).await.expect(200);
         for (name, value) in [
@@ -156,10 +155,12 @@ on_both_databases!(
                 refused.problem(413, "payload_too_large").to_string().contains("3000000 bytes")
             );
         }
-        let refused = panel.put(&path, json!({ "content": "not base64" })).await;
+        let refused = panel.clerk().put(&path, json!({ "content": "not base64" })).await;
         assert_eq!(refused.faults(), fault("/content", "not_base64"));
-        let refused =
-            panel.put(&path, json!({ "content": "dGV4dA==", "mediaType": "image/png" })).await;
+        let refused = panel
+            .clerk()
+            .put(&path, json!({ "content": "dGV4dA==", "mediaType": "image/png" }))
+            .await;
         assert_eq!(refused.faults(), fault("/content", "wrong_file_type"));
         let refused = panel.upload_form(&paper, form("plan.txt", ANY, b"")).await;
         assert_eq!(refused.faults(), fault("/file", "empty_file"));
@@ -212,7 +213,7 @@ on_both_databases!(
         let link = "https://documents.example.org/7?v=1";
         panel.post(CLERK, &path, paper(link)).await.expect(201);
         let agenda = format!("/sittings/{}/agenda", sittings[0]);
-        let listed = panel.get(HEAD, &agenda).await.expect(200).json();
+        let listed = panel.get(HEAD, &agenda).ok().await;
         let listed = &listed["entries"][0]["paperDetails"][0];
         assert_eq!((&listed["link"], &listed["reference"]), (&json!(link), &json!("doc-7")));
         let page = panel.get(HEAD, &format!("{agenda}/page")).await.expect(200).text;

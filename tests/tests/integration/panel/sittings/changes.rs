@@ -3,13 +3,14 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{PANELS, case, id, named, patch, reinstate, slot};
-use crate::journeys::panel::{Day, run_jobs};
+use super::{PANELS, case, edit, named, reinstate, slot};
+use crate::journeys::panel::run_jobs;
 use crate::on_both_databases;
+use crate::support::{Callers, Day, id};
 
 async fn booked(day: &Day, booking: &Value) -> Value {
     let path = format!("/bookings/{}", id(&booking["booking"]));
-    day.get(Role::PanelAdministrator, &path).await.expect(200).json()
+    day.get(Role::PanelAdministrator, &path).ok().await
 }
 
 on_both_databases!(
@@ -23,7 +24,7 @@ on_both_databases!(
             let moves = panel.book(&day, "CH-2", &sitting).await.expect(201).json();
             reinstate(&day, &sitting, "It was never cancelled.").await.problem(409, "conflict");
             let cancel = json!({ "status": "cancelled", "reason": "The building is closed." });
-            patch(&day, &sitting, &cancel).await.expect(200);
+            edit(&day, &sitting, &cancel).await.expect(200);
             let path = format!("/bookings/{}", id(&moves["booking"]));
             let to = json!({ "sittingId": later, "reason": "The sitting was cancelled." });
             day.change(Role::PanelAdministrator, &path, &format!("{path}/relocation"), &to)
@@ -46,7 +47,7 @@ on_both_databases!(
 
             // Both reasons are in the history.
             let path = format!("/sittings/{sitting}/history");
-            let changes = day.get(Role::PanelAdministrator, &path).await.expect(200).json();
+            let changes = day.get(Role::PanelAdministrator, &path).ok().await;
             for why in ["The building is closed.", "The building is open again."] {
                 assert!(
                     changes["items"]
@@ -63,13 +64,13 @@ on_both_databases!(
     async fn a_sitting_is_not_reinstated_onto_another_one(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-01T09:30:00Z").await;
         let sitting = PANELS[1].sitting(&day, "2026-03-25", json!({})).await;
-        patch(&day, &sitting, &json!({ "status": "cancelled" })).await.expect(200);
+        edit(&day, &sitting, &json!({ "status": "cancelled" })).await.expect(200);
         let other = PANELS[1].sitting(&day, "2026-03-25", json!({})).await;
         reinstate(&day, &sitting, "Both.").await.problem(409, "conflict");
-        patch(&day, &other, &json!({ "heldOn": "2026-03-26" })).await.expect(200);
+        edit(&day, &other, &json!({ "heldOn": "2026-03-26" })).await.expect(200);
         reinstate(&day, &sitting, "Both.").await.expect(200);
         named(
-            &patch(&day, &other, &json!({ "heldOn": "2026-03-25" })).await,
+            &edit(&day, &other, &json!({ "heldOn": "2026-03-25" })).await,
             409,
             "/heldOn",
             "day_taken",
@@ -98,7 +99,7 @@ on_both_databases!(
                 assert_eq!(slot(&made).0, start);
             }
             named(
-                &patch(&day, &first, &json!({ "endTime": "15:00" })).await,
+                &edit(&day, &first, &json!({ "endTime": "15:00" })).await,
                 409,
                 "/startTime",
                 "day_taken",
@@ -117,7 +118,7 @@ on_both_databases!(
             }
             let before = booked(&day, &made[0]).await;
             let moved =
-                patch(&day, &sitting, &json!({ "heldOn": "2026-04-21", "startTime": "13:30" }))
+                edit(&day, &sitting, &json!({ "heldOn": "2026-04-21", "startTime": "13:30" }))
                     .await;
             assert_eq!(moved.expect(200).json()["movedFrom"], "2026-04-14");
             let starts = ["13:30", "14:00", "14:30"];
@@ -127,7 +128,7 @@ on_both_databases!(
             let after = booked(&day, &made[0]).await;
             assert_eq!(after["heldOn"], "2026-04-21");
             assert!(before["dates"] != after["dates"] || before["dates"] == json!([]), "{after}");
-            patch(&day, &sitting, &json!({ "startTime": "13:00" })).await.expect(200);
+            edit(&day, &sitting, &json!({ "startTime": "13:00" })).await.expect(200);
             assert_eq!(slot(&booked(&day, &made[2]).await).0, "14:00");
         }
     }
@@ -141,24 +142,22 @@ on_both_databases!(
             "reason": "The carer was taken to hospital.", "outcome": "ratified", "timescale": "2026-02-28",
             "rationale": "The child needs a bed tonight.", "facts": { "deputyDirectorAbsent": true }
         });
-        let urgent =
-            day.post(Role::PanelChair, "/urgent-decisions", &body).await.expect(201).json();
+        let urgent = day.post(Role::PanelChair, "/urgent-decisions", &body).created().await;
         let due = async || {
             let path = "/actions?code=ratify_urgent_decision";
-            let action = day.get(Role::PanelAdministrator, path).await.expect(200).json()["items"]
-                [0]["dueOn"]
-                .clone();
+            let action =
+                day.get(Role::PanelAdministrator, path).ok().await["items"][0]["dueOn"].clone();
             let path = format!("/decisions/{}", id(&urgent));
-            let decision = day.get(Role::PanelAdministrator, &path).await.expect(200).json();
+            let decision = day.get(Role::PanelAdministrator, &path).ok().await;
             assert_eq!(decision["ratification"]["dueOn"], action, "{decision}");
             action
         };
         assert_eq!(due().await, "2026-03-05");
-        patch(&day, &first, &json!({ "heldOn": "2026-03-06" })).await.expect(200);
+        edit(&day, &first, &json!({ "heldOn": "2026-03-06" })).await.expect(200);
         assert_eq!(due().await, "2026-03-06");
-        patch(&day, &first, &json!({ "heldOn": "2026-03-26" })).await.expect(200);
+        edit(&day, &first, &json!({ "heldOn": "2026-03-26" })).await.expect(200);
         assert_eq!(due().await, "2026-03-19");
-        patch(&day, &second, &json!({ "status": "cancelled" })).await.expect(200);
+        edit(&day, &second, &json!({ "status": "cancelled" })).await.expect(200);
         assert_eq!(due().await, "2026-03-26");
         reinstate(&day, &second, "The room is free again.").await.expect(200);
         assert_eq!(due().await, "2026-03-19");
@@ -184,7 +183,7 @@ on_both_databases!(
                 "{}",
                 panel.council
             );
-            patch(&day, &next, &json!({ "heldOn": "2026-05-28" })).await.expect(200);
+            edit(&day, &next, &json!({ "heldOn": "2026-05-28" })).await.expect(200);
             assert_eq!(target().await, json!({ "on": "2026-05-28", "sittingId": next }));
         }
     }
@@ -208,7 +207,7 @@ on_both_databases!(
                 && before.iter().all(|(on, status)| on == "2026-03-11" && status != "cancelled"),
             "{before:?}"
         );
-        patch(&day, &sitting, &json!({ "heldOn": "2026-04-29" })).await.expect(200);
+        edit(&day, &sitting, &json!({ "heldOn": "2026-04-29" })).await.expect(200);
         let after = reminders().await;
         assert!(after.iter().all(|(_, status)| status == "cancelled"), "{after:?}");
     }

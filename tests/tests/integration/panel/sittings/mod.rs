@@ -9,9 +9,8 @@ mod waiting;
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{booking, case, id};
-use crate::journeys::panel::Day;
-use crate::support::Answered;
+use super::{booking, case};
+use crate::support::{Answered, Callers, Day};
 
 /// What a council's panel hears, and when it sits.
 struct Panel {
@@ -66,28 +65,19 @@ impl Panel {
     /// Creates a case and books it.
     async fn book(&self, day: &Day, reference: &str, sitting: &str) -> Answered {
         let case = case(day, reference).await;
-        let body = booking(&case, sitting, self.request_type);
-        day.post(Role::PanelAdministrator, "/bookings", &body).await
+        day.by(Role::PanelAdministrator).booking(&case, sitting, self.request_type).request().await
     }
 
     /// Creates a sitting with these settings and returns its id.
     async fn sitting(&self, day: &Day, held_on: &str, settings: Value) -> String {
-        let mut body = json!({ "panel": self.panel, "heldOn": held_on });
-        let (Value::Object(body), Value::Object(settings)) = (&mut body, settings) else {
-            panic!("settings are an object")
-        };
-        body.extend(settings);
-        let made = day.post(Role::PanelAdministrator, "/sittings", &json!(body)).await;
-        id(&made.expect(201).json()["made"][0])
+        let sitting = day.by(Role::PanelAdministrator).sitting(held_on);
+        sitting.set("panel", self.panel).with(settings).id().await
     }
 }
 
 /// Changes a sitting at its current version.
-async fn patch(day: &Day, sitting: &str, body: &Value) -> Answered {
-    let path = format!("/sittings/{sitting}");
-    let read = day.get(Role::PanelAdministrator, &path).await.expect(200);
-    let patch = day.app.patch(&day.path(&path)).token(&day.token(Role::PanelAdministrator));
-    patch.if_match(read.etag()).merge_patch(body).send().await
+async fn edit(day: &Day, sitting: &str, body: &Value) -> Answered {
+    day.by(Role::PanelAdministrator).edit(&format!("/sittings/{sitting}"), body).await
 }
 
 /// Reinstates a cancelled sitting at its current version.

@@ -3,9 +3,9 @@
 use permanence_api::auth::Role;
 use serde_json::json;
 
-use super::{PANELS, Panel, booking, case, id, named, patch, slot};
-use crate::journeys::panel::Day;
+use super::{PANELS, Panel, booking, case, edit, named, slot};
 use crate::on_both_databases;
+use crate::support::{Callers, Day, id};
 
 on_both_databases!(
     async fn every_slot_ends_by_the_end_of_the_sitting(database: &TestDatabase) {
@@ -57,12 +57,12 @@ on_both_databases!(
 
             // The sitting cannot end before its last slot.
             named(
-                &patch(&day, &sitting, &json!({ "endTime": "15:30" })).await,
+                &edit(&day, &sitting, &json!({ "endTime": "15:30" })).await,
                 422,
                 "/endTime",
                 "slots_outside",
             );
-            patch(&day, &sitting, &json!({ "endTime": "17:00" })).await.expect(200);
+            edit(&day, &sitting, &json!({ "endTime": "17:00" })).await.expect(200);
             let made = day
                 .change(
                     Role::PanelAdministrator,
@@ -91,7 +91,7 @@ on_both_databases!(
                 .await
                 .expect(200);
             panel.book(&day, "CH-3", &sitting).await.expect(201);
-            patch(&day, &sitting, &json!({ "capacity": null })).await.expect(200);
+            edit(&day, &sitting, &json!({ "capacity": null })).await.expect(200);
             panel.book(&day, "CH-4", &sitting).await.expect(201);
         }
     }
@@ -162,8 +162,7 @@ on_both_databases!(
         for panel in &PANELS {
             let day = Day::at(database, panel.council, "2026-03-01T09:30:00Z").await;
             let path = format!("/next-free-sitting?requestType={}", panel.request_type);
-            let free =
-                async |path: &str| day.get(Role::SocialWorker, path).await.expect(200).json();
+            let free = async |path: &str| day.get(Role::SocialWorker, path).ok().await;
             assert_eq!(free(&path).await["sitting"], json!(null));
             let hours = json!({ "startTime": "13:00", "endTime": "15:00", "slotMinutes": 60 });
             let first = panel.sitting(&day, "2026-04-14", hours).await;

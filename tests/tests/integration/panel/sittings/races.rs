@@ -4,8 +4,8 @@ use permanence_api::auth::Role;
 use serde_json::json;
 
 use super::{PANELS, booking, case, named, slot};
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
+use crate::support::{Callers, Day};
 
 on_both_databases!(
     async fn simultaneous_bookings_share_the_free_slots(database: &TestDatabase) {
@@ -18,8 +18,9 @@ on_both_databases!(
                 let case = case(&day, &format!("CH-{number}")).await;
                 bodies.push(booking(&case, &sitting, panel.request_type));
             }
-            let sent =
-                bodies.iter().map(|body| day.post(Role::PanelAdministrator, "/bookings", body));
+            let sent = bodies
+                .iter()
+                .map(|body| day.post(Role::PanelAdministrator, "/bookings", body).send());
             let answers = futures_util::future::join_all(sent).await;
             let mut slots = Vec::new();
             for answer in &answers {
@@ -42,8 +43,9 @@ on_both_databases!(
                 let case = case(&day, &format!("CH-{number}")).await;
                 bodies.push(booking(&case, &sitting, panel.request_type));
             }
-            let sent =
-                bodies.iter().map(|body| day.post(Role::PanelAdministrator, "/bookings", body));
+            let sent = bodies
+                .iter()
+                .map(|body| day.post(Role::PanelAdministrator, "/bookings", body).send());
             let answers = futures_util::future::join_all(sent).await;
             let mut statuses: Vec<u16> = answers.iter().map(|answer| answer.status).collect();
             statuses.sort_unstable();

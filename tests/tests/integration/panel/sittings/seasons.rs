@@ -3,9 +3,9 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{PANELS, Panel, id, patch};
-use crate::journeys::panel::Day;
+use super::{PANELS, Panel, edit};
 use crate::on_both_databases;
+use crate::support::{Callers, Day, id};
 
 fn season(panel: &Panel, to: &str) -> Value {
     let mut body = json!({
@@ -23,8 +23,7 @@ on_both_databases!(
         for panel in PANELS.iter().filter(|panel| !panel.days.is_empty()) {
             let day = Day::at(database, panel.council, "2026-03-01T09:30:00Z").await;
             let body = season(panel, panel.days[2]);
-            let first =
-                day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+            let first = day.post(Role::PanelAdministrator, "/sittings", &body).created().await;
             let made = first["made"].as_array().expect("sittings");
             let held: Vec<&Value> = made.iter().map(|sitting| &sitting["heldOn"]).collect();
             assert_eq!(held, panel.days, "{}", panel.council);
@@ -36,12 +35,11 @@ on_both_databases!(
                 assert_eq!(sitting["reason"], "The spring season.");
             }
             // Moved twice, so that its first day is neither its date nor the one before.
-            patch(&day, &id(&made[1]), &json!({ "heldOn": "2026-09-02" })).await.expect(200);
-            patch(&day, &id(&made[1]), &json!({ "heldOn": "2026-09-03" })).await.expect(200);
-            patch(&day, &id(&made[2]), &json!({ "status": "cancelled" })).await.expect(200);
+            edit(&day, &id(&made[1]), &json!({ "heldOn": "2026-09-02" })).await.expect(200);
+            edit(&day, &id(&made[1]), &json!({ "heldOn": "2026-09-03" })).await.expect(200);
+            edit(&day, &id(&made[2]), &json!({ "status": "cancelled" })).await.expect(200);
 
-            let again =
-                day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+            let again = day.post(Role::PanelAdministrator, "/sittings", &body).created().await;
             assert_eq!(again["made"], json!([]), "{}: {again}", panel.council);
             assert_eq!(again["existing"], json!(panel.days));
             let known = again["known"].as_array().expect("known days");
@@ -56,8 +54,7 @@ on_both_databases!(
             let one = json!({ "panel": panel.panel, "heldOn": panel.days[2] });
             day.post(Role::PanelAdministrator, "/sittings", &one).await.expect(201);
             let longer = season(panel, "2026-06-30");
-            let more =
-                day.post(Role::PanelAdministrator, "/sittings", &longer).await.expect(201).json();
+            let more = day.post(Role::PanelAdministrator, "/sittings", &longer).created().await;
             let new = more["made"].as_array().expect("sittings");
             assert!(
                 !new.is_empty()
@@ -72,13 +69,12 @@ on_both_databases!(
         let panel = &PANELS[0];
         let day = Day::at(database, panel.council, "2026-03-01T09:30:00Z").await;
         let body = season(panel, "2026-06-30");
-        let sent = (0..4).map(|_| day.post(Role::PanelAdministrator, "/sittings", &body));
+        let sent = (0..4).map(|_| day.post(Role::PanelAdministrator, "/sittings", &body).send());
         let answers = futures_util::future::join_all(sent).await;
         let made = |answer: &Value| answer["made"].as_array().map_or(0, Vec::len);
         let counts: Vec<usize> =
             answers.into_iter().map(|answer| made(&answer.expect(201).json())).collect();
-        let listed =
-            day.get(Role::PanelAdministrator, "/sittings?limit=200").await.expect(200).json();
+        let listed = day.get(Role::PanelAdministrator, "/sittings?limit=200").ok().await;
         let listed = listed["items"].as_array().map_or(0, Vec::len);
         assert_eq!(counts.iter().sum::<usize>(), listed, "{counts:?}");
         assert_eq!(counts.iter().filter(|count| **count > 0).count(), 1, "{counts:?}");
@@ -88,7 +84,7 @@ on_both_databases!(
         let day = Day::at(database, panel.council, "2026-03-01T09:30:00Z").await;
         let sitting = panel.sitting(&day, panel.days[0], json!({})).await;
         for moved in ["2026-04-01", "2026-04-02"] {
-            patch(&day, &sitting, &json!({ "heldOn": moved })).await.expect(200);
+            edit(&day, &sitting, &json!({ "heldOn": moved })).await.expect(200);
         }
         let days = "SELECT CAST(held_on AS TEXT) AS line FROM sitting_days ORDER BY held_on";
         let wanted = [panel.days[0], "2026-04-01", "2026-04-02"];

@@ -3,17 +3,15 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{PANELS, Panel, booking, case, id, patch, slot};
-use crate::journeys::panel::Day;
+use super::{PANELS, Panel, booking, case, edit, slot};
 use crate::on_both_databases;
+use crate::support::{Callers, Day, id};
 
 /// Books a case, or puts it on the waiting list.
 async fn wait(panel: &Panel, day: &Day, reference: &str, sitting: &str) -> Value {
     let case = case(day, reference).await;
-    let mut body = booking(&case, sitting, panel.request_type);
-    body["waitIfFull"] = true.into();
-    let made = day.post(Role::PanelAdministrator, "/bookings", &body).await;
-    made.expect(201).json()
+    let booking = day.by(Role::PanelAdministrator).booking(&case, sitting, panel.request_type);
+    booking.set("waitIfFull", true).request().created().await
 }
 
 fn status(view: &Value) -> (&str, &str) {
@@ -23,7 +21,7 @@ fn status(view: &Value) -> (&str, &str) {
 
 async fn again(day: &Day, booking: &Value) -> Value {
     let path = format!("/bookings/{}", id(&booking["booking"]));
-    day.get(Role::PanelAdministrator, &path).await.expect(200).json()
+    day.get(Role::PanelAdministrator, &path).ok().await
 }
 
 async fn withdraw(day: &Day, booking: &Value) {
@@ -73,13 +71,13 @@ on_both_databases!(
                 panel.council
             );
             assert_eq!(status(&again(&day, &waiting[2]).await), WAITS);
-            patch(&day, &sitting, &json!({ "capacity": 2 })).await.expect(200);
+            edit(&day, &sitting, &json!({ "capacity": 2 })).await.expect(200);
             assert_eq!(slot(&again(&day, &waiting[2]).await).0, "13:30");
             assert_eq!(status(&again(&day, &waiting[3]).await), WAITS);
             // Half an hour more does not help while the capacity is the limit.
-            patch(&day, &sitting, &json!({ "endTime": "14:30" })).await.expect(200);
+            edit(&day, &sitting, &json!({ "endTime": "14:30" })).await.expect(200);
             assert_eq!(status(&again(&day, &waiting[3]).await), WAITS);
-            patch(&day, &sitting, &json!({ "capacity": null })).await.expect(200);
+            edit(&day, &sitting, &json!({ "capacity": null })).await.expect(200);
             assert_eq!(slot(&again(&day, &waiting[3]).await).0, "14:00");
         }
     }

@@ -6,9 +6,10 @@ mod desk;
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use self::desk::{ask, attend, id, say, sitting_of, waiting};
+use self::desk::{ask, attend, say, sitting_of, waiting};
 use crate::databases::TestDatabase;
-use crate::journeys::panel::{Day, codes, day, follow_ups, refused, run_jobs};
+use crate::journeys::panel::{codes, day, follow_ups, refused, run_jobs};
+use crate::support::{Callers, Day, id};
 
 const COUNCIL: &str = "dudley";
 
@@ -72,11 +73,10 @@ async fn no_monday_fits(database: &TestDatabase, case: &str) -> (String, String)
         .post(
             Role::PanelAdministrator,
             "/sittings",
-            &json!({ "from": "2025-05-19", "to": "2025-06-09" }),
+            json!({ "from": "2025-05-19", "to": "2025-06-09" }),
         )
-        .await
-        .expect(201)
-        .json();
+        .created()
+        .await;
     let days: Vec<&str> = made["made"]
         .as_array()
         .expect("sittings")
@@ -85,7 +85,7 @@ async fn no_monday_fits(database: &TestDatabase, case: &str) -> (String, String)
         .collect();
     assert_eq!(days, ["2025-05-19", "2025-06-02", "2025-06-09"]);
     let extra = json!({ "heldOn": "2025-05-27", "reason": "No Monday fits within the two weeks." });
-    let extra = first.post(Role::PanelAdministrator, "/sittings", &extra).await.expect(201).json();
+    let extra = first.post(Role::PanelAdministrator, "/sittings", &extra).created().await;
     assert_eq!(extra["made"][0]["offPattern"], true);
     assert_eq!(codes(&extra["made"][0]["findings"]), ["off_pattern_panel_date"]);
 
@@ -96,7 +96,7 @@ async fn no_monday_fits(database: &TestDatabase, case: &str) -> (String, String)
     let wrong = first.post(Role::SocialWorker, "/bookings", &body).await;
     refused(&wrong, "request_type_not_panel_business", "DUD-SLOT-01");
     body["requestType"] = "early_permanence_consideration".into();
-    let view = first.post(Role::SocialWorker, "/bookings", &body).await.expect(201).json();
+    let view = first.post(Role::SocialWorker, "/bookings", &body).created().await;
     // The Wednesday of the week before.
     assert_eq!(day(&view, "paperworkDueAt")["at"], "2025-05-21T17:00:00+01:00");
     assert_eq!(day(&view, "panelDueOn")["on"], "2025-05-29");
@@ -109,18 +109,14 @@ async fn no_monday_fits(database: &TestDatabase, case: &str) -> (String, String)
 async fn late_papers(database: &TestDatabase, booking: &str) {
     let late = at(database, "2025-05-22T08:00:00Z").await;
     let paper = json!({ "document": "placement_referral_form", "submittedBy": "social_worker" });
-    let view = late
-        .post(Role::SocialWorker, &format!("{booking}/papers"), &paper)
-        .await
-        .expect(201)
-        .json();
+    let view = late.post(Role::SocialWorker, &format!("{booking}/papers"), &paper).created().await;
     assert_eq!(view["papersComplete"], true, "{view}");
     assert!(codes(&view["findings"]).contains(&"paperwork_late"), "{view}");
     drop(late);
     let said = run_jobs(database, COUNCIL, "2025-05-22T09:00:00Z", "2025-05-22").await;
     assert!(said.contains("0 removed from the list"), "{said}");
     let shown = at(database, "2025-05-22T10:00:00Z").await;
-    let view = shown.get(Role::SocialWorker, booking).await.expect(200).json();
+    let view = shown.get(Role::SocialWorker, booking).ok().await;
     assert_eq!(view["booking"]["status"], "listed");
 }
 
@@ -139,7 +135,7 @@ async fn put_off(database: &TestDatabase, case: &str, booking: &str, second: &st
     assert_eq!(quorum["state"], "no_quorum_rule");
     assert_eq!(quorum["results"]["represented"], 2);
     assert_eq!(quorum["results"]["missingRoles"].as_array().map(Vec::len), Some(6));
-    let view = panel.get(Role::PanelChair, booking).await.expect(200).json();
+    let view = panel.get(Role::PanelChair, booking).ok().await;
     assert!(codes(&view["findings"]).contains(&"required_attendee_missing"), "{view}");
     let put_off = format!("{booking}/deferral");
     let reason = json!({ "reason": "The team manager has to be heard." });

@@ -6,7 +6,8 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::journeys::panel::{Day, codes, operations, refused, run_jobs};
+use crate::journeys::panel::{codes, operations, refused, run_jobs};
+use crate::support::{Callers, Day, id};
 
 const COUNCIL: &str = "east-riding";
 
@@ -32,13 +33,13 @@ async fn into_care(database: &TestDatabase) -> (String, String) {
         "reference": "ERY-0001", "givenName": "Wren", "familyName": "Invented", "dateOfBirth": "2019-05-04",
         "socialWorker": "test-social_worker", "team": "north"
     });
-    let case = id(&day.post(Role::SocialWorker, "/cases", &body).await.expect(201).json());
+    let case = id(&day.post(Role::SocialWorker, "/cases", &body).created().await);
     let episode = json!({
         "kind": "episode", "startedOn": "2025-01-31",
         "details": { "start": "S", "legalStatus": "C1", "placement": "U4", "provider": "PR1", "need": "N1" }
     });
     let path = format!("/cases/{case}/care-events");
-    let episode = day.post(Role::SocialWorker, &path, &episode).await.expect(201).json();
+    let episode = day.post(Role::SocialWorker, &path, &episode).created().await;
     (case, id(&episode))
 }
 
@@ -82,14 +83,14 @@ async fn second_review(database: &TestDatabase, case: &str) {
         say(&day, case, fact, value).await;
     }
     let path = format!("/cases/{case}/checkpoints");
-    let dates = day.get(Role::HeadOfService, &path).await.expect(200).json();
+    let dates = day.get(Role::HeadOfService, &path).ok().await;
     assert_eq!(codes(&own(dates["findings"].clone())), ["cao_sgo_consideration_missing"]);
     assert_eq!(
         dates["results"]["byClause"]["ERY-DEADLINE-01"],
         json!({ "dueDate": "2025-05-31", "status": "completed_on_time", "nonWorkingDay": true, "dueOn": "2025-05-31" })
     );
     say(&day, case, "caoSgoSupportConsidered", json!(true)).await;
-    let dates = day.get(Role::HeadOfService, &path).await.expect(200).json();
+    let dates = day.get(Role::HeadOfService, &path).ok().await;
     assert_eq!(codes(&own(dates["findings"].clone())), [""; 0]);
 
     // The record of the review lacks two of its six entries.
@@ -98,7 +99,7 @@ async fn second_review(database: &TestDatabase, case: &str) {
         "optionsConsidered": ["return_home", "permanent_fostering"], "weightGivenToViews": "Much."
     }});
     let path = "/clauses/ERY-RECORD-02/evaluations";
-    let answer = day.post(Role::SocialWorker, path, &record).await.expect(200).json();
+    let answer = day.post(Role::SocialWorker, path, &record).ok().await;
     assert_eq!(answer["results"]["missingFields"], json!(["reasons_for_option", "disagreements"]));
 
     let found = waiting(&day, case).await;
@@ -112,7 +113,7 @@ async fn booked_and_put_off(database: &TestDatabase, case: &str) -> String {
     let mut sittings = Vec::new();
     for held_on in ["2025-06-10", "2025-07-08"] {
         let body = json!({ "heldOn": held_on, "startTime": "12:45", "location": "Room 2" });
-        let made = day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+        let made = day.post(Role::PanelAdministrator, "/sittings", &body).created().await;
         assert_eq!(made["made"][0]["offPattern"], false, "{made}");
         sittings.push(id(&made["made"][0]));
     }
@@ -122,15 +123,14 @@ async fn booked_and_put_off(database: &TestDatabase, case: &str) -> String {
     let wrong = day.post(Role::SocialWorker, "/bookings", &body).await;
     refused(&wrong, "request_type_not_panel_business", "ERY-ROLE-04");
     body["requestType"] = "special_guardianship_application".into();
-    let view = day.post(Role::SocialWorker, "/bookings", &body).await.expect(201).json();
+    let view = day.post(Role::SocialWorker, "/bookings", &body).created().await;
     assert_eq!(view["booking"]["status"], "listed");
     let path = format!("/bookings/{}", id(&view["booking"]));
     drop(day);
 
     let eve = at(database, "2025-06-09T15:00:00Z").await;
     let paper = json!({ "document": "sgo_assessment", "submittedBy": "social_worker" });
-    let view =
-        eve.post(Role::SocialWorker, &format!("{path}/papers"), &paper).await.expect(201).json();
+    let view = eve.post(Role::SocialWorker, &format!("{path}/papers"), &paper).created().await;
     assert!(!codes(&view["findings"]).contains(&"paperwork_late"), "{view}");
     let said = run_jobs(database, COUNCIL, "2025-06-09T16:00:00Z", "2025-06-09").await;
     assert!(said.contains("0 removed from the list"), "{said}");
@@ -166,7 +166,7 @@ async fn setback(database: &TestDatabase, case: &str) {
 /// The panel recommends. It cannot approve, and its chair cannot decide; the Head of Children's Social Care can.
 async fn recommended_and_decided(database: &TestDatabase, case: &str, path: &str) {
     let day = at(database, "2025-07-08T14:00:00Z").await;
-    let booking = day.get(Role::PanelChair, path).await.expect(200).json();
+    let booking = day.get(Role::PanelChair, path).ok().await;
     let sitting = booking["booking"]["sittingId"].as_str().expect("a sitting").to_owned();
     let led = attend(&day, &sitting, "team_manager").await;
     assert_eq!(led["quorum"][0]["state"], "no_quorum_rule");
@@ -218,11 +218,9 @@ async fn forgotten_review(database: &TestDatabase, case: &str) {
 async fn permanence(database: &TestDatabase, case: &str, episode: &str) {
     let day = at(database, "2026-02-02T12:00:00Z").await;
     let path = format!("/cases/{case}/care-events/{episode}");
-    let etag = day.get(Role::HeadOfService, &path).await.expect(200).etag().to_owned();
+    let etag = day.by(Role::HeadOfService).version(&path).await;
     let end = json!({ "endedOn": "2026-02-02", "details": { "end": "E46" } });
-    let changed =
-        day.app.patch(&day.path(&path)).token(&day.token(Role::SocialWorker)).if_match(&etag);
-    changed.merge_patch(&end).send().await.expect(200);
+    day.patch(Role::SocialWorker, &path, &end).if_match(&etag).await.expect(200);
     drop(day);
 
     let day = at(database, "2026-08-03T09:00:00Z").await;
@@ -244,16 +242,14 @@ async fn permanence(database: &TestDatabase, case: &str, episode: &str) {
 
 /// Says a fact of the child.
 async fn say(day: &Day, case: &str, fact: &str, value: Value) {
-    let path = day.path(&format!("/cases/{case}/facts/{fact}"));
-    let asked = day.app.put(&path).token(&day.token(Role::SocialWorker));
-    let answer = asked.json(&json!({ "value": value })).send().await;
+    let answer = day.by(Role::SocialWorker).fact(case, fact, value).await;
     assert!([200, 201].contains(&answer.status), "{fact}: {}", answer.text);
 }
 
 /// The findings of this policy on the child as of today, without those of the law for all councils.
 async fn waiting(day: &Day, case: &str) -> Value {
     let path = format!("/exceptions?caseId={case}");
-    let page = day.get(Role::HeadOfService, &path).await.expect(200).json();
+    let page = day.get(Role::HeadOfService, &path).ok().await;
     let items = page["items"].as_array().expect("items");
     let findings = items.iter().map(|item| item["finding"].clone());
     own(findings.collect())
@@ -271,26 +267,13 @@ fn own(findings: Value) -> Value {
 
 /// Two members of the central list come, and a role takes the chair.
 async fn attend(day: &Day, sitting: &str, chair: &str) -> Value {
-    let place = format!("/sittings/{sitting}");
-    let etag = day.get(Role::PanelAdministrator, &place).await.expect(200).etag().to_owned();
     let present: Vec<Value> = ["medical_adviser", "adoption_experience_member", chair]
         .iter()
         .map(|role| json!({ "role": role, "capacity": "member" }))
         .collect();
-    let put = day
-        .app
-        .put(&day.path(&format!("{place}/attendance")))
-        .token(&day.token(Role::PanelAdministrator));
-    put.if_match(&etag)
-        .json(&json!({ "chair": chair, "present": present }))
-        .send()
+    day.by(Role::PanelAdministrator)
+        .attend(sitting, &json!({ "chair": chair, "present": present }))
         .await
-        .expect(200)
-        .json()
-}
-
-fn id(view: &Value) -> String {
-    view["id"].as_str().expect("an id").to_owned()
 }
 
 #[tokio::test]

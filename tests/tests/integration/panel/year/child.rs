@@ -7,8 +7,8 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::Sitting;
-use crate::journeys::panel::{Day, follow_ups, refused};
-use crate::support::Answered;
+use crate::journeys::panel::{follow_ups, refused};
+use crate::support::{Answered, Callers, Day, id};
 
 /// What happens to a child's case.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -75,11 +75,6 @@ pub struct Child {
     visits: usize,
 }
 
-/// The id in a response.
-pub fn id(view: &Value) -> String {
-    view["id"].as_str().expect("an id").to_owned()
-}
-
 fn decision(outcome: &str) -> Value {
     json!({ "outcome": outcome, "rationale": "It is right for the child.", "consensus": "reached"
     })
@@ -90,7 +85,7 @@ impl Child {
     pub async fn create(day: &Day, number: usize) -> Self {
         let body = json!({ "reference": format!("CH-{number}"), "givenName": "Wren", "familyName": format!("Finch-{number}"),
             "dateOfBirth": "2017-05-04", "socialWorker": "test-social_worker" });
-        let made = day.post(Role::HeadOfService, "/cases", &body).await.expect(201).json();
+        let made = day.post(Role::HeadOfService, "/cases", &body).created().await;
         let story = if number < 45 { STORIES[number % 10] } else { Story::Approved };
         let mut child = Self {
             number,
@@ -131,13 +126,9 @@ impl Child {
 
     /// Books the case on a sitting.
     pub async fn book(&mut self, day: &Day, sitting: &str, more: Value) {
-        let mut body = json!({ "caseId": self.case, "sittingId": sitting, "requestType": "permanent_fostering_match",
-            "requestedBy": "social_worker" });
-        for (name, value) in more.as_object().expect("members") {
-            body[name] = value.clone();
-        }
-        let made = day.post(Role::PanelAdministrator, "/bookings", &body).await.expect(201).json();
-        (self.booking, self.sitting) = (Some(id(&made["booking"])), Some(sitting.to_owned()));
+        let clerk = day.by(Role::PanelAdministrator);
+        let booking = clerk.booking(&self.case, sitting, "permanent_fostering_match").with(more);
+        (self.booking, self.sitting) = (Some(booking.id().await), Some(sitting.to_owned()));
         self.did("createBooking");
         self.is_now("listed");
     }
@@ -172,8 +163,7 @@ impl Child {
     pub async fn decide_outside_panel(&mut self, day: &Day) {
         let body = json!({ "caseId": self.case, "requestType": "special_guardianship_support", "decidedBy": "head_of_service",
             "outcome": "agreed", "rationale": "The carers cannot wait.", "reason": "The court decides on Friday." });
-        let made =
-            day.post(Role::HeadOfService, "/urgent-decisions", &body).await.expect(201).json();
+        let made = day.post(Role::HeadOfService, "/urgent-decisions", &body).created().await;
         let on = made["decidedOn"].as_str().expect("a day").parse().expect("a day");
         self.decisions.push(Decided { on, outcome: "agreed", is_urgent: true });
         self.did("recordUrgentDecision");
@@ -219,9 +209,9 @@ impl Child {
         outcome: &'static str,
     ) {
         let path = format!("/decisions?caseId={}", self.case);
-        let page = day.get(Role::PanelChair, &path).await.expect(200).json();
+        let page = day.get(Role::PanelChair, &path).ok().await;
         let path = format!("/decisions/{}", id(&page["items"][0]));
-        let made = day.get(Role::PanelChair, &path).await.expect(200).json();
+        let made = day.get(Role::PanelChair, &path).ok().await;
         self.note_decision(&made, on, outcome);
     }
 
@@ -232,9 +222,9 @@ impl Child {
             return;
         }
         let Some((action, etag)) = self.action.take() else { return };
-        let post = day.app.post(&day.path(&format!("/actions/{action}/completion")));
-        let post = post.token(&day.token(Role::PanelAdministrator)).if_match(&etag);
-        post.json(&json!({ "note": "Told at home." })).send().await.expect(200);
+        let path = format!("/actions/{action}/completion");
+        let body = json!({ "note": "Told at home." });
+        day.post(Role::PanelAdministrator, &path, body).if_match(&etag).await.expect(200);
         self.did("completeAction");
     }
 
@@ -249,7 +239,7 @@ impl Child {
             Story::LatePapers if is_first => {
                 self.submit(day).await;
                 let path = format!("/bookings/{}", self.booking.as_ref().expect("a booking"));
-                let view = day.get(Role::PanelChair, &path).await.expect(200).json();
+                let view = day.get(Role::PanelChair, &path).ok().await;
                 let is_late = |one: &Value| one["code"] == "paperwork_late";
                 assert!(
                     view["findings"].as_array().expect("findings").iter().any(is_late),

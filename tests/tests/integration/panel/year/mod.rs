@@ -12,9 +12,10 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use child::{Child, Story, id};
+use crate::support::{Callers, Day, id};
+use child::{Child, Story};
+use reqwest::Method;
 
 /// In these months only two members come.
 const WITHOUT_QUORUM: [u32; 2] = [4, 7];
@@ -42,7 +43,7 @@ fn month_of(number: usize) -> u32 {
 async fn season(database: &TestDatabase) -> Vec<Sitting> {
     let day = Day::at(database, "bradford", "2026-12-14T09:00:00Z").await;
     let body = json!({ "from": "2027-01-01", "to": "2027-12-31" });
-    let made = day.post(Role::PanelAdministrator, "/sittings", &body).await.expect(201).json();
+    let made = day.post(Role::PanelAdministrator, "/sittings", &body).created().await;
     assert_eq!(made["skipped"], json!(["2027-12-28"]), "a bank holiday");
     let mut by_month: BTreeMap<u32, Vec<(NaiveDate, String)>> = BTreeMap::new();
     for sitting in made["made"].as_array().expect("sittings") {
@@ -51,7 +52,7 @@ async fn season(database: &TestDatabase) -> Vec<Sitting> {
     }
     assert_eq!(by_month.values().map(Vec::len).sum::<usize>(), 51);
     let extra = json!({ "heldOn": "2027-12-29", "startTime": "13:00", "reason": "Tuesday is a bank holiday." });
-    let extra = day.post(Role::PanelAdministrator, "/sittings", &extra).await.expect(201).json();
+    let extra = day.post(Role::PanelAdministrator, "/sittings", &extra).created().await;
     assert_eq!(extra["made"][0]["offPattern"], true, "{extra}");
     let mut days: Vec<(NaiveDate, String)> =
         by_month.range(..12).map(|(_, tuesdays)| tuesdays[2].clone()).collect();
@@ -107,11 +108,13 @@ async fn sit(database: &TestDatabase, sitting: &Sitting, children: &mut [Child])
         .map(|role| json!({ "role": role, "capacity": "member" }))
         .collect();
     let path = format!("/sittings/{}", sitting.id);
-    let etag = day.get(Role::PanelAdministrator, &path).await.expect(200).etag().to_owned();
-    let put = day.app.put(&day.path(&format!("{path}/attendance")));
-    let put = put.token(&day.token(Role::PanelAdministrator)).if_match(&etag);
+    let etag = day.by(Role::PanelAdministrator).version(&path).await;
+    let put = day
+        .by(Role::PanelAdministrator)
+        .request(Method::PUT, &format!("{path}/attendance"))
+        .if_match(&etag);
     let list = json!({ "chair": "head_of_service", "present": there });
-    let view = put.json(&list).send().await.expect(200).json();
+    let view = put.json(&list).ok().await;
     assert_eq!(view["quorum"][0]["state"] == "quorate", is_quorate, "{view}");
 
     let mut sibling = None;

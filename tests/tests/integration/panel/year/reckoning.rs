@@ -5,21 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use permanence_api::auth::Role;
 use serde_json::Value;
 
-use super::child::{Child, Decided, id};
-use crate::journeys::panel::Day;
-
-/// All items of a list, from all pages.
-async fn all(day: &Day, role: Role, path: &str) -> Vec<Value> {
-    let (mut found, mut page) = (Vec::new(), path.to_owned());
-    loop {
-        let answer = day.get(role, &page).await.expect(200).json();
-        found.extend(answer["items"].as_array().expect("items").iter().cloned());
-        match answer["nextCursor"].as_str() {
-            Some(cursor) => page = format!("{path}&cursor={cursor}"),
-            None => return found,
-        }
-    }
-}
+use super::child::{Child, Decided};
+use crate::support::{Callers, Day, id};
 
 /// Each child's history has every call exactly once, and the child's records are what these calls made of them.
 pub async fn histories(day: &Day, children: &[Child]) {
@@ -28,7 +15,7 @@ pub async fn histories(day: &Day, children: &[Child]) {
     for child in children {
         let path = format!("/cases/{}/history?limit=200", child.case);
         let mut requests: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-        for change in all(day, Role::HeadOfService, &path).await {
+        for change in day.by(Role::HeadOfService).all(&path).await {
             let text = |name: &str| change[name].as_str().unwrap_or_default().to_owned();
             if known.contains(text("operation").as_str()) {
                 requests.entry(text("operation")).or_default().insert(text("requestId"));
@@ -39,7 +26,7 @@ pub async fn histories(day: &Day, children: &[Child]) {
         assert_eq!(done, child.calls, "{} {:?}", child.number, child.story);
 
         let path = format!("/cases/{}/overview", child.case);
-        let view = day.get(Role::HeadOfService, &path).await.expect(200).json();
+        let view = day.get(Role::HeadOfService, &path).ok().await;
         let list = |name: &str| view[name].as_array().expect("a list").clone();
         let mut decided: Vec<(String, String)> = list("decisions")
             .iter()
@@ -72,7 +59,7 @@ async fn figures(
     period: &str,
 ) -> BTreeMap<String, (u64, Option<BTreeSet<String>>)> {
     let path = format!("/reports/{report}?{period}&children=true");
-    let view = day.get(Role::HeadOfService, &path).await.expect(200).json();
+    let view = day.get(Role::HeadOfService, &path).ok().await;
     let groups = view["groups"].as_array().expect("groups");
     let figures = groups.iter().flat_map(|group| group["figures"].as_array().expect("figures"));
     figures
@@ -161,7 +148,7 @@ pub async fn reports(day: &Day, children: &[Child]) {
     assert!(count("actions_on_time") > 0 && count("actions_late") > 0);
 
     // No report of the policy names more children than it counts.
-    for report in all(day, Role::HeadOfService, "/reports?limit=200").await {
+    for report in day.by(Role::HeadOfService).all("/reports?limit=200").await {
         let code = report["code"].as_str().expect("a code");
         for (name, (count, children)) in figures(day, code, YEAR).await {
             let named = children.map_or(0, |children| children.len() as u64);
@@ -171,17 +158,17 @@ pub async fn reports(day: &Day, children: &[Child]) {
 }
 
 async fn all_actions(day: &Day, filter: String) -> Vec<Value> {
-    all(day, Role::PanelAdministrator, &format!("/actions?{filter}&limit=200")).await
+    day.by(Role::PanelAdministrator).all(&format!("/actions?{filter}&limit=200")).await
 }
 
 /// Every change in a child's history is in the audit log, and its chain is intact.
 pub async fn audit(day: &Day, children: &[Child]) {
-    let events = all(day, Role::Auditor, "/audit-events?limit=200").await;
+    let events = day.by(Role::Auditor).all("/audit-events?limit=200").await;
     let by_seq: BTreeMap<u64, &Value> =
         events.iter().map(|event| (event["seq"].as_u64().expect("a number"), event)).collect();
     for child in children {
         let path = format!("/cases/{}/history?limit=200", child.case);
-        for change in all(day, Role::HeadOfService, &path).await {
+        for change in day.by(Role::HeadOfService).all(&path).await {
             let event = by_seq[&change["seq"].as_u64().expect("a number")];
             assert_eq!(
                 (&event["operation"], &event["requestId"]),
@@ -189,7 +176,7 @@ pub async fn audit(day: &Day, children: &[Child]) {
             );
         }
     }
-    let chain = day.get(Role::Auditor, "/audit-chain").await.expect(200).json();
+    let chain = day.get(Role::Auditor, "/audit-chain").ok().await;
     assert_eq!(chain["intact"], true, "{chain}");
     assert!(chain["goodCount"].as_u64().expect("a count") >= events.len() as u64, "{chain}");
 }

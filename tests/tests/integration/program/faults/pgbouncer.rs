@@ -71,11 +71,11 @@ async fn session_mode_works_and_keeps_the_time_limits() {
     let pooler = Pooler::start(&TestDatabase::empty_postgres(), "session");
     migrations::run(pooler.database.url()).expect("it migrates");
     let app = TestApp::on(pooler.database.clone()).await;
-    let token = app.token("derby", Role::IntegrationClient);
+    let client = app.client("derby", Role::IntegrationClient);
     let create = async |number: usize| {
         let body = json!({ "reference": format!("CH-{number}") });
-        let made = app.post("/v1/councils/derby/cases").token(&token).json(&body).send().await;
-        app.get(made.expect(201).header("location")).token(&token).send().await.expect(200);
+        let made = client.post("/cases", &body).await;
+        client.get(made.expect(201).header("location")).await.expect(200);
     };
     futures_util::future::join_all((0..8).map(create)).await;
     assert_adds_up(&app, &import(&app, invented(10).0).await).await;

@@ -10,9 +10,8 @@ use serde_json::json;
 
 use crate::databases::TestDatabase;
 use crate::host::workshop::*;
-use crate::journeys::panel::Day;
 use crate::on_both_databases;
-use crate::support::TestApp;
+use crate::support::{Callers, Day, TestApp};
 
 /// A busy machine gives the check of a library little processor time. Only that time counts, so no council is lost.
 #[test]
@@ -119,12 +118,12 @@ on_both_databases!(
             assert_eq!(answer.header("retry-after"), "60");
             get("nowhere").await.problem(404, "not_found");
         }
-        let listed = day.app.get("/v1/councils").token(&other).send().await.expect(200).json();
+        let listed = day.app.get("/v1/councils").token(&other).ok().await;
         assert_eq!(
             (&listed["items"][0]["code"], &listed["missing"]),
             (&json!("anytown"), &json!(["otherton"]))
         );
-        let health = day.app.get("/health/ready").send().await.expect(200).json();
+        let health = day.app.get("/health/ready").ok().await;
         let missing = json!(["libpermanence_council_otherton", "otherton"]);
         assert_eq!(health, json!({ "status": "degraded", "missing": missing }));
     }
@@ -140,7 +139,7 @@ on_both_databases!(
         let day = day(database, stuck).await;
         let ask = async |clause: &str| {
             let path = format!("/clauses/{clause}/evaluations");
-            day.post(Role::CouncilOfficer, &path, &json!({ "facts": {} })).await
+            day.post(Role::CouncilOfficer, &path, json!({ "facts": {} })).await
         };
         ask("ANY-GOOD-01").await.expect(200);
         // More calls than the plugin has threads: none of them may hold up a request. On a busy machine a call can run out
@@ -148,7 +147,7 @@ on_both_databases!(
         let mut health = json!(null);
         for _ in 0..50 {
             ask("ANY-NEVER-01").await.problem(503, "plugin_failed");
-            health = day.app.get("/health/ready").send().await.expect(200).json();
+            health = day.app.get("/health/ready").ok().await;
             if health["status"] == "degraded" {
                 break;
             }

@@ -25,15 +25,14 @@ const SOON: Duration = Duration::from_secs(5);
 /// Creates the case with this number, always with the same idempotency key.
 async fn create(app: &TestApp, number: usize) -> Answered {
     let request = app
-        .post(CASES)
-        .token(&app.token("derby", Role::IntegrationClient))
-        .key(&format!("key-{number}"))
-        .json(&json!({ "reference": format!("CH-{number}"), "familyName": "Finch" }));
+        .client("derby", Role::IntegrationClient)
+        .post(CASES, json!({ "reference": format!("CH-{number}"), "familyName": "Finch" }))
+        .key(&format!("key-{number}"));
     timeout(WITHIN_SECONDS, request.send()).await.expect("an answer within seconds")
 }
 
 async fn list(app: &TestApp) -> Answered {
-    let request = app.get(CASES).token(&app.token("derby", Role::IntegrationClient));
+    let request = app.client("derby", Role::IntegrationClient).get(CASES);
     timeout(WITHIN_SECONDS, request.send()).await.expect("an answer within seconds")
 }
 
@@ -71,8 +70,8 @@ async fn assert_recovers(app: &TestApp, direct: &TestDatabase) {
     }
     let stored = direct.lines("SELECT reference AS line FROM cases ORDER BY reference").await;
     assert_eq!(stored, ["CH-0", "CH-1", "CH-2", "CH-3", "CH-4"]);
-    let token = app.token("derby", Role::Auditor);
-    let chain = app.get("/v1/councils/derby/audit-chain").token(&token).send().await.expect(200);
+    let client = app.client("derby", Role::Auditor);
+    let chain = client.get("/audit-chain").await.expect(200);
     assert_eq!(chain.json()["intact"], true);
 }
 

@@ -83,10 +83,10 @@ async fn a_backup_of_a_busy_server_is_restored_with_an_intact_audit() {
     assert_eq!(journal.drain(&restored.store().await).await.unwrap(), 1);
 
     let app = TestApp::on(restored).await;
-    let auditor = app.token("derby", Role::Auditor);
-    let chain = app.get("/v1/councils/derby/audit-chain").token(&auditor).send().await.expect(200);
+    let auditor = app.client("derby", Role::Auditor);
+    let chain = auditor.get("/audit-chain").await.expect(200);
     assert_eq!(chain.json()["intact"], true);
-    let token = app.token("derby", Role::IntegrationClient);
+    let client = app.client("derby", Role::IntegrationClient);
     let body = json!({ "reference": "CH-after", "familyName": "Finch" });
-    app.post(CASES).token(&token).json(&body).send().await.expect(201);
+    client.post(CASES, &body).await.expect(201);
 }

@@ -9,9 +9,8 @@ use serde_json::{Value, json};
 
 use super::postgres_cluster::{Cluster, programs};
 use crate::databases::TestDatabase;
-use crate::journeys::panel::Day;
 use crate::support::receiver::Receiver;
-use crate::support::{NOW, Process, TestApp, councils, wait_until};
+use crate::support::{Callers, Day, NOW, Process, TestApp, councils, wait_until};
 
 const PRIVATE: (&str, &str) = ("PERMANENCE__WEBHOOKS__ALLOW_PRIVATE_ADDRESSES", "true");
 const RECOVERY: &str = "permanence.recovery.created";
@@ -49,7 +48,7 @@ async fn create(server: &Process, name: &str, count: usize) -> Vec<Value> {
 
 async fn feed(server: &Process, since: i64) -> Vec<Value> {
     let asked = server.ask(Role::IntegrationClient, Method::GET, &format!("/events?since={since}"));
-    items(&asked.send().await.expect(200).json())
+    items(&asked.ok().await)
 }
 
 /// Ends the server, loses its disk, and starts it with a backup.
@@ -164,20 +163,18 @@ async fn open(day: &Day, name: &str, count: usize) -> Vec<Value> {
     let mut ids = Vec::new();
     for number in 0..count {
         let body = json!({ "reference": format!("{name}-{number}"), "dateOfBirth": "2017-05-04" });
-        ids.push(
-            day.post(Role::HeadOfService, "/cases", &body).await.expect(201).json()["id"].clone(),
-        );
+        ids.push(day.post(Role::HeadOfService, "/cases", &body).created().await["id"].clone());
     }
     ids
 }
 
 async fn list(day: &Day, role: Role, path: &str) -> Vec<Value> {
-    items(&day.get(role, path).await.expect(200).json())
+    items(&day.get(role, path).ok().await)
 }
 
 /// The drift board and the weekly list, which a server keeps in memory.
 async fn overdue(day: &Day) -> [Value; 2] {
-    let read = async |path| day.get(Role::HeadOfService, path).await.expect(200).json();
+    let read = async |path| day.get(Role::HeadOfService, path).ok().await;
     [read("/exceptions").await, read("/overdue-children").await]
 }
 
@@ -240,10 +237,7 @@ async fn nothing_misses_a_change_after_a_failover_to_a_lagging_replica() {
         delivered.dedup();
     }
     assert_follows(&delivered, 2, &cases);
-    assert_eq!(
-        servers[1].get(Role::Auditor, "/audit-chain").await.expect(200).json()["intact"],
-        true
-    );
+    assert_eq!(servers[1].get(Role::Auditor, "/audit-chain").ok().await["intact"], true);
 }
 
 #[tokio::test]

@@ -94,7 +94,7 @@ async fn audited_reads(server: &Process, case: &str, expected: usize) -> usize {
     let since = Instant::now();
     loop {
         let path = format!("/audit-events?caseId={case}&limit=200");
-        let events = server.ask(Role::Auditor, Method::GET, &path).send().await.expect(200).json();
+        let events = server.ask(Role::Auditor, Method::GET, &path).ok().await;
         let events = events["items"].as_array().expect("events").clone();
         let found = events.iter().filter(|event| event["operation"] == "getCase").count();
         if found >= expected || since.elapsed() > Duration::from_secs(20) {

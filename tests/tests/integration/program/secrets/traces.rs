@@ -44,14 +44,11 @@ fn request(files: &[(String, String)], dry_run: bool) -> Value {
 
 /// Waits until a member of an import has this value.
 async fn until(server: &Process, id: &str, pointer: &str, wanted: &str) -> Value {
-    wait_until(120, async || {
-        let import = server.ask(Role::IntegrationClient, Method::GET, &format!("/imports/{id}"));
-        let import = import.send().await.expect(200).json();
-        (import.pointer(pointer) == Some(&json!(wanted)))
-            .then(|| import.clone())
-            .ok_or(import.to_string())
-    })
-    .await
+    let is_done = |import: &Value| import.pointer(pointer) == Some(&json!(wanted));
+    server
+        .client("derby", Role::IntegrationClient)
+        .poll(120, &format!("/imports/{id}"), is_done)
+        .await
 }
 
 async fn import(server: &Process, body: &Value, status: &str) -> String {

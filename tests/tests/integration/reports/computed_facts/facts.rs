@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 
 use super::{Anytown, COUNCIL};
 use crate::on_both_databases;
+use crate::support::Callers;
 
 const NOW: &str = "2026-04-20T09:00:00Z";
 const CLERK: Role = Role::IntegrationClient;
@@ -64,7 +65,7 @@ impl Anytown {
     /// A child with episodes, each with its first day and the code of its start.
     async fn child(&self, reference: &str, episodes: &[(&str, Option<&str>)]) -> String {
         let case = json!({ "reference": reference, "dateOfBirth": "2019-04-02" });
-        let id = self.create(CLERK, "cases", case).await;
+        let id = self.create(CLERK, "/cases", case).await;
         for (at, (from, start)) in episodes.iter().enumerate() {
             let details = json!({ "start": start, "legalStatus": "V2", "placement": "U6" });
             let ended_on = episodes.get(at + 1).map(|next| next.0);
@@ -74,22 +75,23 @@ impl Anytown {
     }
 
     async fn event(&self, case: &str, event: Value) {
-        self.create(CLERK, &format!("cases/{case}/care-events"), event).await;
+        self.create(CLERK, &format!("/cases/{case}/care-events"), event).await;
     }
 
     /// Enters a hearing of today, with its decision or recommendation.
     async fn hear(&self, case: &str, panel: &str, record: &str) {
         let sitting = json!({ "panel": panel, "heldOn": &NOW[..10] });
-        let sitting = self.create(Role::PanelAdministrator, "sittings", sitting).await;
+        let sitting = self.create(Role::PanelAdministrator, "/sittings", sitting).await;
         let booking = json!({ "caseId": case, "sittingId": sitting, "requestType": "permanent_fostering_match" });
-        let booking = self.create(Role::PanelAdministrator, "bookings", booking).await;
+        let booking = self.create(Role::PanelAdministrator, "/bookings", booking).await;
         let outcome = json!({ "outcome": "agreed", "rationale": "The child is settled." });
-        self.create(Role::PanelChair, &format!("bookings/{booking}/{record}"), outcome).await;
+        self.create(Role::PanelChair, &format!("/bookings/{booking}/{record}"), outcome).await;
     }
 
     /// The council's own clauses under which a child is listed on a day; `?` marks what cannot be known.
     async fn listed(&self, reference: &str, day: &str) -> String {
-        let page = self.get(Role::HeadOfService, &format!("exceptions?limit=200&asOf={day}")).await;
+        let page =
+            self.get(Role::HeadOfService, &format!("/exceptions?limit=200&asOf={day}")).ok().await;
         let items = page["items"].as_array().unwrap().iter();
         let own = items.filter(|item| item["reference"] == reference).filter_map(|item| {
             let finding = &item["finding"];
@@ -106,7 +108,8 @@ impl Anytown {
     }
 
     async fn fact(&self, case: &str, name: &str) -> Option<Value> {
-        let page = self.get(Role::HeadOfService, &format!("cases/{case}/facts?limit=200")).await;
+        let page =
+            self.get(Role::HeadOfService, &format!("/cases/{case}/facts?limit=200")).ok().await;
         let mut facts = page["items"].as_array().unwrap().iter();
         facts.find(|fact| fact["name"] == name).map(|fact| fact["value"].clone())
     }

@@ -5,6 +5,7 @@ use serde_json::{Map, Value, json};
 
 use super::{Anytown, COUNCIL};
 use crate::on_both_databases;
+use crate::support::Callers;
 
 const NOW: &str = "2026-05-04T09:00:00Z";
 
@@ -56,7 +57,7 @@ const MATCHES: [(&str, &str); 4] =
 const THREE_YEARS: &str = "?periodFrom=2023-04-01&periodTo=2026-03-31";
 
 async fn figures(anytown: &Anytown, role: Role, query: &str) -> Value {
-    let report = anytown.get(role, &format!("reports/national_measures{query}")).await;
+    let report = anytown.get(role, &format!("/reports/national_measures{query}")).ok().await;
     let groups = report["groups"].as_array().unwrap().iter();
     let figures = groups.flat_map(|group| group["figures"].as_array().unwrap());
     let by_code = figures.map(|it| (it["code"].as_str().unwrap().to_owned(), it["count"].clone()));

@@ -13,11 +13,17 @@ use permanence_core::care::CollectionYear;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::support::{TestApp, wait_until};
+use crate::support::{Callers, Client, TestApp};
 
 const COUNCIL: &str = "/v1/councils/anytown";
 
 struct Anytown(TestApp);
+
+impl Callers for Anytown {
+    fn by(&self, role: Role) -> Client {
+        self.0.client("anytown", role)
+    }
+}
 
 impl Anytown {
     async fn with(database: &TestDatabase, mut edition: Value, now: &str) -> Self {
@@ -28,16 +34,9 @@ impl Anytown {
         Self(TestApp::with(database.clone(), councils, now, &[]).await)
     }
 
-    async fn get(&self, role: Role, path: &str) -> Value {
-        let asked = self.0.get(&format!("{COUNCIL}/{path}"));
-        asked.token(&self.0.token("anytown", role)).send().await.expect(200).json()
-    }
-
     /// Returns the id of the new record.
     async fn create(&self, role: Role, path: &str, body: Value) -> String {
-        let asked = self.0.post(&format!("{COUNCIL}/{path}")).json(&body).header("if-match", "*");
-        let created = asked.token(&self.0.token("anytown", role)).send().await.expect(201);
-        let created = created.json();
+        let created = self.post(role, path, body).if_match("*").created().await;
         let id = ["/id", "/made/0/id", "/decision/id", "/booking/id"]
             .iter()
             .find_map(|at| created.pointer(at));
@@ -77,16 +76,8 @@ impl Anytown {
             }
         }
         let body = json!({ "kind": "ssda903", "files": files });
-        let token = self.0.token("anytown", Role::IntegrationClient);
-        let sent = self.0.post(&format!("{COUNCIL}/imports")).token(&token).json(&body);
-        let path =
-            format!("imports/{}", sent.send().await.expect(202).json()["id"].as_str().unwrap());
-        let done = wait_until(120, async || {
-            let import = self.get(Role::HeadOfService, &path).await;
-            let is_over = import["status"] == "succeeded" || import["status"] == "failed";
-            is_over.then(|| import.clone()).ok_or(import.to_string())
-        });
-        let done = done.await;
+        let sent = self.post(Role::IntegrationClient, "/imports", body).await.expect(202);
+        let done = self.by(Role::HeadOfService).follow(&sent).await;
         assert_eq!(done["result"]["rowsNotUsed"], 0, "{done}");
     }
 }

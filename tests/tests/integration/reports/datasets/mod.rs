@@ -4,9 +4,7 @@ mod national;
 mod receivers;
 mod tables;
 
-use reqwest::Method;
-
-use crate::support::{Asked, Demo, NOW};
+use crate::support::{Demo, NOW};
 
 /// The lines of a CSV file, each with its cells.
 fn lines(text: &str) -> Vec<Vec<String>> {
@@ -23,13 +21,6 @@ fn lines(text: &str) -> Vec<Vec<String>> {
         }
     }
     lines
-}
-
-impl Demo {
-    fn ask(&self, method: Method, path: &str) -> Asked {
-        let request = reqwest::Client::new().request(method, format!("{}{path}", self.address));
-        Asked::new(request).token(&self.token)
-    }
 }
 
 #[tokio::test]

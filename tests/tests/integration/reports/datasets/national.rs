@@ -6,52 +6,37 @@ use serde_json::{Value, json};
 
 use super::receivers::{dataset_accepts, department_accepts};
 use crate::on_both_servers;
-use crate::support::{Answered, Demo, TestApp, wait_until};
+use crate::support::{Client, Demo, TestApp};
 
-async fn send(app: &TestApp, method: Method, path: &str, body: Option<Value>) -> Answered {
-    let request = app.ask(method, &format!("/v1/councils/derby{path}"));
-    let request = request.token(&app.token("derby", Role::IntegrationClient));
-    body.iter().fold(request, |request, body| request.json(body)).send().await
-}
-
-async fn get(app: &TestApp, path: &str) -> Answered {
-    send(app, Method::GET, path, None).await.expect(200)
+fn case_system(app: &TestApp) -> Client {
+    app.client("derby", Role::IntegrationClient)
 }
 
 async fn import(app: &TestApp, files: &[(&str, &str)]) -> Value {
     let files = files.iter().map(|(name, text)| json!({ "name": name, "content": text }));
-    let body = json!({ "kind": "ssda903", "files": files.collect::<Value>() });
-    let sent = send(app, Method::POST, "/imports", Some(body)).await.expect(202).json();
-    let path = format!("/imports/{}", sent["id"].as_str().expect("an id"));
-    wait_until(120, async || {
-        let import = get(app, &path).await.json();
-        (import["status"] == "succeeded")
-            .then(|| import["result"].clone())
-            .ok_or(import.to_string())
-    })
-    .await
+    case_system(app).import_files(files.collect::<Value>()).await["result"].take()
 }
 
 async fn state(app: &TestApp, reference: &str, system: &str, id: &str) {
     let (path, body) =
         (format!("/external/{system}/cases/{id}"), json!({ "reference": reference }));
-    send(app, Method::PUT, &path, Some(body)).await.expect(200);
+    case_system(app).put(&path, body).await.expect(200);
 }
 
 /// Creates a case with a decision on adoption, and with ids as `(system, id)`.
 async fn decided(app: &TestApp, reference: &str, ids: &[(&str, &str)], referral: Option<&str>) {
     let ids: Value = ids.iter().map(|(system, id)| json!({ "system": system, "id": id })).collect();
     let body = json!({ "reference": reference, "externalRefs": ids });
-    let case = send(app, Method::POST, "/cases", Some(body)).await.expect(201).json();
+    let case = case_system(app).post("/cases", body).created().await;
     let path = format!("/cases/{}/care-events", case["id"].as_str().expect("an id"));
     let details = referral.map_or(json!({}), |id| json!({ "referral": id }));
     let body =
         json!({ "kind": "placed_for_adoption", "startedOn": "2025-05-01", "details": details });
-    send(app, Method::POST, &path, Some(body)).await.expect(201);
+    case_system(app).post(&path, body).await.expect(201);
 }
 
 async fn adoptions(app: &TestApp) -> Value {
-    let export = get(app, "/exports/csc-adoptions").await.json();
+    let export = case_system(app).get("/exports/csc-adoptions").ok().await;
     department_accepts(&export);
     export
 }
@@ -123,7 +108,7 @@ on_both_servers!(
         assert_eq!(episodes(&export, "7001"), &json!([removed, episode("r2", "2025-05-01")]));
         assert_eq!(unsent(&export), ["7002 episode_id_missing"]);
 
-        let table = get(app, "/exports/ssd-permanence").await.text;
+        let table = case_system(app).get("/exports/ssd-permanence").await.expect(200).text;
         let rows = dataset_accepts(&table);
         let rows = rows.iter().filter(|row| row["perm_person_id"] == "7001");
         assert_eq!(
@@ -141,15 +126,15 @@ on_both_servers!(
     async fn a_withdrawn_decision_is_purged_unless_another_takes_its_place(app: &TestApp) {
         decided(app, "A1", &[], Some("R1")).await;
         decided(app, "B1", &[], None).await;
-        let admin = app.token("derby", Role::PanelAdministrator);
+        let admin = app.client("derby", Role::PanelAdministrator);
         let mut paths = Vec::new();
         for reference in ["A1", "B1"] {
-            let case = get(app, &format!("/cases?reference={reference}")).await.json();
+            let case = case_system(app).get(&format!("/cases?reference={reference}")).ok().await;
             let path =
                 format!("/cases/{}/care-events", case["items"][0]["id"].as_str().expect("an id"));
-            let event = get(app, &path).await.json();
+            let event = case_system(app).get(&path).ok().await;
             let id = event["items"][0]["id"].as_str().expect("an id");
-            let asked = app.patch(&format!("/v1/councils/derby{path}/{id}")).token(&admin);
+            let asked = admin.request(Method::PATCH, &format!("/v1/councils/derby{path}/{id}"));
             let body = json!({ "withdrawnOn": "2026-03-02", "why": "A mistake." });
             asked.if_match("*").merge_patch(&body).send().await.expect(200);
             paths.push(path);
@@ -158,10 +143,15 @@ on_both_servers!(
         let removed = json!({ "social_care_episode_id": "R1", "adoption": { "purge": true } });
         assert_eq!(episodes(&export, "A1"), &json!([removed]));
         assert_eq!((&export["complete"], &export["unsent"]), (&json!(true), &json!([])));
-        assert!(dataset_accepts(&get(app, "/exports/ssd-permanence").await.text).is_empty());
+        assert!(
+            dataset_accepts(
+                &case_system(app).get("/exports/ssd-permanence").await.expect(200).text
+            )
+            .is_empty()
+        );
 
         let body = json!({ "kind": "placed_for_adoption", "startedOn": "2025-06-02", "details": { "referral": "R1" } });
-        send(app, Method::POST, &paths[0], Some(body)).await.expect(201);
+        case_system(app).post(&paths[0], body).await.expect(201);
         assert_eq!(episodes(&adoptions(app).await, "A1"), &json!([episode("R1", "2025-06-02")]));
     }
 
@@ -192,7 +182,9 @@ on_both_servers!(
         assert_eq!((sizes, &export["complete"]), (vec![Some(100), Some(2)], &json!(true)));
         assert_eq!(episodes(&export, "7"), &json!([episode("R7", "2025-05-21")]));
         assert_eq!(episodes(&export, "102")[0]["adoption"], json!({ "purge": true }));
-        let rows = dataset_accepts(&get(app, "/exports/ssd-permanence").await.text);
+        let rows = dataset_accepts(
+            &case_system(app).get("/exports/ssd-permanence").await.expect(200).text,
+        );
         let orders: Vec<_> =
             rows.iter().filter_map(|row| row.get("perm_permanence_order_type")).collect();
         assert_eq!(orders, ["Special Guardianship"]);
@@ -235,7 +227,7 @@ on_both_servers!(
                 &format!("{too_long} reference_invalid"),
             ]
         );
-        let table = get(app, "/exports/ssd-permanence").await;
+        let table = case_system(app).get("/exports/ssd-permanence").await.expect(200);
         assert_eq!(table.header("export-complete"), "false");
         let rows = dataset_accepts(&table.text);
         let mut sent: Vec<&str> = rows.iter().map(|row| &*row["perm_person_id"]).collect();
@@ -245,15 +237,15 @@ on_both_servers!(
             ["A-1", "B1", "C1", "CH-1-23", "CH-12-3", "CH123", "D1", "E1", "F1", &long, &longest]
         );
 
-        let others = app.get("/v1/councils/derby/exports/csc-adoptions");
-        let others = others.token(&app.token("derby", Role::SocialWorker)).send().await.json();
+        let others =
+            app.client("derby", Role::SocialWorker).get("/exports/csc-adoptions").await.json();
         assert_eq!(others["unsent"], json!([]), "the report is within the caller's scope");
     }
 );
 
 /// The demo has only returns, so the ids of the referrals have to be stated.
 pub(super) async fn every_child_is_sent_after_the_remedy(demo: &Demo) {
-    let get = async |path: &str| demo.ask(Method::GET, path).send().await.expect(200);
+    let get = async |path: &str| demo.client("derby").get(path).send().await.expect(200);
     let mut sent = 0;
     for council in get("/v1/councils").await.json()["items"].as_array().expect("councils") {
         let base = format!("/v1/councils/{}", council["code"].as_str().expect("a code"));
@@ -263,7 +255,7 @@ pub(super) async fn every_child_is_sent_after_the_remedy(demo: &Demo) {
             let system = one["remedy"].as_str().and_then(|text| text.split('`').nth(1));
             let path = format!("{base}/external/{}/cases/X{id}", system.expect("a system"));
             let body = json!({ "reference": one["reference"] });
-            demo.ask(Method::PUT, &path).json(&body).send().await.expect(200);
+            demo.client("derby").request(Method::PUT, &path).json(&body).send().await.expect(200);
         }
         let export = get(&path).await.json();
         department_accepts(&export);

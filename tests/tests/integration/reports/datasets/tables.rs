@@ -97,7 +97,7 @@ const NEVER_EMPTY: [&str; 11] = [
 /// The paths of a list for each council and, if it belongs to a record, for each record.
 async fn paths(demo: &Demo, operation: &Operation) -> Vec<String> {
     let items = async |path: &str| {
-        let page = demo.ask(Method::GET, &format!("{path}?limit=200")).send().await.expect(200);
+        let page = demo.client("derby").get(&format!("{path}?limit=200")).send().await.expect(200);
         page.json()["items"].as_array().expect("items").clone()
     };
     let mut paths = Vec::new();
@@ -117,7 +117,7 @@ async fn paths(demo: &Demo, operation: &Operation) -> Vec<String> {
 pub(super) async fn every_list_has_its_columns_empty_and_filled(demo: &Demo) {
     let bare = TestApp::on(TestDatabase::sqlite()).await;
     let token = bare.mint("test", &["derby"], Role::ALL, &[], 3600);
-    let case = demo.ask(Method::POST, "/v1/councils/bradford/cases");
+    let case = demo.client("derby").request(Method::POST, "/v1/councils/bradford/cases");
     case.json(&json!({ "reference": "NEW1" })).send().await.expect(201);
     let mut untried = Vec::new();
     for operation in Spec::of_this_build().operations().into_iter().filter(is_list) {
@@ -134,7 +134,7 @@ pub(super) async fn every_list_has_its_columns_empty_and_filled(demo: &Demo) {
             addresses.push(format!("{}&rule=child_other_birth", addresses[0]));
         }
         for address in addresses {
-            let ask = || demo.ask(method.clone(), &address);
+            let ask = || demo.client("derby").request(method.clone(), &address);
             if tried.len() < 2
                 && !tried
                     .contains(&(read(&operation, ask(), "*/*").await.json()["items"] != json!([])))
@@ -166,8 +166,10 @@ fn every_table_is_declared_with_its_columns() {
 async fn a_table_has_any_limit_up_to_its_default() {
     let app = TestApp::on(TestDatabase::sqlite()).await;
     let ask = |accept: &str, limit: u32| {
-        let request = app.get(&format!("/v1/councils/derby/cases?limit={limit}"));
-        request.token(&app.token("derby", Role::HeadOfService)).header("accept", accept).send()
+        app.client("derby", Role::HeadOfService)
+            .get(&format!("/cases?limit={limit}"))
+            .header("accept", accept)
+            .send()
     };
     ask("text/csv", 1000).await.expect(200);
     assert!(ask("text/csv", 10_001).await.expect(400).text.contains("between 1 and 10000"));

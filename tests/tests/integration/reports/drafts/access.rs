@@ -21,10 +21,10 @@ on_both_databases!(
         let officer = app.token("anytown", Role::CouncilOfficer);
         send(&app, &officer, &body).await.problem(403, "forbidden");
         // CH-5 is only counted.
-        let auditor = app.token("anytown", Role::Auditor);
+        let auditor = app.client("anytown", Role::Auditor);
         let reads = async |case: &str| {
             let path = format!("{COUNCIL}/audit-events?caseId={case}&actor=sw-2");
-            app.get(&path).token(&auditor).send().await.expect(200).json()["items"].take()
+            auditor.get(&path).ok().await["items"].take()
         };
         for case in [&ids[2], &ids[4]] {
             let logged = async || Some(reads(case).await).filter(|it| *it != json!([]));
@@ -36,12 +36,11 @@ on_both_databases!(
 
     async fn a_restricted_child_is_neither_named_nor_counted(database: &TestDatabase) {
         let (app, ids) = anytown(database, &[]).await;
-        let head = app.token("anytown", Role::HeadOfService);
+        let head = app.client("anytown", Role::HeadOfService);
         let path = format!("{COUNCIL}/cases/{}/restriction", ids[1]);
-        let version = app.get(&path).token(&head).send().await.expect(200);
+        let version = head.get(&path).await.expect(200);
         let restriction = json!({ "restricted": true, "reason": "A relative works here." });
-        let put = app.put(&path).token(&head).if_match(version.etag());
-        put.json(&restriction).send().await.expect(200);
+        head.put(&path, &restriction).if_match(version.etag()).await.expect(200);
         let token = app.token("anytown", Role::PanelAdministrator);
         let answer = send(&app, &token, &request(&rulebook("8 weeks"))).await.expect(200);
         assert!(!answer.text.contains("CH-2") && !answer.text.contains(&ids[1]), "{}", answer.text);

@@ -89,7 +89,7 @@ async fn the_active_rules_of_each_council_change_nothing() {
         printed(permanence(folder.path(), &import));
         let compare = async |draft: &Value| {
             let post = app.post(&format!("/v1/councils/{code}/comparisons")).token(&head);
-            post.json(&request(draft)).send().await.expect(200).json()["draft"].take()
+            post.json(&request(draft)).ok().await["draft"].take()
         };
         let mut draft: Value = serde_json::from_str(council.document()).unwrap();
         let found = compare(&draft).await;
@@ -97,7 +97,7 @@ async fn the_active_rules_of_each_council_change_nothing() {
             [("overdue", "overdue"), ("due_soon", "dueSoon"), ("missing_data", "missingData")]
         {
             let path = format!("/v1/councils/{code}/overdue-children?list={list}&limit=200");
-            let page = app.get(&path).token(&head).send().await.expect(200).json();
+            let page = app.get(&path).token(&head).ok().await;
             let listed = u32::try_from(page["items"].as_array().unwrap().len()).unwrap();
             assert_eq!(found[name], counts(listed, listed), "{code} {list}");
         }

@@ -66,10 +66,9 @@ on_both_databases!(
 
     async fn a_draft_derives_its_own_facts_from_the_records(database: &TestDatabase) {
         let (app, ids) = anytown(database, &[]).await;
-        let token = app.token("anytown", Role::IntegrationClient);
+        let client = app.client("anytown", Role::IntegrationClient);
         let review = json!({ "kind": "review", "startedOn": "2026-01-05" });
-        let post = app.post(&format!("{COUNCIL}/cases/{}/care-events", ids[4])).token(&token);
-        post.json(&review).send().await.expect(201);
+        client.post(&format!("{COUNCIL}/cases/{}/care-events", ids[4]), &review).await.expect(201);
         let mut draft = rulebook("12 weeks");
         let edition = &mut draft["editions"][0];
         edition["facts"]["looked_at_on"] = json!({ "type": "date", "means": "The last review." });

@@ -53,7 +53,7 @@ async fn anytown(database: &TestDatabase, settings: &[(&str, &str)]) -> (TestApp
     let council = from_document(&rulebook("12 weeks").to_string()).expect("a good rulebook");
     let councils = std::iter::once(Arc::new(council)).collect();
     let app = TestApp::with(database.clone(), councils, NOW, settings).await;
-    let token = app.token("anytown", Role::IntegrationClient);
+    let client = app.client("anytown", Role::IntegrationClient);
     let mut ids = Vec::new();
     for (reference, worker, referred_on) in [
         ("CH-1", "sw-1", Some("2025-11-03")),
@@ -64,11 +64,16 @@ async fn anytown(database: &TestDatabase, settings: &[(&str, &str)]) -> (TestApp
     ] {
         let case =
             json!({ "reference": reference, "socialWorker": worker, "dateOfBirth": "2019-05-04" });
-        let created = app.post(&format!("{COUNCIL}/cases")).token(&token).json(&case).send().await;
-        let id = created.expect(201).json()["id"].as_str().unwrap().to_owned();
+        let id = client.post(&format!("{COUNCIL}/cases"), &case).created().await["id"]
+            .as_str()
+            .unwrap()
+            .to_owned();
         if let Some(day) = referred_on {
-            let put = app.put(&format!("{COUNCIL}/cases/{id}/facts/sentToPanelOn")).token(&token);
-            put.json(&json!({ "value": day })).send().await.expect(200);
+            let body = json!({ "value": day });
+            client
+                .put(&format!("{COUNCIL}/cases/{id}/facts/sentToPanelOn"), body)
+                .await
+                .expect(200);
         }
         ids.push(id);
     }
@@ -76,7 +81,7 @@ async fn anytown(database: &TestDatabase, settings: &[(&str, &str)]) -> (TestApp
 }
 
 async fn send(app: &TestApp, token: &str, body: &Value) -> Answered {
-    app.post(&format!("{COUNCIL}/comparisons")).token(token).json(body).send().await
+    app.client_with("anytown", token).post("/comparisons", body).await
 }
 
 fn request(draft: &Value) -> Value {

@@ -1,29 +1,28 @@
 //! A merge and its undo never show a child to more people.
 
 use permanence_api::auth::Role;
-use reqwest::Method;
-use serde_json::{Value, json};
+use serde_json::json;
 
-use super::{Day, key, refused};
+use super::{Office, key, refused};
 use crate::on_both_databases;
 use crate::support::NOW;
 
-async fn restrict(day: &Day, case: &str, people: &[&str]) {
+async fn restrict(day: &Office, case: &str, people: &[&str]) {
     let body = json!({ "restricted": true, "people": people, "reason": "Adopted." });
-    day.head(Method::PUT, &format!("/cases/{case}/restriction"), body).await.expect(200);
+    day.head().put(&format!("/cases/{case}/restriction"), body).await.expect(200);
 }
 
-async fn grant(day: &Day, case: &str, person: &str, excluded: bool) {
+async fn grant(day: &Office, case: &str, person: &str, excluded: bool) {
     let body = json!({ "person": person, "excluded": excluded, "reason": "Knows the family." });
-    day.make(&format!("/cases/{case}/access"), body).await;
+    day.head().post(&format!("/cases/{case}/access"), body).created().await;
 }
 
 /// Those of the people who can read the history of a case.
-async fn readers(day: &Day, case: &str) -> Vec<&'static str> {
+async fn readers(day: &Office, case: &str) -> Vec<&'static str> {
     let mut readers = Vec::new();
     for person in ["aunt", "former", "keeper", "other"] {
         let (who, path) = ((person, Role::HeadOfService), format!("/cases/{case}/history"));
-        let read = day.by(who, Method::GET, &path, Value::Null).await.json();
+        let read = day.user(who).get(&path).await.json();
         readers.extend(read["items"].is_array().then_some(person));
     }
     readers
@@ -31,15 +30,15 @@ async fn readers(day: &Day, case: &str) -> Vec<&'static str> {
 
 on_both_databases!(
     async fn the_restriction_of_a_duplicate_covers_the_remaining_case(database: &TestDatabase) {
-        let day = Day::at(database, NOW).await;
+        let day = Office::at(database, NOW).await;
         let (case, duplicate) = (day.case("A", json!({})).await, day.case("B", json!({})).await);
         grant(&day, &case, "former", false).await;
         restrict(&day, &duplicate, &["head", "keeper"]).await;
         let body = json!({ "caseRef": key("A"), "duplicateRef": key("B"), "reason": "One child." });
-        let tried = day.system(Method::POST, "/case-merges", body).await;
+        let tried = day.system().post("/case-merges", body).await;
         refused(tried, 422, "/duplicateRef", "not_found");
         let path = format!("/audit-events?refusedOnly=true&caseId={duplicate}");
-        let log = day.by(("auditor", Role::Auditor), Method::GET, &path, Value::Null).await;
+        let log = day.user(("auditor", Role::Auditor)).get(&path).await;
         assert_eq!(log.json()["items"][0]["operation"], "mergeCases");
 
         assert_eq!(day.merge(&case, &duplicate).await.expect(200).json()["moved"], json!([]));
@@ -55,7 +54,7 @@ on_both_databases!(
     }
 
     async fn later_limits_cover_the_duplicates_too(database: &TestDatabase) {
-        let day = Day::at(database, NOW).await;
+        let day = Office::at(database, NOW).await;
         let mut cases = Vec::new();
         for reference in ["A", "B", "C"] {
             cases.push(day.case(reference, json!({})).await);

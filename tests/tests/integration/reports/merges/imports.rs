@@ -1,11 +1,10 @@
 //! Imports follow a merge, whichever references the files have.
 
-use reqwest::Method;
 use serde_json::{Value, json};
 
-use super::{A_WEEK_LATER, Day, id, text};
+use super::{A_WEEK_LATER, Office, text};
 use crate::on_both_databases;
-use crate::support::{NOW, wait_until};
+use crate::support::{NOW, id};
 
 /// A child in a return: the reference, and the days of the reviews.
 type Child<'a> = (&'a str, &'a [&'a str]);
@@ -13,7 +12,7 @@ type Child<'a> = (&'a str, &'a [&'a str]);
 const BOTH: [Child<'static>; 2] = [("100", &["02/06/2025"]), ("200", &["01/09/2025"])];
 const ALL_CARE: [&str; 3] = ["episode 2025-05-06", "review 2025-06-02", "review 2025-09-01"];
 
-async fn import(day: &Day, children: &[Child<'_>]) -> Value {
+async fn import(day: &Office, children: &[Child<'_>]) -> Value {
     let mut header = "CHILD,SEX,DOB,ETHNIC,UPN,MOTHER,MC_DOB\n".to_owned();
     let mut episodes = "CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC\n".to_owned();
     let mut reviews = "CHILD,DOB,REVIEW,REVIEW_CODE\n".to_owned();
@@ -27,45 +26,33 @@ async fn import(day: &Day, children: &[Child<'_>]) -> Value {
     let files = [("header.csv", header), ("episodes.csv", episodes), ("reviews.csv", reviews)].map(
         |(name, content)| json!({ "name": name, "collectionYear": "2025-26", "content": content }),
     );
-    let body = json!({ "kind": "ssda903", "files": files });
-    let sent = day.system(Method::POST, "/imports", body).await.expect(202).json();
-    succeeded(day, &sent, "/status").await
+    day.system().import_files(files).await
 }
 
-async fn succeeded(day: &Day, import: &Value, status: &str) -> Value {
-    let path = format!("/imports/{}", id(import));
-    wait_until(60, async || {
-        let import = day.system(Method::GET, &path, Value::Null).await.json();
-        let is_done = import.pointer(status) == Some(&json!("succeeded"));
-        if is_done { Ok(import) } else { Err(import.to_string()) }
-    })
-    .await
-}
-
-async fn rules(day: &Day, import: &Value) -> Vec<String> {
+async fn rules(day: &Office, import: &Value) -> Vec<String> {
     let path = format!("/imports/{}/issues?limit=200", id(import));
-    let page = day.system(Method::GET, &path, Value::Null).await.expect(200).json();
+    let page = day.system().get(&path).ok().await;
     page["items"].as_array().unwrap().iter().map(|it| text(&it["rule"]).to_owned()).collect()
 }
 
-async fn case_of(day: &Day, reference: &str) -> String {
+async fn case_of(day: &Office, reference: &str) -> String {
     id(&day.list(&format!("/cases?reference={reference}")).await[0])
 }
 
 on_both_databases!(
     async fn the_next_returns_find_the_remaining_case(database: &TestDatabase) {
-        let day = Day::at(database, NOW).await;
+        let day = Office::at(database, NOW).await;
         import(&day, &BOTH).await;
         let (case, duplicate) = (case_of(&day, "100").await, case_of(&day, "200").await);
         let review = &day.list(&format!("/cases/{duplicate}/care-events?kind=review")).await[0];
         let path = format!("/cases/{duplicate}/care-events/{}", id(review));
-        day.head(Method::PATCH, &path, json!({ "startedOn": "2025-09-02" })).await.expect(200);
+        day.head().patch_json(&path, json!({ "startedOn": "2025-09-02" })).await.expect(200);
         assert_eq!(day.list("/overdue-children").await.len(), 2);
         let merged = day.merge(&case, &duplicate).await.expect(200).json();
         assert_eq!(merged["moved"], json!([{ "kind": "care_event", "count": 1 }]));
         assert_eq!(merged["notMoved"].as_array().unwrap().len(), 1, "the episode");
 
-        let day = Day::at(database, A_WEEK_LATER).await;
+        let day = Office::at(database, A_WEEK_LATER).await;
         let corrected = [ALL_CARE[0], ALL_CARE[1], "review 2025-09-02"];
         let both = import(&day, &BOTH).await;
         let both = rules(&day, &both).await;
@@ -80,7 +67,7 @@ on_both_databases!(
         }
         assert_eq!(day.list("/cases").await.len(), 2);
         for path in ["/overdue-children", "/exceptions", "/exports/ssd-permanence"] {
-            let list = day.head(Method::GET, path, Value::Null).await.expect(200);
+            let list = day.head().get(path).await.expect(200);
             assert!(!list.text.contains(&duplicate), "{path}");
         }
         assert_eq!(day.list("/overdue-children").await.len(), 1);
@@ -93,7 +80,7 @@ on_both_databases!(
     }
 
     async fn a_case_that_a_user_created_takes_over_an_imported_one(database: &TestDatabase) {
-        let day = Day::at(database, NOW).await;
+        let day = Office::at(database, NOW).await;
         let case = day.case("CH-1", json!({})).await;
         import(&day, &BOTH[1..]).await;
         let findings = async |case: &str| {
@@ -107,14 +94,14 @@ on_both_databases!(
         assert_eq!(merged["filled"], json!(["dateOfBirth", "sex"]));
         assert_eq!(findings(&case).await, overdue);
 
-        let day = Day::at(database, A_WEEK_LATER).await;
+        let day = Office::at(database, A_WEEK_LATER).await;
         let next = import(&day, &[("200", &["02/06/2025", "01/09/2025"])]).await;
         assert_eq!(next["result"]["casesCreated"], 0);
         assert_eq!(day.care(&case).await, ALL_CARE);
     }
 
     async fn a_table_finds_the_records_where_they_are_now(database: &TestDatabase) {
-        let day = Day::at(database, NOW).await;
+        let day = Office::at(database, NOW).await;
         let (case, duplicate) = (day.case("A", json!({})).await, day.case("B", json!({})).await);
         let table = async |reference: &str, due_on: &str| {
             let content = format!("Child,Task,Due\n{reference},Visit the carers,{due_on}\n");
@@ -123,8 +110,7 @@ on_both_databases!(
                 "kind": "tables", "files": [{ "name": "tasks.csv", "content": content }],
                 "mapping": [{ "table": "actions", "columns": columns }]
             });
-            let sent = day.system(Method::POST, "/imports", body).await.expect(202).json();
-            succeeded(&day, &sent, "/status").await;
+            day.system().import(&body).await;
         };
         let due = async |case: &str| {
             let actions = day.list(&format!("/actions?caseId={case}")).await;
@@ -142,17 +128,15 @@ on_both_databases!(
     }
 
     async fn an_import_is_undone_only_after_the_merge(database: &TestDatabase) {
-        let day = Day::at(database, NOW).await;
+        let day = Office::at(database, NOW).await;
         let first = import(&day, &BOTH).await;
         let (case, duplicate) = (case_of(&day, "100").await, case_of(&day, "200").await);
         day.merge(&case, &duplicate).await.expect(200);
         let path = format!("/imports/{}/undo", id(&first));
-        let undo =
-            async || day.system(Method::POST, &path, json!({ "reason": "Wrong files." })).await;
+        let undo = async || day.system().post(&path, json!({ "reason": "Wrong files." })).await;
         assert_eq!(undo().await.expect(409).faults()[0].1, "later_change");
         day.undo(&duplicate).await.expect(200);
-        undo().await.expect(202);
-        succeeded(&day, &first, "/undo/status").await;
+        day.system().follow_undo(&undo().await.expect(202)).await;
         for one in [&case, &duplicate] {
             assert_eq!(day.care(one).await, [""; 0]);
         }

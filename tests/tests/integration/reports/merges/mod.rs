@@ -10,70 +10,55 @@ use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
-use crate::support::{Answered, NOW, TestApp, councils};
+use crate::support::{Answered, Client, NOW, TestApp, councils, id};
 
 const A_WEEK_LATER: &str = "2026-03-09T09:30:00Z";
 
 /// The service at one moment, and the council.
-struct Day(TestApp, &'static str);
+struct Office(TestApp, &'static str);
 
-impl Day {
+impl Office {
     async fn at(database: &TestDatabase, now: &str) -> Self {
         Self(TestApp::with(database.clone(), councils(), now, &[]).await, "derby")
     }
 
-    /// A request of a person. It changes any version, and null is no body.
-    async fn by(&self, who: (&str, Role), method: Method, path: &str, body: Value) -> Answered {
-        let token = self.0.mint(who.0, &[self.1], &[who.1], &[], 3600);
-        let is_first =
-            method == Method::GET || path.contains("/facts/") || path.contains("/external/");
-        let mut asked = self.0.ask(method, &format!("/v1/councils/{}{path}", self.1)).token(&token);
-        if !is_first {
-            asked = asked.if_match("*");
-        }
-        if body.is_null() { asked.send().await } else { asked.json(&body).send().await }
+    /// A person who changes any version.
+    fn user(&self, (subject, role): (&str, Role)) -> Client {
+        self.0.user(self.1, subject, role, &[]).any_version()
     }
 
-    async fn head(&self, method: Method, path: &str, body: Value) -> Answered {
-        self.by(("head", Role::HeadOfService), method, path, body).await
+    fn head(&self) -> Client {
+        self.user(("head", Role::HeadOfService))
     }
 
-    async fn system(&self, method: Method, path: &str, body: Value) -> Answered {
-        self.by(("system", Role::IntegrationClient), method, path, body).await
-    }
-
-    async fn get(&self, path: &str) -> Value {
-        self.head(Method::GET, path, Value::Null).await.expect(200).json()
+    fn system(&self) -> Client {
+        self.user(("system", Role::IntegrationClient))
     }
 
     async fn list(&self, path: &str) -> Vec<Value> {
         let mark = if path.contains('?') { '&' } else { '?' };
-        self.get(&format!("{path}{mark}limit=200")).await["items"].as_array().expect(path).clone()
-    }
-
-    async fn make(&self, path: &str, body: Value) -> Value {
-        self.head(Method::POST, path, body).await.expect(201).json()
+        self.head().get(&format!("{path}{mark}limit=200")).items().await
     }
 
     /// Creates a case with this reference, which is also its id in the case system.
     async fn case(&self, reference: &str, mut body: Value) -> String {
         body["reference"] = json!(reference);
-        id(&self.system(Method::PUT, &external(reference), body).await.expect(200).json())
+        id(&self.system().request(Method::PUT, &external(reference)).json(&body).ok().await)
     }
 
     async fn merge(&self, case: &str, duplicate: &str) -> Answered {
         let body = json!({ "caseId": case, "duplicateId": duplicate, "reason": "Entered twice." });
-        self.head(Method::POST, "/case-merges", body).await
+        self.head().post("/case-merges", body).await
     }
 
     async fn undo(&self, duplicate: &str) -> Answered {
         let path = format!("/cases/{duplicate}/merge-undo");
-        self.head(Method::POST, &path, json!({ "reason": "They are twins." })).await
+        self.head().post(&path, json!({ "reason": "They are twins." })).await
     }
 
     async fn review(&self, case: &str, day: &str) -> String {
         let body = json!({ "kind": "review", "startedOn": day });
-        id(&self.make(&format!("/cases/{case}/care-events"), body).await)
+        id(&self.head().post(&format!("/cases/{case}/care-events"), body).created().await)
     }
 
     /// The kind and the first day of each care event that is not withdrawn.
@@ -83,17 +68,12 @@ impl Day {
     }
 
     async fn feed(&self) -> Vec<Value> {
-        let page = self.system(Method::GET, "/events?limit=200", Value::Null).await;
-        page.expect(200).json()["items"].as_array().expect("events").clone()
+        self.system().get("/events?limit=200").items().await
     }
 }
 
 fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_else(|| panic!("{value} is no text"))
-}
-
-fn id(view: &Value) -> String {
-    text(&view["id"]).to_owned()
 }
 
 fn external(id: &str) -> String {
@@ -123,13 +103,14 @@ fn as_listed(mut case: Value) -> Value {
 
 on_both_databases!(
     async fn a_system_merges_by_its_own_ids_and_may_repeat_it(database: &TestDatabase) {
-        let day = Day::at(database, NOW).await;
+        let day = Office::at(database, NOW).await;
         let case = day.case("A", json!({ "givenName": "Wren", "team": "north" })).await;
         let twin = json!({ "givenName": "Ren", "familyName": "Finch", "team": "south" });
         let duplicate = day.case("B", twin).await;
-        let before = [day.get(&external("A")).await, day.get(&external("B")).await];
+        let before =
+            [day.head().get(&external("A")).ok().await, day.head().get(&external("B")).ok().await];
         let body = json!({ "caseRef": key("A"), "duplicateRef": key("B"), "reason": "One child." });
-        let merge = async || day.system(Method::POST, "/case-merges", body.clone()).await;
+        let merge = async || day.system().post("/case-merges", body.clone()).await;
         let (first, racing) = tokio::join!(merge(), merge());
         let first = first.expect(200).json();
         assert_eq!(racing.expect(200).json(), first);
@@ -143,14 +124,14 @@ on_both_databases!(
         assert_eq!(day.case("B", json!({})).await, case);
         assert_eq!(day.feed().await, feed);
 
-        let found = day.get(&external("B")).await;
+        let found = day.head().get(&external("B")).ok().await;
         assert_eq!(found["externalRefs"], json!([key("A"), key("B")]));
         let names = ["reference", "givenName", "familyName", "team"].map(|it| text(&found[it]));
         assert_eq!(names, ["A", "Wren", "Finch", "north"]);
         assert_eq!(found["duplicateIds"], json!([duplicate]));
         assert_eq!(day.list("/cases?reference=B").await, [as_listed(found)]);
         let path = format!("/cases/{duplicate}");
-        let closed = day.get(&path).await;
+        let closed = day.head().get(&path).ok().await;
         assert_eq!((&closed["status"], &closed["mergedIntoId"]), (&json!("closed"), &json!(case)));
         for (method, rest, body) in [
             (Method::PATCH, "", json!({ "team": "west" })),
@@ -163,39 +144,45 @@ on_both_databases!(
                 json!({ "person": "aunt", "reason": "Kin.", "excluded": true }),
             ),
         ] {
-            refused(day.head(method, &format!("{path}{rest}"), body).await, 409, "", "case_merged");
+            let mut request = day.head().request(method, &format!("{path}{rest}")).json(&body);
+            // A new fact has no version.
+            if !rest.starts_with("/facts/") {
+                request = request.if_match("*");
+            }
+            refused(request.await, 409, "", "case_merged");
         }
 
-        let day = Day::at(database, A_WEEK_LATER).await;
+        let day = Office::at(database, A_WEEK_LATER).await;
         day.undo(&duplicate).await.expect(200);
-        let after = [day.get(&external("A")).await, day.get(&external("B")).await];
+        let after =
+            [day.head().get(&external("A")).ok().await, day.head().get(&external("B")).ok().await];
         assert_eq!(after.map(content), before.map(content));
         assert_eq!(id(&day.list("/cases?reference=B").await[0]), duplicate);
         refused(day.undo(&duplicate).await, 409, "", "not_merged");
     }
 
     async fn doubtful_requests_are_refused(database: &TestDatabase) {
-        let day = Day::at(database, NOW).await;
+        let day = Office::at(database, NOW).await;
         let case = day.case("A", json!({ "dateOfBirth": "2017-05-04" })).await;
         let duplicate = day.case("B", json!({ "dateOfBirth": "2017-04-05" })).await;
         refused(day.merge(&case, &case).await, 422, "/duplicateId", "same_case");
         refused(day.merge(&case, &duplicate).await, 409, "/confirm", "birth_differs");
         let send = async |mut body: Value| {
             (body["caseId"], body["reason"]) = (json!(case), json!("One child."));
-            day.head(Method::POST, "/case-merges", body).await
+            day.head().post("/case-merges", body).await
         };
         refused(send(json!({})).await, 422, "/duplicateId", "required");
         refused(send(json!({ "duplicateRef": key("X") })).await, 422, "/duplicateRef", "not_found");
         let both = json!({ "duplicateId": duplicate, "duplicateRef": key("B") });
         refused(send(both).await, 422, "/duplicateId", "not_both");
         send(json!({ "duplicateId": duplicate, "confirm": true })).await.expect(200);
-        assert_eq!(day.get(&external("B")).await["dateOfBirth"], "2017-05-04");
+        assert_eq!(day.head().get(&external("B")).ok().await["dateOfBirth"], "2017-05-04");
         let third = day.case("C", json!({})).await;
         refused(day.merge(&third, &duplicate).await, 409, "/duplicateId", "case_merged");
     }
 
     async fn a_chain_is_undone_from_its_end(database: &TestDatabase) {
-        let day = Day::at(database, NOW).await;
+        let day = Office::at(database, NOW).await;
         let mut cases = Vec::new();
         for (reference, held_on) in [("A", "2025-01-06"), ("B", "2025-02-06"), ("C", "2025-03-06")]
         {
@@ -204,13 +191,14 @@ on_both_databases!(
             cases.push(case);
         }
         let [a, b, c] = &cases[..] else { panic!("three cases") };
-        day.head(Method::PUT, &format!("/cases/{c}/closure"), json!({ "reason": "Home." }))
+        day.head()
+            .put(&format!("/cases/{c}/closure"), json!({ "reason": "Home." }))
             .await
             .expect(200);
         day.merge(b, a).await.expect(200);
         day.merge(c, b).await.expect(200);
         assert_eq!(day.merge(b, a).await.expect(200).json()["caseId"], json!(c));
-        let found = day.get(&external("A")).await;
+        let found = day.head().get(&external("A")).ok().await;
         assert_eq!((&id(&found), &found["status"]), (c, &json!("open")));
         assert_eq!(day.list("/cases?reference=A").await, [as_listed(found)]);
         assert_eq!(day.care(c).await.len(), 3);
@@ -219,12 +207,12 @@ on_both_databases!(
 
         refused(day.undo(a).await, 409, "", "later_merge");
         day.undo(b).await.expect(200);
-        assert_eq!(&id(&day.get(&external("A")).await), b);
+        assert_eq!(&id(&day.head().get(&external("A")).ok().await), b);
         day.undo(a).await.expect(200);
         for (case, month) in cases.iter().zip(1..) {
             assert_eq!(day.care(case).await, [format!("review 2025-0{month}-06")]);
         }
-        assert_eq!(day.get(&external("C")).await["closedReason"], "Home.");
+        assert_eq!(day.head().get(&external("C")).ok().await["closedReason"], "Home.");
     }
 );
 

@@ -7,10 +7,9 @@ mod readers;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use permanence_api::auth::Role;
-use reqwest::Method;
 use serde_json::{Value, json};
 
-use crate::support::{Asked, TestApp};
+use crate::support::{Callers, Client, TestApp, text};
 
 /// Runs each test on both databases.
 macro_rules! with_poppler {
@@ -38,10 +37,7 @@ macro_rules! with_poppler {
 use with_poppler;
 
 /// The people of Derby, each with one role.
-struct Derby<'a> {
-    address: &'a str,
-    token: Box<dyn Fn(Role) -> String + 'a>,
-}
+struct Derby<'a>(Box<dyn Fn(Role) -> Client + 'a>);
 
 /// A child who is booked for a sitting.
 struct Booked {
@@ -49,71 +45,55 @@ struct Booked {
     booking: String,
 }
 
-fn text(value: &Value) -> String {
-    value.as_str().unwrap().to_owned()
+impl Callers for Derby<'_> {
+    fn by(&self, role: Role) -> Client {
+        self.0(role)
+    }
 }
 
 impl<'a> Derby<'a> {
     fn of(app: &'a TestApp) -> Self {
-        Self { address: app.address(), token: Box::new(|role| app.token("derby", role)) }
-    }
-
-    fn request(&self, role: Role, method: Method, path: &str) -> reqwest::RequestBuilder {
-        let url = format!("{}/v1/councils/derby{path}", self.address);
-        reqwest::Client::new().request(method, url).bearer_auth((self.token)(role))
-    }
-
-    async fn post(&self, role: Role, path: &str, body: Value) -> Value {
-        let mut asked = Asked::new(self.request(role, Method::POST, path)).json(&body);
-        if path.ends_with("/decision") {
-            asked = asked.if_match("*");
-        }
-        asked.send().await.expect(201).json()
-    }
-
-    async fn put(&self, role: Role, path: &str, body: Value) {
-        let asked = Asked::new(self.request(role, Method::PUT, path));
-        asked.if_match("*").json(&body).send().await.expect(200);
+        Self(Box::new(|role| app.client("derby", role)))
     }
 
     async fn sitting(&self, day: &str) -> String {
-        let made = self.post(Role::PanelAdministrator, "/sittings", json!({ "heldOn": day })).await;
-        text(&made["made"][0]["id"])
+        self.by(Role::PanelAdministrator).sitting(day).id().await
     }
 
     async fn child(&self, name: &str, sitting: &str) -> Booked {
         let child = json!({
             "reference": format!("CH-{name}"), "givenName": name, "familyName": "Example", "dateOfBirth": "2017-05-04"
         });
-        let case = text(&self.post(Role::PanelAdministrator, "/cases", child).await["id"]);
+        let case =
+            text(&self.post(Role::PanelAdministrator, "/cases", child).created().await["id"]);
         Booked { booking: self.book(&case, sitting).await, case }
     }
 
     async fn book(&self, case: &str, sitting: &str) -> String {
-        let booking = json!({
-            "caseId": case, "sittingId": sitting, "requestType": "permanent_fostering_match", "requestedBy": "social_worker"
-        });
-        text(&self.post(Role::PanelAdministrator, "/bookings", booking).await["booking"]["id"])
+        let clerk = self.by(Role::PanelAdministrator);
+        clerk.booking(case, sitting, "permanent_fostering_match").id().await
     }
 
     async fn submit(&self, child: &Booked, paper: Value) -> String {
         let path = format!("/bookings/{}/papers", child.booking);
-        let booking = self.post(Role::PanelAdministrator, &path, paper).await;
+        let booking = self.post(Role::PanelAdministrator, &path, paper).created().await;
         text(&booking["papers"].as_array().unwrap().last().unwrap()["id"])
     }
 
     async fn upload(&self, child: &Booked, document: &str, file: &[u8]) {
         let paper = self.submit(child, json!({ "document": document })).await;
         let body = json!({ "content": STANDARD.encode(file) });
-        self.put(Role::PanelAdministrator, &format!("/papers/{paper}/file"), body).await;
+        self.put(Role::PanelAdministrator, &format!("/papers/{paper}/file"), body)
+            .if_match("*")
+            .await
+            .expect(200);
     }
 
     async fn pack(&self, role: Role, sitting: &str, media_type: &str) -> Vec<u8> {
-        let asked = self.request(role, Method::GET, &format!("/sittings/{sitting}/pack"));
-        let answer = asked.header("accept", media_type).send().await.unwrap();
-        assert_eq!(answer.status(), 200, "{}", answer.text().await.unwrap());
-        assert_eq!(answer.headers()["content-type"], media_type);
-        answer.bytes().await.unwrap().to_vec()
+        let request = self.get(role, &format!("/sittings/{sitting}/pack"));
+        let (headers, content) = request.header("accept", media_type).download().await;
+        assert_eq!(headers["content-type"], media_type);
+        content
     }
 
     async fn pdf(&self, role: Role, sitting: &str) -> Vec<u8> {

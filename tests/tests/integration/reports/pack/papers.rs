@@ -142,7 +142,7 @@ async fn a_paper_that_needs_too_much_memory_ends_only_its_own_process() {
         ("PERMANENCE__DATABASE__SCRATCH", scratch.path().to_str().unwrap()),
     ];
     let server = Process::start(home.path(), &settings);
-    let derby = Derby { address: server.url(), token: Box::new(|role| server.token(role)) };
+    let derby = Derby(Box::new(|role| server.client("derby", role)));
     let sitting = derby.sitting("2026-03-25").await;
     let wren = derby.child("Wren", &sitting).await;
     let numbers = format!("/Numbers[{}]", "0 ".repeat(3_000_000));

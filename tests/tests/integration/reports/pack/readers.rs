@@ -1,12 +1,11 @@
 //! What a pack says about each child, and to whom.
 
 use permanence_api::auth::Role;
-use reqwest::Method;
 use serde_json::json;
 
 use super::pdf::{pages, paper};
 use super::{Booked, Derby, page_with, with_poppler};
-use crate::support::{Asked, NOW, TestApp, councils};
+use crate::support::{Callers, NOW, TestApp, councils};
 
 const ADMINISTRATOR: Role = Role::PanelAdministrator;
 
@@ -23,7 +22,11 @@ async fn seat_member(derby: &Derby<'_>, sitting: &str) {
         { "role": "iro_representative", "capacity": "member", "personRef": "test-panel_member" },
     ]);
     let body = json!({ "chair": "head_of_service_specialist_services", "present": present });
-    derby.put(ADMINISTRATOR, &format!("/sittings/{sitting}/attendance"), body).await;
+    derby
+        .put(ADMINISTRATOR, &format!("/sittings/{sitting}/attendance"), body)
+        .if_match("*")
+        .await
+        .expect(200);
 }
 
 with_poppler!(
@@ -34,7 +37,7 @@ with_poppler!(
         let derby = Derby::of(&app);
         let member =
             json!({ "reference": "test-panel_member", "name": "Zoë Żółć", "kind": "staff" });
-        derby.post(ADMINISTRATOR, "/people", member).await;
+        derby.post(ADMINISTRATOR, "/people", member).created().await;
         let march = derby.sitting("2026-03-25").await;
         let wren = derby.child("Wren", &march).await;
         for document in REQUIRED {
@@ -53,7 +56,10 @@ with_poppler!(
             ),
         ] {
             let event = json!({ "kind": kind, "startedOn": day, "details": details });
-            derby.post(ADMINISTRATOR, &format!("/cases/{}/care-events", wren.case), event).await;
+            derby
+                .post(ADMINISTRATOR, &format!("/cases/{}/care-events", wren.case), event)
+                .created()
+                .await;
         }
 
         let app = TestApp::with(database.clone(), councils(), "2026-03-25T16:00:00Z", &[]).await;
@@ -62,6 +68,8 @@ with_poppler!(
         let decision = json!({ "outcome": "approved", "rationale": "Wren wants to stay.", "timescale": "2026-06-30" });
         derby
             .post(Role::PanelChair, &format!("/bookings/{}/decision", wren.booking), decision)
+            .if_match("*")
+            .created()
             .await;
         let april = derby.sitting("2026-04-29").await;
         let wren = Booked { booking: derby.book(&wren.case, &april).await, ..wren };
@@ -105,7 +113,9 @@ with_poppler!(
         let restriction = json!({ "restricted": true, "reason": "Her address must stay secret.", "people": ["test-head_of_service"] });
         derby
             .put(Role::HeadOfService, &format!("/cases/{}/restriction", lark.case), restriction)
-            .await;
+            .if_match("*")
+            .await
+            .expect(200);
 
         let texts =
             ["Open to all", "No history is recorded", "Counsel advises", "Hidden address", "Lark"];
@@ -128,8 +138,7 @@ with_poppler!(
 
         for (child, readers) in [(&wren, 4), (&lark, 1)] {
             let path = format!("/audit-events?limit=200&caseId={}", child.case);
-            let log = Asked::new(derby.request(Role::Auditor, Method::GET, &path)).send().await;
-            let log = log.expect(200).json();
+            let log = derby.get(Role::Auditor, &path).ok().await;
             let events = log["items"].as_array().unwrap().iter();
             let reads = events.filter(|event| event.to_string().contains("getSittingPack"));
             assert_eq!(reads.count(), 2 * readers, "{log:#}");

@@ -18,10 +18,10 @@ on_both_databases!(
             server.close(&case).await;
             let asked = id(&server.request(&of_case(&case, "wrong_child")).await.expect(201));
             let path = format!("/redactions/{asked}");
-            let approval = server.call(HEAD, Method::POST, &format!("{path}/decision"));
+            let approval = server.by(HEAD).request(Method::POST, &format!("{path}/decision"));
             let approval = tokio::spawn(approval.json(&json!({ "status": "approved" })).try_send());
             for _ in 0..requests {
-                Process::get(&server, "/health/live").await;
+                server.get("/health/live").await;
             }
             server.kill();
             let was_answered = approval.await.expect("it ends").is_some();
@@ -39,7 +39,7 @@ on_both_databases!(
                 );
             }
             assert_eq!(
-                Server::get(&server, OFFICER, "/audit-chain?compareRecords=true").await.json()["intact"],
+                server.by(OFFICER).get("/audit-chain?compareRecords=true").await.json()["intact"],
                 true
             );
         }
@@ -59,7 +59,7 @@ on_both_databases!(
         let write = async {
             for number in (0..500).take_while(|_| !is_done.get()) {
                 server
-                    .patch(
+                    .correct(
                         &format!("/cases/{other}"),
                         json!({ "givenName": format!("Wren {number}") }),
                     )
@@ -83,11 +83,11 @@ on_both_databases!(
         server.decide(HEAD, &asked, "approved").await.expect(500);
         assert!(server.history(&case).await.contains(NOTE));
         assert_eq!(
-            server.get(OFFICER, &format!("/redactions/{asked}")).await.json()["status"],
+            server.by(OFFICER).get(&format!("/redactions/{asked}")).await.json()["status"],
             "pending"
         );
         assert_eq!(
-            server.get(OFFICER, "/audit-chain?compareRecords=true").await.json()["intact"],
+            server.by(OFFICER).get("/audit-chain?compareRecords=true").await.json()["intact"],
             true
         );
     }
@@ -116,6 +116,6 @@ async fn the_daily_work_overwrites_what_a_long_reader_kept() {
             .success()
     );
     assert!(!bytes_in(&data).contains("quibble"));
-    let read = Server::get(&server, OFFICER, &format!("/redactions/{asked}")).await.json();
+    let read = server.by(OFFICER).get(&format!("/redactions/{asked}")).await.json();
     assert!(read["overwrittenAt"].is_string());
 }

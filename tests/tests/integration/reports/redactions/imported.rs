@@ -13,19 +13,12 @@ async fn import(server: &impl Server, placement: &str) -> String {
         "CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC,REASON_PLACE_CHANGE,HOME_POST,PL_POST,URN\n4711,06/05/2025,S,C2,N1,{placement},PR1,,,,,,\n"
     );
     let file = |name: &str, content: &str| json!({ "name": name, "collectionYear": "2025-26", "content": content });
-    let files = json!({ "kind": "ssda903", "files": [file("header.csv", header), file("episodes.csv", &episodes)] });
-    let path =
-        format!("/imports/{}", id(&server.post(CLIENT, "/imports", files).await.expect(202)));
-    wait_until(60, async || {
-        let import = server.get(CLIENT, &path).await.json();
-        (import["status"] == "succeeded").then_some(()).ok_or_else(|| import.to_string())
-    })
-    .await;
-    path
+    let files = [file("header.csv", header), file("episodes.csv", &episodes)];
+    format!("/imports/{}", server.by(CLIENT).import_files(files).await["id"].as_str().unwrap())
 }
 
 async fn first(server: &impl Server, list: &str) -> String {
-    server.get(HEAD, list).await.json()["items"][0]["id"].as_str().expect("an id").to_owned()
+    server.by(HEAD).get(list).await.json()["items"][0]["id"].as_str().expect("an id").to_owned()
 }
 
 fn of_earlier(case: &str, record: &str) -> Value {
@@ -38,12 +31,12 @@ on_both_databases!(
         let server = (&app, "derby");
         import(&server, "U6").await;
         let case = first(&server, "/cases").await;
-        server.patch(&format!("/cases/{case}"), json!({ "dateOfBirth": "2018-06-07" })).await;
+        server.correct(&format!("/cases/{case}"), json!({ "dateOfBirth": "2018-06-07" })).await;
         server.redact(&of_earlier(&case, &case)).await;
 
         let last = import(&server, "U3").await;
         assert_eq!(
-            server.get(HEAD, &format!("/cases/{case}")).await.json()["dateOfBirth"],
+            server.by(HEAD).get(&format!("/cases/{case}")).await.json()["dateOfBirth"],
             "2018-06-07"
         );
         assert!(!server.history(&case).await.contains("2017-05-04"));
@@ -54,8 +47,10 @@ on_both_databases!(
                 &first(&server, &format!("/cases/{case}/care-events")).await,
             ))
             .await;
-        let undo =
-            server.post(CLIENT, &format!("{last}/undo"), json!({ "reason": "Wrong file." })).await;
+        let undo = server
+            .by(CLIENT)
+            .post(&format!("{last}/undo"), json!({ "reason": "Wrong file." }))
+            .await;
         assert_eq!(undo.expect(409).faults()[0].1, "redacted");
     }
 
@@ -67,11 +62,12 @@ on_both_databases!(
         let event = first(&server, &format!("/cases/{case}/care-events")).await;
         server.redact(&json!({ "caseId": case, "scope": "record", "recordId": event, "reason": "wrong_child" })).await;
         server
-            .post(CLIENT, &format!("{import}/undo"), json!({ "reason": "Wrong file." }))
+            .by(CLIENT)
+            .post(&format!("{import}/undo"), json!({ "reason": "Wrong file." }))
             .await
             .expect(202);
         wait_until(60, async || {
-            let read = server.get(HEAD, &format!("/cases/{case}")).await.json();
+            let read = server.by(HEAD).get(&format!("/cases/{case}")).await.json();
             (read["status"] == "closed").then_some(()).ok_or_else(|| read.to_string())
         })
         .await;

@@ -14,7 +14,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::support::{Answered, Asked, NOW, Process, TestApp, councils};
+use crate::support::{Answered, Client, NOW, Process, TestApp, councils};
 
 pub const OFFICER: Role = Role::DataProtectionOfficer;
 pub const HEAD: Role = Role::HeadOfService;
@@ -24,68 +24,60 @@ const NOTE: &str = "Her aunt Zillah Quibble spoke of the move.";
 
 /// A server in the test or in a process of its own.
 trait Server {
-    fn call(&self, role: Role, method: Method, path: &str) -> Asked;
+    fn by(&self, role: Role) -> Client;
 
-    async fn get(&self, role: Role, path: &str) -> Answered {
-        self.call(role, Method::GET, path).send().await
-    }
-
-    async fn post(&self, role: Role, path: &str, body: Value) -> Answered {
-        self.call(role, Method::POST, path).json(&body).send().await
-    }
-
-    async fn patch(&self, path: &str, body: Value) {
-        let patch = self.call(ADMINISTRATOR, Method::PATCH, path).if_match("*");
-        patch.merge_patch(&body).send().await.expect(200);
+    async fn correct(&self, path: &str, body: Value) {
+        self.by(ADMINISTRATOR).patch(path, body).if_match("*").await.expect(200);
     }
 
     async fn close(&self, case: &str) {
-        let closure = self.call(ADMINISTRATOR, Method::PUT, &format!("/cases/{case}/closure"));
+        let closure =
+            self.by(ADMINISTRATOR).request(Method::PUT, &format!("/cases/{case}/closure"));
         closure.if_match("*").json(&json!({ "reason": "Left care." })).send().await.expect(200);
     }
 
     /// A case, and its care event with [`NOTE`].
     async fn child(&self, reference: &str) -> (String, String) {
         let case = json!({ "reference": reference, "givenName": "Wren", "familyName": "Finch", "dateOfBirth": "2017-05-04" });
-        let case = self.call(ADMINISTRATOR, Method::POST, "/cases").key(reference).json(&case);
+        let case =
+            self.by(ADMINISTRATOR).request(Method::POST, "/cases").key(reference).json(&case);
         let case = id(&case.send().await.expect(201));
         let event = json!({ "kind": "planning_meeting", "startedOn": "2025-02-03", "details": { "note": NOTE } });
-        let event = self.post(ADMINISTRATOR, &format!("/cases/{case}/care-events"), event).await;
+        let event = self.by(ADMINISTRATOR).post(&format!("/cases/{case}/care-events"), event).await;
         (case, id(&event.expect(201)))
     }
 
     async fn request(&self, body: &Value) -> Answered {
-        self.post(OFFICER, "/redactions", body.clone()).await
+        self.by(OFFICER).post("/redactions", body.clone()).await
     }
 
     async fn decide(&self, role: Role, id: &str, status: &str) -> Answered {
-        self.post(role, &format!("/redactions/{id}/decision"), json!({ "status": status })).await
+        self.by(role).post(&format!("/redactions/{id}/decision"), json!({ "status": status })).await
     }
 
     /// Returns the preview.
     async fn redact(&self, body: &Value) -> Value {
         let asked = self.request(body).await.expect(201);
         self.decide(HEAD, &id(&asked), "approved").await.expect(200);
-        let chain = self.get(OFFICER, "/audit-chain?compareRecords=true").await.json();
+        let chain = self.by(OFFICER).get("/audit-chain?compareRecords=true").await.json();
         assert_eq!(chain["intact"], true, "{chain}");
         asked.json()["preview"].clone()
     }
 
     async fn history(&self, case: &str) -> String {
-        self.get(HEAD, &format!("/cases/{case}/history?limit=200")).await.expect(200).text
+        self.by(HEAD).get(&format!("/cases/{case}/history?limit=200")).await.expect(200).text
     }
 }
 
 impl Server for (&TestApp, &str) {
-    fn call(&self, role: Role, method: Method, path: &str) -> Asked {
-        let (app, council) = self;
-        app.ask(method, &format!("/v1/councils/{council}{path}")).token(&app.token(council, role))
+    fn by(&self, role: Role) -> Client {
+        self.0.client(self.1, role)
     }
 }
 
 impl Server for Process {
-    fn call(&self, role: Role, method: Method, path: &str) -> Asked {
-        self.ask_with(&self.token_of(role.as_str(), "derby", role), method, path)
+    fn by(&self, role: Role) -> Client {
+        self.client_with("derby", &self.token_of(role.as_str(), "derby", role))
     }
 }
 

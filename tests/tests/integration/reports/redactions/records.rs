@@ -6,12 +6,12 @@ use super::*;
 use crate::on_both_databases;
 
 async fn hashes(server: &impl Server) -> Vec<Value> {
-    let events = server.get(OFFICER, "/audit-events?limit=200").await.expect(200).json();
+    let events = server.by(OFFICER).get("/audit-events?limit=200").ok().await;
     events["items"].as_array().expect("items").iter().map(|it| it["hash"].clone()).collect()
 }
 
 async fn types_of_events(server: &impl Server) -> Vec<String> {
-    let events = server.get(Role::IntegrationClient, "/events?limit=200").await.json();
+    let events = server.by(Role::IntegrationClient).get("/events?limit=200").await.json();
     let events = events["items"].as_array().expect("items").iter();
     let redacted =
         events.filter(|it| it["data"]["operation"].as_str().unwrap().contains("Redaction"));
@@ -24,12 +24,13 @@ on_both_databases!(
         let server = (&app, "derby");
         let (case, event) = server.child("CH-1").await;
         let path = format!("/cases/{case}/care-events/{event}");
-        server.patch(&path, json!({ "details": { "note": "Nothing to report." } })).await;
+        server.correct(&path, json!({ "details": { "note": "Nothing to report." } })).await;
         let before = hashes(&server).await;
 
         let asked = server.request(&of_text(&case, NOTE)).await.expect(201);
         let preview = &server
-            .get(HEAD, asked.header("location").trim_start_matches("/v1/councils/derby"))
+            .by(HEAD)
+            .get(asked.header("location").trim_start_matches("/v1/councils/derby"))
             .await
             .json()["preview"];
         assert_eq!(
@@ -47,11 +48,11 @@ on_both_databases!(
         assert!(!stored(database).await.contains("quibble"));
         assert!(hashes(&server).await.starts_with(&before));
         assert_eq!(
-            server.get(OFFICER, "/audit-chain?compareRecords=true").await.json()["intact"],
+            server.by(OFFICER).get("/audit-chain?compareRecords=true").await.json()["intact"],
             true
         );
         assert_eq!(types_of_events(&server).await, ["permanence.redaction.changed"]);
-        let log = server.get(OFFICER, "/redactions?status=approved").await.json();
+        let log = server.by(OFFICER).get("/redactions?status=approved").await.json();
         assert_eq!(log["items"], json!([done]));
     }
 
@@ -62,16 +63,16 @@ on_both_databases!(
         let server = (&app, "derby");
         let ((case, event), (other, _)) = (server.child("CH-1").await, server.child("CH-2").await);
         let path = format!("/cases/{case}/care-events/{event}");
-        let read = server.get(ADMINISTRATOR, &path).await;
+        let read = server.by(ADMINISTRATOR).get(&path).await;
         server.redact(&of_text(&case, "Zillah Quibble")).await;
         server.redact(&of_text(&case, " the move ")).await;
-        let note = &server.get(ADMINISTRATOR, &path).await.json()["details"]["note"];
+        let note = &server.by(ADMINISTRATOR).get(&path).await.json()["details"]["note"];
         assert_eq!(note, "Her aunt [removed] spoke of [removed].");
         assert!(!server.history(&case).await.contains("Quibble"));
         assert!(server.history(&other).await.contains(NOTE));
 
         // A form that was opened before the redaction cannot bring the text back.
-        let stale = server.call(ADMINISTRATOR, Method::PATCH, &path).if_match(read.etag());
+        let stale = server.by(ADMINISTRATOR).request(Method::PATCH, &path).if_match(read.etag());
         stale.merge_patch(&json!({ "details": { "note": NOTE } })).send().await.expect(412);
     }
 
@@ -79,7 +80,7 @@ on_both_databases!(
         let app = start(database).await;
         let server = (&app, "derby");
         let (case, _) = server.child("CH-1").await;
-        server.patch(&format!("/cases/{case}"), json!({ "familyName": "QUIBBLE" })).await;
+        server.correct(&format!("/cases/{case}"), json!({ "familyName": "QUIBBLE" })).await;
         let preview = server.redact(&of_text(&case, "Quibble")).await;
         assert_eq!(
             preview["remaining"],
@@ -94,10 +95,11 @@ on_both_databases!(
         let form =
             json!({ "form": "agency_ssw_report", "content": { "abilityContact": "cannabis" } });
         server
-            .post(ADMINISTRATOR, &format!("/cases/{case}/form-submissions"), form)
+            .by(ADMINISTRATOR)
+            .post(&format!("/cases/{case}/form-submissions"), form)
             .await
             .expect(201);
-        let ask = server.call(OFFICER, Method::POST, "/redactions").key("first");
+        let ask = server.by(OFFICER).request(Method::POST, "/redactions").key("first");
         let asked = ask.json(&of_text(&case, "cannabis")).send().await.expect(201);
         server.decide(HEAD, &id(&asked), "approved").await.expect(200);
         assert!(!stored(database).await.contains("cannabis"));
@@ -109,7 +111,7 @@ on_both_databases!(
         let (case, event) = server.child("CH-1").await;
         let fact = format!("/cases/{case}/facts/planContested");
         let put = async || {
-            let put = server.call(ADMINISTRATOR, Method::PUT, &fact);
+            let put = server.by(ADMINISTRATOR).request(Method::PUT, &fact);
             assert!(put.json(&json!({ "value": true })).send().await.status < 300);
         };
         put().await;
@@ -117,15 +119,19 @@ on_both_databases!(
         server.redact(&of_record("recordId", &event)).await;
         server.redact(&of_record("fact", "planContested")).await;
 
-        server.get(ADMINISTRATOR, &format!("/cases/{case}/care-events/{event}")).await.expect(404);
-        server.get(ADMINISTRATOR, &fact).await.expect(404);
+        server
+            .by(ADMINISTRATOR)
+            .get(&format!("/cases/{case}/care-events/{event}"))
+            .await
+            .expect(404);
+        server.by(ADMINISTRATOR).get(&fact).await.expect(404);
         let history = server.history(&case).await;
         assert!(
             !history.contains("2025-02-03") && !history.contains("plan_contested"),
             "{history}"
         );
         let then =
-            server.get(HEAD, &format!("/cases/{case}/as-of?at={NOW}")).await.expect(200).text;
+            server.by(HEAD).get(&format!("/cases/{case}/as-of?at={NOW}")).await.expect(200).text;
         assert!(then.contains("Finch") && !then.contains(&event), "{then}");
         let types = types_of_events(&server).await;
         assert_eq!(
@@ -135,7 +141,7 @@ on_both_databases!(
 
         put().await;
         assert_eq!(
-            server.get(OFFICER, "/audit-chain?compareRecords=true").await.json()["intact"],
+            server.by(OFFICER).get("/audit-chain?compareRecords=true").await.json()["intact"],
             true
         );
     }
@@ -146,15 +152,15 @@ on_both_databases!(
         let (case, _) = server.child("CH-1").await;
         let path = format!("/cases/{case}");
         let sitting = json!({ "heldOn": "2026-03-25", "location": "Room 2; Wren Finch attends" });
-        server.post(ADMINISTRATOR, "/sittings", sitting).await.expect(201);
-        server.patch(&path, json!({ "dateOfBirth": "2018-06-07", "familyName": "Linnet" })).await;
+        server.by(ADMINISTRATOR).post("/sittings", sitting).await.expect(201);
+        server.correct(&path, json!({ "dateOfBirth": "2018-06-07", "familyName": "Linnet" })).await;
         let earlier = json!({ "caseId": case, "scope": "earlier_versions", "recordId": case, "reason": "wrong_child" });
         server.redact(&earlier).await;
 
         let left = stored(database).await;
         assert!(!left.contains("2017-05-04") && !left.contains("finch"));
         assert!(server.history(&case).await.contains("2018-06-07"));
-        assert_eq!(server.get(ADMINISTRATOR, &path).await.json()["familyName"], "Linnet");
+        assert_eq!(server.by(ADMINISTRATOR).get(&path).await.json()["familyName"], "Linnet");
         assert_eq!(
             server.request(&earlier).await.faults(),
             [("/recordId".to_owned(), "not_found".to_owned())]
@@ -166,7 +172,7 @@ on_both_databases!(
         let server = (&app, "derby");
         let ((case, _), (duplicate, _)) = (server.child("CH-1").await, server.child("CH-2").await);
         let merge = json!({ "caseId": case, "duplicateId": duplicate, "reason": "Entered twice." });
-        server.post(ADMINISTRATOR, "/case-merges", merge).await.expect(200);
+        server.by(ADMINISTRATOR).post("/case-merges", merge).await.expect(200);
         server.close(&case).await;
         let refused = server.request(&of_case(&duplicate, "wrong_child")).await.expect(409);
         assert_eq!(refused.faults()[0].1, "case_merged");
@@ -177,7 +183,7 @@ on_both_databases!(
             ["finch", "quibble", "ch-1", "ch-2", "2017-05-04"].iter().all(|it| !left.contains(it))
         );
         assert_eq!(types_of_events(&server).await[..2], ["permanence.case.removed"; 2]);
-        server.get(HEAD, &format!("/cases/{duplicate}/history")).await.expect(404);
+        server.by(HEAD).get(&format!("/cases/{duplicate}/history")).await.expect(404);
         server.child("CH-2").await;
     }
 
@@ -186,11 +192,11 @@ on_both_databases!(
         let server = (&app, "derby");
         let (twin, _) = server.child("TWIN-1").await;
         let case = json!({ "reference": "CH-1", "dateOfBirth": "2017-05-04" });
-        let case = id(&server.post(ADMINISTRATOR, "/cases", case).await.expect(201));
+        let case = id(&server.by(ADMINISTRATOR).post("/cases", case).await.expect(201));
         let merge = json!({ "caseId": case, "duplicateId": twin, "reason": "Entered twice." });
-        server.post(ADMINISTRATOR, "/case-merges", merge).await.expect(200);
+        server.by(ADMINISTRATOR).post("/case-merges", merge).await.expect(200);
         let undo = json!({ "reason": "They are twins." });
-        server.post(ADMINISTRATOR, &format!("/cases/{twin}/merge-undo"), undo).await.expect(200);
+        server.by(ADMINISTRATOR).post(&format!("/cases/{twin}/merge-undo"), undo).await.expect(200);
         server.close(&twin).await;
 
         server.redact(&of_case(&twin, "wrong_child")).await;

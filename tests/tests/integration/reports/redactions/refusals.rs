@@ -15,7 +15,7 @@ on_both_databases!(
         let server = (&app, "derby");
         let (case, _) = server.child("CH-1").await;
         let request = of_text(&case, NOTE);
-        server.post(ADMINISTRATOR, "/redactions", request.clone()).await.expect(403);
+        server.by(ADMINISTRATOR).post("/redactions", request.clone()).await.expect(403);
         let asked = id(&server.request(&request).await.expect(201));
         assert_eq!(code(server.request(&request).await, 409), "already_pending");
         assert_eq!(code(server.decide(OFFICER, &asked, "approved").await, 409), "same_person");
@@ -34,7 +34,11 @@ on_both_databases!(
         let server = (&app, "derby");
         let ((case, _), (other, _)) = (server.child("CH-1").await, server.child("CH-2").await);
         let asked = id(&server.request(&of_text(&case, NOTE)).await.expect(201));
-        server.post(OFFICER, "/holds", json!({ "reason": "A public inquiry." })).await.expect(201);
+        server
+            .by(OFFICER)
+            .post("/holds", json!({ "reason": "A public inquiry." }))
+            .await
+            .expect(201);
         assert_eq!(code(server.decide(HEAD, &asked, "approved").await, 409), "on_hold");
         assert_eq!(code(server.request(&of_text(&other, NOTE)).await, 409), "on_hold");
     }
@@ -50,7 +54,7 @@ on_both_databases!(
         assert_eq!(code((&app, "derby").request(&request).await, 409), "still_retained");
         let app = TestApp::with(database.clone(), councils(), "2092-05-05T12:00:00Z", &[]).await;
         assert_eq!((&app, "derby").redact(&request).await["retainUntil"], "2092-05-04");
-        (&app, "derby").get(HEAD, &format!("/cases/{case}")).await.expect(404);
+        (&app, "derby").by(HEAD).get(&format!("/cases/{case}")).await.expect(404);
     }
 
     async fn a_bad_request_names_its_member_and_not_its_text(database: &TestDatabase) {
@@ -107,7 +111,7 @@ on_both_databases!(
 
         database.unguard().await;
         database.run(&alter("")).await;
-        assert_eq!(server.get(OFFICER, "/audit-chain").await.json()["intact"], false);
+        assert_eq!(server.by(OFFICER).get("/audit-chain").await.json()["intact"], false);
         let asked = id(&server.request(&of_text(&case, "Quibble")).await.expect(201));
         assert_eq!(code(server.decide(HEAD, &asked, "approved").await, 409), "chain_broken");
         assert!(tables(database).await["care_events"].contains("Quibble"));

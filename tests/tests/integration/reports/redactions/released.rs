@@ -23,11 +23,11 @@ async fn is_disposed_of(database: TestDatabase, file: &str) {
         let case = uuid::Uuid::parse_str(&case).expect("an id").to_string();
         for person in ["test-data_protection_officer", "test-head_of_service"] {
             let access = json!({ "person": person, "reason": "For the disposal." });
-            server.post(HEAD, &format!("/cases/{case}/access"), access).await;
+            server.by(HEAD).post(&format!("/cases/{case}/access"), access).await;
         }
-        let read = server.get(HEAD, &format!("/cases/{case}")).await.expect(200).json();
+        let read = server.by(HEAD).get(&format!("/cases/{case}")).ok().await;
         if read["status"] == "open" {
-            let closure = server.call(HEAD, Method::PUT, &format!("/cases/{case}/closure"));
+            let closure = server.by(HEAD).request(Method::PUT, &format!("/cases/{case}/closure"));
             closure.if_match("*").json(&json!({ "reason": "Left care." })).send().await.expect(200);
         }
         server.redact(&of_case(&case, "legal_obligation")).await;

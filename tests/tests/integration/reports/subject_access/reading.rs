@@ -50,19 +50,10 @@ impl Council {
                 text.replace(&format!("<{name}>"), value)
             })
         };
-        let (method, path) = call.split_once(' ').expect(call);
+
         let body: Value = serde_json::from_str(&filled(&body.to_string())).expect("a body");
-        let asked = self
-            .app
-            .ask(method.parse().expect(call), &format!("/v1/councils/derby{}", filled(path)));
-        let asked = asked.token(&self.app.token("derby", role));
-        let asked = match method {
-            "GET" => asked,
-            "PATCH" => asked.if_match("*").merge_patch(&body),
-            _ if path.contains("/facts/") => asked.json(&body),
-            _ => asked.if_match("*").json(&body),
-        };
-        let response = asked.send().await;
+        let client = self.app.client("derby", role).any_version();
+        let response = client.step(&filled(call), body).await;
         assert!(response.status < 300, "{call}: {}", response.text);
         response
     }

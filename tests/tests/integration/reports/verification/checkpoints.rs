@@ -13,7 +13,7 @@ on_both_servers!(
         let token = app.mint("all", &["derby"], &roles, &[], 3600);
         let get = async |path: &str| {
             let asked = app.get(&format!("/v1/councils/derby{path}")).token(&token);
-            asked.send().await.expect(200).json()
+            asked.ok().await
         };
         let body = json!({ "cases": [synced_child(1), synced_child(2), synced_child(3)] });
         let sync = app.post("/v1/councils/derby/external/lcs/cases").token(&token);
@@ -57,8 +57,7 @@ async fn a_bad_checkpoint_is_refused_with_its_place() {
     }
     let queries = ["fromCheckpoint=true".to_owned(), format!("checkpointHash={}", "z".repeat(64))];
     for query in queries.into_iter().chain([format!("checkpointHash={hash}&checkpointSeq=0")]) {
-        let asked = app.get(&format!("/v1/councils/derby/audit-chain?{query}"));
-        asked.token(&app.token("derby", Role::Auditor)).send().await.expect(400);
+        app.client("derby", Role::Auditor).get(&format!("/audit-chain?{query}")).await.expect(400);
     }
 }
 

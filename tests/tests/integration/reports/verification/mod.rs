@@ -35,16 +35,14 @@ async fn fails(home: &Path, database: &TestDatabase, arguments: &[&str], text: &
 }
 
 async fn create_cases(app: &TestApp, numbers: std::ops::Range<usize>) {
-    let token = app.token("derby", Role::HeadOfService);
+    let head = app.client("derby", Role::HeadOfService);
     for number in numbers {
-        let body = json!({ "reference": format!("V-{number}") });
-        app.post("/v1/councils/derby/cases").token(&token).json(&body).send().await.expect(201);
+        head.case(&format!("V-{number}")).create().await;
     }
 }
 
 async fn chain(app: &TestApp, query: &str) -> Value {
-    let asked = app.get(&format!("/v1/councils/derby/audit-chain?{query}"));
-    asked.token(&app.token("derby", Role::Auditor)).send().await.expect(200).json()
+    app.client("derby", Role::Auditor).get(&format!("/audit-chain?{query}")).ok().await
 }
 
 /// The parameters that send the head of an earlier answer as a checkpoint.

@@ -180,8 +180,7 @@ on_both_databases!(
         }
         assert!(changes.len() > 20);
         let path = "/audit-chain?compareRecords=true";
-        let ask =
-            async || server.ask(Role::Auditor, Method::GET, path).send().await.expect(200).json();
+        let ask = async || server.ask(Role::Auditor, Method::GET, path).ok().await;
         let before = ask().await;
         assert_eq!((&before["intact"], &before["differences"]), (&json!(true), &json!([])));
         assert_ne!(before["redactedCount"], 0);

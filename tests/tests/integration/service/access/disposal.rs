@@ -10,7 +10,7 @@ use super::{story, sweep};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
 use crate::reports::redactions::{HEAD, OFFICER, redact, stored, tables};
-use crate::support::{Spec, wait_until};
+use crate::support::{Client, Spec};
 
 /// The tables that have no text of a child in the stories. Add a new table here only if it cannot have any. Otherwise plant a
 /// marker in it, and add it to `api/reports/src/redactions`.
@@ -29,10 +29,8 @@ async fn with_story(database: &TestDatabase, council: &'static str) -> (World, S
     (world, spec)
 }
 
-async fn get(world: &World, path: &str) -> Value {
-    let (app, council) = (&world.app, world.council);
-    let read = app.get(&format!("/v1/councils/{council}{path}")).token(&app.token(council, HEAD));
-    read.send().await.expect(200).json()
+fn head(world: &World) -> Client {
+    world.app.client(world.council, HEAD)
 }
 
 /// Sends a request as the keeper of R.
@@ -69,8 +67,8 @@ async fn shown(world: &mut World, spec: &Spec) -> String {
 /// The records of a child with their history.
 async fn records(world: &World, child: char) -> [Value; 2] {
     let case = &world.values[&format!("{child}.caseId")];
-    let now = get(world, &format!("/cases/{case}/as-of?at=2030-01-01T00:00:00Z")).await;
-    [now, get(world, &format!("/cases/{case}/history?limit=200")).await["items"].take()]
+    let now = head(world).get(&format!("/cases/{case}/as-of?at=2030-01-01T00:00:00Z")).ok().await;
+    [now, head(world).get(&format!("/cases/{case}/history?limit=200")).ok().await["items"].take()]
 }
 
 async fn dispose_of_r(world: &mut World, spec: &Spec) {
@@ -109,14 +107,7 @@ async fn import_list(world: &World) {
     let content =
         format!("{LIST_8}{reference},04/05/2017,06/01/2025,06/01/2025,C2,,,,06/01/2025,U6,PR1\n");
     let list = json!({ "kind": "ssda903", "files": [{ "name": format!("{LIST_NAME} 2026-01-10.csv"), "content": content }] });
-    let token = app.token("derby", Role::IntegrationClient);
-    let sent =
-        app.post("/v1/councils/derby/imports").token(&token).json(&list).send().await.expect(202);
-    wait_until(60, async || {
-        let import = app.get(sent.header("location")).token(&token).send().await.json();
-        (import["status"] == "succeeded").then_some(()).ok_or_else(|| import.to_string())
-    })
-    .await;
+    app.client("derby", Role::IntegrationClient).import(&list).await;
 }
 
 /// Asks and approves without verifying; returns the code of a refusal.
@@ -146,7 +137,7 @@ async fn left(world: &World, child: char) -> BTreeSet<&str> {
 
 async fn assert_intact(world: &World) {
     let (app, path) = (&world.app, "/v1/councils/derby/audit-chain?compareRecords=true");
-    let chain = app.get(path).token(&app.token("derby", OFFICER)).send().await.expect(200).json();
+    let chain = app.get(path).token(&app.token("derby", OFFICER)).ok().await;
     assert!(chain["intact"] == true && chain["differences"] == json!([]), "{chain}");
 }
 

@@ -225,19 +225,11 @@ impl World {
 
     /// The events of each child, as an auditor finds them.
     async fn audit_log(&self) -> Vec<(char, Value)> {
-        let (token, mut events) = (self.app.token(self.council, Role::Auditor), Vec::new());
+        let (auditor, mut events) = (self.app.client(self.council, Role::Auditor), Vec::new());
         for child in ['R', 'S', 'T'] {
             let Some(case) = self.values.get(&format!("{child}.caseId")) else { continue };
-            let first =
-                format!("/v1/councils/{}/audit-events?limit=200&caseId={case}", self.council);
-            let mut next = Some(first.clone());
-            while let Some(path) = next {
-                let page = self.app.get(&path).token(&token).send().await.expect(200).json();
-                events.extend(
-                    page["items"].as_array().expect("items").iter().map(|one| (child, one.clone())),
-                );
-                next = page["nextCursor"].as_str().map(|cursor| format!("{first}&cursor={cursor}"));
-            }
+            let all = auditor.all(&format!("/audit-events?limit=200&caseId={case}")).await;
+            events.extend(all.into_iter().map(|one| (child, one)));
         }
         events
     }

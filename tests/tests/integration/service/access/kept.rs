@@ -6,9 +6,9 @@ use permanence_api::auth::{Right, Role, reach};
 use permanence_api::store::{Store, StoreError, Tx};
 use serde_json::{Value, json};
 
-use super::sitting::{ADMINISTRATOR, HEAD, Sitting, text};
+use super::sitting::{ADMINISTRATOR, HEAD, Sitting};
 use crate::on_both_databases;
-use crate::support::NOW;
+use crate::support::{Callers, NOW, text};
 
 on_both_databases!(
     async fn a_hidden_interest_follows_its_person_through_saves(database: &TestDatabase) {
@@ -45,7 +45,7 @@ on_both_databases!(
     async fn text_in_minutes_is_deleted_only_by_its_readers(database: &TestDatabase) {
         let sitting = Sitting::held(database).await;
         let drafted =
-            sitting.day.post(ADMINISTRATOR, &format!("{}/minutes", sitting.path), &json!({})).await;
+            sitting.day.post(ADMINISTRATOR, &format!("{}/minutes", sitting.path), json!({})).await;
         let path = format!("/minutes/{}", text(&drafted.expect(201).json()["minutes"]["id"]));
         let entries = json!([
             { "bookingId": sitting.bookings[0], "discussion": "Her aunt spoke." },
@@ -133,7 +133,7 @@ on_both_databases!(
 
         let (mut path, mut kinds) = (Some("/audit-events?limit=1".to_owned()), Vec::new());
         while let Some(next) = path {
-            let page = day.get(Role::Auditor, &next).await.expect(200).json();
+            let page = day.get(Role::Auditor, &next).ok().await;
             kinds.push(text(&page["items"][0]["subjectKind"]));
             assert!(kinds.len() < 200, "the list has no end");
             path = page["nextCursor"]
@@ -155,17 +155,13 @@ on_both_databases!(
             .expect(200);
         for reference in ["CH-1", "CH-2", "CH-9"] {
             day.get(ADMINISTRATOR, &format!("/cases?reference={reference}")).await.expect(200);
-            day.post(ADMINISTRATOR, "/cases/searches", &json!({ "reference": reference }))
+            day.post(ADMINISTRATOR, "/cases/searches", json!({ "reference": reference }))
                 .await
                 .expect(200);
         }
-        day.post(
-            ADMINISTRATOR,
-            "/cases",
-            &json!({ "reference": "CH-3", "externalRefs": external }),
-        )
-        .await
-        .expect(409);
+        day.post(ADMINISTRATOR, "/cases", json!({ "reference": "CH-3", "externalRefs": external }))
+            .await
+            .expect(409);
         let refused = day.get(Role::Auditor, "/audit-events?refusedOnly=true").await.json();
         let refused = refused["items"]
             .as_array()

@@ -3,10 +3,10 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::sitting::{ADMINISTRATOR, HEAD, Sitting, text};
-use crate::journeys::panel::Day;
+use super::sitting::{ADMINISTRATOR, HEAD, Sitting};
+use crate::journeys::panel::import_child;
 use crate::on_both_databases;
-use crate::support::{NOW, TestApp, councils};
+use crate::support::{Callers, Day, NOW, TestApp, councils, text};
 
 const STRICT: &[(&str, &str)] = &[("PERMANENCE__ACCESS__STRICT", "true")];
 const MEMBER: Role = Role::PanelMember;
@@ -15,14 +15,14 @@ const CLIENT: Role = Role::IntegrationClient;
 impl Sitting {
     async fn revoke(&self, role: Role, access: &Value) -> u16 {
         let path = self.day.path(&format!("/case-access/{}/revocation", text(&access["id"])));
-        let post = self.day.app.post(&path).token(&self.day.token(role)).if_match("*");
-        post.json(&json!({ "reason": "It is over." })).send().await.status
+        let body = json!({ "reason": "It is over." });
+        self.day.post(role, &path, body).if_match("*").await.status
     }
 
     /// The references of the cases that the panel member finds.
     async fn heard(&self) -> Value {
-        let page = self.day.get(MEMBER, "/cases").await.expect(200).json();
-        let bookings = self.day.get(MEMBER, "/bookings").await.expect(200).json();
+        let page = self.day.get(MEMBER, "/cases").ok().await;
+        let bookings = self.day.get(MEMBER, "/bookings").ok().await;
         let cases = page["items"].as_array().expect("items");
         assert_eq!(bookings["items"].as_array().map(Vec::len), Some(cases.len()));
         cases.iter().map(|case| case["reference"].clone()).collect()
@@ -35,7 +35,7 @@ on_both_databases!(
         let (day, case) = (&sitting.day, format!("/cases/{}", sitting.cases[1]));
         let access = |person: &str, excluded: bool| json!({ "person": person, "excluded": excluded, "reason": "A neighbour." });
         let grant = async |person, excluded| {
-            day.post(HEAD, &format!("{case}/access"), &access(person, excluded)).await
+            day.post(HEAD, &format!("{case}/access"), access(person, excluded)).await
         };
         let exclusion = grant("test-panel_chair", true).await.expect(201).json();
         assert_eq!(
@@ -48,7 +48,7 @@ on_both_databases!(
         day.post(
             Role::PanelChair,
             "/emergency-access",
-            &json!({ "reference": "CH-2", "reason": "Missing." }),
+            json!({ "reference": "CH-2", "reason": "Missing." }),
         )
         .await
         .expect(404);
@@ -72,8 +72,7 @@ on_both_databases!(
 
     async fn a_client_learns_of_a_restriction_and_of_incomplete_exports(database: &TestDatabase) {
         let Sitting { day, cases, .. } = Sitting::held(database).await;
-        let feed =
-            day.get(CLIENT, &format!("/events?caseId={}", cases[0])).await.expect(200).json();
+        let feed = day.get(CLIENT, &format!("/events?caseId={}", cases[0])).ok().await;
         let events = feed["items"]
             .as_array()
             .expect("items")
@@ -91,27 +90,21 @@ on_both_databases!(
 
     async fn a_refused_undo_does_not_name_a_restricted_case(database: &TestDatabase) {
         let day = Day::at(database, "derby", NOW).await;
-        let case = day.import().await;
+        let case = import_child(&day).await;
         let import = text(&day.get(CLIENT, "/imports").await.json()["items"][0]["id"]);
         let undo = async || {
             day.post(
                 CLIENT,
                 &format!("/imports/{import}/undo"),
-                &json!({ "reason": "The wrong file." }),
+                json!({ "reason": "The wrong file." }),
             )
             .await
             .expect(409)
             .text
         };
         assert!(undo().await.contains(&case));
-        let restrict =
-            day.app.put(&day.path(&format!("/cases/{case}/restriction"))).token(&day.token(HEAD));
-        restrict
-            .if_match("*")
-            .json(&json!({ "restricted": true, "reason": "A colleague's niece." }))
-            .send()
-            .await
-            .expect(200);
+        let body = json!({ "restricted": true, "reason": "A colleague's niece." });
+        day.put(HEAD, &format!("/cases/{case}/restriction"), body).if_match("*").await.expect(200);
         assert!(!undo().await.contains(&case));
     }
 
@@ -121,7 +114,7 @@ on_both_databases!(
         let sitting = Sitting::held(database).await;
         let day = &sitting.day;
         let person = json!({ "reference": "test-head_of_service", "name": "Rowan Ashdown", "kind": "staff" });
-        let person = text(&day.post(HEAD, "/people", &person).await.expect(201).json()["id"]);
+        let person = text(&day.post(HEAD, "/people", &person).created().await["id"]);
         for case in &sitting.cases {
             sitting
                 .patch(
@@ -135,10 +128,9 @@ on_both_databases!(
         let mut address = String::new();
         for (creator, shown) in [(ADMINISTRATOR, [false, true]), (HEAD, [true, true])] {
             address = text(
-                &day.post(creator, "/calendar-feeds", &json!({ "personId": person }))
-                    .await
-                    .expect(201)
-                    .json()["path"],
+                &day.post(creator, "/calendar-feeds", json!({ "personId": person }))
+                    .created()
+                    .await["path"],
             );
             let calendar = day.app.get(&address).send().await.expect(200).text;
             assert_eq!(
@@ -201,15 +193,11 @@ on_both_databases!(
         let sitting = Sitting::with(database, STRICT).await;
         let day = &sitting.day;
         let carer = day
-            .post(HEAD, "/people", &json!({ "name": "Sam Invented", "kind": "carer" }))
-            .await
-            .expect(201)
-            .json();
-        let drafted = day
-            .post(HEAD, &format!("{}/minutes", sitting.path), &json!({}))
-            .await
-            .expect(201)
-            .json();
+            .post(HEAD, "/people", json!({ "name": "Sam Invented", "kind": "carer" }))
+            .created()
+            .await;
+        let drafted =
+            day.post(HEAD, &format!("{}/minutes", sitting.path), json!({})).created().await;
         let minutes = format!("/minutes/{}", text(&drafted["minutes"]["id"]));
         sitting
             .patch(HEAD, &minutes, json!({ "opening": "Sam Invented attended." }))
@@ -238,7 +226,7 @@ on_both_databases!(
             day.post(
                 role,
                 "/emergency-access",
-                &json!({ "reference": "CH-1", "reason": "Missing." }),
+                json!({ "reference": "CH-1", "reason": "Missing." }),
             )
             .await
         };
@@ -260,7 +248,7 @@ on_both_databases!(
     ) {
         let Sitting { day, .. } = Sitting::with(database, STRICT).await;
         for number in 3..8 {
-            day.post(HEAD, "/cases", &json!({ "reference": format!("CH-{number}") }))
+            day.post(HEAD, "/cases", json!({ "reference": format!("CH-{number}") }))
                 .await
                 .expect(201);
         }
@@ -270,7 +258,7 @@ on_both_databases!(
         // They read no case, and those of their sittings.
         for role in [Role::CouncilOfficer, Role::PanelChair] {
             assert_eq!(day.get(role, "/exceptions/summary").await.json()["cases"], 10, "{role:?}");
-            let report = day.get(role, "/reports/panel_activity").await.expect(200).json();
+            let report = day.get(role, "/reports/panel_activity").ok().await;
             assert_eq!(
                 json!([report["fromOn"], report["toOn"], report["rounded"]]),
                 json!(["2025-01-01", "2025-12-31", true])
@@ -318,14 +306,11 @@ on_both_databases!(
         });
         sitting.put(HEAD, &format!("{path}/attendance"), list).await.expect(200);
         let revisions = format!("{path}/minutes");
-        let first = day.post(HEAD, &revisions, &json!({})).await.expect(201).json();
+        let first = day.post(HEAD, &revisions, json!({})).created().await;
         let first = format!("/minutes/{}", text(&first["minutes"]["id"]));
         day.change(HEAD, &first, &format!("{first}/approval"), &json!({})).await.expect(200);
-        let second = day
-            .post(HEAD, &revisions, &json!({ "reason": why("Redrafted") }))
-            .await
-            .expect(201)
-            .json();
+        let second =
+            day.post(HEAD, &revisions, json!({ "reason": why("Redrafted") })).created().await;
         let second = format!("/minutes/{}", text(&second["minutes"]["id"]));
 
         for (part, reader) in [
@@ -350,21 +335,16 @@ on_both_databases!(
             app: TestApp::with(database.clone(), councils(), NOW, STRICT).await,
             council: "derby",
         };
-        let case = day.import().await;
-        let restrict =
-            day.app.put(&day.path(&format!("/cases/{case}/restriction"))).token(&day.token(HEAD));
-        restrict
-            .if_match("*")
-            .json(&json!({ "restricted": true, "reason": "A colleague's niece." }))
-            .send()
-            .await
-            .expect(200);
+        let case = import_child(&day).await;
+        let body = json!({ "restricted": true, "reason": "A colleague's niece." });
+        day.put(HEAD, &format!("/cases/{case}/restriction"), body).if_match("*").await.expect(200);
         let episodes = "CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC,REASON_PLACE_CHANGE,HOME_POST,PL_POST,URN\n\
             0031415,15/01/2025,L,E1,N1,U4,PR1,01/07/2025,X1,CARPL,,,SC1\n\
             0031415,01/07/2025,P,E1,N1,U6,PR1,,,,,,SC2\n";
         let later = json!({ "kind": "ssda903", "files": [{ "name": "episodes.csv", "collectionYear": "2025-26", "content": episodes }] });
         let import = day
-            .follow(&day.post_keyed(CLIENT, "/imports", "return-2", &later).await.expect(202))
+            .by(Role::IntegrationClient)
+            .follow(&day.post(CLIENT, "/imports", &later).key("return-2").await.expect(202))
             .await;
         assert_eq!(import["status"], "succeeded", "{import}");
         let (undo, reason) = (
@@ -386,14 +366,13 @@ on_both_databases!(
             [("test-panel_administrator", "Rowan Ashdown"), ("colleague", "Sam Invented")]
         {
             let person = json!({ "reference": reference, "name": name, "kind": "staff" });
-            people.push(text(&day.post(HEAD, "/people", &person).await.expect(201).json()["id"]));
+            people.push(text(&day.post(HEAD, "/people", &person).created().await["id"]));
         }
-        let panel =
-            day.get(HEAD, "/sittings").await.expect(200).json()["items"][0]["panel"].clone();
+        let panel = day.get(HEAD, "/sittings").ok().await["items"][0]["panel"].clone();
         let mut addresses = Vec::new();
         for feed in [json!({ "personId": people[1] }), json!({ "panel": panel })] {
             addresses.push(text(
-                &day.post(ADMINISTRATOR, "/calendar-feeds", &feed).await.expect(201).json()["path"],
+                &day.post(ADMINISTRATOR, "/calendar-feeds", &feed).created().await["path"],
             ));
         }
         for (last_day, status) in [("2026-03-24", 200), ("2026-03-23", 404)] {
@@ -405,7 +384,7 @@ on_both_databases!(
                 day.app.get(address).send().await.expect(status);
             }
         }
-        let refused = day.post(HEAD, "/calendar-feeds", &json!({ "personId": people[0] })).await;
+        let refused = day.post(HEAD, "/calendar-feeds", json!({ "personId": people[0] })).await;
         assert_eq!(refused.faults(), [("/personId".to_owned(), "has_left".to_owned())]);
     }
 );

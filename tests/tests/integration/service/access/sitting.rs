@@ -4,8 +4,7 @@ use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::journeys::panel::Day;
-use crate::support::{Answered, NOW, TestApp, councils};
+use crate::support::{Callers, Client, Day, NOW, TestApp, councils};
 
 pub const HEAD: Role = Role::HeadOfService;
 pub const ADMINISTRATOR: Role = Role::PanelAdministrator;
@@ -18,8 +17,10 @@ pub struct Sitting {
     pub bookings: Vec<String>,
 }
 
-pub fn text(value: &Value) -> String {
-    value.as_str().expect("text").to_owned()
+impl Callers for Sitting {
+    fn by(&self, role: Role) -> Client {
+        self.day.by(role).any_version()
+    }
 }
 
 impl Sitting {
@@ -29,29 +30,13 @@ impl Sitting {
 
     pub async fn with(database: &TestDatabase, settings: &[(&str, &str)]) -> Self {
         let day = Day::at(database, "bradford", NOW).await;
-        let made = day
-            .post(
-                ADMINISTRATOR,
-                "/sittings",
-                &json!({ "heldOn": "2026-03-24", "reason": "An extra one." }),
-            )
-            .await;
-        let id = text(&made.expect(201).json()["made"][0]["id"]);
+        let clerk = day.by(ADMINISTRATOR);
+        let id = clerk.sitting("2026-03-24").set("reason", "An extra one.").id().await;
         let (mut cases, mut bookings) = (Vec::new(), Vec::new());
         for reference in ["CH-1", "CH-2"] {
-            let case = day
-                .post(ADMINISTRATOR, "/cases", &json!({ "reference": reference }))
-                .await
-                .expect(201)
-                .json();
-            let booking = json!({
-                "caseId": case["id"], "sittingId": id, "requestType": "permanent_fostering_match", "requestedBy": "social_worker"
-            });
-            bookings.push(text(
-                &day.post(ADMINISTRATOR, "/bookings", &booking).await.expect(201).json()["booking"]
-                    ["id"],
-            ));
-            cases.push(text(&case["id"]));
+            let case = clerk.case(reference).id().await;
+            bookings.push(clerk.booking(&case, &id, "permanent_fostering_match").id().await);
+            cases.push(case);
         }
         let app =
             TestApp::with(database.clone(), councils(), "2026-03-24T15:00:00Z", settings).await;
@@ -65,27 +50,11 @@ impl Sitting {
         sitting
     }
 
-    pub async fn put(&self, role: Role, path: &str, body: Value) -> Answered {
-        let day = &self.day;
-        day.app.put(&day.path(path)).token(&day.token(role)).if_match("*").json(&body).send().await
-    }
-
-    pub async fn patch(&self, role: Role, path: &str, body: Value) -> Answered {
-        let day = &self.day;
-        day.app
-            .patch(&day.path(path))
-            .token(&day.token(role))
-            .if_match("*")
-            .merge_patch(&body)
-            .send()
-            .await
-    }
-
     /// Saves the list, and returns it as the head of service reads it.
     pub async fn save(&self, role: Role, present: Value) -> Value {
         self.put(role, &format!("{}/attendance", self.path), json!({ "present": present }))
             .await
             .expect(200);
-        self.day.get(HEAD, &self.path).await.expect(200).json()["attendance"].clone()
+        self.day.get(HEAD, &self.path).ok().await["attendance"].clone()
     }
 }

@@ -154,11 +154,11 @@ on_both_databases!(
 
     async fn a_new_case_adds_at_most_4_kb(database: &TestDatabase) {
         let app = TestApp::on(database.clone()).await;
-        let token = app.token("derby", Role::HeadOfService);
+        let client = app.client("derby", Role::HeadOfService);
         let before = bytes(database).await;
         for number in 0..200 {
             let body = json!({ "reference": format!("case-{number}") });
-            app.post("/v1/councils/derby/cases").token(&token).json(&body).send().await.expect(201);
+            client.post("/cases", &body).await.expect(201);
         }
         let each = (bytes(database).await - before) / 200;
         println!("a write adds {each} bytes; PostgreSQL: {}", database.is_postgres());

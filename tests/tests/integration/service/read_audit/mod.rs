@@ -100,7 +100,7 @@ on_both_databases!(
         app.get("/v1/councils/derby/cases").token(&head).send().await.expect(200);
         let get = async |path: &str| {
             let path = format!("/v1/councils/derby/{path}");
-            app.get(&path).token(&auditor).send().await.expect(200).json()
+            app.get(&path).token(&auditor).ok().await
         };
         let events = get("audit-events?operation=listCases").await["items"].clone();
         let read: Vec<Value> =

@@ -6,7 +6,7 @@ use uuid::Uuid;
 
 use super::meter::{Meter, Work};
 use crate::databases::TestDatabase;
-use crate::support::{Asked, TestApp};
+use crate::support::{Client, TestApp, id};
 
 /// A Tuesday and a last Wednesday of a month, long after the day of the tests.
 const BRADFORD: (&str, &str) = ("bradford", "2026-06-02");
@@ -15,55 +15,43 @@ const DERBY: (&str, &str) = ("derby", "2026-06-24");
 struct Council {
     app: TestApp,
     meter: Meter,
-    code: &'static str,
     day: &'static str,
-    token: String,
+    client: Client,
+}
+
+/// A new idempotency key or reference.
+fn unique() -> String {
+    Uuid::now_v7().to_string()
 }
 
 impl Council {
     async fn new((code, day): (&'static str, &'static str)) -> Self {
         let meter = Meter::before(&TestDatabase::postgres()).await;
         let app = TestApp::on(meter.database()).await;
-        let token = app.token(code, Role::PanelAdministrator);
-        Self { app, meter, code, day, token }
-    }
-
-    fn get(&self, path: &str) -> Asked {
-        self.app.get(&format!("/v1/councils/{}/{path}", self.code)).token(&self.token)
-    }
-
-    fn post(&self, path: &str, body: &Value) -> Asked {
-        let asked = self.app.post(&format!("/v1/councils/{}/{path}", self.code));
-        asked.token(&self.token).key(&Uuid::now_v7().to_string()).json(body)
+        let client = app.client(code, Role::PanelAdministrator);
+        Self { app, meter, day, client }
     }
 
     async fn case(&self) -> String {
-        let body = json!({ "reference": Uuid::now_v7(), "dateOfBirth": "2017-05-04" });
-        let case = self.post("cases", &body).send().await.expect(201).json();
-        case["id"].as_str().expect("an id").to_owned()
+        let case = self.client.case(&unique()).set("dateOfBirth", "2017-05-04");
+        id(&case.request().key(&unique()).created().await)
     }
 
     async fn sitting(&self, capacity: Option<u16>) -> String {
-        let body = json!({ "heldOn": self.day, "capacity": capacity });
-        let made = self.post("sittings", &body).send().await.expect(201).json();
-        made["made"][0]["id"].as_str().expect("an id").to_owned()
+        let sitting = self.client.sitting(self.day).set("capacity", capacity);
+        id(&sitting.request().key(&unique()).created().await["made"][0])
     }
 
     /// Books a new case, and returns the status of its booking.
     async fn book(&self, sitting: &str) -> (Value, Work) {
-        let body = json!({
-            "caseId": self.case().await,
-            "sittingId": sitting,
-            "requestType": "permanent_fostering_match",
-            "requestedBy": "social_worker",
-            "waitIfFull": true,
-        });
-        let (answer, work) = self.meter.count(self.post("bookings", &body).send()).await;
+        let booking = self.client.booking(&self.case().await, sitting, "permanent_fostering_match");
+        let request = booking.set("waitIfFull", true).request().key(&unique());
+        let (answer, work) = self.meter.count(request.send()).await;
         (answer.expect(201).json()["booking"]["status"].clone(), work)
     }
 
     async fn read(&self, path: &str) -> Work {
-        let (answer, work) = self.meter.count(self.get(path).send()).await;
+        let (answer, work) = self.meter.count(self.client.get(path).send()).await;
         answer.expect(200);
         work
     }
@@ -116,12 +104,12 @@ async fn a_booking_reads_the_places_of_a_full_sitting_and_not_its_waiting_list()
 #[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_case_and_a_page_of_cases_cost_the_same_in_a_large_council() {
     let council = Council::new(BRADFORD).await;
-    let case = format!("cases/{}", council.case().await);
+    let case = format!("/cases/{}", council.case().await);
     for more in [60, 5_000] {
         council.grow(more).await;
         assert_work(&council.read(&case).await, 1, 1);
         // One more row tells whether there is a next page.
-        assert_work(&council.read("cases?limit=50").await, 2, 51);
+        assert_work(&council.read("/cases?limit=50").await, 2, 51);
     }
 }
 
@@ -130,26 +118,21 @@ async fn a_case_and_a_page_of_cases_cost_the_same_in_a_large_council() {
 async fn a_write_after_that_of_another_server_finds_the_new_head_of_the_audit_log() {
     let council = Council::new(BRADFORD).await;
     let other = TestApp::on(council.app.database().clone()).await;
-    let token = other.token(council.code, Role::PanelAdministrator);
+    let elsewhere = other.client("bradford", Role::PanelAdministrator);
     let case = || json!({ "reference": Uuid::now_v7() });
     council.case().await;
     for _ in 0..3 {
-        let (answer, alone) = council.meter.count(council.post("cases", &case()).send()).await;
+        let (answer, alone) =
+            council.meter.count(council.client.post("/cases", case()).key(&unique()).send()).await;
         answer.expect(201);
-        other
-            .post("/v1/councils/bradford/cases")
-            .token(&token)
-            .json(&case())
-            .send()
-            .await
-            .expect(201);
-        let (answer, work) = council.meter.count(council.post("cases", &case()).send()).await;
+        elsewhere.post("/cases", case()).await.expect(201);
+        let (answer, work) =
+            council.meter.count(council.client.post("/cases", case()).key(&unique()).send()).await;
         answer.expect(201);
         assert_eq!(work.statements.len(), alone.statements.len() + 2, "{:#?}", work.statements);
     }
-    let auditor = council.app.token(council.code, Role::Auditor);
-    let chain = council.app.get("/v1/councils/bradford/audit-chain").token(&auditor);
-    assert_eq!(chain.send().await.expect(200).json()["intact"], true);
+    let auditor = council.app.client("bradford", Role::Auditor);
+    assert_eq!(auditor.get("/audit-chain").ok().await["intact"], true);
 }
 
 #[tokio::test]
@@ -158,7 +141,8 @@ async fn a_seat_is_looked_up_only_if_it_widens_the_scope() {
     let mut council = Council::new(BRADFORD).await;
     for (other, statements) in [(Role::HeadOfService, 2), (Role::SocialWorker, 3)] {
         let roles = [Role::PanelChair, other];
-        council.token = council.app.mint("chair", &[council.code], &roles, &[], 3600);
-        assert_work(&council.read("cases").await, statements, 0);
+        let token = council.app.mint("chair", &["bradford"], &roles, &[], 3600);
+        council.client = council.app.client_with("bradford", &token);
+        assert_work(&council.read("/cases").await, statements, 0);
     }
 }

@@ -3,25 +3,23 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use crate::journeys::panel::Day;
+use crate::support::{Callers, Day};
 
 /// The answer to a question that stores nothing.
 pub(super) async fn ask(day: &Day, path: &str, question: &Value) -> Value {
-    day.post(Role::SocialWorker, path, question).await.expect(200).json()
+    day.post(Role::SocialWorker, path, question).ok().await
 }
 
 /// Says a fact of the child for the first time.
 pub(super) async fn say(day: &Day, case: &str, fact: &str, value: Value) {
-    let path = day.path(&format!("/cases/{case}/facts/{fact}"));
-    let asked = day.app.put(&path).token(&day.token(Role::SocialWorker));
-    let answer = asked.json(&json!({ "value": value })).send().await;
+    let answer = day.by(Role::SocialWorker).fact(case, fact, value).await;
     assert!([200, 201].contains(&answer.status), "{fact}: {}", answer.text);
 }
 
 /// The findings of this policy on the child as of today, without those of the law for all councils.
 pub(super) async fn waiting(day: &Day, case: &str) -> Value {
     let path = format!("/exceptions?caseId={case}");
-    let page = day.get(Role::HeadOfService, &path).await.expect(200).json();
+    let page = day.get(Role::HeadOfService, &path).ok().await;
     let items = page["items"].as_array().expect("items");
     let findings = items.iter().map(|item| item["finding"].clone());
     findings
@@ -33,7 +31,7 @@ pub(super) async fn waiting(day: &Day, case: &str) -> Value {
 }
 
 pub(super) async fn sitting_of(day: &Day, booking: &str) -> String {
-    let view = day.get(Role::PanelChair, booking).await.expect(200).json();
+    let view = day.get(Role::PanelChair, booking).ok().await;
     let sitting = view["booking"]["sittingId"].as_str();
     sitting.expect("a sitting").to_owned()
 }
@@ -45,8 +43,6 @@ pub(super) async fn attend(
     members: &[&str],
     presenters: &[&str],
 ) -> Value {
-    let place = format!("/sittings/{sitting}");
-    let etag = day.get(Role::PanelAdministrator, &place).await.expect(200).etag().to_owned();
     let as_member = members.iter().map(|role| json!({ "role": role, "capacity": "member" }));
     let as_presenter =
         presenters.iter().map(|role| json!({ "role": role, "capacity": "presenter" }));
@@ -55,13 +51,5 @@ pub(super) async fn attend(
     if let Some(chair) = members.first() {
         body["chair"] = json!(chair);
     }
-    let put = day
-        .app
-        .put(&day.path(&format!("{place}/attendance")))
-        .token(&day.token(Role::PanelAdministrator));
-    put.if_match(&etag).json(&body).send().await.expect(200).json()
-}
-
-pub(super) fn id(view: &Value) -> String {
-    view["id"].as_str().expect("an id").to_owned()
+    day.by(Role::PanelAdministrator).attend(sitting, &body).await
 }
