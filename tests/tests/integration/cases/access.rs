@@ -9,17 +9,17 @@ use crate::support::id;
 
 on_both_servers!(
     async fn social_workers_see_their_own_cases_and_managers_those_of_their_team(app: &TestApp) {
-        let all = app.token("derby", Role::IntegrationClient);
-        let made = open(app, &all, "CH-1", "Finch").await;
+        let all = app.client("derby", Role::IntegrationClient);
+        let made = open(&all, "CH-1", "Finch").await;
         let place = made.header("location");
-        let own = app.mint("sw-1", &["derby"], &[Role::SocialWorker], &["south"], 3600);
-        let stranger = app.mint("sw-2", &["derby"], &[Role::SocialWorker], &["north"], 3600);
-        let manager = app.mint("tm-1", &["derby"], &[Role::TeamManager], &["north"], 3600);
-        let member = app.mint("pm-1", &["derby"], &[Role::PanelMember], &[], 3600);
-        for (token, sees) in [(&own, true), (&stranger, false), (&manager, true), (&member, false)]
+        let own = app.user("derby", "sw-1", Role::SocialWorker, &["south"]);
+        let stranger = app.user("derby", "sw-2", Role::SocialWorker, &["north"]);
+        let manager = app.user("derby", "tm-1", Role::TeamManager, &["north"]);
+        let member = app.user("derby", "pm-1", Role::PanelMember, &[]);
+        for (caller, sees) in [(&own, true), (&stranger, false), (&manager, true), (&member, false)]
         {
-            let read = app.get(place).token(token).send().await;
-            let listed = app.get(CASES).token(token).send().await.expect(200);
+            let read = caller.get(place).await;
+            let listed = caller.get(CASES).await.expect(200);
             assert_eq!(
                 (read.status == 200, references(&listed.json()).len()),
                 (sees, usize::from(sees))
@@ -29,17 +29,9 @@ on_both_servers!(
             }
         }
         // The scope is checked before the version, so that a 412 never reveals that a record exists.
-        let change = app
-            .patch(place)
-            .token(&stranger)
-            .if_match("\"v9\"")
-            .merge_patch(&json!({ "team": "x" }));
+        let change = stranger.patch(place, json!({ "team": "x" })).if_match("\"v9\"");
         change.send().await.problem(404, "not_found");
-        let change = app
-            .patch(place)
-            .token(&own)
-            .if_match("\"v1\"")
-            .merge_patch(&json!({ "socialWorker": "sw-2" }));
+        let change = own.patch(place, json!({ "socialWorker": "sw-2" })).if_match("\"v1\"");
         let refused = change.send().await;
         refused.problem(422, "invalid");
         assert_eq!(refused.faults(), [("/socialWorker".to_owned(), "out_of_scope".to_owned())]);
@@ -54,9 +46,9 @@ on_both_servers!(
     }
 
     async fn every_read_is_audited_without_personal_data(app: &TestApp) {
-        let all = app.token("derby", Role::IntegrationClient);
+        let all = app.client("derby", Role::IntegrationClient);
         let auditor = app.client("derby", Role::Auditor);
-        let made = open(app, &all, "CH-1", "Finch").await;
+        let made = open(&all, "CH-1", "Finch").await;
         let case = id(&made.json());
         let own = app.user("derby", "sw-1", Role::SocialWorker, &[]);
         own.get(made.header("location")).header("x-request-id", "req-7").await.expect(200);
@@ -88,12 +80,12 @@ on_both_servers!(
     }
 
     async fn a_change_outside_the_server_is_detected(app: &TestApp) {
-        let all = app.token("derby", Role::IntegrationClient);
+        let all = app.client("derby", Role::IntegrationClient);
         let auditor = app.client("derby", Role::Auditor);
         let chain = || auditor.get("/audit-chain").send();
         assert_eq!(chain().await.expect(200).json()["goodCount"], 0);
         for reference in ["A", "B", "C"] {
-            open(app, &all, reference, "Finch").await;
+            open(&all, reference, "Finch").await;
         }
         assert_eq!(chain().await.expect(200).json()["intact"], true);
         app.database().unguard().await;

@@ -8,19 +8,14 @@ use crate::on_both_servers;
 
 on_both_servers!(
     async fn the_history_shows_what_was_changed_by_whom_and_why(app: &TestApp) {
-        let token = app.token("derby", Role::IntegrationClient);
-        let made = open(app, &token, "CH-1", "Finch").await;
+        let caller = app.client("derby", Role::IntegrationClient);
+        let made = open(&caller, "CH-1", "Finch").await;
         let place = made.header("location");
         let own = app.user("derby", "sw-1", Role::SocialWorker, &[]);
         let change = json!({ "team": "south", "why": "The family moved." });
         own.patch(place, &change).if_match("\"v1\"").await.expect(200);
         let event = json!({ "kind": "review", "startedOn": "2026-02-01" });
-        app.post(&format!("{place}/care-events"))
-            .token(&token)
-            .json(&event)
-            .send()
-            .await
-            .expect(201);
+        caller.post(&format!("{place}/care-events"), &event).await.expect(201);
         let history = own.get(&format!("{place}/history")).ok().await;
         let items = history["items"].as_array().expect("items");
         let operations: Vec<_> =
@@ -55,24 +50,13 @@ on_both_servers!(
     }
 
     async fn a_case_is_readable_as_of_any_moment(app: &TestApp) {
-        let token = app.token("derby", Role::IntegrationClient);
-        let made = open(app, &token, "CH-1", "Finch").await;
+        let caller = app.client("derby", Role::IntegrationClient);
+        let made = open(&caller, "CH-1", "Finch").await;
         let place = made.header("location");
-        app.patch(place)
-            .token(&token)
-            .if_match("\"v1\"")
-            .merge_patch(&json!({ "team": "south" }))
-            .send()
-            .await
-            .expect(200);
+        caller.patch(place, json!({ "team": "south" })).if_match("\"v1\"").await.expect(200);
         let event = json!({ "kind": "review", "startedOn": "2026-02-01" });
-        app.post(&format!("{place}/care-events"))
-            .token(&token)
-            .json(&event)
-            .send()
-            .await
-            .expect(201);
-        let as_of = |at: &str| app.get(&format!("{place}/as-of?at={at}")).token(&token).send();
+        caller.post(&format!("{place}/care-events"), &event).await.expect(201);
+        let as_of = |at: &str| caller.get(&format!("{place}/as-of?at={at}")).send();
         let now = as_of("2026-03-02T09:30:00Z").await.expect(200).json();
         let records = now["records"].as_array().expect("records");
         assert_eq!(records.len(), 2);
@@ -84,23 +68,18 @@ on_both_servers!(
     }
 
     async fn the_timeline_is_ordered_by_date(app: &TestApp) {
-        let token = app.token("derby", Role::IntegrationClient);
-        let made = open(app, &token, "CH-1", "Finch").await;
+        let caller = app.client("derby", Role::IntegrationClient);
+        let made = open(&caller, "CH-1", "Finch").await;
         let place = made.header("location");
         for event in [
             json!({ "kind": "review", "startedOn": "2026-02-01" }),
             json!({ "kind": "episode", "startedOn": "2025-01-10", "details": { "legalStatus": "C2", "placement": "U6" } }),
             json!({ "kind": "planning_meeting", "startedOn": "2025-12-24" }),
         ] {
-            app.post(&format!("{place}/care-events"))
-                .token(&token)
-                .json(&event)
-                .send()
-                .await
-                .expect(201);
+            caller.post(&format!("{place}/care-events"), &event).await.expect(201);
         }
         let codes = async |question: &str| {
-            let page = app.get(&format!("{place}/timeline{question}")).token(&token).ok().await;
+            let page = caller.get(&format!("{place}/timeline{question}")).ok().await;
             let items = page["items"].as_array().expect("items").clone();
             let cursor = page["nextCursor"].as_str().map(str::to_owned);
             (

@@ -1,6 +1,7 @@
 //! A case is created once, changed only with its current version, and closed once.
 
 use permanence_api::auth::Role;
+use reqwest::Method;
 use serde_json::json;
 
 use super::{CASES, open};
@@ -9,8 +10,8 @@ use crate::support::id;
 
 on_both_servers!(
     async fn a_case_is_created_and_read(app: &TestApp) {
-        let token = app.token("derby", Role::IntegrationClient);
-        let made = open(app, &token, "CH-1", "Finch").await;
+        let caller = app.client("derby", Role::IntegrationClient);
+        let made = open(&caller, "CH-1", "Finch").await;
         let body = made.json();
         assert_eq!(made.header("location"), format!("{CASES}/{}", id(&body)));
         assert_eq!(made.etag(), "\"v1\"");
@@ -18,33 +19,27 @@ on_both_servers!(
             (&body["status"], &body["createdAt"]),
             (&json!("open"), &json!("2026-03-02T09:30:00Z"))
         );
-        let read = app.get(made.header("location")).token(&token).send().await.expect(200);
+        let read = caller.get(made.header("location")).await.expect(200);
         assert_eq!(read.json(), body);
-        let held = app
-            .get(made.header("location"))
-            .token(&token)
-            .header("if-none-match", read.etag())
-            .send()
-            .await;
+        let held = caller.get(made.header("location")).header("if-none-match", read.etag()).await;
         assert_eq!((held.status, held.text.as_str()), (304, ""));
     }
 
     async fn a_reference_is_unique(app: &TestApp) {
-        let token = app.token("derby", Role::IntegrationClient);
-        let first = open(app, &token, "CH-1", "Finch").await;
-        let again =
-            app.post(CASES).token(&token).json(&json!({ "reference": "CH-1" })).send().await;
+        let caller = app.client("derby", Role::IntegrationClient);
+        let first = open(&caller, "CH-1", "Finch").await;
+        let again = caller.post(CASES, json!({ "reference": "CH-1" })).await;
         again.problem(409, "already_exists");
         assert_eq!(again.header("location"), first.header("location"));
         let stranger = app.user("derby", "sw-9", Role::SocialWorker, &[]);
         let blind = stranger.post(CASES, json!({ "reference": "CH-1" })).await;
         blind.problem(409, "already_exists");
         assert_eq!(blind.header("location"), "");
-        let other = open(app, &token, "CH-2", "Heron").await;
-        let renamed = app.patch(other.header("location")).token(&token).if_match(other.etag());
-        renamed
-            .merge_patch(&json!({ "reference": "CH-1" }))
-            .send()
+        let other = open(&caller, "CH-2", "Heron").await;
+        let body = json!({ "reference": "CH-1" });
+        caller
+            .patch(other.header("location"), body)
+            .if_match(other.etag())
             .await
             .problem(409, "already_exists");
         let elsewhere = app.client("bradford", Role::IntegrationClient);
@@ -75,10 +70,10 @@ on_both_servers!(
     }
 
     async fn a_change_requires_the_current_version(app: &TestApp) {
-        let token = app.token("derby", Role::IntegrationClient);
-        let made = open(app, &token, "CH-1", "Finch").await;
+        let caller = app.client("derby", Role::IntegrationClient);
+        let made = open(&caller, "CH-1", "Finch").await;
         let place = made.header("location");
-        let patch = || app.patch(place).token(&token);
+        let patch = || caller.request(Method::PATCH, place);
         let body = json!({ "team": "south", "sex": null, "why": "The family moved." });
         patch().merge_patch(&body).send().await.problem(428, "precondition_required");
         let changed = patch().if_match("\"v1\"").merge_patch(&body).send().await.expect(200);
@@ -106,15 +101,11 @@ on_both_servers!(
     }
 
     async fn of_two_concurrent_changes_one_is_refused(app: &TestApp) {
-        let token = app.token("derby", Role::IntegrationClient);
-        let made = open(app, &token, "CH-1", "Finch").await;
+        let caller = app.client("derby", Role::IntegrationClient);
+        let made = open(&caller, "CH-1", "Finch").await;
         let place = made.header("location");
         let change = |team: &'static str| {
-            app.patch(place)
-                .token(&token)
-                .if_match("\"v1\"")
-                .merge_patch(&json!({ "team": team }))
-                .send()
+            caller.patch(place, json!({ "team": team })).if_match("\"v1\"").send()
         };
         let (east, west) = tokio::join!(change("east"), change("west"));
         let mut statuses = [east.status, west.status];
@@ -123,10 +114,10 @@ on_both_servers!(
     }
 
     async fn a_case_is_closed_only_once(app: &TestApp) {
-        let token = app.token("derby", Role::IntegrationClient);
-        let made = open(app, &token, "CH-1", "Finch").await;
+        let caller = app.client("derby", Role::IntegrationClient);
+        let made = open(&caller, "CH-1", "Finch").await;
         let closure = format!("{}/closure", made.header("location"));
-        let close = |body| app.put(&closure).token(&token).if_match("*").json(&body).send();
+        let close = |body| caller.put(&closure, &body).if_match("*").send();
         let early = close(json!({ "reason": "Adopted.", "closedOn": "2026-03-03" })).await;
         early.problem(422, "invalid");
         assert_eq!(early.faults(), [("/closedOn".to_owned(), "in_the_future".to_owned())]);
@@ -136,11 +127,6 @@ on_both_servers!(
             (&json!("closed"), &json!("2026-03-02"))
         );
         close(json!({ "reason": "Again." })).await.problem(409, "conflict");
-        app.put(&closure)
-            .token(&token)
-            .json(&json!({ "reason": "x" }))
-            .send()
-            .await
-            .problem(428, "precondition_required");
+        caller.put(&closure, json!({ "reason": "x" })).await.problem(428, "precondition_required");
     }
 );

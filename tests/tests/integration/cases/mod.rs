@@ -9,13 +9,13 @@ mod retention;
 
 use serde_json::{Value, json};
 
-use crate::support::{Answered, TestApp};
+use crate::support::{Answered, Client};
 
 /// The path of the council's cases.
 pub const CASES: &str = "/v1/councils/derby/cases";
 
 /// Creates a case with this reference and family name, and returns the response.
-pub async fn open(app: &TestApp, token: &str, reference: &str, family_name: &str) -> Answered {
+pub async fn open(caller: &Client, reference: &str, family_name: &str) -> Answered {
     let body = json!({
         "reference": reference,
         "givenName": "Wren",
@@ -24,7 +24,7 @@ pub async fn open(app: &TestApp, token: &str, reference: &str, family_name: &str
         "socialWorker": "sw-1",
         "team": "north",
     });
-    app.post(CASES).token(token).json(&body).send().await.expect(201)
+    caller.post(CASES, &body).await.expect(201)
 }
 
 /// The references of the cases on a page.

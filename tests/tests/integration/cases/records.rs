@@ -8,19 +8,19 @@ use crate::on_both_servers;
 
 on_both_servers!(
     async fn a_care_event_is_recorded_changed_and_withdrawn(app: &TestApp) {
-        let token = app.token("derby", Role::IntegrationClient);
-        let made = open(app, &token, "CH-1", "Finch").await;
+        let caller = app.client("derby", Role::IntegrationClient);
+        let made = open(&caller, "CH-1", "Finch").await;
         let events = format!("{}/care-events", made.header("location"));
         let body = json!({
             "kind": "episode",
             "startedOn": "2025-01-10",
             "details": { "start": "S", "legalStatus": "V2", "placement": "U6", "note": "x" },
         });
-        let event = app.post(&events).token(&token).json(&body).send().await.expect(201);
+        let event = caller.post(&events, &body).await.expect(201);
         assert_eq!(event.json()["details"], body["details"]);
         let place = event.header("location").to_owned();
-        assert_eq!(app.get(&place).token(&token).ok().await, event.json());
-        let patch = |body| app.patch(&place).token(&token).if_match("*").merge_patch(&body).send();
+        assert_eq!(caller.get(&place).ok().await, event.json());
+        let patch = |body| caller.patch(&place, &body).if_match("*").send();
         let change =
             json!({ "endedOn": "2025-02-01", "details": { "legalStatus": "C2", "note": null } });
         let changed = patch(change).await.expect(200);
@@ -40,18 +40,18 @@ on_both_servers!(
             (withdrawn.etag(), &withdrawn.json()["withdrawnOn"]),
             ("\"v3\"", &json!("2026-03-02"))
         );
-        let listed = app.get(&format!("{events}?kind=episode")).token(&token).ok().await;
+        let listed = caller.get(&format!("{events}?kind=episode")).ok().await;
         assert_eq!(listed["items"], json!([withdrawn.json()]));
-        let none = app.get(&format!("{events}?kind=review")).token(&token).ok().await;
+        let none = caller.get(&format!("{events}?kind=review")).ok().await;
         assert_eq!(none["items"], json!([]));
     }
 
     async fn all_errors_of_a_care_event_are_returned_together(app: &TestApp) {
-        let token = app.token("derby", Role::IntegrationClient);
-        let made = open(app, &token, "CH-1", "Finch").await;
+        let caller = app.client("derby", Role::IntegrationClient);
+        let made = open(&caller, "CH-1", "Finch").await;
         let events = format!("{}/care-events", made.header("location"));
         let body = json!({ "kind": "episode", "endedOn": "2025-01-10", "details": { "placement": "U66", "attended": [] } });
-        let refused = app.post(&events).token(&token).json(&body).send().await;
+        let refused = caller.post(&events, &body).await;
         refused.problem(422, "invalid");
         let faults: Vec<_> = refused.faults().into_iter().map(|(pointer, _)| pointer).collect();
         assert_eq!(
@@ -60,17 +60,17 @@ on_both_servers!(
         );
         assert!(!refused.text.contains("U66"), "the error must not repeat the value");
         let strange = json!({ "kind": "episode", "details": { "colour": "red" } });
-        let refused = app.post(&events).token(&token).json(&strange).send().await;
+        let refused = caller.post(&events, &strange).await;
         assert_eq!((refused.status, refused.faults()[0].0.as_str()), (422, "/details/colour"));
     }
 
     async fn a_fact_is_changed_only_with_its_current_version(app: &TestApp) {
-        let token = app.token("derby", Role::IntegrationClient);
-        let made = open(app, &token, "CH-1", "Finch").await;
+        let caller = app.client("derby", Role::IntegrationClient);
+        let made = open(&caller, "CH-1", "Finch").await;
         let facts = format!("{}/facts", made.header("location"));
         let place = format!("{facts}/gatewayDecisionOn");
-        app.get(&place).token(&token).send().await.problem(404, "not_found");
-        let put = |body| app.put(&place).token(&token).json(&body);
+        caller.get(&place).await.problem(404, "not_found");
+        let put = |body| caller.put(&place, &body);
         let said =
             put(json!({ "value": "2026-01-05", "note": "By letter." })).send().await.expect(200);
         assert_eq!((said.etag(), &said.json()["name"]), ("\"v1\"", &json!("gatewayDecisionOn")));
@@ -82,26 +82,23 @@ on_both_servers!(
             .problem(412, "version_conflict");
         let changed = put(json!({ "value": null })).if_match("\"v1\"").send().await.expect(200);
         assert_eq!((changed.etag(), &changed.json()["value"]), ("\"v2\"", &json!(null)));
-        let listed = app.get(&facts).token(&token).ok().await;
+        let listed = caller.get(&facts).ok().await;
         let items = listed["items"].as_array().unwrap();
         let names: Vec<&str> = items.iter().filter_map(|fact| fact["name"].as_str()).collect();
         assert_eq!((names, &items[1]), (vec!["dateOfBirth", "gatewayDecisionOn"], &changed.json()));
         let wrong = put(json!({ "value": "soon" })).if_match("\"v2\"").send().await;
         wrong.problem(422, "invalid");
         assert_eq!(wrong.faults(), [("/value".to_owned(), "wrong_type".to_owned())]);
-        let unknown = app
-            .put(&format!("{facts}/favouriteColour"))
-            .token(&token)
-            .json(&json!({ "value": "red" }));
+        let unknown = caller.put(&format!("{facts}/favouriteColour"), json!({ "value": "red" }));
         unknown.send().await.problem(404, "not_found");
         let history = format!("{}/history", made.header("location"));
-        let history = app.get(&history).token(&token).ok().await;
+        let history = caller.get(&history).ok().await;
         assert_eq!(history["items"][0]["differences"][1]["before"], "2026-01-05");
     }
 
     async fn records_of_a_case_out_of_scope_get_404(app: &TestApp) {
-        let all = app.token("derby", Role::IntegrationClient);
-        let made = open(app, &all, "CH-1", "Finch").await;
+        let all = app.client("derby", Role::IntegrationClient);
+        let made = open(&all, "CH-1", "Finch").await;
         let place = made.header("location");
         let stranger = app.user("derby", "sw-2", Role::SocialWorker, &[]);
         for path in ["history", "timeline", "as-of?at=2026-03-02T09:30:00Z", "care-events", "facts"]

@@ -9,14 +9,14 @@ use permanence_core::code::camel;
 use serde_json::{Value, json};
 
 use crate::on_both_servers;
-use crate::support::TestApp;
+use crate::support::{Client, TestApp};
 
 const TODAY: &str = "2026-03-02";
 
 /// Imports an invented council's returns and records the additional facts.
 async fn fill(app: &TestApp, council: &str) -> Invented {
     let invented = invent(&Wanted::new(140, TODAY.parse().unwrap()));
-    let token = app.token(council, Role::IntegrationClient);
+    let caller = app.client(council, Role::IntegrationClient);
     let files: Vec<Value> = invented
         .files
         .iter()
@@ -24,28 +24,28 @@ async fn fill(app: &TestApp, council: &str) -> Invented {
         .collect();
     let body = json!({ "kind": "ssda903", "files": files });
     let path = format!("/v1/councils/{council}/imports");
-    let sent = app.post(&path).token(&token).json(&body).send().await.expect(202);
-    let import = app.client_with(council, &token).follow(&sent).await;
+    let sent = caller.post(&path, &body).await.expect(202);
+    let import = caller.follow(&sent).await;
     assert_eq!(import["status"], "succeeded");
     assert_eq!(
         (&import["result"]["errors"], &import["result"]["warnings"]),
         (&json!(0), &json!(0))
     );
-    let ids = ids(app, council, &token).await;
+    let ids = ids(&caller).await;
     for other in &invented.facts {
         let case = &ids[&other.child];
         for (name, value) in &other.facts {
             let path = format!("/v1/councils/{council}/cases/{case}/facts/{}", camel(name));
-            let said = app.put(&path).token(&token).json(&json!({ "value": value })).send().await;
+            let said = caller.put(&path, json!({ "value": value })).await;
             assert!([200, 404].contains(&said.status), "{name}: {}", said.text);
         }
     }
     invented
 }
 
-async fn ids(app: &TestApp, council: &str, token: &str) -> BTreeMap<String, String> {
+async fn ids(caller: &Client) -> BTreeMap<String, String> {
     let mut ids = BTreeMap::new();
-    for case in app.client_with(council, token).all("/cases?limit=200").await {
+    for case in caller.all("/cases?limit=200").await {
         let text = |name: &str| case[name].as_str().unwrap().to_owned();
         ids.insert(text("reference"), text("id"));
     }
@@ -54,10 +54,10 @@ async fn ids(app: &TestApp, council: &str, token: &str) -> BTreeMap<String, Stri
 
 /// For each child with this finding: since when, and how certain that is.
 async fn found(app: &TestApp, council: &str, code: &str) -> BTreeMap<String, (String, String)> {
-    let token = app.token(council, Role::HeadOfService);
+    let caller = app.client(council, Role::HeadOfService);
     let path = format!("/v1/councils/{council}/exceptions?limit=200&code={code}");
     let mut found = BTreeMap::new();
-    for item in app.client_with(council, &token).all(&path).await {
+    for item in caller.all(&path).await {
         let finding = &item["finding"];
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
         if finding["certainty"] != "cannot_be_known" {
