@@ -217,7 +217,7 @@ impl Update<'_> {
             merging.set_complete_tables(std::mem::take(&mut details.imported.complete));
         }
         let lists = self.listed(&mut merging)?;
-        let mut lasts = Vec::new();
+        let mut episodes = Vec::new();
         for source in SOURCES {
             if self.stored.events.is_empty() && !self.child.is_in(source) {
                 continue;
@@ -228,7 +228,7 @@ impl Update<'_> {
             if let Some(last) = &last {
                 self.report_move(last, &after);
             }
-            lasts.extend(self.events(source, &after)?.map(|last| (source, last)));
+            episodes.push((source, self.events(source, &after)?));
         }
         details.imported.complete = merging.complete_tables();
         let mut allocations = merging.allocations();
@@ -241,11 +241,12 @@ impl Update<'_> {
         let corrects_birth = merging.corrects_birth();
         let (behind, mut issues) = merging.finish();
         let by_episodes =
-            lasts.iter().map(|(source, last)| self.by_episode(*source, last, &behind));
+            episodes.iter().filter_map(|(source, all)| self.by_episodes(*source, all, &behind));
         let by_lists = lists.iter().filter_map(|list| self.by_list(list, &behind));
         let standings: Vec<_> = by_episodes.chain(by_lists).collect();
         details.imported.known_to = behind;
-        let latest = lasts.iter().filter_map(|(_, last)| last.source.years.last().copied()).max();
+        let latest =
+            episodes.iter().filter_map(|(_, all)| all.last()?.source.years.last().copied()).max();
         self.person(latest, is_in_care(&standings), corrects_birth, &details.imported);
         self.allocate(&allocations, latest, &mut details.imported);
         let settles = is_imported(&self.case) && !details.imported.is_synced(STATUS);

@@ -15,12 +15,12 @@ use serde_json::Value;
 use super::changes::{Update, new_event, of_event};
 
 impl Update<'_> {
-    /// Creates, changes and withdraws events so that they show this history. Returns its last episode, with the corrections.
+    /// Creates, changes and withdraws events so that they show this history. Returns its episodes, with the corrections.
     pub fn events(
         &mut self,
         source: Teller,
         after: &CareHistory,
-    ) -> Result<Option<Episode>, ServiceError> {
+    ) -> Result<Vec<Episode>, ServiceError> {
         let (code, stored) = (source.as_str(), self.stored);
         let own = stored.events.iter().filter(|event| event.source == code);
         let mut by_key: BTreeMap<&str, &CareEvent> =
@@ -45,13 +45,13 @@ impl Update<'_> {
             }
         }
         if !was_known {
-            return Ok(after.episodes.last().cloned());
+            return Ok(after.episodes.clone());
         }
         for event in gone.into_iter().filter(|event| event.withdrawn_on.is_none()) {
             self.withdraw(source, event, &mut standing)?;
         }
         let episodes = standing.iter().filter(|event| event.kind == EPISODE);
-        Ok(history(None, episodes, Coverage::default()).0.episodes.pop())
+        Ok(history(None, episodes, Coverage::default()).0.episodes)
     }
 
     /// Reports that the child has other carers than in the last stored episode.

@@ -21,7 +21,7 @@ const CARE_LEAVER: &str = "care_leaver";
 /// What one source says about the child's last time in care.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Standing {
-    /// The first day of the time in care, if the last record shows it.
+    /// The first day of the time in care, if the records show it.
     since: Option<NaiveDate>,
     left_on: Option<NaiveDate>,
     known_on: NaiveDate,
@@ -30,8 +30,15 @@ pub(super) struct Standing {
 }
 
 impl Update<'_> {
-    /// The standing according to the last episode of a source.
-    pub(super) fn by_episode(&self, source: Teller, last: &Episode, behind: &Behind) -> Standing {
+    /// The standing according to the episodes of a source, if it has any.
+    pub(super) fn by_episodes(
+        &self,
+        source: Teller,
+        episodes: &[Episode],
+        behind: &Behind,
+    ) -> Option<Standing> {
+        let last = episodes.last()?;
+        let first = episodes.iter().rfind(|it| it.start == Some(EpisodeStart::StartedCare));
         let council = &self.context.refresh.after;
         let table = Table::Episodes.in_source(source).unwrap_or(Table::Episodes);
         let left_on = left_care_on(last).filter(|_| !is_between_breaks(last, self.context.today));
@@ -48,12 +55,12 @@ impl Update<'_> {
             ),
         };
         let is_in_doubt = self.child.may_have_episode_after(table, Some(last));
-        Standing {
-            since: (last.start == Some(EpisodeStart::StartedCare)).then_some(last.started_on),
+        Some(Standing {
+            since: first.map(|it| it.started_on),
             left_on,
             known_on: known_on.max(last.started_on),
             is_in_doubt,
-        }
+        })
     }
 
     /// The standing according to a list.
@@ -76,7 +83,6 @@ impl Update<'_> {
     pub fn settle(&mut self, standings: &[Standing]) {
         let left = leaving(standings).filter(|(day, _)| *day <= self.context.today);
         let reason = self.case.closed_reason.as_deref().unwrap_or_default();
-        let is_settled = [LEFT_CARE, CARE_LEAVER, IMPORT_UNDONE].contains(&reason);
         let by_user = self.is_closed_by_user();
         let is_back = standings.iter().any(|it| it.since > self.case.closed_on);
         match (self.case.status, left) {
@@ -91,7 +97,7 @@ impl Update<'_> {
             }
             (_, Some((day, _))) => self.close(day, LEFT_CARE, Rule::LeftCare),
             (CaseStatus::Closed, None) if standings.is_empty() && reason != IMPORT_UNDONE => {}
-            (CaseStatus::Closed, None) if by_user && !(is_settled && is_back) => {
+            (CaseStatus::Closed, None) if by_user && !is_back => {
                 self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some("status"));
             }
             (CaseStatus::Closed, None) if standings.is_empty() && !self.child.opens_case => {}

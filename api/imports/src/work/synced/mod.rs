@@ -128,9 +128,7 @@ impl Syncing<'_, '_> {
         last: &Synced,
         mut history: CareHistory,
     ) -> Result<(), ServiceError> {
-        let episode = history.episodes.last();
-        let standing =
-            episode.map(|it| self.update.by_episode(Teller::Api, it, &Behind::default()));
+        let standing = self.update.by_episodes(Teller::Api, &history.episodes, &Behind::default());
         let mut members = match self.ids.is_first {
             true => self.members(&last.members, is_in_care(standing.as_slice())),
             false => last.members.clone(),
