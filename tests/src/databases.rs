@@ -77,6 +77,12 @@ impl TestDatabase {
         Self::postgres_from(&TEMPLATE)
     }
 
+    /// A copy of a PostgreSQL database that nobody is connected to.
+    pub fn copy(&self) -> Self {
+        let Home::Cluster { name, .. } = &*self.home else { panic!("not in the cluster") };
+        Self::postgres_from(name)
+    }
+
     /// A migrated database on a PostgreSQL server of the test's own.
     pub fn on_server(url: &str) -> Self {
         Self { url: url.to_owned(), home: Arc::new(Home::Server) }.migrated()

@@ -10,7 +10,7 @@ use permanence_api::app::{AppState, build_server};
 use permanence_api::auth::{Authenticator, DevelopmentKey, Minted, Role};
 use permanence_api::clock::Clock;
 use permanence_api::config::Config;
-use permanence_api::jobs::{Sent, send_mail};
+use permanence_api::jobs::{self, Sent, send_mail};
 use permanence_api::plugins::Councils;
 use permanence_api::service::Services;
 use reqwest::Method;
@@ -91,7 +91,9 @@ impl TestApp {
             .await
             .expect("waiting")
             .expect("the server starts");
+        // Reading the system's certificates would take longer than many a test.
         let client = reqwest::Client::builder()
+            .tls_certs_only([])
             .redirect(reqwest::redirect::Policy::none())
             .build()
             .expect("a client");
@@ -101,14 +103,29 @@ impl TestApp {
 
     /// Lets the server send the mail that is due, as it does every minute.
     pub async fn send_mail(&self, council: &str) -> Sent {
-        let (services, council) = (self.services.clone(), council.parse().expect("a code"));
+        let council = council.parse().expect("a code");
+        self.in_server(async move |services| send_mail(&services, &council).await)
+            .await
+            .expect("mail is sent")
+    }
+
+    /// Lets the server do its daily work.
+    pub async fn run_jobs(&self) -> Result<(), String> {
+        let done = self
+            .in_server(async |services| jobs::run(&services, services.clock.today(), None).await);
+        done.await.map(drop).map_err(|cause| format!("{cause:?}"))
+    }
+
+    async fn in_server<T: Send + 'static>(
+        &self,
+        work: impl AsyncFnOnce(Services) -> T + Send + 'static,
+    ) -> T {
+        let services = self.services.clone();
         let (done, result) = tokio::sync::oneshot::channel();
         self.runtime.arbiter().spawn_fn(move || {
-            actix_web::rt::spawn(
-                async move { done.send(send_mail(&services, &council).await).is_ok() },
-            );
+            actix_web::rt::spawn(async move { done.send(work(services).await).is_ok() });
         });
-        result.await.expect("the server runs").expect("mail is sent")
+        result.await.expect("the server runs")
     }
 
     /// The database behind the server.
@@ -191,15 +208,20 @@ impl TestApp {
     pub fn put(&self, path: &str) -> Asked {
         self.ask(Method::PUT, path)
     }
-}
 
-impl Drop for TestApp {
-    fn drop(&mut self) {
+    /// Stops the server before the test ends.
+    pub fn stop(&mut self) {
         // The server has a thread and a runtime of its own: telling it to stop needs nobody to wait, joining it does.
         drop(self.server.stop(false));
         if let Some(thread) = self.thread.take() {
             let ended = thread.join();
             assert!(std::thread::panicking() || ended.is_ok(), "the server panicked");
         }
+    }
+}
+
+impl Drop for TestApp {
+    fn drop(&mut self) {
+        self.stop();
     }
 }

@@ -66,7 +66,9 @@ fn allowed_outside_server(name: &str) -> Option<&'static [&'static str]> {
         | "permanence-api-macros"
         | "permanence-pages" => &[],
         "permanence-plugin" | "permanence-host" => &["permanence-core", "permanence-plugin-abi"],
-        "permanence-returns" | "permanence-store" | "permanence-same-features" => &["permanence-core"],
+        "permanence-returns" | "permanence-store" | "permanence-same-features" => {
+            &["permanence-core"]
+        }
         "permanence-tests" => {
             &["permanence-core", "permanence-plugin-abi", "permanence-plugin", "permanence-api"]
         }

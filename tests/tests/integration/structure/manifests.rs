@@ -7,7 +7,12 @@ pub(super) fn members() -> Vec<String> {
     let manifest = std::fs::read_to_string(root().join("Cargo.toml")).unwrap();
     let (_, list) = manifest.split_once("\nmembers = [").expect("a list of members");
     let (list, _) = list.split_once(']').expect("its end");
-    list.split('"').skip(1).step_by(2).filter(|it| *it != "tests/same-features").map(str::to_owned).collect()
+    list.split('"')
+        .skip(1)
+        .step_by(2)
+        .filter(|it| *it != "tests/same-features")
+        .map(str::to_owned)
+        .collect()
 }
 
 pub(super) fn manifest(folder: &str) -> Source {

@@ -1,0 +1,101 @@
+//! The six sets of rules, and what a user has to know to bring a child to each panel.
+
+use std::sync::{Arc, LazyLock};
+
+use permanence_api::plugins::{Councils, LoadSettings, Source, load};
+use permanence_tests::support::{councils, library};
+
+#[derive(Debug)]
+pub struct Council {
+    pub code: &'static str,
+    pub panel: Option<Panel>,
+}
+
+#[derive(Debug)]
+pub struct Panel {
+    /// Where the council has several.
+    pub code: Option<&'static str>,
+    pub request: &'static str,
+    pub outcome: &'static str,
+    /// A quorum, the chair first.
+    pub members: &'static [&'static str],
+}
+
+pub const COUNCILS: &[Council] = &[
+    Council { code: "law", panel: None },
+    Council {
+        code: "bradford",
+        panel: Some(Panel {
+            code: None,
+            request: "permanent_fostering_match",
+            outcome: "approved",
+            members: &["head_of_service", "social_work_service_manager", "court_consultant"],
+        }),
+    },
+    Council {
+        code: "derby",
+        panel: Some(Panel {
+            code: None,
+            request: "permanent_fostering_match",
+            outcome: "approved",
+            members: &["head_of_service_specialist_services"],
+        }),
+    },
+    Council {
+        code: "dudley",
+        panel: Some(Panel {
+            code: Some("early_permanence_panel"),
+            request: "early_permanence_consideration",
+            outcome: "agreed",
+            members: &["permanency_coordinator", "head_of_service"],
+        }),
+    },
+    Council {
+        code: "east-riding",
+        panel: Some(Panel {
+            code: None,
+            request: "special_guardianship_application",
+            outcome: "recommend_support",
+            members: &["chair"],
+        }),
+    },
+    Council {
+        code: "somerset",
+        panel: Some(Panel {
+            code: None,
+            request: "placement_move",
+            outcome: "ratified",
+            members: &["operations_manager_cla", "family_finding_social_worker", "iro_manager"],
+        }),
+    },
+];
+
+impl Council {
+    pub fn named(code: &str) -> Result<&'static Self, String> {
+        let codes: Vec<&str> = COUNCILS.iter().map(|council| council.code).collect();
+        COUNCILS
+            .iter()
+            .find(|council| council.code == code)
+            .ok_or(format!("choose one of {}", codes.join(", ")))
+    }
+
+    /// Its compiled plugin, or the rulebook without a clause.
+    pub fn rules(&self) -> Councils {
+        static LAW: LazyLock<Councils> = LazyLock::new(law_alone);
+        let all = if self.panel.is_some() { councils() } else { LAW.clone() };
+        all.iter().filter(|it| it.code().as_str() == self.code).map(Arc::clone).collect()
+    }
+}
+
+fn law_alone() -> Councils {
+    let folder = tempfile::tempdir().expect("a folder");
+    let source = folder.path().join("law.yaml");
+    let rulebook = "council: { code: law, name: Anytown Council, gss: E06000099 }\nedition: { id: '1', title: The law alone }\n";
+    std::fs::write(&source, rulebook).expect("a file");
+    let built = permanence_plugin::build::compile(&source).expect("a rulebook");
+    std::fs::remove_file(source).expect("the file");
+    std::fs::write(folder.path().join("law.rulebook.json"), built).expect("a file");
+    let settings =
+        LoadSettings::new(Source::Folder(folder.path().into()), true, library("permanence"));
+    load(&settings).expect("it loads").councils
+}

@@ -1,0 +1,143 @@
+//! Carries out each step on the server, as the person whose work it is.
+
+mod backups;
+mod casework;
+mod mailbox;
+mod panel;
+pub mod routes;
+pub mod server;
+
+use std::collections::BTreeMap;
+
+use permanence_api::demo::Turn;
+use permanence_tests::databases::TestDatabase;
+use serde_json::Value;
+use tempfile::TempDir;
+
+use self::backups::Backup;
+use self::mailbox::Mailbox;
+use self::routes::Facts;
+use self::server::{Server, new_clock};
+use crate::councils::Council;
+use crate::fault::{Fault, Outcome, Symptom};
+use crate::invariants::tasks;
+use crate::invariants::undo::Snapshot;
+use crate::model::staff::Person;
+use crate::model::step::{Child, Step};
+use crate::model::world::World;
+
+pub struct Driver {
+    pub server: Server,
+    pub mailbox: Mailbox,
+    /// The model after the current step, and before it.
+    pub world: World,
+    pub before: World,
+    pub records: Records,
+    /// The faults of the current step after which the run can go on.
+    pub faults: Vec<Fault>,
+    /// The state before a merge, while that is the last step.
+    before_merge: Option<Snapshot>,
+    backup: Option<Backup>,
+    folder: TempDir,
+}
+
+/// The records that the steps have made. A restore takes them back.
+#[derive(Clone, Default)]
+pub struct Records {
+    /// The id of each case.
+    pub cases: BTreeMap<Child, String>,
+    /// The paths of pages and files.
+    pub documents: Vec<String>,
+    /// The end of the audit log when it was last verified, as a query.
+    pub checkpoint: Option<String>,
+    /// Whether each member of staff was last sent as a leaver.
+    staff: BTreeMap<Person, bool>,
+    /// What was last entered by hand.
+    typed: BTreeMap<Child, (Value, Vec<Value>)>,
+    facts: Facts,
+    holds: BTreeMap<Child, Value>,
+    sitting: String,
+    bookings: BTreeMap<Child, String>,
+}
+
+impl Driver {
+    pub async fn start(council: &'static Council, database: TestDatabase) -> Outcome<Self> {
+        let (world, mailbox) = (World::new(), Mailbox::open().await);
+        let server = Server::start(council, database, new_clock(), &mailbox.settings()).await;
+        let mut driver = Self {
+            records: Records { facts: Facts::of(&server).await?, ..Records::default() },
+            server,
+            mailbox,
+            before: world.clone(),
+            world,
+            faults: Vec::new(),
+            before_merge: None,
+            backup: None,
+            folder: tempfile::tempdir().expect("a folder"),
+        };
+        driver.send_staff().await?;
+        Ok(driver)
+    }
+
+    pub async fn take(&mut self, step: Step) -> Outcome {
+        self.before = self.world.clone();
+        assert!(self.world.apply(step), "{step:?} does not fit");
+        let before_merge = self.before_merge.take();
+        if let Step::Mistake(child, turn) = step {
+            self.deliver_mistake(child, turn).await?;
+        }
+        self.server.move_to(self.world.today);
+        match step {
+            Step::EnterTwice(child) => self.enter_twice(child).await?,
+            Step::CloseEarly(child) => self.close(child, self.world.today).await?,
+            Step::Remark(child) => self.remark(child).await?,
+            Step::DoTasks => tasks::complete_all(self).await?,
+            Step::Book(child) => self.book(child).await?,
+            Step::MoveSitting(_) => self.move_sitting().await?,
+            Step::Hear => self.hear().await?,
+            Step::Restrict(child) | Step::Unrestrict(child) => self.restrict(child).await?,
+            Step::Merge(kept, other) => self.merge(kept, other).await?,
+            Step::UndoMerge => self.undo_merge(before_merge).await?,
+            Step::Hold(child) => self.hold(child).await?,
+            Step::Release(child) => self.release(child).await?,
+            Step::Redact(child) => self.remove(child, "text").await?,
+            Step::Dispose(child) => self.remove(child, "case").await?,
+            Step::BackUp => self.back_up().await?,
+            Step::Restore => self.restore().await?,
+            // The server learns of the others through the routes.
+            _ => {}
+        }
+        if step.delivers() {
+            self.deliver(step).await?;
+        }
+        if let Step::UndoImport(child) = step {
+            self.import_and_undo(child, Turn::Breakdown).await?;
+        }
+        self.server
+            .app
+            .run_jobs()
+            .await
+            .map_err(|cause| Symptom::Failed.of(None, "daily work", cause))?;
+        self.server.app.send_mail(self.server.council.code).await;
+        Ok(())
+    }
+
+    pub fn path(&self, child: Child) -> String {
+        format!("/cases/{}", self.records.cases[&child])
+    }
+
+    pub fn child_of(&self, case_id: &Value) -> Option<Child> {
+        self.records.cases.iter().find(|(_, id)| *id == case_id).map(|(child, _)| *child)
+    }
+
+    /// Who enters a child's records: their worker, or the clerk if the worker may have no access.
+    fn keeper(&self, child: Child) -> Person {
+        let case = &self.world.stored.cases[&child];
+        match case.work.restricted_to {
+            None if self.world.workers.contains(&case.life.worker) => {
+                Person::Worker(case.life.worker)
+            }
+            _ => Person::Clerk,
+        }
+    }
+}

@@ -1,0 +1,104 @@
+//! Sittings, bookings and hearings. Under the law alone there is no panel, and only the time passes.
+
+use base64::prelude::{BASE64_STANDARD, Engine as _};
+use permanence_tests::support::pdf;
+use serde_json::{Value, json};
+
+use super::Driver;
+use super::server::{items, text};
+use crate::fault::Outcome;
+use crate::model::staff::Person::{Administrator, Chair};
+use crate::model::step::Child;
+
+/// The statuses with which a policy may refuse to book or to decide.
+const REFUSALS: &[u16] = &[409, 422];
+
+impl Driver {
+    pub(super) async fn book(&mut self, child: Child) -> Outcome {
+        let Some(panel) = &self.server.council.panel else { return Ok(()) };
+        if self.before.stored.sitting.is_none() {
+            let sitting = json!({ "panel": panel.code, "heldOn": self.world.stored.sitting, "startTime": "09:30", "reason": "An extra one." });
+            let created = self.server.post(Administrator, "/sittings", sitting).send().await?;
+            self.records.sitting = text(&created["made"][0]["id"]).to_owned();
+            self.records.bookings.clear();
+            self.records.documents.push(self.sitting() + "/agenda/page");
+        }
+        let booking = json!({
+            "caseId": self.records.cases[&child], "sittingId": self.records.sitting,
+            "requestType": panel.request, "requestedBy": "social_worker",
+        });
+        let booked = self
+            .server
+            .post(self.keeper(child), "/bookings", booking)
+            .allowing(REFUSALS)
+            .await?
+            .json();
+        let Some(id) = booked["booking"]["id"].as_str() else { return Ok(()) };
+        self.records.bookings.insert(child, format!("/bookings/{id}"));
+        self.hand_in(child, items(&booked["checklist"])).await
+    }
+
+    /// Submits the papers of a checklist, one of them with a file.
+    async fn hand_in(&mut self, child: Child, checklist: &[Value]) -> Outcome {
+        let (keeper, path) =
+            (self.keeper(child), format!("{}/papers", self.records.bookings[&child]));
+        let mut booking = Value::Null;
+        for entry in checklist {
+            let paper = json!({ "document": text(&entry["document"]).split('|').next(), "reference": child.marker() });
+            booking = self.server.post(keeper, &path, paper).send().await?;
+        }
+        if let Some(paper) = items(&booking["papers"]).first() {
+            let path = format!("/papers/{}/file", text(&paper["id"]));
+            let file = json!({ "content": BASE64_STANDARD.encode(pdf(&child.marker())) });
+            self.server.put(keeper, &path, file).send().await?;
+            self.records.documents.push(path);
+        }
+        Ok(())
+    }
+
+    pub(super) async fn move_sitting(&self) -> Outcome {
+        if self.server.council.panel.is_some() {
+            let change =
+                json!({ "heldOn": self.world.stored.sitting, "reason": "The chair is away." });
+            self.server.patch(Administrator, &self.sitting(), change).await?;
+        }
+        Ok(())
+    }
+
+    pub(super) async fn hear(&mut self) -> Outcome {
+        let Some(panel) = &self.server.council.panel else { return Ok(()) };
+        let sitting = self.sitting();
+        let members =
+            panel.members.iter().map(|role| json!({ "role": role, "capacity": "member" }));
+        let presenters = ["social_worker", "team_manager"]
+            .map(|role| json!({ "role": role, "capacity": "presenter" }));
+        let mut present: Vec<Value> = members.chain(presenters).collect();
+        present[0]["personRef"] = json!(Chair.subject());
+        let attendance = json!({ "chair": panel.members[0], "present": present });
+        let request = self.server.put(Administrator, &format!("{sitting}/attendance"), attendance);
+        request.changing(&sitting).await?.send().await?;
+        for (child, booking) in &self.records.bookings {
+            // A decision would prevent the undo of a merge.
+            if self.world.may_see(Chair, *child) && !self.world.is_merged(*child) {
+                let rationale = format!("It is right for {}.", child.marker());
+                let decision = json!({ "outcome": panel.outcome, "rationale": rationale, "timescale": "A month" });
+                let request = self.server.post(Chair, &format!("{booking}/decision"), decision);
+                request.changing(booking).await?.allowing(REFUSALS).await?;
+            }
+        }
+        let drafted = self
+            .server
+            .post(Administrator, &format!("{sitting}/minutes"), json!({}))
+            .send()
+            .await?;
+        let minutes = format!("/minutes/{}", text(&drafted["minutes"]["id"]));
+        let approval = self.server.post(Chair, &format!("{minutes}/approval"), json!({}));
+        approval.changing(&minutes).await?.allowing(REFUSALS).await?;
+        self.records.documents.push(minutes + "/page");
+        Ok(())
+    }
+
+    fn sitting(&self) -> String {
+        format!("/sittings/{}", self.records.sitting)
+    }
+}

@@ -1,0 +1,84 @@
+//! What the invariants report.
+
+use std::fmt;
+
+use crate::model::step::Child;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Symptom {
+    NoOpenCase,
+    NoReader,
+    OverdueNotListed,
+    CertainButWrong,
+    CertainBeyondData,
+    RoutesDiffer,
+    PastCounts,
+    TaskOnNoList,
+    TaskCannotBeCompleted,
+    FindingStays,
+    Leak,
+    HoldIgnored,
+    NotRestored,
+    AuditBroken,
+    /// A 5xx, or the refusal of a request that has to work. The run ends, because the model no longer describes the server.
+    Failed,
+}
+
+impl Symptom {
+    /// The number in `docs/simulation.md`.
+    pub fn invariant(self) -> u8 {
+        match self {
+            Self::NoOpenCase | Self::NoReader => 1,
+            Self::OverdueNotListed | Self::CertainButWrong | Self::CertainBeyondData => 2,
+            Self::RoutesDiffer => 3,
+            Self::PastCounts => 4,
+            Self::TaskOnNoList | Self::TaskCannotBeCompleted | Self::FindingStays => 5,
+            Self::Leak => 6,
+            Self::HoldIgnored | Self::NotRestored | Self::AuditBroken | Self::Failed => 7,
+        }
+    }
+
+    pub fn of(
+        self,
+        child: impl Into<Option<Child>>,
+        subject: &str,
+        detail: impl ToString,
+    ) -> Fault {
+        Fault {
+            symptom: self,
+            child: child.into(),
+            subject: subject.to_owned(),
+            detail: detail.to_string(),
+        }
+    }
+}
+
+#[derive(Debug, Clone)]
+pub struct Fault {
+    pub symptom: Symptom,
+    pub child: Option<Child>,
+    /// What is wrong, without ids or dates: the matter of a finding, the code of a task, or a path.
+    pub subject: String,
+    pub detail: String,
+}
+
+impl Fault {
+    pub fn is_like(&self, other: &Self) -> bool {
+        self.symptom == other.symptom && self.subject == other.subject
+    }
+}
+
+impl fmt::Display for Fault {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { symptom, child, subject, detail } = self;
+        let child = child.map(|child| format!(", child {child:?}")).unwrap_or_default();
+        write!(
+            out,
+            "invariant {}, {symptom:?}{child}, {subject}: {detail:.600}",
+            symptom.invariant()
+        )
+    }
+}
+
+/// An error ends the run.
+pub type Outcome<T = ()> = Result<T, Fault>;

@@ -1,0 +1,54 @@
+//! What has to hold after every step. `docs/simulation.md` lists the invariants by number.
+
+mod children;
+pub mod copies;
+mod privacy;
+pub mod tasks;
+pub mod undo;
+
+use serde_json::Value;
+
+pub use self::children::{PLAN, REVIEW};
+use self::copies::Copies;
+pub use self::privacy::check_responses;
+use crate::driver::Driver;
+use crate::driver::server::{Server, text};
+use crate::fault::Outcome;
+use crate::model::staff::Person::Officer;
+
+/// A thorough check reads all there is, which takes too long for every step.
+pub async fn check(driver: &mut Driver, copies: &mut Copies, is_thorough: bool) -> Outcome {
+    let findings = Findings::read(&driver.server).await?;
+    let faults = [
+        children::have_cases(driver).await?,
+        children::are_listed(driver, &findings).await?,
+        copies.compare(driver, &findings).await?,
+        tasks::have_owners(driver).await?,
+    ];
+    driver.faults.extend(faults.concat());
+    undo::verify_audit(driver, is_thorough).await?;
+    privacy::read_lists(driver).await?;
+    if is_thorough {
+        privacy::read_everything(driver).await?;
+    }
+    check_responses(driver, false);
+    Ok(())
+}
+
+/// The rows of `listExceptions`.
+pub struct Findings(Vec<Value>);
+
+impl Findings {
+    async fn read(server: &Server) -> Outcome<Self> {
+        server.list(Officer, "/exceptions").await.map(Self)
+    }
+
+    fn of(&self, case_id: &str) -> Vec<&Value> {
+        self.0.iter().filter(|row| row["caseId"] == case_id).map(|row| &row["finding"]).collect()
+    }
+}
+
+/// The parts of a finding that are compared.
+fn summary(finding: &Value) -> String {
+    ["code", "dueOn", "certainty"].map(|name| text(&finding[name])).join(" ")
+}

@@ -1,0 +1,125 @@
+//! Invariant 6: nothing shows a child to a caller who may not see them, or after their removal.
+//!
+//! Every response of a run is searched for the children's markers. The reads here only add responses.
+
+use std::path::Path;
+
+use regex::bytes::Regex;
+
+use crate::driver::Driver;
+use crate::driver::server::Shown;
+use crate::fault::{Fault, Outcome, Symptom};
+use crate::model::staff::Person::{self, Administrator, Head, Officer, System, Worker};
+use crate::model::step::{CHILDREN, Child};
+use crate::model::world::World;
+
+const DAILY_LISTS: &[&str] = &["/cases", "/overdue-children"];
+
+const OTHER_LISTS: &[&str] = &[
+    "/exceptions",
+    "/tasks",
+    "/actions",
+    "/letters",
+    "/bookings",
+    "/decisions",
+    "/redactions",
+    "/events",
+    "/exports/ssd-permanence",
+    "/exports/csc-adoptions",
+];
+
+const PARTS_OF_A_CASE: &[&str] =
+    &["/care-events", "/facts", "/history", "/timeline", "/overview", "/export", "/export/page"];
+
+/// The lists that people open every day.
+pub async fn read_lists(driver: &Driver) -> Outcome {
+    let [north, south] = driver.world.workers.map(Worker);
+    for person in outsiders(&driver.world, &[north, south, Administrator]) {
+        for list in DAILY_LISTS {
+            driver.server.get(person, list).allowing(&[]).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Every list, part of a case, export, page and file; and the bytes of an SQLite database.
+pub async fn read_everything(driver: &mut Driver) -> Outcome {
+    let mut paths: Vec<String> =
+        DAILY_LISTS.iter().chain(OTHER_LISTS).map(ToString::to_string).collect();
+    paths.extend_from_slice(&driver.records.documents);
+    for child in driver.records.cases.keys() {
+        paths.extend(PARTS_OF_A_CASE.iter().map(|part| driver.path(*child) + part));
+    }
+    let [north, south] = driver.world.workers.map(Worker);
+    for person in outsiders(&driver.world, &[north, south, Head, System, Officer]) {
+        for path in &paths {
+            driver.server.get(person, path).allowing(&[403, 404]).await?;
+        }
+    }
+    // A subject access copy is for the child, who may see no other.
+    for (child, _) in driver.world.separate_cases() {
+        let copy =
+            driver.server.get(Officer, &(driver.path(child) + "/export")).allowing(&[]).await?;
+        let others =
+            CHILDREN.into_iter().filter(|it| *it != child && copy.text.contains(&it.marker()));
+        driver.faults.extend(
+            others.map(|other| {
+                Symptom::Leak.of(other, "subject access copy", format!("of {child:?}"))
+            }),
+        );
+    }
+    let database = driver.server.app.database();
+    if !database.is_postgres() {
+        driver
+            .faults
+            .extend(in_files(&driver.world, Path::new(database.url()).parent().expect("a folder")));
+    }
+    Ok(())
+}
+
+/// Searches the responses and the mail since the last call. While a step is under way, what was allowed before it still is.
+pub fn check_responses(driver: &mut Driver, is_during_step: bool) {
+    for Shown { to, place, text } in driver.server.responses.take() {
+        let mut words = forbidden(&driver.world, to);
+        if is_during_step {
+            words.retain(|word| forbidden(&driver.before, to).contains(word));
+        }
+        for (child, word) in words.into_iter().filter(|(_, word)| text.contains(word)) {
+            driver.faults.push(Symptom::Leak.of(child, &place, format!("{to:?} read {word}")));
+        }
+    }
+    // Mail names no child to anybody.
+    for message in driver.mailbox.take() {
+        let named = CHILDREN.into_iter().filter(|child| message.contains(&child.marker()));
+        driver.faults.extend(named.map(|child| Symptom::Leak.of(child, "mail", &message)));
+    }
+}
+
+fn in_files(world: &World, folder: &Path) -> Vec<Fault> {
+    let mut faults = Vec::new();
+    for (child, word) in forbidden(world, Officer) {
+        let pattern = Regex::new(&word).expect("a word");
+        for file in folder.read_dir().expect("a folder").flatten() {
+            if std::fs::read(file.path()).is_ok_and(|bytes| pattern.is_match(&bytes)) {
+                faults.push(Symptom::Leak.of(
+                    child,
+                    "database",
+                    format!("{} has {word}", file.file_name().display()),
+                ));
+            }
+        }
+    }
+    faults
+}
+
+/// The words that a person must not read, each with its child.
+fn forbidden(world: &World, person: Person) -> Vec<(Child, String)> {
+    let hidden = world.stored.cases.keys().filter(|child| !world.may_see(person, **child));
+    let children = hidden.chain(world.disposed.keys()).map(|child| (*child, child.marker()));
+    children.chain(world.redacted.iter().cloned()).collect()
+}
+
+/// Those of the people from whom something has to be kept.
+fn outsiders(world: &World, people: &[Person]) -> Vec<Person> {
+    people.iter().copied().filter(|person| !forbidden(world, *person).is_empty()).collect()
+}

@@ -1,0 +1,133 @@
+//! Invariant 5: each open task is on the list of a person who can complete it, and completing it clears its finding.
+
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+use permanence_tests::support::{Operation, Spec};
+use serde_json::{Value, json};
+
+use super::{Findings, summary};
+use crate::driver::Driver;
+use crate::driver::server::{items, problem, text};
+use crate::fault::{Fault, Outcome, Symptom};
+use crate::model::staff::Person::{self, Officer};
+
+static OPERATIONS: LazyLock<BTreeMap<String, Operation>> = LazyLock::new(|| {
+    Spec::of_this_build().operations().into_iter().map(|it| (it.id.clone(), it)).collect()
+});
+
+struct Task {
+    follow_up: Value,
+    operation: &'static Operation,
+    listed_for: Vec<Person>,
+    /// The first of them who has the permission of the operation.
+    owner: Option<Person>,
+}
+
+impl Task {
+    fn fault(&self, driver: &Driver, symptom: Symptom, detail: &str) -> Fault {
+        let Self { follow_up, operation, listed_for, .. } = self;
+        let role = text(&follow_up["responsibleRole"]);
+        let detail =
+            format!("{} by the role `{role}`, listed for {listed_for:?} {detail}", operation.id);
+        symptom.of(driver.child_of(&follow_up["caseId"]), text(&follow_up["code"]), detail)
+    }
+}
+
+async fn open_tasks(driver: &Driver) -> Outcome<Vec<Task>> {
+    let task = |mut row: Value| Task {
+        operation: &OPERATIONS[text(&row["operation"])],
+        follow_up: row["followUp"].take(),
+        listed_for: Vec::new(),
+        owner: None,
+    };
+    let mut tasks: Vec<Task> =
+        driver.server.list(Officer, "/tasks").await?.into_iter().map(task).collect();
+    for person in driver.world.staff() {
+        if tasks.iter().all(|task| task.owner.is_some()) {
+            break;
+        }
+        let own = driver.server.list(person, "/tasks?mine=true").await?;
+        let me = driver.server.get(person, "/v1/me").send().await?;
+        for task in &mut tasks {
+            if own.iter().any(|row| row["followUp"]["id"] == task.follow_up["id"]) {
+                let may = items(&me["permissions"])
+                    .iter()
+                    .any(|it| it["permission"].as_str() == task.operation.scope.as_deref());
+                task.listed_for.push(person);
+                task.owner = task.owner.or(may.then_some(person));
+            }
+        }
+    }
+    Ok(tasks)
+}
+
+pub async fn have_owners(driver: &Driver) -> Outcome<Vec<Fault>> {
+    let fault = |task: &Task| match task.listed_for.is_empty() {
+        true => task.fault(driver, Symptom::TaskOnNoList, ""),
+        false => task.fault(driver, Symptom::TaskCannotBeCompleted, "without the permission"),
+    };
+    Ok(open_tasks(driver).await?.iter().filter(|task| task.owner.is_none()).map(fault).collect())
+}
+
+/// Each owner completes the tasks that need no other record.
+pub async fn complete_all(driver: &mut Driver) -> Outcome {
+    let mut completed = Vec::new();
+    for task in open_tasks(driver).await? {
+        let Some(owner) = task.owner else { continue };
+        let body = match task.operation.id.as_str() {
+            "completeAction" | "completeRecord" | "completeNotice" => json!({}),
+            "completeDistribution" | "issueLetter" => {
+                json!({ "sentTo": task.follow_up["details"].get("recipients").unwrap_or(&json!(["social_worker"])) })
+            }
+            _ => continue,
+        };
+        let id = text(&task.follow_up["id"]);
+        let (kind, council) =
+            (format!("{}Id", text(&task.follow_up["kind"])), driver.server.council.code);
+        let path = task.operation.at(&[("council", council), (&kind, id)]);
+        let follow_up = format!("/follow-ups/{id}");
+        if task.operation.id == "issueLetter" {
+            let draft = json!({ "facts": { "addresseeNames": ["Robin Example"] } });
+            driver
+                .server
+                .put(owner, &format!("/letters/{id}/draft"), draft)
+                .changing(&follow_up)
+                .await?
+                .allowing(&[422])
+                .await?;
+        }
+        let request = driver.server.post(owner, &path, body).changing(&follow_up).await?;
+        let response = request.allowing(&[403, 404, 409, 422]).await?;
+        match response.status {
+            200 => completed.push(task),
+            _ => driver.faults.push(task.fault(
+                driver,
+                Symptom::TaskCannotBeCompleted,
+                &problem(&response),
+            )),
+        }
+    }
+    let findings = Findings::read(&driver.server).await?;
+    let open = driver.server.list(Officer, "/tasks").await?;
+    for task in completed {
+        if open.iter().any(|row| row["followUp"]["id"] == task.follow_up["id"]) {
+            driver.faults.push(task.fault(
+                driver,
+                Symptom::TaskCannotBeCompleted,
+                "but it stays open",
+            ));
+        }
+        let of_child = findings.of(text(&task.follow_up["caseId"]));
+        if let Some(finding) = of_child.iter().find(|finding| is_of(finding, &task.follow_up)) {
+            driver.faults.push(task.fault(driver, Symptom::FindingStays, &summary(finding)));
+        }
+    }
+    Ok(())
+}
+
+/// Whether a finding says that this task is late: it has the same due date, under the same clause.
+fn is_of(finding: &Value, task: &Value) -> bool {
+    finding["dueOn"] == task["dueOn"]
+        && items(&finding["clauses"]).iter().any(|it| items(&task["clauses"]).contains(it))
+}

@@ -1,0 +1,199 @@
+//! The failures that need a change of design. This list only shrinks: a test fails when the steps of an entry no longer do.
+
+use permanence_api::demo::Turn;
+
+use crate::fault::Fault;
+use crate::fault::Symptom::{self, *};
+use crate::invariants::{PLAN, REVIEW};
+use crate::model::step::Route::{Files, Hand, Sync};
+use crate::model::world::{Case, World};
+
+#[cfg_attr(not(test), expect(dead_code, reason = "the tests play the steps"))]
+pub struct Known {
+    pub name: &'static str,
+    pub council: &'static str,
+    /// The shortest steps that show it.
+    pub steps: &'static str,
+    symptoms: &'static [Symptom],
+    /// Whether a child's fault has this cause. It hides every fault that it fits, so it is as narrow as the cause.
+    cause: fn(&World, &Case, &Fault) -> bool,
+}
+
+pub const KNOWN: &[Known] = &[
+    // A child who is kept by hand, and whose first review was never held, is only missing data.
+    Known {
+        name: "no-review-is-unknown",
+        council: "law",
+        steps: "Life(A, Enters); Wait(100)",
+        symptoms: &[OverdueNotListed, RoutesDiffer],
+        cause: |world, case, fault| {
+            let has_no_review = case.life.in_care().is_some_and(|care| care.reviews.is_empty());
+            world.uses(case.life.child, Hand)
+                && has_no_review
+                && fault.subject == REVIEW
+                && is_unknown(fault)
+        },
+    },
+    // Only list 8 can say that there is no plan.
+    Known {
+        name: "no-plan-is-unknown",
+        council: "law",
+        steps: "Life(A, Enters); Life(A, Review); Wait(100)",
+        symptoms: &[OverdueNotListed, RoutesDiffer],
+        cause: |world, case, fault| {
+            let has_no_plan = case.life.in_care().is_some_and(|care| !care.has_plan);
+            // The copy with which a route is compared is in no list 8.
+            let lacks_list =
+                fault.symptom == RoutesDiffer || world.routes[&case.life.child] != [Files];
+            fault.subject == PLAN && has_no_plan && lacks_list
+        },
+    },
+    // The last import still decides how far the reviews are known, after the child is kept in another way.
+    Known {
+        name: "imported-once",
+        council: "law",
+        steps: "Use(A, Files); Life(A, Enters); Use(A, Hand); Life(A, Review); Wait(100)",
+        symptoms: &[OverdueNotListed, RoutesDiffer],
+        cause: |world, case, fault| {
+            let has_newer_source = match world.routes[&case.life.child][..] {
+                [Files] => false,
+                [Sync, Files] => world.paused.contains(&Files),
+                _ => true,
+            };
+            case.sources.contains(&Files) && has_newer_source && fault.subject == REVIEW
+        },
+    },
+    // A plan without an end counts in the next time in care.
+    Known {
+        name: "earlier-plan-counts",
+        council: "law",
+        steps: "Life(A, Enters); Life(A, Plan(Home)); Life(A, GoesHome); Life(A, Enters); Life(A, Review); Wait(100)",
+        symptoms: &[PastCounts],
+        cause: |_, case, _| {
+            let since = case.life.last_day_of(Turn::Enters);
+            case.life.plans().iter().any(|(day, ended, _)| ended.is_none() && Some(*day) < since)
+        },
+    },
+    // List 10 no longer has a child who is back in care after an adoption, so its decision for adoption stays the plan.
+    Known {
+        name: "earlier-list-counts",
+        council: "law",
+        steps: "Use(A, Files); Life(A, Enters); Life(A, Plan(Adoption)); Life(A, PlacementOrder); Life(A, PlacedForAdoption); Life(A, AdoptionOrder); Life(A, Enters); Wait(200)",
+        symptoms: &[OverdueNotListed],
+        cause: |_, case, fault| {
+            fault.subject == PLAN
+                && case.sources.contains(&Files)
+                && case.life.last_day_of(Turn::AdoptionOrder).is_some()
+        },
+    },
+    // A match and an application still count after the child has left those adopters.
+    Known {
+        name: "earlier-match-counts",
+        council: "somerset",
+        steps: "Life(A, Enters); Life(A, Plan(Adoption)); Life(A, PlacementOrder); Life(A, PlacedForAdoption); Life(A, Breakdown); Wait(200)",
+        symptoms: &[PastCounts],
+        cause: |_, case, fault| {
+            let since = case.life.in_care().map(|care| care.with_carers_since);
+            fault.subject.starts_with("adoption_")
+                && case.life.facts().iter().any(|(_, day)| day.is_some() && *day < since)
+        },
+    },
+    // A sync that has stopped counts as complete up to today, and outranks newer files.
+    Known {
+        name: "stopped-sync",
+        council: "law",
+        steps: "Use(A, Sync); Life(A, Enters); Pause(Sync); Wait(100)",
+        symptoms: &[
+            CertainBeyondData,
+            CertainButWrong,
+            NoOpenCase,
+            NoReader,
+            OverdueNotListed,
+            RoutesDiffer,
+            Leak,
+        ],
+        cause: |world, case, fault| {
+            let uses = |route| world.uses(case.life.child, route);
+            world.paused.contains(&Sync)
+                && uses(Sync)
+                && (fault.symptom == CertainBeyondData || uses(Files))
+        },
+    },
+    // Access to a restricted case does not pass to the next worker.
+    Known {
+        name: "restricted-without-reader",
+        council: "law",
+        steps: "Life(A, Enters); Restrict(A); Reallocate(A)",
+        symptoms: &[NoReader],
+        cause: |world, case, _| {
+            case.work.restricted_to.is_some() && !worker_has_access(world, case)
+        },
+    },
+    // The tasks of a restricted case stay with people who cannot see it.
+    Known {
+        name: "restricted-task",
+        council: "bradford",
+        steps: "Life(A, Enters); Book(A); Restrict(A); Wait(100)",
+        symptoms: &[TaskOnNoList],
+        cause: |world, case, fault| {
+            let is_the_workers =
+                fault.detail.contains("`social_worker`") && worker_has_access(world, case);
+            case.work.restricted_to.is_some() && !is_the_workers
+        },
+    },
+    // A closed case gets no new worker, so the tasks of one who has left are nobody's.
+    Known {
+        name: "task-of-a-leaver",
+        council: "law",
+        steps: "SiblingsEnter; Remark(A); Life(A, GoesHome); WorkerLeaves(B)",
+        symptoms: &[TaskOnNoList],
+        cause: |world, case, fault| {
+            !world.workers.contains(&case.life.worker) && fault.detail.contains("`social_worker`")
+        },
+    },
+    // What an import wrote while two children were merged stays with the wrong one, and changes their findings.
+    Known {
+        name: "import-during-merge",
+        council: "law",
+        steps: "Use(B, Files); SiblingsEnter; Life(A, Review); Merge(A, B); Life(B, Plan(Adoption)); UndoMerge; Wait(100)",
+        symptoms: &[OverdueNotListed, CertainButWrong, RoutesDiffer, PastCounts],
+        cause: |_, case, _| case.work.was_imported_while_merged,
+    },
+    // After an undone merge, each case keeps copies of the other child's records.
+    Known {
+        name: "undone-merge",
+        council: "law",
+        steps: "Life(A, Enters); Life(C, Enters); Merge(A, C); UndoMerge",
+        symptoms: &[Leak],
+        cause: |_, case, fault| {
+            let is_copy = ["subject access copy", "database"].contains(&fault.subject.as_str());
+            case.work.was_merged && (is_copy || fault.subject.starts_with("GET /cases/ID/"))
+        },
+    },
+];
+
+impl Known {
+    pub fn named(name: &str) -> Result<&'static Self, String> {
+        let names: Vec<&str> = KNOWN.iter().map(|known| known.name).collect();
+        KNOWN
+            .iter()
+            .find(|known| known.name == name)
+            .ok_or(format!("choose one of {}", names.join(", ")))
+    }
+
+    pub fn explains(&self, world: &World, fault: &Fault) -> bool {
+        let case = fault
+            .child
+            .and_then(|child| world.stored.cases.get(&child).or(world.disposed.get(&child)));
+        self.symptoms.contains(&fault.symptom)
+            && case.is_some_and(|case| (self.cause)(world, case, fault))
+    }
+}
+
+fn is_unknown(fault: &Fault) -> bool {
+    fault.detail.contains("cannot_be_known")
+}
+
+fn worker_has_access(world: &World, case: &Case) -> bool {
+    case.work.restricted_to == Some(case.life.worker) && world.workers.contains(&case.life.worker)
+}

@@ -1,0 +1,121 @@
+//! A simulated council: random years of lives and work on a real server, with invariants. See `docs/simulation.md`.
+#![allow(clippy::expect_used, clippy::panic, clippy::indexing_slicing, clippy::print_stdout)]
+
+mod councils;
+mod driver;
+mod fault;
+mod invariants;
+mod known;
+mod model;
+mod run;
+#[cfg(test)]
+mod tests;
+
+use std::process::ExitCode;
+use std::time::{Instant, UNIX_EPOCH};
+
+use clap::Parser;
+
+use crate::councils::{COUNCILS, Council};
+use crate::known::{KNOWN, Known};
+use crate::model::generate;
+use crate::model::step::{Step, parse};
+use crate::model::world::World;
+use crate::run::{Checks, Simulation};
+
+/// Runs a simulated council on a real server, until an invariant fails.
+#[derive(Parser)]
+#[command(bin_name = "./test --simulate")]
+struct Options {
+    /// Begins further seeds for so long. Without it, one seed runs.
+    seconds: Option<u64>,
+    /// The first seed. Default: a new one.
+    #[arg(long)]
+    seed: Option<u32>,
+    /// The number of steps of each seed.
+    #[arg(long, default_value_t = 60, value_parser = clap::value_parser!(u16).range(1..=200))]
+    length: u16,
+    /// `law` or a council. Default: each in turn.
+    #[arg(long, value_parser = Council::named)]
+    council: Option<&'static Council>,
+    /// Uses PostgreSQL in place of SQLite.
+    #[arg(long)]
+    postgres: bool,
+    /// Plays these steps, such as 'Life(A, Enters); Wait(40)'.
+    #[arg(long, value_parser = fitting, conflicts_with_all = ["seconds", "seed", "length"])]
+    steps: Option<Box<[Step]>>,
+    /// Treats this known failure as a new one.
+    #[arg(long, value_name = "NAME", value_parser = Known::named)]
+    find: Option<&'static Known>,
+    /// Goes on after a fault, and does not shorten its steps.
+    #[arg(long)]
+    keep_going: bool,
+}
+
+impl Options {
+    /// Plays steps and prints the result. Returns whether they have passed.
+    fn play(&self, name: &str, council: &'static Council, steps: &[Step]) -> bool {
+        let known =
+            KNOWN.iter().filter(|it| self.find.is_none_or(|find| find.name != it.name)).collect();
+        let simulation =
+            Simulation { council, on_postgres: self.postgres, known, keeps_going: self.keep_going };
+        let played = simulation.play(steps, Checks::EveryStep);
+        let result = if played.faults.is_empty() { "ok" } else { "FAILED" };
+        println!(
+            "{name}, {}: {result} after {} steps; known failures: {:?}",
+            council.code, played.steps, played.known
+        );
+        played.faults.iter().for_each(|(step, fault)| println!("  step {step}: {fault}"));
+        match played.faults.last() {
+            Some((length, _)) if self.keep_going => {
+                println!("{}", simulation.command(&steps[..*length]))
+            }
+            Some(_) => println!("{}", simulation.shorten(steps, &played)),
+            None => {}
+        }
+        played.faults.is_empty()
+    }
+}
+
+fn main() -> ExitCode {
+    let options = Options::parse();
+    let has_passed = match &options.steps {
+        Some(steps) => replay(&options, steps),
+        None => explore(&options),
+    };
+    if has_passed { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+}
+
+fn replay(options: &Options, steps: &[Step]) -> bool {
+    let mut has_passed = true;
+    for council in options.council.map_or(COUNCILS, std::slice::from_ref) {
+        has_passed &= options.play("given steps", council, steps);
+    }
+    has_passed
+}
+
+fn explore(options: &Options) -> bool {
+    let (begun, mut has_passed) = (Instant::now(), true);
+    let first = options.seed.unwrap_or(UNIX_EPOCH.elapsed().expect("a time").subsec_nanos());
+    for seed in u64::from(first).. {
+        let council = options.council.unwrap_or(&COUNCILS[seed as usize % COUNCILS.len()]);
+        let steps = generate::steps(seed, options.length.into());
+        has_passed &= options.play(&format!("seed {seed}"), council, &steps);
+        let is_over = begun.elapsed().as_secs() >= options.seconds.unwrap_or(0);
+        if is_over || !(has_passed || options.keep_going) {
+            break;
+        }
+    }
+    has_passed
+}
+
+fn fitting(text: &str) -> Result<Box<[Step]>, String> {
+    let (steps, mut world) = (parse(text)?, World::new());
+    match steps.iter().position(|step| !world.apply(*step)) {
+        Some(place) => {
+            Err(format!("step {}, {:?}, does not fit those before it", place + 1, steps[place]))
+        }
+        None if steps.is_empty() => Err("there is no step".to_owned()),
+        None => Ok(steps.into()),
+    }
+}

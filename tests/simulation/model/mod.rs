@@ -1,0 +1,8 @@
+//! What happens in the council, and what is true of it. Nothing here calls the server.
+
+pub mod generate;
+pub mod life;
+pub mod staff;
+pub mod step;
+pub mod truth;
+pub mod world;

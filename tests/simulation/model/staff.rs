@@ -1,0 +1,61 @@
+//! The callers. Each has one role.
+
+use permanence_api::auth::Role;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Person {
+    /// Workers with an even number are in one team, the others in another.
+    Worker(u8),
+    /// The manager of team 0 or 1.
+    Manager(u8),
+    Administrator,
+    Head,
+    Chair,
+    ReviewingOfficer,
+    Lawyer,
+    /// The job that syncs and imports.
+    System,
+    /// Opens and allocates cases, and keeps the records of restricted ones.
+    Clerk,
+    /// The data protection officer, through whom the invariants read every case.
+    Officer,
+    /// Approves redactions.
+    SecondOfficer,
+}
+
+/// Those who get access to every restricted case. They do not work with children, so they do not count as staff.
+pub const TRUSTED: [Person; 3] = [Person::Clerk, Person::Officer, Person::SecondOfficer];
+
+impl Person {
+    pub fn role(self) -> Role {
+        match self {
+            Self::Worker(_) => Role::SocialWorker,
+            Self::Manager(_) => Role::TeamManager,
+            Self::Administrator | Self::Clerk => Role::PanelAdministrator,
+            Self::Head => Role::HeadOfService,
+            Self::Chair => Role::PanelChair,
+            Self::ReviewingOfficer => Role::IndependentReviewingOfficer,
+            Self::Lawyer => Role::LegalAdviser,
+            Self::System => Role::IntegrationClient,
+            Self::Officer | Self::SecondOfficer => Role::DataProtectionOfficer,
+        }
+    }
+
+    pub fn post(self) -> &'static str {
+        if self == Self::Lawyer { "local_authority_lawyer" } else { self.role().as_str() }
+    }
+
+    /// The subject of the token, such as `worker-1`.
+    pub fn subject(self) -> String {
+        format!("{self:?}").to_lowercase().replace('(', "-").replace(')', "")
+    }
+
+    pub fn team(self) -> Option<&'static str> {
+        match self {
+            Self::Worker(number) | Self::Manager(number) => {
+                Some(["north", "south"][usize::from(number % 2)])
+            }
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,141 @@
+//! The steps of a simulation. They are printed and read in the form of `Debug`.
+
+use permanence_api::demo::Turn;
+use permanence_core::care::Placement;
+
+/// A and B are siblings of two and seven. C turns 16 in the first year.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Child {
+    A,
+    B,
+    C,
+}
+
+pub const CHILDREN: [Child; 3] = [Child::A, Child::B, Child::C];
+
+/// How a child's records reach the server.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Route {
+    Hand,
+    Sync,
+    /// Returns, with lists 8 and 10 of Annex A.
+    Files,
+}
+
+pub const ROUTES: [Route; 3] = [Route::Hand, Route::Sync, Route::Files];
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Step {
+    /// So many days pass. A child leaves care on their 18th birthday.
+    Wait(u16),
+    /// Happens on the next day.
+    Life(Child, Turn),
+    /// A and B come into care with the same carers. They part when one of them moves or leaves.
+    SiblingsEnter,
+    /// The adopters apply to the court.
+    Application(Child),
+    /// The plan of a child who has left care gets its end date, which workers often forget.
+    EndPlan(Child),
+
+    /// From now on the records arrive by this route alone. At first they are entered by hand.
+    Use(Child, Route),
+    /// A synced child is in the files as well.
+    AddFiles(Child),
+    /// The route delivers nothing until it resumes.
+    Pause(Route),
+    Resume(Route),
+    /// The sync and the files arrive a second time.
+    Repeat,
+    /// Something that did not happen is delivered, and is corrected the day after.
+    Mistake(Child, Turn),
+    /// Files with a move that did not happen are imported, and the import is undone.
+    UndoImport(Child),
+    /// A second case is opened for the child, and is merged into the first.
+    EnterTwice(Child),
+
+    /// The child passes to the worker of the other team.
+    Reallocate(Child),
+    /// The child's worker leaves, and a new one takes all their children.
+    WorkerLeaves(Child),
+    /// The child goes home, and the worker closes the case before a source says so.
+    CloseEarly(Child),
+    /// The worker gets an action with a remark on the child.
+    Remark(Child),
+    /// Everybody completes the tasks that need no other record.
+    DoTasks,
+
+    /// On the next sitting, with papers.
+    Book(Child),
+    /// By so many days.
+    MoveSitting(i8),
+    /// Time passes until the sitting. The panel decides, and the chair approves the minutes.
+    Hear,
+
+    /// The worker keeps access. After an adoption this seals the case.
+    Restrict(Child),
+    Unrestrict(Child),
+    /// The second child is merged into the first by mistake.
+    Merge(Child, Child),
+    UndoMerge,
+    Hold(Child),
+    Release(Child),
+    /// The latest remark is removed, unless the case is held.
+    Redact(Child),
+    /// The closed case is removed, unless it is held.
+    Dispose(Child),
+    BackUp,
+    /// The backup is restored, the destruction log is applied, and the routes deliver again.
+    Restore,
+}
+
+impl Step {
+    /// Every step but `Wait`.
+    pub fn all() -> Vec<Self> {
+        use Step::*;
+        let mut all = vec![SiblingsEnter, Repeat, DoTasks, Hear, UndoMerge, BackUp, Restore];
+        all.extend([MoveSitting(14), MoveSitting(-7)]);
+        all.extend(ROUTES.into_iter().flat_map(|route| [Pause(route), Resume(route)]));
+        let of_records = [Application, EndPlan, AddFiles, UndoImport, EnterTwice];
+        let of_work = [Reallocate, WorkerLeaves, CloseEarly, Remark, Book];
+        let of_privacy = [Restrict, Unrestrict, Hold, Release, Redact, Dispose];
+        let mistakes = [Turn::Review, Turn::GoesHome, Turn::Moves(Placement::Relative)];
+        for child in CHILDREN {
+            all.extend(Turn::ALL.iter().map(|turn| Life(child, *turn)));
+            all.extend(mistakes.map(|turn| Mistake(child, turn)));
+            all.extend(ROUTES.map(|route| Use(child, route)));
+            all.extend(CHILDREN.map(|other| Merge(child, other)));
+            all.extend(
+                of_records.iter().chain(&of_work).chain(&of_privacy).map(|step| step(child)),
+            );
+        }
+        all
+    }
+
+    /// Whether the routes deliver with this step. They do whenever a day has passed.
+    pub fn delivers(self) -> bool {
+        use Step::*;
+        match self {
+            Wait(_) | Life(..) | SiblingsEnter | Application(_) | EndPlan(_) | Use(..)
+            | AddFiles(_) | Resume(_) | Repeat | Mistake(..) | UndoImport(_) | Reallocate(_)
+            | WorkerLeaves(_) | CloseEarly(_) | Hear | UndoMerge | Restore => true,
+            Pause(_) | EnterTwice(_) | Remark(_) | DoTasks | Book(_) | MoveSitting(_)
+            | Restrict(_) | Unrestrict(_) | Merge(..) | Hold(_) | Release(_) | Redact(_)
+            | Dispose(_) | BackUp => false,
+        }
+    }
+}
+
+pub fn print(steps: &[Step]) -> String {
+    steps.iter().map(|step| format!("{step:?}")).collect::<Vec<_>>().join("; ")
+}
+
+pub fn parse(text: &str) -> Result<Vec<Step>, String> {
+    let bare = |text: &str| text.replace(char::is_whitespace, "");
+    let read = |word: &str| match word.strip_prefix("Wait(") {
+        Some(rest) => rest.strip_suffix(')')?.parse().ok().map(Step::Wait),
+        None => Step::all().into_iter().find(|step| bare(&print(&[*step])) == word),
+    };
+    let unknown =
+        |word: &str| format!("`{word}` is not a step; see tests/simulation/model/step.rs");
+    bare(text).split_terminator(';').map(|word| read(word).ok_or_else(|| unknown(word))).collect()
+}

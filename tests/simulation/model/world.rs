@@ -1,0 +1,392 @@
+//! The state of the council, which steps fit it, and what each changes.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use chrono::{Datelike as _, Days, NaiveDate, TimeDelta};
+use permanence_api::demo::Turn;
+
+use super::life::Life;
+use super::staff::{Person, TRUSTED};
+use super::step::Step::*;
+use super::step::{CHILDREN, Child, Route, Step};
+use super::truth::{InCare, is_working_day};
+
+pub const FIRST_DAY: NaiveDate = NaiveDate::from_ymd_opt(2026, 4, 13).expect("a day");
+
+/// The generator writes the returns of at most 15 years.
+const LAST_YEAR: i32 = 2039;
+
+const SIBLINGS: [Child; 2] = [Child::A, Child::B];
+
+#[derive(Debug, Clone)]
+pub struct World {
+    pub today: NaiveDate,
+    pub lives: BTreeMap<Child, Life>,
+    pub routes: BTreeMap<Child, Vec<Route>>,
+    pub paused: BTreeSet<Route>,
+    /// The number of each team's worker. Those with a lower number in the team have left.
+    pub workers: [u8; 2],
+    pub disposed: BTreeMap<Child, Case>,
+    pub redacted: Vec<(Child, String)>,
+    remarks: usize,
+    pub stored: Stored,
+    backup: Option<Stored>,
+}
+
+/// What the server has been told. A restore takes this back, and nothing else.
+#[derive(Debug, Clone, Default)]
+pub struct Stored {
+    pub cases: BTreeMap<Child, Case>,
+    /// The day of the sitting that has not been held yet.
+    pub sitting: Option<NaiveDate>,
+    pub agenda: BTreeSet<Child>,
+    /// The child whose case remains, and the child who was taken for its duplicate.
+    pub merge: Option<[Child; 2]>,
+}
+
+#[derive(Debug, Clone)]
+pub struct Case {
+    /// The life as it was last delivered.
+    pub life: Life,
+    pub delivered_on: NaiveDate,
+    /// The routes that have ever delivered.
+    pub sources: BTreeSet<Route>,
+    pub work: Work,
+}
+
+/// What staff have done with a case.
+#[derive(Debug, Clone, Default)]
+pub struct Work {
+    /// The worker who was given access when the case was restricted.
+    pub restricted_to: Option<u8>,
+    pub is_held: bool,
+    pub remark: Option<String>,
+    /// The day of the last sitting on which the child was booked.
+    pub booked_for: Option<NaiveDate>,
+    pub was_merged: bool,
+    pub was_imported_while_merged: bool,
+    pub was_entered_twice: bool,
+}
+
+impl World {
+    pub fn new() -> Self {
+        Self {
+            today: FIRST_DAY,
+            lives: CHILDREN.map(|child| (child, Life::new(child))).into(),
+            routes: CHILDREN.map(|child| (child, vec![Route::Hand])).into(),
+            paused: BTreeSet::new(),
+            workers: [0, 1],
+            disposed: BTreeMap::new(),
+            redacted: Vec::new(),
+            remarks: 0,
+            stored: Stored::default(),
+            backup: None,
+        }
+    }
+
+    /// Those who work with children today.
+    pub fn staff(&self) -> Vec<Person> {
+        use Person::*;
+        let [north, south] = self.workers.map(Worker);
+        vec![
+            Administrator,
+            north,
+            south,
+            Manager(0),
+            Manager(1),
+            Head,
+            Chair,
+            ReviewingOfficer,
+            Lawyer,
+        ]
+    }
+
+    pub fn uses(&self, child: Child, route: Route) -> bool {
+        self.routes[&child].contains(&route)
+    }
+
+    pub fn is_merged(&self, child: Child) -> bool {
+        self.stored.merge.is_some_and(|pair| pair.contains(&child))
+    }
+
+    /// The cases that have the records of one child. While two children are merged, nothing is true of either.
+    pub fn separate_cases(&self) -> impl Iterator<Item = (Child, &Case)> {
+        CHILDREN.into_iter().filter_map(|child| Some((child, self.case(child)?)))
+    }
+
+    /// The time in care by the delivered records. It ends at 18 whatever they say.
+    pub fn truth(&self, child: Child) -> Option<InCare> {
+        self.stored.cases[&child].life.in_care().filter(|_| self.today < child.adult_on())
+    }
+
+    /// The lives that a route delivers now. Nobody enters a record by hand into a case of two children.
+    pub fn delivered_by(&self, route: Route) -> Vec<&Life> {
+        let is_sent = |life: &&Life| {
+            !life.turns.is_empty()
+                && self.uses(life.child, route)
+                && !self.paused.contains(&route)
+                && !self.disposed.contains_key(&life.child)
+                && (route != Route::Hand || !self.is_merged(life.child))
+        };
+        self.lives.values().filter(is_sent).collect()
+    }
+
+    /// The last day up to which the server may take a child's records as complete. It cannot know that staff are behind.
+    pub fn complete_to(&self, child: Child) -> NaiveDate {
+        match self.uses(child, Route::Hand) {
+            true => self.today,
+            false => self.stored.cases[&child].delivered_on,
+        }
+    }
+
+    /// Whether a person is allowed to learn anything of a child. Whether they do is another invariant.
+    pub fn may_see(&self, person: Person, child: Child) -> bool {
+        let Some(case) = self.stored.cases.get(&child) else { return false };
+        match person {
+            _ if self.is_merged(child) || TRUSTED.contains(&person) => true,
+            Person::Worker(number) => number == case.life.worker,
+            Person::Manager(team) => team == case.life.worker % 2,
+            _ => case.work.restricted_to.is_none(),
+        }
+    }
+
+    /// The case of a child, unless it has the records of two.
+    fn case(&self, child: Child) -> Option<&Case> {
+        self.stored.cases.get(&child).filter(|_| !self.is_merged(child))
+    }
+
+    fn can_take(&self, child: Child, turn: Turn) -> bool {
+        let tomorrow = self.today + Days::new(1);
+        turn != Turn::LeavesAsAdult
+            && !self.disposed.contains_key(&child)
+            && self.lives[&child].invented.can_take(turn, tomorrow)
+    }
+
+    /// Whether the server has all records of a child, and gets the next at once.
+    fn is_current(&self, child: Child) -> bool {
+        self.case(child).is_some() && self.routes[&child].iter().all(|it| !self.paused.contains(it))
+    }
+
+    pub fn fits(&self, step: Step) -> bool {
+        let has = |child: Child, test: fn(&Case) -> bool| self.case(child).is_some_and(test);
+        let is_open = |child: Child| has(child, |case| case.life.in_care().is_some());
+        let is_plain = |child: Child| has(child, |case| case.work.restricted_to.is_none());
+        let life = |child: Child| &self.lives[&child];
+        match step {
+            Wait(days) => days > 0 && (self.today + Days::new(days.into())).year() <= LAST_YEAR,
+            Step::Life(child, turn) => self.can_take(child, turn),
+            SiblingsEnter => SIBLINGS.iter().all(|child| self.can_take(*child, Turn::Enters)),
+            Application(child) => life(child).in_care().is_some_and(|care| {
+                care.is_with_adopters && life(child).applied_on < Some(care.with_carers_since)
+            }),
+            EndPlan(child) => {
+                life(child).left_on().is_some_and(|left| !life(child).plans_ended.contains(&left))
+            }
+            Use(child, route) if life(child).turns.is_empty() => !self.uses(child, route),
+            // A council gives up files or typing for something better, and not the other way round.
+            Use(child, route) => {
+                matches!(
+                    (&self.routes[&child][..], route),
+                    ([Route::Files], Route::Hand) | ([Route::Files | Route::Hand], Route::Sync)
+                ) && is_plain(child)
+                    && self.paused.is_empty()
+                    && self.backup.is_none()
+            }
+            AddFiles(child) => self.routes[&child] == [Route::Sync] && self.is_current(child),
+            Pause(route) => !self.delivered_by(route).is_empty(),
+            Resume(route) => self.paused.contains(&route),
+            Repeat => {
+                [Route::Sync, Route::Files].iter().any(|it| !self.delivered_by(*it).is_empty())
+            }
+            Mistake(child, turn) => {
+                // Corrected files need a confirmation, which withdraws the records of children who are no longer in them.
+                let left_files = |(other, case): (&Child, &Case)| {
+                    case.sources.contains(&Route::Files) && !self.uses(*other, Route::Files)
+                };
+                self.is_current(child)
+                    && self.can_take(child, turn)
+                    && !(self.uses(child, Route::Files) && self.stored.cases.iter().any(left_files))
+            }
+            UndoImport(child) => {
+                self.uses(child, Route::Files)
+                    && self.is_current(child)
+                    && is_plain(child)
+                    && self.can_take(child, Turn::Breakdown)
+            }
+            EnterTwice(child) => is_open(child) && has(child, |case| !case.work.was_entered_twice),
+            Reallocate(child) | WorkerLeaves(child) => {
+                is_open(child) && life(child).in_care().is_some()
+            }
+            CloseEarly(child) => self.is_current(child) && self.can_take(child, Turn::GoesHome),
+            Remark(child) => is_open(child) && self.is_current(child),
+            DoTasks | BackUp => !self.stored.cases.is_empty(),
+            Book(child) => is_open(child) && !self.stored.agenda.contains(&child),
+            MoveSitting(days) => self
+                .stored
+                .sitting
+                .is_some_and(|day| day + TimeDelta::days(days.into()) > self.today),
+            Hear => self.stored.sitting.is_some(),
+            Restrict(child) => is_plain(child),
+            Unrestrict(child) => has(child, |case| case.work.restricted_to.is_some()),
+            Merge(kept, other) => {
+                kept != other && self.stored.merge.is_none() && is_plain(kept) && is_plain(other)
+            }
+            UndoMerge => self.stored.merge.is_some(),
+            Hold(child) => has(child, |case| !case.work.is_held),
+            Release(child) => has(child, |case| case.work.is_held),
+            Redact(child) => has(child, |case| case.work.remark.is_some()),
+            Dispose(child) => self.is_current(child) && !is_open(child),
+            Restore => self.backup.is_some() && self.paused.is_empty(),
+        }
+    }
+
+    /// Takes a step. One that does not fit changes nothing, so any step can be left out to shorten a failure.
+    pub fn apply(&mut self, step: Step) -> bool {
+        if !self.fits(step) {
+            return false;
+        }
+        self.pass(match step {
+            Wait(days) => self.today + Days::new(days.into()),
+            Step::Life(..) | SiblingsEnter | Application(_) | UndoImport(_) | CloseEarly(_) => {
+                self.today + Days::new(1)
+            }
+            Mistake(..) => self.today + Days::new(2),
+            Hear => self.stored.sitting.expect("a sitting"),
+            _ => self.today,
+        });
+        self.change(step);
+        if step == Hear || self.stored.sitting < Some(self.today) {
+            self.stored.sitting = None;
+            self.stored.agenda.clear();
+        }
+        if step.delivers() {
+            self.deliver();
+        }
+        true
+    }
+
+    fn change(&mut self, step: Step) {
+        let today = self.today;
+        match step {
+            Step::Life(child, turn) => self.take(child, turn),
+            CloseEarly(child) => self.take(child, Turn::GoesHome),
+            SiblingsEnter => SIBLINGS.into_iter().for_each(|child| {
+                self.life(child).take(Turn::Enters, today);
+                self.life(child).lives_with_sibling = Some(true);
+            }),
+            Application(child) => self.life(child).applied_on = Some(today),
+            EndPlan(child) => {
+                let life = self.life(child);
+                life.plans_ended.extend(life.left_on());
+            }
+            Use(child, route) => _ = self.routes.insert(child, vec![route]),
+            AddFiles(child) => self.routes.entry(child).or_default().push(Route::Files),
+            Pause(route) => _ = self.paused.insert(route),
+            Resume(route) => _ = self.paused.remove(&route),
+            EnterTwice(child) => self.work(child).was_entered_twice = true,
+            Reallocate(child) => self.life(child).worker = self.workers[1 - self.team(child)],
+            WorkerLeaves(child) => self.workers[self.team(child)] += 2,
+            Remark(child) => {
+                self.remarks += 1;
+                self.work(child).remark =
+                    Some(format!("{}REMARK{:03}", child.marker(), self.remarks));
+            }
+            Book(child) => {
+                let day = (today + Days::new(28)).iter_days().find(is_working_day);
+                self.stored.sitting = self.stored.sitting.or(day);
+                self.stored.agenda.insert(child);
+            }
+            MoveSitting(days) => {
+                let moved = self.stored.sitting.expect("a sitting") + TimeDelta::days(days.into());
+                self.stored.sitting = moved.iter_days().find(is_working_day);
+            }
+            Restrict(child) => {
+                self.work(child).restricted_to = Some(self.stored.cases[&child].life.worker)
+            }
+            Unrestrict(child) => self.work(child).restricted_to = None,
+            Merge(kept, other) => {
+                self.stored.merge = Some([kept, other]);
+                self.work(kept).was_merged = true;
+                self.work(other).was_merged = true;
+            }
+            UndoMerge => self.stored.merge = None,
+            Hold(child) => self.work(child).is_held = true,
+            Release(child) => self.work(child).is_held = false,
+            Redact(child) | Dispose(child) if self.stored.cases[&child].work.is_held => {}
+            Redact(child) => {
+                let remark = self.work(child).remark.take();
+                self.redacted.extend(remark.map(|text| (child, text)));
+            }
+            Dispose(child) => _ = self.disposed.insert(child, self.stored.cases[&child].clone()),
+            BackUp => self.backup = Some(self.stored.clone()),
+            Restore => self.stored = self.backup.take().expect("a backup"),
+            Wait(_) | Repeat | Mistake(..) | UndoImport(_) | DoTasks | Hear => {}
+        }
+        // What was removed stays removed, also after a restore.
+        self.stored.cases.retain(|child, _| !self.disposed.contains_key(child));
+        for (child, case) in &mut self.stored.cases {
+            if self.stored.agenda.contains(child) {
+                case.work.booked_for = self.stored.sitting;
+            }
+            case.work.remark.take_if(|remark| self.redacted.iter().any(|(_, text)| text == remark));
+        }
+        // The children in care of a worker who has left pass to the successor.
+        for life in self.lives.values_mut().filter(|life| life.in_care().is_some()) {
+            life.worker = self.workers[usize::from(life.worker % 2)];
+        }
+    }
+
+    fn pass(&mut self, until: NaiveDate) {
+        self.today = until;
+        for life in self.lives.values_mut() {
+            let adult_on = life.child.adult_on();
+            if adult_on <= until && life.in_care().is_some() {
+                life.take(Turn::LeavesAsAdult, adult_on);
+            }
+        }
+    }
+
+    fn take(&mut self, child: Child, turn: Turn) {
+        let today = self.today;
+        let life = self.life(child);
+        life.take(turn, today);
+        let has_moved = life.in_care().is_none_or(|care| care.with_carers_since == today);
+        if has_moved && life.lives_with_sibling.is_some() {
+            for sibling in SIBLINGS {
+                self.life(sibling).lives_with_sibling = Some(false);
+            }
+        }
+    }
+
+    fn deliver(&mut self) {
+        for route in super::step::ROUTES {
+            let lives: Vec<Life> = self.delivered_by(route).into_iter().cloned().collect();
+            if route == Route::Files && lives.iter().any(|life| self.is_merged(life.child)) {
+                for child in self.stored.merge.into_iter().flatten() {
+                    self.work(child).was_imported_while_merged = true;
+                }
+            }
+            for life in lives {
+                let earlier = self.stored.cases.remove(&life.child);
+                let (mut sources, work) =
+                    earlier.map(|it| (it.sources, it.work)).unwrap_or_default();
+                sources.insert(route);
+                self.stored
+                    .cases
+                    .insert(life.child, Case { life, delivered_on: self.today, sources, work });
+            }
+        }
+    }
+
+    fn team(&self, child: Child) -> usize {
+        usize::from(self.lives[&child].worker % 2)
+    }
+
+    fn life(&mut self, child: Child) -> &mut Life {
+        self.lives.get_mut(&child).expect("a life")
+    }
+
+    fn work(&mut self, child: Child) -> &mut Work {
+        &mut self.stored.cases.get_mut(&child).expect("a case").work
+    }
+}

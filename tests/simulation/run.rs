@@ -1,0 +1,125 @@
+//! Plays steps on a new server, and shortens those that fail.
+
+use std::collections::BTreeSet;
+
+use permanence_tests::databases::TestDatabase;
+
+use crate::councils::Council;
+use crate::driver::Driver;
+use crate::fault::{Fault, Outcome};
+use crate::invariants::copies::Copies;
+use crate::invariants::{self, check_responses};
+use crate::known::Known;
+use crate::model::generate;
+use crate::model::step::{Step, print};
+
+#[derive(Clone)]
+pub struct Simulation {
+    pub council: &'static Council,
+    pub on_postgres: bool,
+    /// The failures after which a run goes on.
+    pub known: Vec<&'static Known>,
+    /// Whether it goes on after other faults too.
+    pub keeps_going: bool,
+}
+
+/// When the invariants are checked.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Checks {
+    EveryStep,
+    AtTheEnd,
+}
+
+#[derive(Default)]
+pub struct Played {
+    /// The number of steps that were begun.
+    pub steps: usize,
+    /// The names of the known failures that occurred.
+    pub known: BTreeSet<&'static str>,
+    /// The other faults, one of each kind, with the number of the step.
+    pub faults: Vec<(usize, Fault)>,
+}
+
+impl Played {
+    fn find(&self, like: &Fault) -> Option<&Fault> {
+        self.faults.iter().map(|(_, fault)| fault).find(|fault| fault.is_like(like))
+    }
+}
+
+impl Simulation {
+    pub fn play(&self, steps: &[Step], checks: Checks) -> Played {
+        let runtime =
+            tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+        runtime.block_on(async {
+            let database =
+                if self.on_postgres { TestDatabase::postgres() } else { TestDatabase::sqlite() };
+            let mut driver =
+                Driver::start(self.council, database).await.expect("the server starts");
+            let mut copies = Copies::start(self.council).await.expect("the second server starts");
+            let mut played = Played::default();
+            for step in steps {
+                played.steps += 1;
+                let ended =
+                    take(&mut driver, &mut copies, *step, checks, played.steps == steps.len())
+                        .await
+                        .err();
+                for fault in driver.faults.drain(..).chain(ended.clone()) {
+                    match self.known.iter().find(|known| known.explains(&driver.world, &fault)) {
+                        Some(known) => _ = played.known.insert(known.name),
+                        None if played.find(&fault).is_some() => {}
+                        None => played.faults.push((played.steps, fault)),
+                    }
+                }
+                if ended.is_some() || !(played.faults.is_empty() || self.keeps_going) {
+                    break;
+                }
+            }
+            played
+        })
+    }
+
+    /// Leaves out every step that the first fault does not need, and describes the failure.
+    pub fn shorten(&self, steps: &[Step], played: &Played) -> String {
+        let (length, first) = &played.faults[0];
+        let mut fault = first.clone();
+        let steps = steps[..*length].to_vec();
+        let again = |steps: &[Step], checks: Checks| self.play(steps, checks).find(first).cloned();
+        // Checks take most of the time, but a fault of a cache needs their reads.
+        let checks =
+            again(&steps, Checks::AtTheEnd).map_or(Checks::EveryStep, |_| Checks::AtTheEnd);
+        let steps = generate::shrink(steps, |steps| {
+            again(steps, checks).map(|found| fault = found).is_some()
+        });
+        format!("The shortest steps for {fault}\n{}", self.command(&steps))
+    }
+
+    /// The command that plays these steps.
+    pub fn command(&self, steps: &[Step]) -> String {
+        let database = if self.on_postgres { " --postgres" } else { "" };
+        format!(
+            "./test --simulate --council {}{database} --steps '{}'",
+            self.council.code,
+            print(steps)
+        )
+    }
+}
+
+async fn take(
+    driver: &mut Driver,
+    copies: &mut Copies,
+    step: Step,
+    checks: Checks,
+    is_last: bool,
+) -> Outcome {
+    use Step::{Dispose, Reallocate, Redact, Restore, Restrict, UndoMerge};
+    driver.take(step).await?;
+    check_responses(driver, true);
+    if is_last || checks == Checks::EveryStep {
+        let hides_more = matches!(
+            step,
+            Reallocate(_) | Restrict(_) | UndoMerge | Redact(_) | Dispose(_) | Restore
+        );
+        invariants::check(driver, copies, is_last || hides_more).await?;
+    }
+    Ok(())
+}

@@ -1,0 +1,167 @@
+//! Fixed seeds, the known failures, and the faults that were found and corrected.
+
+use std::collections::BTreeSet;
+
+use permanence_api::demo::Turn;
+use permanence_tests::databases::TestDatabase;
+
+use crate::councils::{COUNCILS, Council};
+use crate::driver::Driver;
+use crate::fitting;
+use crate::known::KNOWN;
+use crate::model::generate;
+use crate::model::staff::Person;
+use crate::model::step::{Child, Step, print};
+use crate::model::truth::is_working_day;
+use crate::run::{Checks, Simulation};
+
+const LENGTH: usize = 25;
+
+fn simulation(council: &str) -> Simulation {
+    let council = Council::named(council).unwrap();
+    Simulation { council, on_postgres: false, known: KNOWN.iter().collect(), keeps_going: false }
+}
+
+fn assert_passes(simulation: &Simulation, name: &str, steps: &[Step], checks: Checks) {
+    let played = simulation.play(steps, checks);
+    assert!(played.faults.is_empty(), "{name} fails. {}", simulation.shorten(steps, &played));
+    assert_eq!(played.steps, steps.len(), "{name} ends early");
+}
+
+fn assert_seed_passes(simulation: &Simulation, seed: u64) {
+    assert_passes(
+        simulation,
+        &format!("Seed {seed}"),
+        &generate::steps(seed, LENGTH),
+        Checks::EveryStep,
+    );
+}
+
+#[test]
+fn a_seed_passes_under_the_law_alone() {
+    assert_seed_passes(&simulation("law"), 0);
+}
+
+#[test]
+fn a_seed_passes_in_bradford() {
+    assert_seed_passes(&simulation("bradford"), 1);
+}
+
+#[test]
+fn a_seed_passes_in_derby() {
+    assert_seed_passes(&simulation("derby"), 2);
+}
+
+#[test]
+fn a_seed_passes_in_dudley() {
+    assert_seed_passes(&simulation("dudley"), 3);
+}
+
+#[test]
+fn a_seed_passes_in_east_riding() {
+    assert_seed_passes(&simulation("east-riding"), 4);
+}
+
+#[test]
+fn a_seed_passes_in_somerset() {
+    assert_seed_passes(&simulation("somerset"), 5);
+}
+
+/// The steps that a short seed seldom reaches.
+const RARE_STEPS: &str = "Use(C, Files); Life(A, Enters); Life(C, Enters); Remark(A); UndoImport(C); EnterTwice(A); Life(C, GoesHome); \
+    BackUp; Hold(A); Redact(A); Release(A); Redact(A); Dispose(C); Restore";
+
+#[test]
+fn undos_and_removals_pass_on_sqlite() {
+    assert_passes(&simulation("law"), "It", &fitting(RARE_STEPS).unwrap(), Checks::AtTheEnd);
+}
+
+#[test]
+#[ignore = "needs PostgreSQL: run ./test --all"]
+fn a_seed_and_the_undos_and_removals_pass_on_postgres() {
+    let simulation = Simulation { on_postgres: true, ..simulation("bradford") };
+    assert_seed_passes(&simulation, 7);
+    assert_passes(&simulation, "It", &fitting(RARE_STEPS).unwrap(), Checks::EveryStep);
+}
+
+#[test]
+fn each_known_failure_still_fails() {
+    let mut corrected = Vec::new();
+    for known in KNOWN {
+        let alone =
+            Simulation { known: vec![known], keeps_going: true, ..simulation(known.council) };
+        if alone.play(&fitting(known.steps).unwrap(), Checks::AtTheEnd).known.is_empty() {
+            corrected.push(known.name);
+        }
+    }
+    assert!(
+        corrected.is_empty(),
+        "{corrected:?} no longer fail: move their steps from known.rs to CORRECTED"
+    );
+}
+
+/// The shortest steps of each fault that was corrected, with its council.
+const CORRECTED: &[(&str, &str)] = &[
+    // A case that a worker closed reopens with the next time in care, also if the child has moved before the source says so.
+    ("law", "Use(A, Files); Life(A, Enters); CloseEarly(A); Life(A, Enters)"),
+    (
+        "law",
+        "Use(A, Sync); Life(A, Enters); CloseEarly(A); Pause(Sync); Life(A, Enters); Life(A, Breakdown); Resume(Sync)",
+    ),
+];
+
+#[test]
+fn corrected_faults_stay_corrected() {
+    for (council, steps) in CORRECTED {
+        assert_passes(&simulation(council), steps, &fitting(steps).unwrap(), Checks::AtTheEnd);
+    }
+}
+
+/// A policy may refuse a booking or a decision, so a run would not notice if it refused all.
+#[tokio::test]
+async fn each_panel_decides() {
+    for council in COUNCILS.iter().filter(|council| council.panel.is_some()) {
+        let mut driver = Driver::start(council, TestDatabase::sqlite()).await.unwrap();
+        for step in fitting("Life(B, Enters); Book(B); Hear").unwrap() {
+            driver.take(step).await.unwrap();
+        }
+        let decisions = driver.server.list(Person::Officer, "/decisions").await.unwrap();
+        assert_eq!(decisions.len(), 1, "{}", council.code);
+        assert!(!driver.mailbox.take().is_empty(), "{} sends no mail", council.code);
+    }
+}
+
+#[test]
+fn seeds_reach_every_kind_of_step_and_turn() {
+    let kind = |step: Step| match step {
+        Step::Life(_, turn) => format!("{turn:?}"),
+        _ => print(&[step]).split('(').next().unwrap().to_owned(),
+    };
+    let reached: BTreeSet<String> =
+        (0..30).flat_map(|seed| generate::steps(seed, 60)).map(kind).collect();
+    let all: BTreeSet<String> = Step::all().into_iter().map(kind).collect();
+    // That turn comes by itself, on the birthday.
+    assert_eq!(&all - &reached, ["LeavesAsAdult".to_owned()].into());
+}
+
+#[test]
+fn a_failure_shrinks_to_the_steps_that_it_needs() {
+    let steps = "Life(B, Enters); Wait(14); Life(A, Enters); Life(A, GoesHome); Book(B); Life(A, Enters); Hear; Life(A, Review)";
+    let fails = |steps: &[Step]| steps.contains(&Step::Life(Child::A, Turn::Review));
+    assert_eq!(
+        print(&generate::shrink(fitting(steps).unwrap().into(), fails)),
+        "Life(A, Enters); Life(A, Review)"
+    );
+}
+
+#[test]
+fn the_truth_knows_the_bank_holidays() {
+    let year = chrono::NaiveDate::from_ymd_opt(2027, 1, 1).unwrap().iter_days().take(365);
+    let free =
+        year.filter(|day| !is_working_day(day)).map(|day| day.format("%a %-d.%-m.").to_string());
+    let holidays: Vec<String> = free.filter(|day| !day.starts_with('S')).collect();
+    assert_eq!(
+        holidays.join(" "),
+        "Fri 1.1. Fri 26.3. Mon 29.3. Mon 3.5. Mon 31.5. Mon 30.8. Mon 27.12. Tue 28.12."
+    );
+}
