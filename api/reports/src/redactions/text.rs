@@ -9,16 +9,62 @@ use uuid::Uuid;
 pub(super) const REMOVED: &str = "[removed]";
 
 /// Members that identify staff, rules or files. Access and verification depend on them.
-const FIXED: &str = "personRef socialWorker team service system sha256 requestHash edition pluginId pluginVersion \
-    pluginDigest sourceKey operation clauses";
+const FIXED: &[&str] = &[
+    "personRef",
+    "socialWorker",
+    "team",
+    "service",
+    "system",
+    "sha256",
+    "requestHash",
+    "edition",
+    "pluginId",
+    "pluginVersion",
+    "pluginDigest",
+    "sourceKey",
+    "operation",
+    "clauses",
+];
 
 /// Members that people type, even if their whole text looks like a code.
-const TYPED: &str = "note reason reasons rationale plan advice discussion privileged interest interests description \
-    conditions timescale opening closing postponed reference formerReferences plain bold title footer";
+const TYPED: &[&str] = &[
+    "note",
+    "reason",
+    "reasons",
+    "rationale",
+    "plan",
+    "advice",
+    "discussion",
+    "privileged",
+    "interest",
+    "interests",
+    "description",
+    "conditions",
+    "timescale",
+    "opening",
+    "closing",
+    "postponed",
+    "reference",
+    "formerReferences",
+    "plain",
+    "bold",
+    "title",
+    "footer",
+];
 
 /// The codes in the content of minutes and in imported facts.
-const CODED: &str =
-    "action capacity chair kind name outcome requestType responsibleRole role value";
+const CODED: &[&str] = &[
+    "action",
+    "capacity",
+    "chair",
+    "kind",
+    "name",
+    "outcome",
+    "requestType",
+    "responsibleRole",
+    "role",
+    "value",
+];
 
 /// Whether a text may be edited. `path` has the names of the members that lead to it.
 pub(super) fn is_free(path: &[String], text: &str) -> bool {
@@ -34,8 +80,8 @@ fn is_fixed(path: &[String]) -> bool {
         || path.last().is_some_and(|name| name.ends_with("By"))
 }
 
-fn is_among(path: &[String], names: &str) -> bool {
-    path.last().is_some_and(|last| names.split_whitespace().any(|name| name == last))
+fn is_among(path: &[String], names: &[&str]) -> bool {
+    path.last().is_some_and(|last| names.contains(&last.as_str()))
 }
 
 /// Whether a request for a text reaches it. In forms and facts one word can be free text or a code; a wrong code there counts as
