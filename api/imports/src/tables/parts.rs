@@ -75,9 +75,11 @@ fn standard(headings: &[String]) -> Vec<Layout<'static>> {
             let wanted = key(name);
             Some((name, keys.iter().position(|it| *it == wanted)?))
         };
+        if !kind.required.iter().all(|name| place(name).is_some()) {
+            return None;
+        }
         let places: BTreeMap<_, _> = kind.columns().into_iter().filter_map(place).collect();
-        let has = |name: &&str| places.contains_key(*name);
-        let fits = kind.required.iter().all(has) && kind.content.iter().any(has);
+        let fits = kind.content.iter().any(|name| places.contains_key(name));
         fits.then_some(Layout { kind, entry: None, places })
     };
     let mut found: Vec<Layout<'_>> = KINDS.iter().filter_map(layout).collect();
