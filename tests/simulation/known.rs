@@ -67,7 +67,7 @@ pub const KNOWN: &[Known] = &[
     Known {
         name: "earlier-plan-counts",
         council: "law",
-        steps: "Life(A, Enters); Life(A, Plan(Home)); Life(A, GoesHome); Life(A, Enters); Life(A, Review); Wait(100)",
+        steps: "Life(A, Enters); Life(A, Plan(Home)); Life(A, GoesHome); Life(A, Enters); Life(A, Review); Life(A, Review); Wait(14)",
         symptoms: &[PastCounts],
         cause: |_, case, _| {
             let since = case.life.last_day_of(Turn::Enters);

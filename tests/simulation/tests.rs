@@ -122,7 +122,7 @@ fn corrected_faults_stay_corrected() {
 async fn each_panel_decides() {
     for council in COUNCILS.iter().filter(|council| council.panel.is_some()) {
         let mut driver = Driver::start(council, TestDatabase::sqlite()).await.unwrap();
-        for step in fitting("Life(B, Enters); Book(B); Hear").unwrap() {
+        for step in fitting("Life(B, Enters); Book(B); Wait(25); Hear").unwrap() {
             driver.take(step).await.unwrap();
         }
         let decisions = driver.server.list(Person::Officer, "/decisions").await.unwrap();

@@ -3,3 +3,7 @@
 
 pub mod databases;
 pub mod support;
+
+/// The program's allocator, because most servers run inside the tests.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use chrono::NaiveDate;
 use permanence_api::clock::Clock;
 use permanence_tests::databases::TestDatabase;
-use permanence_tests::support::{Answered, Asked, TestApp};
+use permanence_tests::support::{Answered, Asked, Client, TestApp};
 use regex::Regex;
 use reqwest::Method;
 use serde_json::Value;
@@ -22,7 +22,7 @@ pub struct Server {
     pub app: TestApp,
     pub council: &'static Council,
     pub clock: &'static AtomicI64,
-    tokens: RefCell<BTreeMap<Person, String>>,
+    clients: RefCell<BTreeMap<Person, Client>>,
     /// The responses that have not been searched for leaks yet.
     pub responses: RefCell<Vec<Shown>>,
 }
@@ -52,7 +52,7 @@ impl Server {
             &[&own, settings].concat(),
         )
         .await;
-        Self { app, council, clock, tokens: RefCell::default(), responses: RefCell::default() }
+        Self { app, council, clock, clients: RefCell::default(), responses: RefCell::default() }
     }
 
     /// Moves the clock to a day, or by a second within it.
@@ -67,21 +67,17 @@ impl Server {
 
     /// A path is below the council, unless it begins with `/v1`.
     pub fn request(&self, person: Person, method: Method, path: &str) -> Request<'_> {
-        let council = self.council.code;
-        let mint = || {
-            self.app.mint(
+        let new = || {
+            self.app.user(
+                self.council.code,
                 &person.subject(),
-                &[council],
-                &[person.role()],
+                person.role(),
                 person.team().as_slice(),
-                3600,
             )
         };
-        let base =
-            if path.starts_with("/v1") { String::new() } else { format!("/v1/councils/{council}") };
         let place = format!("{method} {}", without_ids(path));
-        let asked = self.app.ask(method, &(base + path));
-        let asked = asked.token(self.tokens.borrow_mut().entry(person).or_insert_with(mint));
+        let asked =
+            self.clients.borrow_mut().entry(person).or_insert_with(new).request(method, path);
         Request { server: self, person, place, asked }
     }
 

@@ -1,6 +1,7 @@
 //! Chooses the steps of a seed, and offers shorter sequences of them.
 
 use permanence_api::demo::{Plan, Turn};
+use permanence_core::care::Placement;
 use proptest::prelude::{BoxedStrategy, Just, Strategy as _};
 use proptest::strategy::{Union, ValueTree as _};
 use proptest::test_runner::{Config, RngSeed, TestRunner};
@@ -89,6 +90,7 @@ fn weight(world: &World, step: Step) -> u32 {
         Life(_, Turn::AdoptionOrder | Turn::LongTermMatch) | Application(_) => 30,
         Life(child, Turn::GoesHome) if care(child).has_plan => 20,
         Life(_, Turn::Review | Turn::GuardianshipOrder) => 20,
+        Life(_, Turn::Moves(Placement::Parents)) => 15,
         Life(_, Turn::Moves(_))
         | Mistake(..)
         | Merge(..)

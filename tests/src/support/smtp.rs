@@ -61,7 +61,7 @@ impl MailServer {
         let mut ports = String::new();
         answers.read_line(&mut ports).expect("a line");
         let (smtp, tokens) = ports.trim().split_once(' ').unwrap_or_else(|| {
-            panic!("no mail server; run ./test: {}", std::fs::read_to_string(log).unwrap())
+            panic!("no mail server; run ./test --all: {}", std::fs::read_to_string(log).unwrap())
         });
         let url = format!("smtp://127.0.0.1:{smtp}");
         let token_url = format!("http://127.0.0.1:{tokens}/token");

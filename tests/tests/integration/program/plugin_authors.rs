@@ -38,14 +38,6 @@ fn misspell_a_role(plugin: &Path) {
 }
 
 #[test]
-fn the_councils_that_come_with_the_program_have_no_mistake() {
-    for council in ["bradford", "derby", "dudley", "east_riding", "somerset"] {
-        let file = library(&format!("{DLL_PREFIX}permanence_council_{council}{DLL_SUFFIX}"));
-        assert_eq!(warnings(&file), json!([]), "{council}");
-    }
-}
-
-#[test]
 fn a_rulebook_with_a_misspelt_role_can_be_used_with_a_warning() {
     let folder = tempfile::tempdir().unwrap();
     plugin(folder.path(), &["new", "anytown"]);

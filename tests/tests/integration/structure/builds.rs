@@ -1,38 +1,43 @@
 //! `./demo` compiles `core` once, and `./test` compiles nothing of it again. `tests/same-features` sees to both.
 
-use std::collections::BTreeSet;
 use std::process::Command;
+
+use serde_json::Value;
 
 use super::manifests::{manifest, members};
 use super::{assert_none, root, sources};
 
-const PROGRAM: &str = "--edges no-dev --package permanence-api --package permanence-council-*";
+const PROGRAM: &str = "--package permanence-api --package permanence-council-*";
 
-/// Each library of a build with its features, as `name version|features`.
-fn libraries(selection: &str) -> BTreeSet<String> {
+/// Each library that a build compiles, with its features. `cargo tree` does not tell the libraries of build scripts apart.
+fn libraries(selection: &str) -> Vec<(String, String)> {
     let output = Command::new(std::env::var_os("CARGO").unwrap_or("cargo".into()))
-        .args(["tree", "--locked", "--color", "never", "--prefix", "none", "--format", "{p}|{f}"])
+        .args(["build", "--locked", "-Zunstable-options", "--unit-graph"])
+        .env("RUSTC_BOOTSTRAP", "1")
         .args(selection.split(' '))
         .current_dir(root())
         .output()
         .expect("cargo runs");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    let text = String::from_utf8(output.stdout).unwrap();
-    text.lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
+    let graph: Value = serde_json::from_slice(&output.stdout).unwrap();
+    let units = graph["units"].as_array().unwrap().iter();
+    units
+        .filter(|unit| unit["mode"] == "build" && unit["target"]["kind"][0] == "lib")
+        .map(|unit| {
+            (unit["target"]["name"].as_str().unwrap().to_owned(), unit["features"].to_string())
+        })
+        .collect()
 }
 
 fn compiled_twice(selection: &str) -> Vec<String> {
-    let name = |line: &String| line.split('|').next().unwrap().to_owned();
-    let (demo, tests) = (libraries(selection), libraries("--workspace"));
-    let of_sdk = libraries("--edges no-dev --package permanence-plugin");
-    let in_build_scripts = of_sdk
-        .iter()
-        .map(name)
-        .filter(|library| demo.iter().filter(|it| name(it) == *library).count() > 1);
-    let in_tests = demo.difference(&tests).map(name);
-    in_build_scripts
-        .chain(in_tests)
-        .map(|library| format!("{library} is compiled with two sets of features"))
+    let (demo, tests) =
+        (libraries(selection), libraries("--workspace --lib --bins --tests --examples"));
+    let is_double = |name: &str| demo.iter().filter(|(other, _)| other == name).count() > 1;
+    // If the SDK is compiled twice, the cause is among the other libraries that are.
+    let shares_sdk = !is_double("permanence_plugin");
+    demo.iter()
+        .filter(|library| !tests.contains(library) || (!shares_sdk && is_double(&library.0)))
+        .map(|(name, features)| format!("{name} is compiled twice, once with {features}"))
         .collect()
 }
 
@@ -43,7 +48,7 @@ fn the_program_its_build_scripts_and_the_tests_share_their_libraries() {
 
 #[test]
 fn a_library_with_two_sets_of_features_is_found() {
-    assert!(compiled_twice(PROGRAM).iter().any(|it| it.starts_with("permanence-core ")));
+    assert!(compiled_twice(PROGRAM).iter().any(|it| it.starts_with("permanence_core ")));
 }
 
 #[test]
