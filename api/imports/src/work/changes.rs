@@ -249,7 +249,8 @@ impl Update<'_> {
             episodes.iter().filter_map(|(_, all)| all.last()?.source.years.last().copied()).max();
         self.person(latest, is_in_care(&standings), corrects_birth, &details.imported);
         self.allocate(&allocations, latest, &mut details.imported);
-        let settles = is_imported(&self.case) && !details.imported.is_synced(STATUS);
+        let settles = (is_imported(&self.case) || self.is_back(&standings))
+            && !details.imported.is_synced(STATUS);
         details.write(&mut self.case.details);
         let is_named = Teller::ALL.into_iter().any(|source| self.child.is_in(source));
         if settles && (is_named || !self.records.is_empty()) {

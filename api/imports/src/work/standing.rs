@@ -1,4 +1,5 @@
-//! Closes and reopens the cases that imports created or a system syncs. Any other stays open until a user closes it.
+//! Closes and reopens the cases that imports created or a system syncs. Any other is closed only by a user, and reopened
+//! only by a new time in care.
 //!
 //! A case is closed only if a source states that the child left care, and no source has the child in care on that day or later.
 
@@ -79,12 +80,19 @@ impl Update<'_> {
         })
     }
 
+    /// Whether the child is in a time in care that began after the case was closed.
+    pub(super) fn is_back(&self, standings: &[Standing]) -> bool {
+        self.case.status == CaseStatus::Closed
+            && leaving(standings).is_none_or(|(day, _)| day > self.context.today)
+            && standings.iter().any(|it| it.since > self.case.closed_on)
+    }
+
     /// Closes or reopens the case. The standings are in the order of precedence of their sources.
     pub fn settle(&mut self, standings: &[Standing]) {
         let left = leaving(standings).filter(|(day, _)| *day <= self.context.today);
         let reason = self.case.closed_reason.as_deref().unwrap_or_default();
         let by_user = self.is_closed_by_user();
-        let is_back = standings.iter().any(|it| it.since > self.case.closed_on);
+        let is_back = self.is_back(standings);
         match (self.case.status, left) {
             // The user who reopened the case knows more than the files.
             (CaseStatus::Open, Some((day, _))) if is_reopened(&self.case, day) => {
