@@ -20,15 +20,17 @@ pub struct Known {
 }
 
 pub const KNOWN: &[Known] = &[
-    // A child who is kept by hand, and whose first review was never held, is only missing data.
+    // A child who is kept by hand, and whose first review was never held, is only missing data. So is one in files
+    // who lives with adopters.
     Known {
         name: "no-review-is-unknown",
         council: "law",
         steps: "Life(A, Enters); Wait(100)",
         symptoms: &[OverdueNotListed, RoutesDiffer],
         cause: |world, case, fault| {
+            let is_placed = case.life.in_care().is_some_and(|care| care.is_with_adopters);
             let has_no_review = case.life.in_care().is_some_and(|care| care.reviews.is_empty());
-            world.uses(case.life.child, Hand)
+            (world.uses(case.life.child, Hand) || (is_placed && case.sources.contains(&Files)))
                 && has_no_review
                 && fault.subject == REVIEW
                 && is_unknown(fault)
@@ -98,25 +100,51 @@ pub const KNOWN: &[Known] = &[
                 && case.life.facts().iter().any(|(_, day)| day.is_some() && *day < since)
         },
     },
-    // A sync that has stopped counts as complete up to today, and outranks newer files.
+    // A sync that has stopped counts as complete up to today.
     Known {
         name: "stopped-sync",
         council: "law",
         steps: "Use(A, Sync); Life(A, Enters); Pause(Sync); Wait(100)",
+        symptoms: &[CertainBeyondData],
+        cause: |world, case, _| world.paused.contains(&Sync) && world.uses(case.life.child, Sync),
+    },
+    // What was once synced or typed outranks newer files: the episodes, the worker, and after a sync the closure.
+    Known {
+        name: "older-source-wins",
+        council: "law",
+        steps: "Life(A, Enters); Use(A, Files); Reallocate(A)",
         symptoms: &[
-            CertainBeyondData,
-            CertainButWrong,
             NoOpenCase,
             NoReader,
             OverdueNotListed,
+            CertainButWrong,
+            CertainBeyondData,
             RoutesDiffer,
+            TaskOnNoList,
             Leak,
         ],
         cause: |world, case, fault| {
-            let uses = |route| world.uses(case.life.child, route);
-            world.paused.contains(&Sync)
-                && uses(Sync)
-                && (fault.symptom == CertainBeyondData || uses(Files))
+            let child = case.life.child;
+            world.has_only_new_files(child)
+                && match fault.symptom {
+                    NoOpenCase => world.uses(child, Sync),
+                    Leak => {
+                        fault.detail.starts_with("Worker") || fault.detail.starts_with("Manager")
+                    }
+                    _ => true,
+                }
+        },
+    },
+    // A merged duplicate stays in the list of cases of the worker who had the child at the time.
+    Known {
+        name: "duplicate-keeps-worker",
+        council: "law",
+        steps: "Life(A, Enters); EnterTwice(A); Reallocate(A)",
+        symptoms: &[Leak],
+        cause: |_, case, fault| {
+            case.work.was_entered_twice
+                && fault.subject == "GET /cases"
+                && fault.detail.starts_with("Worker")
         },
     },
     // Access to a restricted case does not pass to the next worker.

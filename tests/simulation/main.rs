@@ -112,9 +112,11 @@ fn explore(options: &Options) -> bool {
 fn fitting(text: &str) -> Result<Box<[Step]>, String> {
     let (steps, mut world) = (parse(text)?, World::new());
     match steps.iter().position(|step| !world.apply(*step)) {
-        Some(place) => {
-            Err(format!("step {}, {:?}, does not fit those before it", place + 1, steps[place]))
-        }
+        Some(place) => Err(format!(
+            "step {}, {:?}, is not possible there; see `fits` in tests/simulation/model/world.rs",
+            place + 1,
+            steps[place]
+        )),
         None if steps.is_empty() => Err("there is no step".to_owned()),
         None => Ok(steps.into()),
     }

@@ -103,6 +103,7 @@ fn each_known_failure_still_fails() {
 /// The shortest steps of each fault that was corrected, with its council.
 const CORRECTED: &[(&str, &str)] = &[
     // A case that a worker closed reopens with the next time in care, also if the child has moved before the source says so.
+    ("law", "Life(A, Enters); Life(A, GoesHome); Use(A, Files); Life(A, Enters)"),
     ("law", "Use(A, Files); Life(A, Enters); CloseEarly(A); Life(A, Enters)"),
     (
         "law",

@@ -87,6 +87,10 @@ impl Driver {
             self.deliver_mistake(child, turn).await?;
         }
         self.server.move_to(self.world.today);
+        // The server keeps a day's findings, so they are read before the day's changes as well as after them.
+        if matches!(step, Step::Life(..) | Step::Mistake(..) | Step::Application(_) | Step::Hear) {
+            self.server.get(Person::Officer, "/exceptions?limit=1").send().await?;
+        }
         match step {
             Step::EnterTwice(child) => self.enter_twice(child).await?,
             Step::CloseEarly(child) => self.close(child, self.world.today).await?,
@@ -134,6 +138,7 @@ impl Driver {
     fn keeper(&self, child: Child) -> Person {
         let case = &self.world.stored.cases[&child];
         match case.work.restricted_to {
+            _ if self.world.has_only_new_files(child) => Person::Clerk,
             None if self.world.workers.contains(&case.life.worker) => {
                 Person::Worker(case.life.worker)
             }

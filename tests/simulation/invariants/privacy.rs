@@ -3,8 +3,7 @@
 //! Every response of a run is searched for the children's markers. The reads here only add responses.
 
 use std::path::Path;
-
-use regex::bytes::Regex;
+use std::process::Command;
 
 use crate::driver::Driver;
 use crate::driver::server::Shown;
@@ -95,18 +94,14 @@ pub fn check_responses(driver: &mut Driver, is_during_step: bool) {
     }
 }
 
+/// Another process reads the files: closing one in this process would release the server's locks on it.
 fn in_files(world: &World, folder: &Path) -> Vec<Fault> {
     let mut faults = Vec::new();
     for (child, word) in forbidden(world, Officer) {
-        let pattern = Regex::new(&word).expect("a word");
-        for file in folder.read_dir().expect("a folder").flatten() {
-            if std::fs::read(file.path()).is_ok_and(|bytes| pattern.is_match(&bytes)) {
-                faults.push(Symptom::Leak.of(
-                    child,
-                    "database",
-                    format!("{} has {word}", file.file_name().display()),
-                ));
-            }
+        let found =
+            Command::new("grep").args(["-rlF", &word]).arg(folder).output().expect("grep runs");
+        for file in String::from_utf8_lossy(&found.stdout).lines() {
+            faults.push(Symptom::Leak.of(child, "database", format!("{file} has {word}")));
         }
     }
     faults

@@ -97,6 +97,7 @@ fn weight(world: &World, step: Step) -> u32 {
         | EnterTwice(_)
         | WorkerLeaves(_)
         | Hold(_) => 2,
+        Use(_, Route::Files) => 2,
         UndoMerge => 200,
         Resume(_) | Hear => 70,
         Restore | Redact(_) | EndPlan(_) | DoTasks | MoveSitting(_) => 20,

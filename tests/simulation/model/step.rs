@@ -46,7 +46,7 @@ pub enum Step {
     Resume(Route),
     /// The sync and the files arrive a second time.
     Repeat,
-    /// Something that did not happen is delivered, and is corrected the day after.
+    /// `Review`, `GoesHome` or `Moves(Relative)` is delivered although it did not happen, and is corrected the day after.
     Mistake(Child, Turn),
     /// Files with a move that did not happen are imported, and the import is undone.
     UndoImport(Child),
@@ -131,9 +131,10 @@ pub fn print(steps: &[Step]) -> String {
 
 pub fn parse(text: &str) -> Result<Vec<Step>, String> {
     let bare = |text: &str| text.replace(char::is_whitespace, "");
-    let read = |word: &str| match word.strip_prefix("Wait(") {
-        Some(rest) => rest.strip_suffix(')')?.parse().ok().map(Step::Wait),
-        None => Step::all().into_iter().find(|step| bare(&print(&[*step])) == word),
+    let read = |word: &str| match word.strip_suffix(')').and_then(|call| call.split_once('(')) {
+        Some(("Wait", days)) => days.parse().ok().map(Step::Wait),
+        Some(("MoveSitting", days)) => days.parse().ok().map(Step::MoveSitting),
+        _ => Step::all().into_iter().find(|step| bare(&print(&[*step])) == word),
     };
     let unknown =
         |word: &str| format!("`{word}` is not a step; see tests/simulation/model/step.rs");

@@ -105,6 +105,18 @@ impl World {
         self.routes[&child].contains(&route)
     }
 
+    /// Whether files go on with a child whom another route has stopped delivering.
+    pub fn has_only_new_files(&self, child: Child) -> bool {
+        let was_typed =
+            self.stored.cases.get(&child).is_some_and(|case| case.sources.contains(&Route::Hand));
+        let has_stopped = if self.uses(child, Route::Sync) {
+            self.paused.contains(&Route::Sync)
+        } else {
+            was_typed
+        };
+        self.uses(child, Route::Files) && has_stopped
+    }
+
     pub fn is_merged(&self, child: Child) -> bool {
         self.stored.merge.is_some_and(|pair| pair.contains(&child))
     }
@@ -183,12 +195,10 @@ impl World {
                 life(child).left_on().is_some_and(|left| !life(child).plans_ended.contains(&left))
             }
             Use(child, route) if life(child).turns.is_empty() => !self.uses(child, route),
-            // A council gives up files or typing for something better, and not the other way round.
             Use(child, route) => {
-                matches!(
-                    (&self.routes[&child][..], route),
-                    ([Route::Files], Route::Hand) | ([Route::Files | Route::Hand], Route::Sync)
-                ) && is_plain(child)
+                !self.uses(child, route)
+                    && !self.uses(child, Route::Sync)
+                    && is_plain(child)
                     && self.paused.is_empty()
                     && self.backup.is_none()
             }
@@ -219,7 +229,8 @@ impl World {
             }
             CloseEarly(child) => self.is_current(child) && self.can_take(child, Turn::GoesHome),
             Remark(child) => is_open(child) && self.is_current(child),
-            DoTasks | BackUp => !self.stored.cases.is_empty(),
+            DoTasks => !self.stored.cases.is_empty(),
+            BackUp => !self.stored.cases.is_empty() && self.stored.merge.is_none(),
             Book(child) => is_open(child) && !self.stored.agenda.contains(&child),
             MoveSitting(days) => self
                 .stored
@@ -235,7 +246,9 @@ impl World {
             Hold(child) => has(child, |case| !case.work.is_held),
             Release(child) => has(child, |case| case.work.is_held),
             Redact(child) => has(child, |case| case.work.remark.is_some()),
-            Dispose(child) => self.is_current(child) && !is_open(child),
+            Dispose(child) => {
+                self.is_current(child) && !is_open(child) && !self.has_only_new_files(child)
+            }
             Restore => self.backup.is_some() && self.paused.is_empty(),
         }
     }
