@@ -108,11 +108,11 @@ pub const KNOWN: &[Known] = &[
         symptoms: &[CertainBeyondData],
         cause: |world, case, _| world.paused.contains(&Sync) && world.uses(case.life.child, Sync),
     },
-    // What was once synced or typed outranks newer files: the episodes, the worker, and after a sync the closure.
+    // What was once synced or typed outranks newer files: the episodes, and after a sync the worker and the closure.
     Known {
         name: "older-source-wins",
         council: "law",
-        steps: "Life(A, Enters); Use(A, Files); Reallocate(A)",
+        steps: "Use(A, Sync); Life(A, Enters); AddFiles(A); Pause(Sync); Reallocate(A)",
         symptoms: &[
             NoOpenCase,
             NoReader,

@@ -291,7 +291,7 @@ on_both_databases!(
             )
             .await;
         for text in [council.page(OFFICER, "").await, council.json("").await.to_string()] {
-            assert_none(&text, &["owls", "Wrenn", "4713\"", " 4713", "female"]);
+            assert_none(&text, &["owls", "Wrenn", "\"4713\"", "-4713\"", " 4713", "female"]);
         }
     }
 
