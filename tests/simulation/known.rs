@@ -108,7 +108,7 @@ pub const KNOWN: &[Known] = &[
         symptoms: &[CertainBeyondData],
         cause: |world, case, _| world.paused.contains(&Sync) && world.uses(case.life.child, Sync),
     },
-    // What was once synced or typed outranks newer files: the episodes, and after a sync the worker and the closure.
+    // A sync that has stopped outranks newer files: its episodes, its worker and its closure.
     Known {
         name: "older-source-wins",
         council: "law",
@@ -125,9 +125,9 @@ pub const KNOWN: &[Known] = &[
         ],
         cause: |world, case, fault| {
             let child = case.life.child;
-            world.has_only_new_files(child)
+            world.uses(child, Sync)
+                && world.has_only_new_files(child)
                 && match fault.symptom {
-                    NoOpenCase => world.uses(child, Sync),
                     Leak => {
                         fault.detail.starts_with("Worker") || fault.detail.starts_with("Manager")
                     }
@@ -169,7 +169,7 @@ pub const KNOWN: &[Known] = &[
             case.work.restricted_to.is_some() && !is_the_workers
         },
     },
-    // A closed case gets no new worker, so the tasks of one who has left are nobody's.
+    // A closed case gets no new worker, so the tasks of one who has left are on no list.
     Known {
         name: "task-of-a-leaver",
         council: "law",
