@@ -113,7 +113,7 @@ fn fitting(text: &str) -> Result<Box<[Step]>, String> {
     let (steps, mut world) = (parse(text)?, World::new());
     match steps.iter().position(|step| !world.apply(*step)) {
         Some(place) => Err(format!(
-            "step {}, {:?}, is not possible there; see `fits` in tests/simulation/model/world.rs",
+            "step {}, {:?}, is not possible there; see tests/simulation/model/conditions.rs",
             place + 1,
             steps[place]
         )),

@@ -1,0 +1,99 @@
+//! Which steps fit a state of the council.
+
+use chrono::{Datelike as _, Days, TimeDelta};
+use permanence_api::demo::Turn;
+
+use super::step::Step::*;
+use super::step::{Child, Route, Step};
+use super::world::{Case, SIBLINGS, World};
+
+/// The generator writes the returns of at most 15 years.
+const LAST_YEAR: i32 = 2039;
+
+impl World {
+    fn can_take(&self, child: Child, turn: Turn) -> bool {
+        let tomorrow = self.today + Days::new(1);
+        turn != Turn::LeavesAsAdult
+            && !self.disposed.contains_key(&child)
+            && self.lives[&child].invented.can_take(turn, tomorrow)
+    }
+
+    /// Whether the server has all records of a child, and gets the next at once.
+    fn is_current(&self, child: Child) -> bool {
+        self.case(child).is_some() && self.routes[&child].iter().all(|it| !self.paused.contains(it))
+    }
+
+    pub fn fits(&self, step: Step) -> bool {
+        let has = |child: Child, test: fn(&Case) -> bool| self.case(child).is_some_and(test);
+        let is_open = |child: Child| has(child, |case| case.life.in_care().is_some());
+        let is_plain = |child: Child| has(child, |case| case.work.restricted_to.is_none());
+        let life = |child: Child| &self.lives[&child];
+        match step {
+            Wait(days) => days > 0 && (self.today + Days::new(days.into())).year() <= LAST_YEAR,
+            Step::Life(child, turn) => self.can_take(child, turn),
+            SiblingsEnter => SIBLINGS.iter().all(|child| self.can_take(*child, Turn::Enters)),
+            Application(child) => life(child).in_care().is_some_and(|care| {
+                care.is_with_adopters && life(child).applied_on < Some(care.with_carers_since)
+            }),
+            EndPlan(child) => {
+                life(child).left_on().is_some_and(|left| !life(child).plans_ended.contains(&left))
+            }
+            Use(child, route) if life(child).turns.is_empty() => !self.uses(child, route),
+            Use(child, route) => {
+                !self.uses(child, route)
+                    && !self.uses(child, Route::Sync)
+                    && is_plain(child)
+                    && self.paused.is_empty()
+                    && self.backup.is_none()
+            }
+            AddFiles(child) => self.routes[&child] == [Route::Sync] && self.is_current(child),
+            Pause(route) => !self.delivered_by(route).is_empty(),
+            Resume(route) => self.paused.contains(&route),
+            Repeat => {
+                [Route::Sync, Route::Files].iter().any(|it| !self.delivered_by(*it).is_empty())
+            }
+            Mistake(child, turn) => {
+                // Corrected files need a confirmation, which withdraws the records of children who are no longer in them.
+                let left_files = |(other, case): (&Child, &Case)| {
+                    case.sources.contains(&Route::Files) && !self.uses(*other, Route::Files)
+                };
+                self.is_current(child)
+                    && self.can_take(child, turn)
+                    && !(self.uses(child, Route::Files) && self.stored.cases.iter().any(left_files))
+            }
+            UndoImport(child) => {
+                self.uses(child, Route::Files)
+                    && self.is_current(child)
+                    && is_plain(child)
+                    && self.can_take(child, Turn::Breakdown)
+            }
+            EnterTwice(child) => is_open(child) && has(child, |case| !case.work.was_entered_twice),
+            Reallocate(child) | WorkerLeaves(child) => {
+                is_open(child) && life(child).in_care().is_some()
+            }
+            CloseEarly(child) => self.is_current(child) && self.can_take(child, Turn::GoesHome),
+            Remark(child) => is_open(child) && self.is_current(child),
+            DoTasks => !self.stored.cases.is_empty(),
+            BackUp => !self.stored.cases.is_empty() && self.stored.merge.is_none(),
+            Book(child) => is_open(child) && !self.stored.agenda.contains(&child),
+            MoveSitting(days) => self
+                .stored
+                .sitting
+                .is_some_and(|day| day + TimeDelta::days(days.into()) > self.today),
+            Hear => self.stored.sitting.is_some(),
+            Restrict(child) => is_plain(child),
+            Unrestrict(child) => has(child, |case| case.work.restricted_to.is_some()),
+            Merge(kept, other) => {
+                kept != other && self.stored.merge.is_none() && is_plain(kept) && is_plain(other)
+            }
+            UndoMerge => self.stored.merge.is_some(),
+            Hold(child) => has(child, |case| !case.work.is_held),
+            Release(child) => has(child, |case| case.work.is_held),
+            Redact(child) => has(child, |case| case.work.remark.is_some()),
+            Dispose(child) => {
+                self.is_current(child) && !is_open(child) && !self.has_only_new_files(child)
+            }
+            Restore => self.backup.is_some() && self.paused.is_empty(),
+        }
+    }
+}
