@@ -2,6 +2,7 @@
 
 use crate::code::Code;
 use crate::facts::Dictionary;
+use crate::vocabulary::Vocabulary;
 
 /// The action that brings a decision made outside panel back to the panel.
 pub const RATIFY: &str = "ratify_urgent_decision";
@@ -56,6 +57,8 @@ pub mod task {
     pub const SITTING_CANCELLED: &str = "sitting_cancelled";
     /// The notice that an item left its sitting, to those who had been told of it.
     pub const ITEM_TAKEN_OFF: &str = "item_taken_off";
+    /// The notice that an item is heard earlier, and its papers stay due on the day that was given.
+    pub const DEADLINE_KEPT: &str = "papers_deadline_kept";
     /// The actions that only chase a next step. Reports do not count them.
     pub const CHASING: [&str; 7] = [
         NOT_REACHED,
@@ -76,6 +79,14 @@ pub fn postpones(dictionary: &Dictionary, outcome: &Code) -> bool {
 /// Whether an outcome grants the request.
 pub fn is_favourable(dictionary: &Dictionary, outcome: &Code) -> bool {
     is_in_group(dictionary, outcome, "favourable")
+}
+
+/// Whether a role, a paper, a form or a task is in the group `carers`. Siblings with the same carers share these.
+pub fn is_about_carers(vocabulary: &Vocabulary, code: &str) -> bool {
+    // A rulebook that only gives a shared code another label does not take it out of its group.
+    [vocabulary, &Vocabulary::shared()].iter().flat_map(|it| it.lists().values()).any(|list| {
+        list.codes.get(code).and_then(|it| it.group.as_ref()).is_some_and(|own| own == "carers")
+    })
 }
 
 fn is_in_group(dictionary: &Dictionary, outcome: &Code, group: &str) -> bool {

@@ -7,6 +7,7 @@ mod effects;
 pub mod fact;
 mod origin;
 mod output;
+mod paper_form;
 mod papers;
 mod quorum;
 mod reading;

@@ -127,6 +127,28 @@ impl Checklist {
         names_of(&self.missing_items(&self.wanted(context), context))
     }
 
+    /// A message followed by the missing entries.
+    pub(crate) fn naming_missing(&self, message: &str, context: &Context<'_>) -> String {
+        let (vocabulary, wanted) =
+            (context.policy().dictionary().vocabulary(), self.wanted(context));
+        let lacking = self.missing_items(&wanted, context);
+        let list: Vec<String> = lacking.iter().map(|item| item.label(vocabulary)).collect();
+        // A label is a heading without a full stop; a sentence from the rulebook has one.
+        match list.is_empty() {
+            true => message.to_owned(),
+            false => format!("{}. Missing: {}.", message.trim_end_matches('.'), list.join(", ")),
+        }
+    }
+
+    /// The roles of which one has to approve an entry.
+    pub(crate) fn approvers<'a>(&'a self, entry: &'a Code) -> impl Iterator<Item = &'a Code> {
+        let approval = move |item: &'a Item| match item {
+            Item::Detailed(detail) if item.codes().contains(&entry) => detail.approval.as_ref(),
+            _ => None,
+        };
+        self.items().filter_map(approval).flat_map(|approval| &approval.by)
+    }
+
     fn missing_items<'a>(
         &self,
         wanted: &'a [Cow<'_, Item>],
@@ -204,12 +226,8 @@ impl Works for Checklist {
         let error = self.flag.as_ref().filter(|_| refused);
         give(answer, &it.error, error.map(|code| code.as_str()));
         if let (false, Some(flag)) = (missing.is_empty(), &self.flag) {
-            let vocabulary = context.policy().dictionary().vocabulary();
-            let mut finding = context.finding(rule, flag, self.effect, |label| {
-                let list: Vec<_> = lacking.iter().map(|item| item.label(vocabulary)).collect();
-                // A label is a heading without a full stop; a sentence from the rulebook has one.
-                format!("{}. Missing: {}.", label.trim_end_matches('.'), list.join(", "))
-            });
+            let mut finding = context
+                .finding(rule, flag, self.effect, |label| self.naming_missing(label, context));
             finding.evidence.insert("missing".into(), missing.into());
             // Without any of the lists it is uncertain whether these are missing.
             let is_absent = |fact: &FactName| context.facts().is_absent(fact.as_str());

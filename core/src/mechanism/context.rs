@@ -215,13 +215,21 @@ impl<'a> Context<'a> {
         self.facts.date("anchor_date").or(panel.anchor)
     }
 
-    /// The panel's sittings in a period: those that the question lists under `panel_dates`, otherwise those of its
-    /// pattern.
+    /// The server's fact with the day from which `panel_dates` is complete.
+    pub const SITTINGS_KNOWN_FROM: &'static str = "sittings_known_from";
+
+    /// The panel's sittings in a period: those that the question lists under `panel_dates`. The pattern gives them if it
+    /// lists none, and before [`Self::SITTINGS_KNOWN_FROM`].
     pub fn sittings(&self, panel: &Panel, period: Period) -> Dates {
-        let listed: Vec<NaiveDate> =
+        let mut listed: Vec<NaiveDate> =
             self.facts.list("panel_dates").iter().filter_map(FactValue::as_date).collect();
+        let pattern = || panel.sits.dates(period, self.anchor_of(panel), panel.on_bank_holiday);
         if listed.is_empty() {
-            return panel.sits.dates(period, self.anchor_of(panel), panel.on_bank_holiday);
+            return pattern();
+        }
+        let known_from = self.facts.date(Self::SITTINGS_KNOWN_FROM);
+        if let Some(known_from) = known_from.filter(|day| period.from < *day) {
+            listed.extend(pattern().sittings.into_iter().filter(|day| *day < known_from));
         }
         let mut sittings: Vec<NaiveDate> =
             listed.into_iter().filter(|day| period.contains(*day)).collect();

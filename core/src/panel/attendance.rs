@@ -112,12 +112,34 @@ impl<I: Ids> Attendance<I> {
         self.read_details().map(|details| details.interests).unwrap_or_default()
     }
 
-    /// Whether the person takes part in an item.
+    /// Whether the person takes part in a booking that is heard alone.
     pub fn is_for(&self, booking: I::Booking) -> bool {
-        let stands_down = |one: &Interest<I>| one.booking_id == booking && one.stands_down;
         !self.is_absent()
             && self.booking_id.is_none_or(|id| id == booking)
-            && !self.interests().iter().any(stands_down)
+            && !self.stands_down_for(&[booking])
+    }
+
+    /// The entries of those who take part in an item, given by the ids of its bookings. Siblings are heard in one room, so
+    /// attending or standing down for one is for all, and a person who was entered for each counts once.
+    pub fn of_item<'a>(list: &'a [Self], item: &[I::Booking]) -> Vec<&'a Self> {
+        let first_booking = |entry: &Self| {
+            let is_same = |it: &&Self| it.role == entry.role && it.person_ref == entry.person_ref;
+            let has = |id: &I::Booking| {
+                list.iter().filter(is_same).any(|it| it.booking_id == Some(*id) && !it.is_absent())
+            };
+            item.iter().copied().find(has)
+        };
+        let takes_part = |entry: &&Self| {
+            !entry.is_absent()
+                && !entry.stands_down_for(item)
+                && (entry.booking_id.is_none() || entry.booking_id == first_booking(entry))
+        };
+        list.iter().filter(takes_part).collect()
+    }
+
+    /// Whether the person stands down for one of these bookings.
+    pub fn stands_down_for(&self, bookings: &[I::Booking]) -> bool {
+        self.interests().iter().any(|one| one.stands_down && bookings.contains(&one.booking_id))
     }
 
     /// The bookings that the entry names.

@@ -135,6 +135,12 @@ impl<I: Ids> Booking<I> {
         self.item_id.is_some() && self.item_id == other.item_id
     }
 
+    /// The ids of the bookings of its item among those of its sitting, its own first.
+    pub fn item_among(&self, bookings: &[Self]) -> Vec<I::Booking> {
+        let siblings = bookings.iter().filter(|it| it.id != self.id && it.is_heard_with(self));
+        std::iter::once(self).chain(siblings).map(|it| it.id).collect()
+    }
+
     /// Reads the further details.
     pub fn read_details(&self) -> serde_json::Result<BookingDetails<I>> {
         details::read(&self.details)

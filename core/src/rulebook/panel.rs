@@ -6,9 +6,11 @@ use serde::{Deserialize, Serialize};
 
 use super::{Policy, Post, Recommends, Rule};
 use crate::calendar::{CutOff, Offset, OnBankHoliday, Pattern};
-use crate::code::{ClauseId, Code};
+use crate::code::{ClauseId, Code, FactName};
 use crate::condition::{Condition, Literal, Test};
 use crate::contract::fact;
+use crate::evaluation::Capability;
+use crate::mechanism::Mechanism;
 
 /// A panel and its sittings.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -136,6 +138,13 @@ impl Panel {
 }
 
 impl Policy {
+    /// Whether a rule of a capability looks for the sittings of a panel.
+    pub fn reads_sittings(&self, capability: Capability) -> bool {
+        let is_latest = |rule: &Rule| matches!(&rule.rule, Mechanism::DueDate(it) if it.returns.latest_sitting.is_some());
+        FactName::new(fact::PANEL_DATES).is_ok_and(|name| self.capability_reads(capability, &name))
+            || self.rules(capability).any(is_latest)
+    }
+
     /// The first panel that lists this type of request, otherwise the first that hears all types.
     pub fn panel_for(&self, request_type: &Code) -> Option<&Panel> {
         let panels = || self.rulebook.panels.iter();

@@ -8,7 +8,7 @@ use super::Rule;
 use crate::code::{Code, FactName};
 use crate::condition::Condition;
 use crate::evaluation::{ClauseAnswer, Effect};
-use crate::mechanism::Context;
+use crate::mechanism::{Context, Mechanism};
 
 /// A result that tells whether something required is there, and the finding that is raised if it is not.
 ///
@@ -36,7 +36,10 @@ impl Unmet {
         };
         let applies = self.when.as_ref().is_none_or(|when| when.holds(context));
         if lacks && applies && answer.findings.is_empty() {
-            let finding = context.labelled(rule, &self.flag, Effect::Flag);
+            let mut finding = context.labelled(rule, &self.flag, Effect::Flag);
+            if let (Mechanism::Checklist(list), None) = (&rule.rule, &rule.message) {
+                finding.message = list.naming_missing(&finding.message, context);
+            }
             answer.findings.push(finding);
         }
     }

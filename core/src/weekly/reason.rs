@@ -121,7 +121,8 @@ pub(super) fn matter(finding: &Finding) -> &Code {
 }
 
 pub(super) fn due_on(finding: &Finding) -> Option<NaiveDate> {
-    finding.due_on.or_else(|| finding.ran_out_on?.pred_opt())
+    // What is needed at once is due on the day of its cause, not on the day before.
+    finding.due_on.or_else(|| finding.ran_out_on?.pred_opt().max(finding.since))
 }
 
 fn basis(finding: &Finding, as_of: NaiveDate) -> Basis {

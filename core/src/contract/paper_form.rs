@@ -1,0 +1,79 @@
+//! What a paper has to state. Nothing is stated twice: the rules on papers are asked with an empty paper, and what they then
+//! miss becomes the form.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Value, json};
+
+use super::{Papers, fact};
+use crate::code::{Code, FactName};
+use crate::evaluation::{Answer, Capability, Question};
+use crate::facts::FactValue;
+use crate::mechanism::{Context, Mechanism};
+use crate::rulebook::Policy;
+
+/// The result of a rule that lists the roles whose approval a paper lacks.
+const MISSING_APPROVALS: &str = "missingApprovals";
+
+impl Papers {
+    /// JSON Schema (2020-12) of the body of `submitPaperwork` for an entry of a checklist. `answer` is that on `question`.
+    pub fn schema(policy: &Policy, question: &Question, answer: &Answer, entry: &Code) -> Value {
+        let dictionary = policy.dictionary();
+        let documents: Vec<Code> =
+            entry.as_str().split('|').filter_map(|it| Code::new(it).ok()).collect();
+        let before = missing(policy, question, None);
+        let lacking = documents.iter().flat_map(|it| missing(policy, question, Some(it)));
+        let contents = lacking.filter(|it| !before.contains(it)).collect();
+        let mut document = dictionary.choice(&documents);
+        if let Value::Object(members) = &mut document {
+            members.insert("title".into(), "Paper".into());
+        }
+        let mut members = serde_json::Map::from_iter([("document".to_owned(), document)]);
+        for (name, title, codes) in [
+            ("approvals", "Approved by", approvers(policy, answer, &documents)),
+            ("contents", "Subjects that it covers", contents),
+        ] {
+            let codes: Vec<Code> = Vec::from_iter(codes);
+            if !codes.is_empty() {
+                let list =
+                    json!({ "title": title, "type": "array", "items": dictionary.choice(&codes) });
+                members.insert(name.to_owned(), list);
+            }
+        }
+        json!({ "type": "object", "required": ["document"], "properties": members })
+    }
+}
+
+/// What the checklists miss without any paper, or with one that covers nothing.
+fn missing(policy: &Policy, question: &Question, document: Option<&Code>) -> BTreeSet<Code> {
+    let nothing = FactValue::List(Code::new("nothing").into_iter().map(FactValue::Code).collect());
+    let paper = |document: &Code| {
+        let members = [
+            (fact::DOCUMENT, FactValue::Code(document.clone())),
+            (fact::CONTENTS, nothing.clone()),
+        ];
+        let named = members.into_iter().filter_map(|(it, value)| Some((it.parse().ok()?, value)));
+        FactValue::Record(named.collect())
+    };
+    let others = question.facts.iter().filter(|(name, _)| **name != fact::CONTENTS);
+    let others = others.map(|(name, value)| (name.clone(), value.clone()));
+    let papers = FactValue::List(document.into_iter().map(paper).collect());
+    let papers = FactName::new(fact::DOCUMENTS).ok().map(|name| (name, papers));
+    let question = Question { as_of: question.as_of, facts: others.chain(papers).collect() };
+    let question = policy.with_derived(policy.rules(Capability::Paperwork), &question);
+    let context = Context::new(policy, question.as_of, &question.facts);
+    let names = policy.rules(Capability::Paperwork).flat_map(|rule| rule.missing(&context));
+    names.filter_map(|name| Code::new(name).ok()).collect()
+}
+
+fn approvers(policy: &Policy, answer: &Answer, documents: &[Code]) -> BTreeSet<Code> {
+    let mut roles = BTreeSet::new();
+    for rule in policy.rules(Capability::Paperwork) {
+        if let Mechanism::Checklist(list) = &rule.rule {
+            roles.extend(documents.iter().flat_map(|it| list.approvers(it)).cloned());
+        }
+    }
+    let said = answer.results.get(MISSING_APPROVALS).and_then(Value::as_array);
+    roles.extend(said.into_iter().flatten().filter_map(|role| Code::new(role.as_str()?).ok()));
+    roles
+}
