@@ -10,7 +10,7 @@ use permanence_store::Conn;
 use permanence_store::ids::CaseId;
 
 use crate::record::Case;
-use crate::service::{CaseChanges, NewCase, create, update, with_reference};
+use crate::service::{CaseChanges, NewCase, People, create_with, update_with, with_reference};
 use crate::store::{case_list_by_index_keys, index_key};
 
 /// Reads a case by its id in another system.
@@ -29,7 +29,7 @@ pub async fn get(
 /// A case without an id in that system gets it if it has the reference.
 ///
 /// # Errors
-/// As for [`create`] and [`update`]; [`ServiceError::Stale`] if the request names a version of a case that does not exist.
+/// As for creating and updating a case; [`ServiceError::Stale`] if the request names a version of a case that does not exist.
 pub async fn put(
     services: &Services,
     caller: &Caller,
@@ -37,7 +37,7 @@ pub async fn put(
     admits: Option<Admits>,
     new: NewCase,
 ) -> Result<Case, ServiceError> {
-    put_clearing(services, caller, key, admits, new, &[]).await
+    put_clearing(services, caller, key, admits, (new, None), &[]).await
 }
 
 /// Like [`put`], and clears the members with these names in the API.
@@ -46,7 +46,7 @@ pub(super) async fn put_clearing(
     caller: &Caller,
     key: &ExternalRef,
     admits: Option<Admits>,
-    new: NewCase,
+    new: (NewCase, People),
     cleared: &[String],
 ) -> Result<Case, ServiceError> {
     let once = async || put_once(services, caller, key, admits.clone(), new.clone(), cleared).await;
@@ -58,7 +58,7 @@ async fn put_once(
     caller: &Caller,
     key: &ExternalRef,
     admits: Option<Admits>,
-    mut new: NewCase,
+    (mut new, people): (NewCase, People),
     cleared: &[String],
 ) -> Result<Case, ServiceError> {
     let known = find(services, caller, ReferredKind::Case, key).await?;
@@ -68,13 +68,14 @@ async fn put_once(
     };
     if let Some(id) = known {
         let admits = admits.unwrap_or_else(|| Arc::new(|_| true));
-        return update(services, caller, id, admits, changes(new, key, cleared), None).await;
+        let changes = (changes(new, key, cleared), people);
+        return update_with(services, caller, id, admits, changes, None).await;
     }
     if admits.is_some_and(|admits| !admits(ABSENT)) {
         return Err(ServiceError::Stale);
     }
     new.external_refs = with_ref(new.external_refs, key.clone());
-    match create(services, caller, new, Idempotent::unkeyed()).await? {
+    match create_with(services, caller, (new, people), Idempotent::unkeyed()).await? {
         Creation::New(case) => Ok(case),
         Creation::Again(_) => Err(ServiceError::StillRunning),
     }

@@ -26,3 +26,4 @@ mod store_kinds;
 pub mod store_list;
 pub mod store_synced;
 pub mod views;
+pub mod views_people;

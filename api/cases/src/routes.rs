@@ -22,6 +22,7 @@ use crate::service;
 use crate::service::{CaseChanges, CaseQuestion, NewCase};
 use crate::store::{CaseCursor, CaseFilter, CaseSort};
 use crate::views::CaseView;
+use crate::views_people::{self, CasePersonEntry};
 
 pub fn configure(routes: &mut Routes) {
     routes.add(list_cases).add(create_case).add(get_case).add(update_case);
@@ -112,6 +113,11 @@ pub struct CaseCreate {
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
+    /// The child's people, such as the reviewing officer and the carers; the list replaces the present one. Staff on it get
+    /// the case as their own, its tasks for their role, and its mail. The social worker changes only if the list has one.
+    #[rule(items(0, 50), nested)]
+    #[schema(example = json!(null))]
+    pub people: Option<Vec<CasePersonEntry>>,
 }
 
 impl CaseCreate {
@@ -175,6 +181,11 @@ pub struct CaseUpdate {
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
+    /// The child's people, such as the reviewing officer and the carers; the list replaces the present one. Staff on it get
+    /// the case as their own, its tasks for their role, and its mail. The social worker changes only if the list has one.
+    #[rule(items(0, 50), nested)]
+    #[schema(example = json!(null))]
+    pub people: Option<Vec<CasePersonEntry>>,
 }
 
 impl Clearable for CaseUpdate {
@@ -260,9 +271,11 @@ async fn create_case(
         Ok(Created::with_tag(CaseView::new(case, &kept), location, &tag(case, &kept)))
     };
     body.cleared()?;
+    let people =
+        views_people::read(&who, body.people.as_deref(), body.social_worker.clone().map(Some))?;
     let new = NewCase::from(body.0);
     let once = once(&key, &caller, answer.clone());
-    let made = service::create(who.services(), &caller, new, once).await;
+    let made = service::create_with(who.services(), &caller, (new, people), once).await;
     created(made.map_err(|error| with_the_first(error, &caller))?, answer)
 }
 
@@ -300,7 +313,9 @@ async fn update_case(
         async |_: &_| Ok(CaseView::from(&service::get(who.services(), &caller, id).await?));
     let body = body.read(stored).await?;
     let (changes, why, admits) = (CaseChanges::from(&body), body.why, admits(version));
-    let case = service::update(who.services(), &caller, id, admits, changes, why).await;
+    let people = views_people::read(&who, body.people.as_deref(), changes.social_worker.clone())?;
+    let case =
+        service::update_with(who.services(), &caller, id, admits, (changes, people), why).await;
     let case = case.map_err(|error| with_the_first(error, &caller))?;
     CaseView::tagged(who.services(), &caller, &case).await
 }

@@ -41,7 +41,10 @@ async fn put_external_case(
     body: Json<CaseCreate>,
 ) -> Reply<Tagged<CaseView>> {
     let (caller, key) = (who.caller(), path.key()?);
-    let (cleared, new, admits) = (body.cleared()?, NewCase::from(body.0), version.admits());
+    let worker = body.social_worker.clone().map(Some);
+    let people = crate::views_people::read(&who, body.people.as_deref(), worker)?;
+    let (cleared, new, admits) =
+        (body.cleared()?, (NewCase::from(body.0), people), version.admits());
     let case = external::put_clearing(who.services(), &caller, &key, admits, new, &cleared).await;
     let case = case.map_err(|error| with_the_first(error, &caller))?;
     CaseView::tagged(who.services(), &caller, &case).await

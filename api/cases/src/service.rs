@@ -1,6 +1,8 @@
 //! Creating, reading and updating cases.
 
 use chrono::NaiveDate;
+use permanence_core::contract::code::SOCIAL_WORKER;
+use permanence_service::case_people::{self, CasePerson};
 use permanence_service::external::record::{ExternalRef, ReferredKind, set_refs};
 use permanence_service::external::service::claim_in_txn;
 use permanence_service::pages::{one_more, page};
@@ -75,10 +77,38 @@ pub async fn create(
     new: NewCase,
     once: Idempotent<Case>,
 ) -> Result<Creation<Case>, ServiceError> {
+    create_with(services, caller, (new, None), once).await
+}
+
+/// The people that a request names; `None` if it has no list.
+pub(crate) type People = Option<Vec<CasePerson>>;
+
+/// Replaces the people of a case. An entry without a day keeps the one that it had, or begins today.
+fn name_people(case: &mut Case, people: People, today: NaiveDate) {
+    let Some(mut people) = people else { return };
+    let before = case_people::of(case);
+    for one in people.iter_mut().filter(|one| one.from.is_none()) {
+        let same = before.iter().find(|it| CasePerson { from: None, ..(*it).clone() } == *one);
+        one.from = same.map_or(Some(today), |it| it.from);
+    }
+    match people.iter().find(|it| it.role == *SOCIAL_WORKER) {
+        Some(worker) => case.social_worker.clone_from(&worker.person),
+        None => people.extend(before.into_iter().find(|it| it.role == *SOCIAL_WORKER)),
+    }
+    people.retain(|it| it.from.is_some());
+    case_people::store(case, &people);
+}
+
+pub(crate) async fn create_with(
+    services: &Services,
+    caller: &Caller,
+    (new, people): (NewCase, People),
+    once: Idempotent<Case>,
+) -> Result<Creation<Case>, ServiceError> {
     let work = services.work(caller);
     let mut details = serde_json::json!({});
     set_refs(&mut details, new.external_refs);
-    let case = Case {
+    let mut case = Case {
         id: CaseId::generate(),
         reference: new.reference,
         given_name: new.given_name,
@@ -102,6 +132,7 @@ pub async fn create(
         updated_at: work.now,
         restricted: false,
     };
+    name_people(&mut case, people, services.today());
     let reference = case.reference.clone();
     let made = work.create(once, async move |unit| {
         if !case_is_visible(unit.tx, unit.council, unit.scope, &case).await? {
@@ -179,9 +210,21 @@ pub async fn update(
     changes: CaseChanges,
     why: Option<String>,
 ) -> Result<Case, ServiceError> {
-    let reference = changes.reference.clone().unwrap_or_default();
+    update_with(services, caller, id, admits, (changes, None), why).await
+}
+
+pub(crate) async fn update_with(
+    services: &Services,
+    caller: &Caller,
+    id: CaseId,
+    admits: Admits,
+    (changes, people): (CaseChanges, People),
+    why: Option<String>,
+) -> Result<Case, ServiceError> {
+    let (reference, today) = (changes.reference.clone().unwrap_or_default(), services.today());
     let outcome = change(services, caller, id, admits, why, move |case| {
         changes.apply(case);
+        name_people(case, people, today);
         Ok(())
     });
     name_duplicate(services, caller, &reference, outcome.await).await

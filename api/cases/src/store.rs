@@ -6,6 +6,7 @@
 use diesel::prelude::*;
 use diesel::sql_types::Text;
 use permanence_core::CouncilCode;
+use permanence_service::case_people;
 use permanence_store::ids::CaseId;
 use permanence_store::schema::{attendance, bookings, cases};
 use permanence_store::{
@@ -28,6 +29,7 @@ row! {
             given_name_key: folded(case.given_name.as_deref()),
             family_name_key: folded(case.family_name.as_deref()),
             details: Document(case.details.clone()),
+            people_key: case_people::search_key(case),
         }
         read { details: details.0 }
     }

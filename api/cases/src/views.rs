@@ -2,16 +2,17 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
-use permanence_http::{Operations, Reply, Tagged};
+use permanence_http::{ETag, Operations, Reply, Tagged};
 use permanence_service::external::record::ExternalRef;
 use permanence_service::rights::Right;
-use permanence_service::{Caller, Services};
+use permanence_service::{Caller, Services, case_people};
 use uuid::Uuid;
 
 use crate::merged::{duplicates, merged_into};
 use crate::record::{Case, CaseStatus};
 use crate::retention::views::{CaseRetention, tag};
 use crate::retention::{self, Retention};
+use crate::views_people::CasePersonEntry;
 
 /// The child whom a record is about.
 #[dto]
@@ -110,6 +111,13 @@ pub struct CaseView {
     pub updated_at: DateTime<Utc>,
     /// How long the case must be kept. In a list it is null, unless `disposalDueOn` or `adopted` filters the list.
     pub retention: Option<CaseRetention>,
+    /// The child's people, the social worker first.
+    #[rule(items(0, 100))]
+    pub people: Vec<CasePersonEntry>,
+    /// Version, to send as `If-Match` when changing the case.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    pub etag: String,
 }
 
 impl From<&Case> for CaseView {
@@ -136,6 +144,8 @@ impl From<&Case> for CaseView {
             created_at: case.created_at,
             updated_at: case.updated_at,
             retention: None,
+            people: case_people::of(case).into_iter().map(Into::into).collect(),
+            etag: ETag::version(case.version).as_str().to_owned(),
         }
     }
 }

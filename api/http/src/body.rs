@@ -80,8 +80,12 @@ pub(crate) async fn bytes(
     while let Some(chunk) = incoming.chunk().await? {
         body.extend_from_slice(&chunk);
     }
-    let body = body.freeze();
+    let mut body = body.freeze();
     request.extensions_mut().insert(BodyDigest(Sha256::digest(&body).into()));
+    // Windows PowerShell begins a file with a byte order mark.
+    if body.starts_with("\u{feff}".as_bytes()) {
+        body = body.slice(3..);
+    }
     request.extensions_mut().insert(SentBody(body.clone()));
     Ok(body)
 }

@@ -121,6 +121,10 @@ names_no_case!(BookingStatus, Capacity, CaseStatus, DecisionKind, DecisionStatus
 names_no_case!(FollowUpKind, FollowUpState, FollowUpStatus, RetentionBasis, SittingStatus);
 names_no_case!(AllowedOutcome, Answer, By, Capability, Certainty, Finding, Stage);
 
+impl Discloses for crate::NotOffered {
+    fn disclose(&self, _: &mut Disclosure) {}
+}
+
 impl Discloses for Operations {
     fn disclose(&self, _: &mut Disclosure) {}
 }

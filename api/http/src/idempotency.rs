@@ -9,9 +9,14 @@ use permanence_core::CouncilCode;
 use permanence_service::rights::Principal;
 use permanence_store::idempotency::Claim;
 
+use crate::audited::SentBody;
 use crate::faults::invalid_header;
 use crate::openapi::{Sketch, Takes};
 use crate::problem::Problem;
+use sha2::{Digest as _, Sha256};
+
+/// The size in bytes up to which the content of a body is compared.
+const MAX_COMPARED: usize = 100_000;
 
 /// SHA-256 of the request body, stored by the extractor that reads it.
 #[derive(Debug, Clone, Copy)]
@@ -45,12 +50,19 @@ impl Idempotency {
             caller,
             operation: format!("{} {}", self.request.method(), self.request.path()),
             key,
-            request_hash: extensions
-                .get::<BodyDigest>()
-                .map_or([0; 32], |digest| digest.0)
-                .to_vec(),
+            request_hash: (extensions.get::<BodyDigest>().map_or([0; 32], |it| it.0).into_iter())
+                .chain(extensions.get::<SentBody>().and_then(content_digest).into_iter().flatten())
+                .collect(),
         })
     }
+}
+
+/// The digest of a small JSON body without its layout and the order of its members, which a client may change in a retry.
+fn content_digest(SentBody(body): &SentBody) -> Option<[u8; 32]> {
+    let body = Some(body).filter(|body| body.len() <= MAX_COMPARED)?;
+    let mut content: serde_json::Value = serde_json::from_slice(body).ok()?;
+    content.sort_all_objects();
+    Some(Sha256::digest(content.to_string()).into())
 }
 
 impl FromRequest for Idempotency {

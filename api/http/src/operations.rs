@@ -3,26 +3,84 @@
 //! A record lists the operations that its state allows. Those that the caller has no permission for are removed before the
 //! response is written, so no service has to know the permissions.
 
+use std::borrow::Cow;
+
+use permanence_service::ServiceError;
 use permanence_service::rights::{Right, Rights};
 use serde::{Serialize, Serializer};
+use utoipa::ToSchema;
 
 use crate::{Json, Overview, Page, Printed, Spreadsheet, Tagged};
 
-/// Operations on a record, each with the permission that it requires.
+/// Operations on a record, each with the permission that it requires, and the reason if it is not offered.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Operations(Vec<(&'static str, Right)>);
+pub struct Operations(Vec<(&'static str, Right, Option<Cow<'static, str>>)>);
 
 impl Operations {
     /// The operations that the state of a record allows.
     pub fn of<const N: usize>(all: [(&'static str, Right, bool); N]) -> Self {
-        let allowed = all.into_iter().filter(|(_, _, is_allowed)| *is_allowed);
-        Self(allowed.map(|(operation, right, _)| (operation, right)).collect())
+        let reason = |is_allowed: bool| (!is_allowed).then_some(Cow::Borrowed(NOT_NOW));
+        Self(all.map(|(name, right, is_allowed)| (name, right, reason(is_allowed))).into())
+    }
+
+    /// The operations whose own checks pass. The error of a check is the reason.
+    pub fn checked<const N: usize>(
+        all: [(&'static str, Right, Result<(), ServiceError>); N],
+    ) -> Self {
+        let reason = |error: ServiceError| match error {
+            ServiceError::Invalid(faults) => faults.into_iter().map(|it| it.message).collect(),
+            other => Cow::Owned(other.to_string()),
+        };
+        Self(all.map(|(name, right, check)| (name, right, check.err().map(reason))).into())
+    }
+
+    /// Offers an operation to a caller who may call it without its usual permission.
+    pub fn add(&mut self, name: &'static str, right: Right) {
+        self.0.push((name, right, None));
+    }
+
+    /// The other operations, with their reasons.
+    #[must_use]
+    pub fn not_offered(&self) -> NotOffered {
+        NotOffered(self.clone())
     }
 }
 
+const NOT_NOW: &str = "The status of the record does not allow it.";
+
 impl Serialize for Operations {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_seq(self.0.iter().map(|(name, _)| name))
+        serializer.collect_seq(self.0.iter().filter(|it| it.2.is_none()).map(|it| it.0))
+    }
+}
+
+/// The operations on a record that the caller cannot call now. It is written as a list of [`UnofferedOperation`].
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct NotOffered(Operations);
+
+/// An operation that the caller cannot call now.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct UnofferedOperation {
+    /// Name of the operation.
+    #[schema(max_length = 80, example = "recordDecision")]
+    pub operation: String,
+    /// Why not, in words for the user.
+    #[schema(max_length = 500, example = "The booking is already decided.")]
+    pub reason: String,
+}
+
+impl Serialize for NotOffered {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(self.0.0.iter().filter_map(|(name, _, reason)| {
+            let reason = reason.as_ref()?.to_string();
+            Some(UnofferedOperation { operation: (*name).to_owned(), reason })
+        }))
+    }
+}
+
+impl Restrict for NotOffered {
+    fn restrict(&mut self, rights: Rights) {
+        self.0.restrict(rights);
     }
 }
 
@@ -34,7 +92,9 @@ pub trait Restrict {
 
 impl Restrict for Operations {
     fn restrict(&mut self, rights: Rights) {
-        self.0.retain(|(_, right)| rights.has(*right));
+        for (_, _, reason) in self.0.iter_mut().filter(|(_, right, _)| !rights.has(*right)) {
+            *reason = Some("None of your roles has the permission for it.".into());
+        }
     }
 }
 
@@ -92,7 +152,7 @@ mod tests {
 
     #[test]
     fn operations_without_permission_are_removed_at_any_depth() {
-        let record = Record { operations: Operations(vec![("close", Right::CasesWrite)]) };
+        let record = Record { operations: Operations::of([("close", Right::CasesWrite, true)]) };
         let mut created = Created::new(vec![Some(record.clone())], "/records/1", 1);
         let stored = |created: &Created<Vec<Option<Record>>>| {
             created.stored().ok().map(|stored| stored.body)

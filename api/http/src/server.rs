@@ -110,6 +110,8 @@ fn cors(origins: &[String]) -> Cors {
             "idempotency-key",
             "traceparent",
             "tracestate",
+            "request-id",
+            "request-context",
         ])
         .allowed_header(RequestId::HEADER)
         .expose_headers([

@@ -5,18 +5,15 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use chrono::{Months, NaiveDate};
-use permanence_core::calendar::Pattern;
-use permanence_core::contract::fact;
-use permanence_core::facts::FactValue;
+use chrono::NaiveDate;
 use permanence_core::rulebook::{Panel, Policy};
-use permanence_core::{Answer, Capability, Code, Effect, FactName, Facts, Finding};
-use permanence_host::plugins::{Council, EvaluateError};
+use permanence_core::{Answer, Capability, Effect, FactName, Facts, Finding};
+use permanence_host::plugins::{Asked, Council, EvaluateError};
 use permanence_store::StoreError;
 
+use crate::calendar::Calendar;
 use crate::fact_sheet::{not_accepted, read_accepted};
 use crate::judged_by::JudgedBy;
-use crate::store::sitting_dates;
 use crate::{Caller, Fault, ServiceError, Services, Work};
 
 const LOG_TARGET: &str = "permanence_api::policy::ask";
@@ -130,51 +127,24 @@ impl CouncilContext {
         as_of: NaiveDate,
         facts: Facts,
     ) -> Result<[Answer; N], ServiceError> {
-        let facts = self.with_calendar(&capabilities, as_of, facts).await?;
-        let policy = self.policy(as_of)?;
-        let (facts, rejected) = named_as_council_does(policy, &facts);
-        let mut answers =
-            self.council.evaluate_several(capabilities, self.council.ask(as_of, facts)).await?;
+        self.ask_edition(self.policy(as_of)?, capabilities, as_of, facts).await
+    }
+
+    /// The same for an edition that need not be in force on that day.
+    pub async fn ask_edition<const N: usize>(
+        &self,
+        policy: &Policy,
+        capabilities: [Capability; N],
+        as_of: NaiveDate,
+        facts: Facts,
+    ) -> Result<[Answer; N], ServiceError> {
+        let calendar = Calendar::of(self, policy, &capabilities, as_of).await?;
+        let (asked, rejected) = self.question(policy, &calendar, as_of, &facts);
+        let mut answers = self.council.evaluate_several(capabilities, asked).await?;
         for (answer, capability) in answers.iter_mut().zip(capabilities) {
             answer.findings.extend(not_accepted(policy, capability, &rejected));
         }
         Ok(answers)
-    }
-
-    /// Adds the dates of the sittings on record if the panel's pattern alone does not give them: it counts from an anchor
-    /// date, or the panel sits as called and a rule looks for its sittings.
-    async fn with_calendar(
-        &self,
-        capabilities: &[Capability],
-        as_of: NaiveDate,
-        mut facts: Facts,
-    ) -> Result<Facts, ServiceError> {
-        let told = !facts.is_absent(fact::PANEL_DATES) || !facts.is_absent(fact::ANCHOR_DATE);
-        let policy = self.policy(as_of)?;
-        let is_read = || {
-            FactName::new(fact::PANEL_DATES).is_ok_and(|dates| {
-                capabilities.iter().any(|capability| policy.capability_reads(*capability, &dates))
-            })
-        };
-        let panel = policy.panel(facts.code(fact::PANEL).map(Code::as_str));
-        let panel = panel
-            .filter(|it| it.sits.needs_anchor() || (it.sits == Pattern::AsCalled && is_read()));
-        let Some(panel) = panel.filter(|_| !told && *capabilities != [Capability::Sittings]) else {
-            return Ok(facts);
-        };
-        let from = as_of.checked_sub_months(Months::new(12)).unwrap_or(NaiveDate::MIN);
-        let panel = panel.code.clone();
-        let work = self.work();
-        let days = work
-            .list(async move |conn, caller| {
-                sitting_dates(conn, &caller.council, &panel, from).await
-            })
-            .await?;
-        if let Ok(name) = FactName::new(fact::PANEL_DATES) {
-            let days = days.into_iter().map(FactValue::Date);
-            facts.insert(name, FactValue::List(days.collect()));
-        }
-        Ok(facts)
     }
 
     /// Evaluates one capability on several sets of facts and returns the answers in order.
@@ -184,16 +154,29 @@ impl CouncilContext {
         as_of: NaiveDate,
         facts: Vec<Facts>,
     ) -> Result<Vec<Answer>, ServiceError> {
-        let (policy, mut asked, mut notes) = (self.policy(as_of)?, Vec::new(), Vec::new());
-        for facts in facts {
-            let facts = self.with_calendar(&[capability], as_of, facts).await?;
-            let (facts, rejected) = named_as_council_does(policy, &facts);
-            asked.push(self.council.ask(as_of, facts));
-            notes.push(not_accepted(policy, capability, &rejected));
-        }
+        let policy = self.policy(as_of)?;
+        let calendar = Calendar::of(self, policy, &[capability], as_of).await?;
+        let questions = facts.iter().map(|facts| self.question(policy, &calendar, as_of, facts));
+        let (asked, rejected): (Vec<Asked>, Vec<BTreeSet<FactName>>) = questions.unzip();
         let mut answers = self.council.evaluate_batch(capability, asked).await?;
-        answers.iter_mut().zip(notes).for_each(|(answer, note)| answer.findings.extend(note));
+        for (answer, rejected) in answers.iter_mut().zip(rejected) {
+            answer.findings.extend(not_accepted(policy, capability, &rejected));
+        }
         Ok(answers)
+    }
+
+    /// Also returns the facts that the edition rejects.
+    fn question(
+        &self,
+        policy: &Policy,
+        calendar: &Calendar,
+        as_of: NaiveDate,
+        facts: &Facts,
+    ) -> (Asked, BTreeSet<FactName>) {
+        let (mut facts, rejected) = named_as_council_does(policy, facts);
+        calendar.add_to(policy, &mut facts);
+        let edition = policy.rulebook.edition.id.clone();
+        (Asked { edition, ..self.council.ask(as_of, facts) }, rejected)
     }
 }
 

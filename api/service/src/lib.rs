@@ -11,6 +11,8 @@ pub mod access;
 pub mod ask;
 pub mod audit;
 pub mod board;
+pub mod calendar;
+pub mod case_people;
 pub mod codes;
 pub mod config;
 pub mod cursor_keys;

@@ -1,24 +1,24 @@
 //! What the shared caches and the policy need to know of a council's records.
 
 use chrono::NaiveDate;
-use diesel::{ExpressionMethods as _, QueryDsl as _};
+use diesel::prelude::*;
+use permanence_core::CouncilCode;
 use permanence_core::panel::SittingStatus;
-use permanence_core::{Code, CouncilCode};
 use permanence_store::audit::audit_head;
 use permanence_store::coverage::import_coverage;
-use permanence_store::ids::{AnyId, CaseId, SittingId};
-use permanence_store::schema::{audit_events, bookings, sittings};
-use permanence_store::{Conn, StoreError, on};
+use permanence_store::ids::{CaseId, SittingId};
+use permanence_store::schema::{audit_events, bookings, sitting_days, sittings};
+use permanence_store::{Conn, Moment, StoreError, on};
 
 use crate::audit::kinds::{self, Cache};
 use crate::board::{Changed, Mark};
+use crate::fact_sheet::local_day;
 
 /// With more changes than this, all cases are evaluated again.
 const MAX_CHANGES: i64 = 2_000;
 
 /// Returns the state of the council's records, with the cases that changed after a position in the audit trail. Records of
-/// the council concern all cases, except those of the kinds that the cache ignores. A sitting always concerns the cases that are
-/// booked on it.
+/// the council concern all cases, except those of the kinds that the cache ignores.
 pub async fn changes_since(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -30,7 +30,7 @@ pub async fn changes_since(
     let Some(since) = since.filter(|since| *since <= seq) else {
         return Ok(Mark { seq, coverage, changed: Changed::All });
     };
-    let rows: Vec<(Option<CaseId>, String, Option<AnyId>)> = on!(
+    let rows: Vec<(Option<CaseId>, String)> = on!(
         conn,
         load(
             audit_events::table
@@ -39,51 +39,73 @@ pub async fn changes_since(
                 .filter(audit_events::document.is_not_null())
                 .order(audit_events::seq.asc())
                 .limit(MAX_CHANGES)
-                .select((
-                    audit_events::case_id,
-                    audit_events::subject_kind,
-                    audit_events::subject_id
-                ))
+                .select((audit_events::case_id, audit_events::subject_kind))
         )
     )?;
     let is_full = i64::try_from(rows.len()).is_ok_and(|count| count >= MAX_CHANGES);
-    let of_council = || rows.iter().filter(|(case, ..)| case.is_none());
     let is_ignored = |kind| kinds::find(kind).is_some_and(|it| it.ignored_by.contains(&cache));
-    if is_full || of_council().any(|(_, kind, _)| !is_ignored(kind)) {
+    if is_full || rows.iter().any(|(case, kind)| case.is_none() && !is_ignored(kind)) {
         return Ok(Mark { seq, coverage, changed: Changed::All });
     }
-    let held = of_council().filter(|(_, kind, _)| kind == kinds::SITTING.name);
-    let held: Vec<SittingId> =
-        held.filter_map(|(.., id)| Some((*id.as_ref()?.as_uuid()).into())).collect();
-    let mut cases: Vec<CaseId> = Vec::new();
-    if !held.is_empty() {
-        let booked = bookings::table
+    let mut cases: Vec<CaseId> = rows.iter().filter_map(|(case, ..)| *case).collect();
+    if cache == Cache::Bookings && !cases.is_empty() {
+        // Siblings on one item share papers.
+        let together = bookings::table
             .filter(bookings::council.eq(council.as_str()))
-            .filter(bookings::sitting_id.eq_any(&held))
-            .select(bookings::case_id);
-        cases = on!(conn, load(booked))?;
+            .filter(bookings::case_id.eq_any(&cases))
+            .filter(bookings::item_id.is_not_null());
+        let held: Vec<SittingId> = on!(conn, load(together.select(bookings::sitting_id)))?;
+        if !held.is_empty() {
+            let booked = bookings::table
+                .filter(bookings::council.eq(council.as_str()))
+                .filter(bookings::sitting_id.eq_any(&held))
+                .select(bookings::case_id);
+            let siblings: Vec<CaseId> = on!(conn, load(booked))?;
+            cases.extend(siblings);
+        }
     }
-    cases.extend(rows.iter().filter_map(|(case, ..)| *case));
     cases.sort_unstable();
     cases.dedup();
     Ok(Mark { seq, coverage, changed: Changed::Cases(cases) })
 }
 
-/// The dates of a panel's first 200 sittings from a day on, without cancelled ones.
-pub(crate) async fn sitting_dates(
+/// A day for which a sitting is or was planned.
+pub(crate) struct PlannedDay {
+    pub(crate) panel: String,
+    pub(crate) planned_on: NaiveDate,
+    /// The day of the sitting now; `None` if it does not take place.
+    pub(crate) held_on: Option<NaiveDate>,
+    pub(crate) off_pattern: bool,
+    pub(crate) entered_on: NaiveDate,
+}
+
+/// The planned days of all panels from a day on, in their order.
+pub(crate) async fn planned_days(
     conn: &mut Conn,
     council: &CouncilCode,
-    panel: &Code,
     from: NaiveDate,
-) -> Result<Vec<NaiveDate>, StoreError> {
-    let status = [SittingStatus::Scheduled.as_str(), SittingStatus::Held.as_str()];
-    let dates = sittings::table
-        .filter(sittings::council.eq(council.as_str()))
-        .filter(sittings::held_on.ge(from))
-        .filter(sittings::panel.eq(panel.as_str()))
-        .filter(sittings::status.eq_any(status))
-        .order((sittings::held_on.asc(), sittings::id.asc()))
-        .select(sittings::held_on)
-        .limit(200);
-    Ok(on!(conn, load(dates))?)
+) -> Result<Vec<PlannedDay>, StoreError> {
+    let of_sitting =
+        sittings::council.eq(sitting_days::council).and(sittings::id.eq(sitting_days::sitting_id));
+    let days = sitting_days::table
+        .inner_join(sittings::table.on(of_sitting))
+        .filter(sitting_days::council.eq(council.as_str()))
+        .filter(sitting_days::held_on.ge(from))
+        .select((
+            (sitting_days::panel, sitting_days::held_on),
+            (sittings::held_on, sittings::status, sittings::off_pattern, sittings::created_at),
+        ));
+    type Row = ((String, NaiveDate), (NaiveDate, String, bool, Moment));
+    let rows: Vec<Row> = on!(conn, load(days))?;
+    let takes_place = [SittingStatus::Scheduled.as_str(), SittingStatus::Held.as_str()];
+    let day = |((panel, planned_on), (held_on, status, off_pattern, entered)): Row| PlannedDay {
+        panel,
+        planned_on,
+        held_on: takes_place.contains(&status.as_str()).then_some(held_on),
+        off_pattern,
+        entered_on: local_day(entered.utc()),
+    };
+    let mut days: Vec<PlannedDay> = rows.into_iter().map(day).collect();
+    days.sort_by_key(|day| day.planned_on);
+    Ok(days)
 }

@@ -81,7 +81,9 @@ pub async fn idempotency_claim_in_txn(
         )
     )?;
     let (request_hash, status, body, location, etag) = first;
-    if request_hash != claim.request_hash {
+    // A claim has the digest of the body as it was sent, and can have another of its content. Either identifies the request.
+    let mut digests = request_hash.chunks(32).zip(claim.request_hash.chunks(32));
+    if request_hash != claim.request_hash && !digests.any(|(first, now)| first == now) {
         return Ok(Claimed::Reused);
     }
     let (Some(status), Some(body)) = (status, body) else {

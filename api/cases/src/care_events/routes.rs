@@ -4,9 +4,10 @@ use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
-use permanence_http::auth::{Authz, scope};
+use permanence_http::auth::{Authz, Right, Role, Scope, scope};
 use permanence_http::clearing::Members;
 use permanence_http::outcome::{admits, created, once};
+use permanence_http::problem::{Problem, ProblemCode};
 use permanence_http::{
     Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, Page, Patch, Path, Query,
     Reply, Routes, Tagged,
@@ -136,17 +137,30 @@ async fn list_care_events(
     listing.page(CareEventView::list(&events, &counting)?, next)
 }
 
+/// The permission to change cases, which a reviewing officer does not need for a review.
+struct RecordsEvents;
+
+impl Scope for RecordsEvents {
+    const RIGHT: Right = Right::CasesWrite;
+    const OR_ROLE: Option<Role> = Some(Role::IndependentReviewingOfficer);
+}
+
 /// Record a care event
 ///
 /// The kind determines which dates and which members of `details` are required or allowed. All errors are returned
 /// together. Two reviews, meetings or episodes of one day count once. To send whole histories, use `syncCases`.
+/// An independent reviewing officer can record a `review` without the permission.
 #[op(post "/v1/councils/{council}/cases/{caseId}/care-events", tag = "Care history", also(409))]
 async fn create_care_event(
-    who: Authz<scope::CasesWrite>,
+    who: Authz<RecordsEvents>,
     path: Path<CasePath>,
     key: Idempotency,
     body: Json<CareEventCreate>,
 ) -> Reply<Created<CareEventView>> {
+    if body.kind != CareEventKind::Review && !who.caller().rights.has(Right::CasesWrite) {
+        let detail = "Without the permission cases.write you can record only a review.";
+        return Err(Problem::new(ProblemCode::Forbidden, detail));
+    }
     let (context, case_id) = (who.context()?, path.case_id.into());
     let CouncilContext { services, caller, .. } = &context;
     let mut details = members(&body.details)?;

@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use crate::exceptions::store::{ReportOn, reports_on};
 use crate::weekly::earlier::was_open;
-use crate::weekly::outlook::look_at;
+use crate::weekly::outlook::{calendar, look_at};
 use crate::weekly::service::assess;
 use crate::weekly::sources;
 use crate::weekly::tracked::Tracked;
@@ -47,9 +47,10 @@ pub(super) async fn entries(
         Ok::<_, StoreError>((children_load(conn, &caller.council, cases).await?, reports))
     });
     let (children, mut reports) = load.await?;
+    let calendar = calendar(context, window.as_of).await?;
     let compute = context.off_the_async_threads(move |context| {
         let edition = context.policy(window.as_of)?.rulebook.edition.id.as_str().into();
-        let seen = look_at(context, &children, window)?;
+        let seen = look_at(context, &calendar, &children, window)?;
         let entries = children.into_iter().zip(seen).map(|(child, seen)| {
             let reports = reports.remove(&child.case.id).unwrap_or_default();
             let (is_open, situation) =

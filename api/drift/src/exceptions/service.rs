@@ -14,6 +14,7 @@ use permanence_core::weekly::Window;
 use permanence_core::{Answer, Capability, Certainty, ClauseId, Code, Finding};
 use permanence_host::plugins::Council;
 use permanence_panel::due_work::{About, Extent, catch_up};
+use permanence_service::calendar::Calendar;
 use permanence_service::{Caller, CouncilContext, ServiceError, Services};
 use permanence_store::ids::{CaseId, ExceptionReportId};
 use serde::{Deserialize, Serialize};
@@ -192,14 +193,19 @@ pub async fn checkpoints(
     case_id: CaseId,
     as_of: NaiveDate,
 ) -> Result<Answer, ServiceError> {
-    catch_up(&services.context(caller.clone())?, About::Case(case_id), Extent::Status).await?;
+    let context = services.context(caller.clone())?;
+    catch_up(&context, About::Case(case_id), Extent::Status).await?;
     let work = services.work(caller);
     let child = work.list(async move |conn, caller| {
         child_load(conn, &caller.council, &caller.scope, case_id).await
     });
     let child = child.await?.ok_or(ServiceError::NotFound)?;
     let policy = council.policy().on(as_of).ok_or(ServiceError::NotFound)?;
-    let asked = council.ask(as_of, child.facts(policy.dictionary(), as_of)?);
+    let mut facts = child.facts(policy.dictionary(), as_of)?;
+    Calendar::of(&context, policy, &[Capability::Checkpoints], as_of)
+        .await?
+        .add_to(policy, &mut facts);
+    let asked = council.ask(as_of, facts);
     let mut answers = council.evaluate_batch(Capability::Checkpoints, vec![asked]).await?;
     answers.pop().ok_or(ServiceError::NotFound)
 }

@@ -13,6 +13,7 @@ use permanence_host::plugins::draft::{self, Questions};
 use permanence_host::plugins::{Council, EvaluateError};
 use permanence_panel::due_work::{self, About, catch_up};
 use permanence_service::access::store::case_ids_within;
+use permanence_service::calendar::Calendar;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
 use permanence_store::ids::CaseId;
@@ -37,8 +38,8 @@ const TIME_FOR_CHILD: Duration = Duration::from_millis(5);
 struct Editions {
     council: Arc<Council>,
     window: Window,
-    active: (Policy, Survey),
-    draft: (Policy, Survey),
+    active: (Policy, Survey, Calendar),
+    draft: (Policy, Survey, Calendar),
 }
 
 /// Compares the open cases that are in the caller's scope and in each of `scopes`.
@@ -55,11 +56,13 @@ pub async fn compare(
 ) -> Result<Changes, ServiceError> {
     catch_up(context, About::Council, due_work::Extent::Status).await?;
     let (council, window) = (Arc::clone(&context.council), Window { as_of, weeks: Window::WEEKS });
+    let of_active = Calendar::of(context, &active, &[Capability::Exceptions], as_of).await?;
+    let of_draft = Calendar::of(context, &draft, &[Capability::Exceptions], as_of).await?;
     let prepare = draft::in_turn(move || {
         let changes = Changes::new(&active, &draft);
-        let [active, draft] = [active, draft].map(|policy| {
+        let [active, draft] = [(active, of_active), (draft, of_draft)].map(|(policy, calendar)| {
             let survey = Survey::new(&policy);
-            (policy, survey)
+            (policy, survey, calendar)
         });
         (Arc::new(Editions { council, window, active, draft }), changes)
     });
@@ -111,23 +114,25 @@ impl Editions {
         reports: &[ReportOn],
         changes: &mut Changes,
     ) -> Result<Duration, ServiceError> {
-        let judge =
-            |(policy, survey): &(Policy, Survey), asked: &ChildQuestions, findings, ahead| {
-                let applying =
-                    survey.of(&asked.now.question).map_err(|_| EvaluateError::ServerFault)?;
-                let outlook = Outlook { situation: asked.situation.clone(), findings, ahead };
-                let lists = assess(&outlook, self.window, reports);
-                let unchecked = asked.unchecked(&outlook.findings, policy);
-                let has_missing_data = lists.unknown.iter().any(|it| !unchecked.has_reason(it));
-                Ok::<_, EvaluateError>(Judged {
-                    lists,
-                    has_missing_data,
-                    findings: outlook.findings,
-                    applying,
-                })
-            };
+        let judge = |(policy, survey, _): &(Policy, Survey, Calendar),
+                     asked: &ChildQuestions,
+                     findings,
+                     ahead| {
+            let applying =
+                survey.of(&asked.now.question).map_err(|_| EvaluateError::ServerFault)?;
+            let outlook = Outlook { situation: asked.situation.clone(), findings, ahead };
+            let lists = assess(&outlook, self.window, reports);
+            let unchecked = asked.unchecked(&outlook.findings, policy);
+            let has_missing_data = lists.unknown.iter().any(|it| !unchecked.has_reason(it));
+            Ok::<_, EvaluateError>(Judged {
+                lists,
+                has_missing_data,
+                findings: outlook.findings,
+                applying,
+            })
+        };
         let (council, window) = (&*self.council, self.window);
-        let active = questions(council, &self.active.0, child, window)?;
+        let active = questions(council, &self.active.0, &self.active.2, child, window)?;
         if not_in_files(child, &active.situation, window.as_of).is_some() {
             return Ok(Duration::ZERO);
         }
@@ -137,7 +142,7 @@ impl Editions {
         let before = judge(&self.active, &active, now, ahead)?;
 
         let started = Instant::now();
-        let draft = questions(council, &self.draft.0, child, window)?;
+        let draft = questions(council, &self.draft.0, &self.draft.2, child, window)?;
         check_readable(&active, &draft)?;
         let [of_active, of_draft] =
             [&active, &draft].map(|it| [&it.now.question, &it.ahead.question]);

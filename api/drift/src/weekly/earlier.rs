@@ -22,7 +22,7 @@ use permanence_store::{Conn, StoreError};
 use serde::de::DeserializeOwned;
 
 use super::lists::Compared;
-use super::outlook::{Seen, look_at};
+use super::outlook::{Seen, calendar, look_at};
 use super::service::assess;
 use super::store::{Past, past_at};
 use super::tracked::Tracked;
@@ -52,11 +52,12 @@ pub(crate) async fn compare(
         Ok::<_, StoreError>((children, false))
     });
     let (children, is_rewound) = load.await?;
+    let calendar = calendar(context, day).await?;
     let compute = context.off_the_async_threads(move |context| {
         let mut children: Vec<Child> = children.into_iter().map(Child::dated).collect();
         children.retain(|child| was_open(&child.case, day));
         let window = Window { as_of: day, weeks: 0 };
-        let seen = look_at(context, &children, window)?;
+        let seen = look_at(context, &calendar, &children, window)?;
         let before: HashMap<CaseId, Seen> =
             children.iter().map(|child| child.case.id).zip(seen).collect();
         let compared = |entry: &Arc<Entry>| {

@@ -10,6 +10,7 @@ use permanence_core::rulebook::Policy;
 use permanence_core::weekly::{Outlook, Practice, Progress, Situation, Window};
 use permanence_core::{Answer, Capability, FactName, Finding};
 use permanence_host::plugins::{Asked, Council, EvaluateError};
+use permanence_service::calendar::Calendar;
 use permanence_service::fact_sheet::not_accepted;
 use permanence_service::{CouncilContext, ServiceError};
 
@@ -24,15 +25,24 @@ pub(crate) struct Seen {
     pub timeline: Timeline,
 }
 
+/// The sittings that the questions of a day need.
+pub(crate) async fn calendar(
+    context: &CouncilContext,
+    as_of: chrono::NaiveDate,
+) -> Result<Calendar, ServiceError> {
+    Calendar::of(context, context.policy(as_of)?, &[Capability::Exceptions], as_of).await
+}
+
 /// One for each child, in the same order. It is computed on the current thread.
 pub(crate) fn look_at(
     context: &CouncilContext,
+    calendar: &Calendar,
     children: &[Child],
     window: Window,
 ) -> Result<Vec<Seen>, ServiceError> {
     let (council, policy) = (&context.council, context.policy(window.as_of)?);
     let practice = Practice::of(policy).ok_or(EvaluateError::ServerFault)?;
-    let asked = children.iter().map(|child| questions(council, policy, child, window));
+    let asked = children.iter().map(|child| questions(council, policy, calendar, child, window));
     let asked: Vec<ChildQuestions> = asked.collect::<Result<_, _>>()?;
     let now: Vec<&Asked> = asked.iter().map(|it| &it.now).collect();
     let ahead: Vec<&Asked> =
@@ -82,11 +92,13 @@ impl ChildQuestions {
 pub(super) fn questions(
     council: &Council,
     policy: &Policy,
+    calendar: &Calendar,
     child: &Child,
     window: Window,
 ) -> Result<ChildQuestions, ServiceError> {
     let sheet = child.open_work(policy.dictionary(), window.as_of)?;
-    let (facts, rejected) = sheet.facts_and_rejected();
+    let (mut facts, rejected) = sheet.facts_and_rejected();
+    calendar.add_to(policy, &mut facts);
     let mut situation = Situation::of(&facts);
     situation.known_to = sheet.complete.synced_to.or(situation.known_to);
     if situation.is_involved.is_none() && begins_after(child, window.as_of) {

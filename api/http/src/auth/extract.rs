@@ -47,7 +47,8 @@ impl<S: Scope> Authz<S> {
     /// The caller for the services, with their scope and the data for the audit trail.
     pub fn caller(&self) -> Caller {
         let principal = &self.principal;
-        let by_this_right = |role: &&Role| !reach(**role, S::RIGHT).is_none();
+        let by_this_right =
+            |role: &&Role| !reach(**role, S::RIGHT).is_none() || Some(**role) == S::OR_ROLE;
         Caller {
             council: self.council.clone(),
             actor: Actor {
@@ -72,7 +73,9 @@ impl<S: Scope> Authz<S> {
 
     /// The cases that a permission of the caller covers, without those that are hidden from this operation.
     pub fn scope_of(&self, right: Right) -> CaseScope {
-        let (principal, reach) = (&self.principal, self.principal.reach(right));
+        let principal = &self.principal;
+        let reach = if right == S::RIGHT { self.reach } else { principal.reach(right) };
+        let own = self.limits.named.iter().filter(|_| reach.own);
         let named = |wanted: bool| wanted.then(|| principal.subject.clone());
         let seated = self.limits.heard.iter().flatten().chain(&self.limits.appointed);
         CaseScope {
@@ -83,7 +86,7 @@ impl<S: Scope> Authz<S> {
                 false => Vec::new(),
             },
             person: named(reach.sittings && self.limits.heard.is_none()),
-            cases: seated.copied().filter(|_| reach.sittings).collect(),
+            cases: seated.filter(|_| reach.sittings).chain(own).copied().collect(),
             hidden: self.limits.hidden.clone(),
         }
     }
@@ -211,7 +214,11 @@ impl<S: Scope> Authz<S> {
             let council = council
                 .filter(|code| principal.councils.contains(code))
                 .ok_or_else(Problem::not_found)?;
-            let reach = held(&principal, S::RIGHT)?;
+            let is_admitted = S::OR_ROLE.is_some_and(|role| principal.roles.contains(&role));
+            let reach = match held(&principal, S::RIGHT) {
+                Err(_) if is_admitted => Reach::COUNCIL,
+                reach => reach?,
+            };
             let state =
                 state.ok_or_else(|| Problem::internal("the application state is missing"))?;
             is_served(&state.councils, &council)?;

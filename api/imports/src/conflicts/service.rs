@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use chrono::NaiveDate;
 use permanence_cases::care_events::history::EPISODE;
 use permanence_cases::care_events::origin::NOTE;
 use permanence_cases::care_events::record::CareEvent;
@@ -12,6 +13,7 @@ use permanence_cases::record::CaseStatus;
 use permanence_cases::service::case_of;
 use permanence_cases::store::{CaseCursor, CaseFilter, CasePage, CaseSort, case_list};
 use permanence_core::code::camel;
+use permanence_service::case_people::{COLUMNS, text_of};
 use permanence_service::pages::page;
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::ids::{CareEventId, CaseId};
@@ -103,12 +105,15 @@ async fn of_case(
     for (system, sent) in imported.running_syncs() {
         let value =
             |name: &'static str| Some((name, system.as_str(), json!(sent.members.get(name)?)));
-        given.extend(SYNCED.into_iter().filter_map(value));
+        given.extend(SYNCED.into_iter().chain(COLUMNS.map(|(name, _)| name)).filter_map(value));
         let cleared = sent.cleared.iter().filter(|name| !imported.is_synced(name));
         given.extend(cleared.map(|name| (name.as_str(), system.as_str(), Value::Null)));
     }
     for (name, last) in [("socialWorker", &imported.social_worker), ("team", &imported.team)] {
         given.extend(last.as_ref().map(|it| (name, FILES, json!(it.value))));
+    }
+    for (name, _) in COLUMNS {
+        given.extend(imported.from_table.get(name).map(|last| (name, FILES, json!(last))));
     }
     if !imported.overridden.is_empty() {
         let stored = stored_of(conn, &caller.council, &[case.id]).await?.remove(&case.id);
@@ -125,7 +130,13 @@ async fn of_case(
         let status = if is_open { CaseStatus::Open } else { CaseStatus::Closed };
         given.push((STATUS, systems.next().map_or(FILES, |(system, _)| system), json!(status)));
     }
-    let own = json!(case);
+    let mut own = json!(case);
+    if let Value::Object(members) = &mut own {
+        let named = |(name, role): (&str, &str)| {
+            (name.to_owned(), json!(text_of(case, role, NaiveDate::MAX)))
+        };
+        members.extend(COLUMNS.map(named));
+    }
     let differences = given.into_iter().filter_map(|(name, source, value)| {
         let values = [own.get(name).filter(|it| **it != value)?.clone(), value];
         Some(Difference { event: None, member: name.to_owned(), source: source.to_owned(), values })

@@ -7,6 +7,7 @@ use permanence_api_macros::dto;
 use permanence_cases::care_events::history::EPISODE;
 use permanence_cases::care_events::service::NewCareEvent;
 use permanence_returns::report::{Action, Rule, Severity};
+use permanence_service::case_people::SEPARATOR;
 use permanence_store::ids::CaseId;
 
 use crate::report::Line;
@@ -51,6 +52,8 @@ pub(crate) struct SentChild {
     pub(crate) social_worker: Option<String>,
     pub(crate) team: Option<String>,
     pub(crate) service: Option<String>,
+    /// The other people, by the members that name them.
+    pub(crate) people: Vec<(&'static str, String)>,
     /// The events with their ids in the system.
     pub(crate) events: Vec<(String, NewCareEvent)>,
     /// The errors in values and events. What is stored for these stays.
@@ -64,6 +67,18 @@ pub(crate) struct SentChild {
 }
 
 impl SentChild {
+    /// Does not use the members that would give the case to its sender.
+    pub(super) fn leave_out(&mut self, sender: &str) {
+        let worker = self.social_worker.iter().map(|it| ("socialWorker", it));
+        for (member, text) in self.people.iter().map(|(name, it)| (*name, it)).chain(worker) {
+            if text.split(SEPARATOR).any(|it| it == sender) {
+                let message = "This would give the case to you, which needs the permission cases.write for the whole council.";
+                let issue = SyncIssue::refusal("permission_missing", member, message);
+                self.unread.push(issue.with(Action::ValueNotUsed));
+            }
+        }
+    }
+
     /// The members with an error in the events that may have this kind and id.
     pub(crate) fn unread_in(&self, kind: &str, id: &str) -> impl Iterator<Item = &str> {
         let issues =

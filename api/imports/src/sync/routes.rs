@@ -6,7 +6,7 @@ use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_cases::care_events::views_details::CareEventDetails;
-use permanence_http::auth::{Authz, scope};
+use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::external::system_of;
 use permanence_http::{Json, Partial, Path, Reply, Routes, off_worker};
 
@@ -102,6 +102,30 @@ pub struct CaseSync {
     #[rule(items(0, 20))]
     #[schema(example = json!([]))]
     pub former_ids: Option<Vec<String>>,
+    /// Team manager, by the id in the `sub` claim of their tokens.
+    #[rule(len(0, 200))]
+    #[schema(example = json!(null))]
+    pub team_manager: Option<String>,
+    /// Independent reviewing officer, by the id in the `sub` claim of their tokens.
+    #[rule(len(0, 200))]
+    #[schema(example = json!(null))]
+    pub reviewing_officer: Option<String>,
+    /// Lawyer, by the id in the `sub` claim of their tokens.
+    #[rule(len(0, 200))]
+    #[schema(example = json!(null))]
+    pub lawyer: Option<String>,
+    /// Family finder, by the id in the `sub` claim of their tokens.
+    #[rule(len(0, 200))]
+    #[schema(example = json!(null))]
+    pub family_finder: Option<String>,
+    /// The carers' supervising social worker, by the id in the `sub` claim of their tokens.
+    #[rule(len(0, 200))]
+    #[schema(example = json!(null))]
+    pub supervising_social_worker: Option<String>,
+    /// Names of the carers, separated by semicolons.
+    #[rule(len(0, 1000))]
+    #[schema(example = json!(null))]
+    pub carers: Option<String>,
 }
 
 /// A care event with your id.
@@ -137,8 +161,11 @@ async fn sync_cases(
     path: Path<SystemPath>,
     body: Partial<CasesSync>,
 ) -> Reply<Json<SyncResults>> {
-    let (CasesSync { dry_run, confirm, complete_kinds, .. }, children) =
+    let (CasesSync { dry_run, confirm, complete_kinds, .. }, mut children) =
         off_worker(move || read(body)).await??;
+    if !who.scope_of(Right::CasesWrite).all {
+        children.iter_mut().for_each(|child| child.leave_out(&who.principal().subject));
+    }
     let complete_kinds = complete_kinds.unwrap_or_else(|| vec![CareEventKind::Review]);
     let sent = Arc::new(Sent {
         system: system_of(&path.system)?,

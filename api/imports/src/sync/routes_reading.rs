@@ -12,6 +12,7 @@ use permanence_http::{PartReader, Partial, Reply};
 use permanence_returns::plain::Dates;
 use permanence_returns::report::Action;
 use permanence_service::Fault;
+use permanence_service::case_people;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use utoipa::ToSchema;
@@ -148,7 +149,7 @@ fn tidy(part: &mut Value) {
     members.retain(|_, value| value.as_str().is_none_or(|text| !text.trim().is_empty()));
     for (name, value) in members {
         tidy(value);
-        if value.is_u64() && ["id", "reference", "socialWorker"].contains(&name.as_str()) {
+        if value.is_u64() && is_id(name) {
             *value = value.to_string().into();
         }
         let text = value.as_str().filter(|_| name.ends_with("On") || name == "dateOfBirth");
@@ -159,6 +160,11 @@ fn tidy(part: &mut Value) {
             *value = day.to_string().into();
         }
     }
+}
+
+fn is_id(member: &str) -> bool {
+    ["id", "reference", "socialWorker"].contains(&member)
+        || case_people::COLUMNS.iter().any(|(own, _)| *own == member)
 }
 
 /// The member of a case, of an event or of its details that has an error.
@@ -220,7 +226,19 @@ fn child_of(case: CaseSync, mut unread: Vec<SyncIssue>) -> Reply<SentChild> {
         }
     }
     let text = |text: Option<String>| text.filter(|it| !it.trim().is_empty());
+    let people = [
+        case.team_manager,
+        case.reviewing_officer,
+        case.lawyer,
+        case.family_finder,
+        case.supervising_social_worker,
+        case.carers,
+    ];
+    let named = |((member, _), text): ((&'static str, &str), Option<String>)| {
+        Some((member, case_people::tidy(&text?)?))
+    };
     Ok(SentChild {
+        people: case_people::COLUMNS.into_iter().zip(people).filter_map(named).collect(),
         id: case.id,
         former_ids: case.former_ids.unwrap_or_default(),
         reference: case.reference,

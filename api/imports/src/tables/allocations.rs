@@ -1,4 +1,4 @@
-//! The table of allocations: the worker and the team of a case, and the child's names.
+//! The table of allocations: the team and the people of a case, and the child's names.
 
 use chrono::NaiveDate;
 use permanence_cases::imported::{Allocated, Imported, details_of};
@@ -21,8 +21,33 @@ const NAMES: [&str; 2] = ["givenName", "familyName"];
 pub(super) const KIND: Kind = Kind {
     table: Table::Allocations,
     required: &[REFERENCE],
-    optional: &[WORKER, TEAM, START, END, "givenName", "familyName"],
-    content: &[WORKER, TEAM, END, "givenName", "familyName"],
+    optional: &[
+        WORKER,
+        TEAM,
+        START,
+        END,
+        "givenName",
+        "familyName",
+        "teamManager",
+        "reviewingOfficer",
+        "lawyer",
+        "familyFinder",
+        "supervisingSocialWorker",
+        "carers",
+    ],
+    content: &[
+        WORKER,
+        TEAM,
+        END,
+        "givenName",
+        "familyName",
+        "teamManager",
+        "reviewingOfficer",
+        "lawyer",
+        "familyFinder",
+        "supervisingSocialWorker",
+        "carers",
+    ],
     ignored: &[],
 };
 
@@ -61,13 +86,20 @@ pub(super) fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), Service
         }
         given.filter(|(other, _)| *other != first).for_each(|(_, row)| contradicted(row, member));
     }
-    if details != details_of(case)? {
-        details.write(&mut case.details);
+    rows.retain(|(given, _)| given.ended_on.is_none() && given.started_on <= Some(run.today));
+    rows.sort_by_key(|(given, _)| std::cmp::Reverse(given.started_on));
+    let mut current: Vec<_> =
+        rows.into_iter().map(|(given, row)| (given.started_on, row)).collect();
+    super::people::follow(run, &mut current, case, imported);
+    let mut now = details_of(case)?;
+    if now.imported != details.imported {
+        now.imported = details.imported;
+        now.write(&mut case.details);
     }
     Ok(())
 }
 
-fn synced(row: &mut Row, column: &str) {
+pub(super) fn synced(row: &mut Row, column: &str) {
     let message = "A system syncs another value, which stays. Correct the table or that system.";
     row.warn(column, "value_synced", message);
 }

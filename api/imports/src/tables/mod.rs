@@ -14,6 +14,7 @@ pub(crate) mod ids;
 pub(crate) mod kinds;
 pub(crate) mod mapping;
 pub(crate) mod parts;
+mod people;
 pub(crate) mod records;
 pub(crate) mod row;
 pub(crate) mod staff;

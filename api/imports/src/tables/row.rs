@@ -106,6 +106,18 @@ impl Row {
         None
     }
 
+    /// The text of a cell that the row can do without. If it cannot be used, the row gets only a warning.
+    pub(super) fn optional_text(&mut self, column: &str) -> Option<String> {
+        match plain::text(self.cells.get(column)?).map(|text| text.into_owned()) {
+            Err(rule) => self.warn(column, rule.id(), rule.text()),
+            Ok(text) if text.chars().count() > 200 => {
+                self.warn(column, "value_too_long", "The text is longer than 200 characters.");
+            }
+            Ok(text) => return Some(text).filter(|text| !text.is_empty()),
+        }
+        None
+    }
+
     /// A reference or an id, without the decimals that spreadsheets add to numbers.
     pub(crate) fn id(&mut self, column: &str, most: usize) -> Option<String> {
         let id = plain::reference(&self.text(column, most)?).map(str::to_owned);

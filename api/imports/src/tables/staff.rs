@@ -1,12 +1,12 @@
 //! The table of staff, and how other tables name a person.
 //!
-//! Posts, and so rights, follow from a person's user id, roles and team. So a table never changes a user id, has no roles, and
-//! does not change the team of its own sender.
+//! Posts, and so rights, follow from a person's user id, roles and team. So a table never changes a user id, and
+//! does not change the roles or the team of its own sender.
 
 use std::collections::HashMap;
 
 use chrono::NaiveDate;
-use permanence_core::CouncilCode;
+use permanence_core::{Code, CouncilCode};
 use permanence_panel::people::record::{Person, PersonFilter, PersonKind};
 use permanence_panel::people::store::{person_list, person_list_known};
 use permanence_returns::format::Table;
@@ -27,11 +27,12 @@ use super::row::{INVALID, Row};
 
 pub(crate) const USER: &str = "userId";
 const LEFT: &str = "leftOn";
+const ROLES: &str = "roles";
 
 pub(super) const KIND: Kind = Kind {
     table: Table::Staff,
     required: &[USER, "name"],
-    optional: &["email", "phone", "team", LEFT],
+    optional: &["email", "phone", "team", LEFT, ROLES],
     content: &["name", "email", LEFT],
     ignored: &[],
 };
@@ -164,16 +165,20 @@ pub(crate) async fn plan(
     if run.sender.as_ref().is_some_and(|it| !it.manages_people)
         && user == run.context.caller.actor.id
     {
-        let (team, left_on) =
-            stored.as_ref().map(|it| (it.team.clone(), it.left_on)).unwrap_or_default();
-        for (column, differs) in [("team", given.team != team), (LEFT, given.left_on != left_on)] {
+        let own = |it: &Person| (it.team.clone(), it.left_on, it.roles.clone());
+        let (team, left_on, roles) = stored.as_ref().map(own).unwrap_or_default();
+        for (column, differs) in [
+            ("team", given.team != team),
+            (LEFT, given.left_on != left_on),
+            (ROLES, given.roles != roles),
+        ] {
             if differs && row.has(column) {
                 let message =
                     "To change this in your own record you need the permission panel.manage.";
                 row.warn(column, "permission_missing", message);
             }
         }
-        given = Person { team, left_on, ..given };
+        given = Person { team, left_on, roles, ..given };
     }
     let Some(stored) = stored else { return Ok(Some(given)) };
     let history = History::of(changes_of(services, council, stored.id).await?);
@@ -200,11 +205,37 @@ pub(crate) async fn plan(
             *value = given;
         }
     }
+    if takes(ROLES, !given.roles.is_empty() && given.roles != person.roles, json!(given.roles)) {
+        person.roles = given.roles;
+    }
     if takes(LEFT, tells_end && given.left_on != person.left_on, json!(given.left_on)) {
         person.left_on = given.left_on;
     }
     let next = Person { version: person.version + 1, updated_at: run.now, ..person.clone() };
     Ok((person != stored).then_some(next))
+}
+
+/// The roles in a row, as codes or labels between semicolons or commas. With an unknown one the cell is not used.
+fn roles(run: &Run, row: &mut Row) -> Option<Vec<Code>> {
+    let text = row.optional_text(ROLES)?;
+    let vocabulary = run.context.policy(run.today).ok()?.dictionary().vocabulary();
+    let codes = &vocabulary.list(&Code::new(ROLES).ok()?)?.codes;
+    let role = |text: &str| {
+        let is_it = |code: &&Code| {
+            [code.as_str(), &vocabulary.label(code)].map(folded).contains(&folded(text))
+        };
+        codes.keys().find(is_it).cloned()
+    };
+    let found =
+        text.split([';', ',']).map(str::trim).filter(|it| !it.is_empty()).map(role).collect();
+    if Option::is_none(&found) {
+        row.warn(
+            ROLES,
+            "code_unknown",
+            "A role is not in the council's list `roles`, so the cell was not used.",
+        );
+    }
+    found
 }
 
 /// The person as a row describes them.
@@ -222,7 +253,7 @@ fn given(run: &Run, user: &str, row: &mut Row) -> Person {
         reference: Some(user.to_owned()),
         name: row.text("name", 200).unwrap_or_default(),
         kind: PersonKind::Staff,
-        roles: Vec::new(),
+        roles: roles(run, row).unwrap_or_default(),
         team: row.text("team", 200),
         email,
         phone,

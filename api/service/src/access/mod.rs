@@ -7,8 +7,8 @@ use permanence_store::Conn;
 use permanence_store::ids::CaseId;
 
 use self::store::{
-    attendance_cases_heard, cases_of_appointments, excluded_case_ids, hidden_case_ids,
-    hidden_case_ids_with,
+    attendance_cases_heard, cases_naming, cases_of_appointments, excluded_case_ids,
+    hidden_case_ids, hidden_case_ids_with,
 };
 use crate::rights::{Principal, Right};
 use crate::{ServiceError, Services};
@@ -22,6 +22,8 @@ pub struct Limits {
     pub heard: Option<Vec<CaseId>>,
     /// The cases that a seat covers because the caller is an appointed member of their panel.
     pub appointed: Vec<CaseId>,
+    /// The cases that name the caller among their people. They count as the caller's own.
+    pub named: Vec<CaseId>,
 }
 
 impl Limits {
@@ -41,8 +43,9 @@ impl Limits {
             return Ok(Self::default());
         }
         // A seat adds nothing to a permission that another role gives for the whole council.
-        let mut reaches = Right::ALL.iter().map(|right| principal.reach(*right));
-        let has_seat = reaches.any(|reach| reach.sittings && !reach.council);
+        let reaches = Right::ALL.iter().map(|right| principal.reach(*right));
+        let has_seat = reaches.clone().any(|reach| reach.sittings && !reach.council);
+        let has_own = reaches.clone().any(|reach| reach.own && !reach.council);
         let read = async |conn: &mut Conn| {
             let with_emergency = !strict || right.is_for_emergencies();
             let hidden = hidden_case_ids_with(conn, council, person, now, with_emergency).await?;
@@ -56,7 +59,11 @@ impl Limits {
                 }
                 false => Vec::new(),
             };
-            Ok(Self { hidden, heard, appointed })
+            let named = match has_own {
+                true => cases_naming(conn, council, person, services.today()).await?,
+                false => Vec::new(),
+            };
+            Ok(Self { hidden, heard, appointed, named })
         };
         services.store.read(read).await
     }

@@ -6,13 +6,17 @@ use chrono::{DateTime, NaiveDate, Utc};
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_core::case::CaseStatus;
+use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_core::panel::{BookingStatus, SittingStatus};
-use permanence_store::ids::{BookingId, CaseId};
+use permanence_store::ids::{AnyId, BookingId, CaseId};
 use permanence_store::schema::{
-    attendance, bookings, case_access, cases, external_refs, panel_members, sittings,
+    attendance, bookings, case_access, cases, external_refs, panel_members, people, sittings,
 };
-use permanence_store::{CaseScope, Conn, Moment, Row as _, StoreError, on, row, within_scope};
+use permanence_store::{
+    CaseScope, Conn, Document, Moment, Row as _, StoreError, on, row, within_scope,
+};
 
+use crate::case_people;
 use crate::records::Attendance;
 
 row! {
@@ -116,13 +120,40 @@ async fn with_duplicates(
     Ok(hidden)
 }
 
+/// The cases that name a person in a role today, other than as their social worker. Only staff who have not left count.
+pub(crate) async fn cases_naming(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    person: &str,
+    today: NaiveDate,
+) -> Result<Vec<CaseId>, StoreError> {
+    let not_at_work = people::table
+        .filter(people::council.eq(council.as_str()))
+        .filter(people::reference.eq(person))
+        .filter(people::kind.ne("staff").or(people::left_on.lt(today)));
+    let naming = cases::table
+        .filter(cases::council.eq(council.as_str()))
+        .filter(cases::people_key.is_not_null())
+        .filter(cases::people_key.like(format!("%{}%", case_people::key_of(person))))
+        .filter(diesel::dsl::not(diesel::dsl::exists(not_at_work)))
+        .select((cases::id, cases::details));
+    let rows: Vec<(CaseId, Document)> = on!(conn, load(naming))?;
+    let names = |details: &Document| {
+        let people = case_people::on_day(case_people::stored(&details.0), today);
+        people
+            .iter()
+            .any(|it| it.role != *SOCIAL_WORKER && it.staff().is_some_and(|it| it == person))
+    };
+    Ok(rows.into_iter().filter(|(_, details)| names(details)).map(|(id, _)| id).collect())
+}
+
 /// The open cases for whose items a person attends without standing down.
 pub(crate) async fn attendance_cases_heard(
     conn: &mut Conn,
     council: &CouncilCode,
     person: &str,
 ) -> Result<Vec<CaseId>, StoreError> {
-    let rows: Vec<(AttendanceRow, BookingId, CaseId)> =
+    let rows: Vec<(AttendanceRow, BookingId, Option<AnyId>, CaseId)> =
         on!(
             conn,
             load(
@@ -138,12 +169,20 @@ pub(crate) async fn attendance_cases_heard(
                     .filter(attendance::council.eq(council.as_str()))
                     .filter(attendance::person_ref.eq(person))
                     .filter(cases::status.ne(CaseStatus::Closed.as_str()))
-                    .select((AttendanceRow::as_select(), bookings::id, bookings::case_id))
+                    .select((
+                        AttendanceRow::as_select(),
+                        bookings::id,
+                        bookings::item_id,
+                        bookings::case_id
+                    ))
             )
         )?;
     let mut heard = Vec::new();
-    for (row, booking, case) in rows {
-        heard.extend(row.record().is_for(booking).then_some(case));
+    let items: Vec<(BookingId, Option<AnyId>)> = rows.iter().map(|row| (row.1, row.2)).collect();
+    for (row, booking, item_id, case) in rows {
+        let together = items.iter().filter(|(_, other)| item_id.is_some() && *other == item_id);
+        let item: Vec<BookingId> = together.map(|(id, _)| *id).chain([booking]).collect();
+        heard.extend(Attendance::of_item(&[row.record()], &item).first().map(|_| case));
     }
     heard.sort_unstable();
     heard.dedup();
@@ -200,7 +239,6 @@ pub(crate) async fn cases_of_appointments(
     Ok(ids)
 }
 
-/// Those of the ids that are cases within the scope.
 /// Those of the cases that are within a scope.
 pub async fn case_ids_within(
     conn: &mut Conn,

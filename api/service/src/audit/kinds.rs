@@ -61,7 +61,7 @@ kinds! {
         .in_feed("/exception-reports/{id}", "A report on an overdue child.");
     TRACKER_ENTRY = named("tracker_entry").of_case(Right::ExceptionsRead)
         .in_feed("/tracker-entries/{id}", "A child's entry on a tracker.");
-    SITTING = named("sitting").ignored_by(&[Findings])
+    SITTING = named("sitting")
         .in_feed("/sittings/{id}", "A sitting.");
     BOOKING = named("booking").of_case(Right::PanelRead)
         .in_feed("/bookings/{id}", "A booking.");

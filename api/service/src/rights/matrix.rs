@@ -174,7 +174,8 @@ impl Role {
 /// The cases covered by a permission for a role. A permission missing from the table is denied.
 pub fn reach(role: Role, right: Right) -> Reach {
     if right == Right::ExceptionsCount {
-        return reach(role, Right::ReportsRead).and(reach(role, Right::ExceptionsRead));
+        let own = reach(role, Right::ExceptionsRead);
+        return if own.is_none() { reach(role, Right::ReportsRead) } else { own };
     }
     rights_of(role).iter().find(|(held, _)| *held == right).map_or(Reach::NONE, |(_, reach)| *reach)
 }
@@ -211,6 +212,7 @@ fn rights_of(role: Role) -> &'static [(Right, Reach)] {
             (ExceptionsWrite, TEAM),
             (ExceptionsAccept, TEAM),
             (TrackersWrite, TEAM),
+            (ReportsRead, ALL),
         ],
         Role::IndependentReviewingOfficer => &[
             (PolicyRead, ALL),
@@ -340,6 +342,8 @@ fn rights_of(role: Role) -> &'static [(Right, Reach)] {
 pub trait Scope: 'static {
     /// The permission.
     const RIGHT: Right;
+    /// A role that the operation admits without the permission, for all cases. Its handler says for what.
+    const OR_ROLE: Option<Role> = None;
 }
 
 #[cfg(test)]

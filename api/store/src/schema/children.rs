@@ -26,6 +26,7 @@ diesel::table! {
         created_at -> Stamp,
         updated_at -> Stamp,
         restricted -> Bool,
+        people_key -> Nullable<Text>,
     }
 }
 

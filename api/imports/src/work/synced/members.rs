@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use permanence_returns::reference_key;
 use permanence_returns::report::{Action, Rule};
+use permanence_service::case_people;
 
 use super::{Loss, Syncing};
 use crate::edits::overrides;
@@ -54,6 +55,15 @@ impl Syncing<'_, '_> {
             ("service", &mut case.service, &given.service),
         ] {
             *member = self.follow(name, member.take(), new.as_ref(), last, &mut sent);
+        }
+        let today = self.update.context.today;
+        for (name, role) in case_people::COLUMNS {
+            let stored = case_people::text_of(&case, role, today);
+            let new = given.people.iter().find(|(own, _)| *own == name).map(|(_, text)| text);
+            let text = self.follow(name, stored.clone(), new, last, &mut sent);
+            if text != stored {
+                case_people::set_text(&mut case, role, text.as_deref(), today);
+            }
         }
         self.update.case = case;
         sent

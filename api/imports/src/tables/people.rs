@@ -1,0 +1,70 @@
+//! The columns of the table of allocations that name a child's other people. An unusable cell loses only itself.
+
+use chrono::NaiveDate;
+use permanence_cases::imported::Imported;
+use permanence_cases::record::Case;
+use permanence_service::case_people::{COLUMNS, SEPARATOR, set_text, text_of, tidy};
+
+use super::Run;
+use super::allocations::synced;
+use super::row::Row;
+use crate::edits::overrides;
+
+/// Follows the rows of the current allocation, each with its first day, the latest first.
+pub(super) fn follow(
+    run: &Run,
+    rows: &mut [(Option<NaiveDate>, &mut Row)],
+    case: &mut Case,
+    imported: &mut Imported,
+) {
+    for (column, role) in COLUMNS {
+        let mut cells = rows.iter_mut().filter(|(_, row)| row.has(column) || row.says_none(column));
+        let Some((from, row)) = cells.next() else { continue };
+        let Some(new) = named(run, row, column) else { continue };
+        let stored = text_of(case, role, run.today);
+        if imported.is_synced(column) {
+            if stored != new {
+                synced(row, column);
+            }
+            continue;
+        }
+        let last = imported.from_table.insert(column.to_owned(), new.clone());
+        if last.is_some_and(|last| overrides(&stored, &last, &new)) {
+            row.keep_correction(column);
+        } else if stored != new {
+            // A worker's allocation can be older than the placement, so its day says nothing about the carers.
+            let from = from.filter(|_| column != "carers");
+            set_text(case, role, new.as_deref(), from.unwrap_or(run.today));
+        }
+    }
+}
+
+/// The people in a cell, staff by their user ids; `None` if it cannot be used.
+fn named(run: &Run, row: &mut Row, column: &str) -> Option<Option<String>> {
+    if row.says_none(column) {
+        return Some(None);
+    }
+    let text = tidy(&row.optional_text(column)?)?;
+    if column == "carers" {
+        return Some(Some(text));
+    }
+    let is_limited = run.sender.as_ref().is_some_and(|sender| !sender.changes_cases);
+    let user_id = |text: &str| {
+        let person = run.staff.find(text).map_err(|message| ("person_unknown", message))?;
+        match &person.reference {
+            None => Err((
+                "person_unknown",
+                "This person has no user id, so no token would show them the case.",
+            )),
+            Some(_) if run.staff.has_left(person) => Err(("person_left", "This person has left.")),
+            Some(id) if is_limited && *id == run.context.caller.actor.id => Err((
+                "permission_missing",
+                "This would give the case to you, which needs the permission cases.write for the whole council.",
+            )),
+            Some(id) => Ok(id.as_str()),
+        }
+    };
+    let ids: Result<Vec<&str>, _> = text.split(SEPARATOR).map(user_id).collect();
+    let ids = ids.map_err(|(rule, message)| row.warn(column, rule, message)).ok()?;
+    Some(Some(ids.join(SEPARATOR)))
+}

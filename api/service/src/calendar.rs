@@ -1,0 +1,86 @@
+//! The one list of sittings that rules get: the real ones, and those of the pattern only beyond the last.
+
+use std::collections::BTreeMap;
+
+use chrono::{Months, NaiveDate};
+use permanence_core::calendar::{Pattern, Period};
+use permanence_core::contract::fact;
+use permanence_core::facts::FactValue;
+use permanence_core::mechanism::Context;
+use permanence_core::rulebook::{Panel, Policy};
+use permanence_core::{Capability, Code, Facts};
+
+use crate::fact_sheet::FactSheet;
+use crate::store::{PlannedDay, planned_days};
+use crate::{CouncilContext, ServiceError};
+
+/// How far a rule looks for a sitting, in both directions.
+const REACH: Months = Months::new(24);
+
+/// The sittings of a council's panels, as facts.
+#[derive(Debug, Clone, Default)]
+pub struct Calendar(BTreeMap<Code, Facts>);
+
+impl Calendar {
+    /// Reads it, if a rule of these capabilities looks for sittings.
+    pub async fn of(
+        context: &CouncilContext,
+        policy: &Policy,
+        capabilities: &[Capability],
+        as_of: NaiveDate,
+    ) -> Result<Self, ServiceError> {
+        // Questions on sittings and reports bring the dates that they are about.
+        let is_told = |it: &Capability| matches!(it, Capability::Sittings | Capability::Reports);
+        if capabilities.iter().any(is_told)
+            || !capabilities.iter().any(|it| policy.reads_sittings(*it))
+        {
+            return Ok(Self::default());
+        }
+        let from = as_of.checked_sub_months(REACH).unwrap_or(as_of);
+        let read = context.work();
+        let days = read.list(async move |conn, it| planned_days(conn, &it.council, from).await);
+        let days = days.await?;
+        let of_panel = |panel: &Panel| {
+            let own: Vec<&PlannedDay> = days.iter().filter(|it| panel.code == *it.panel).collect();
+            (panel.code.clone(), facts_of(panel, &own, from, as_of))
+        };
+        Ok(Self(policy.rulebook.panels.iter().map(of_panel).collect()))
+    }
+
+    /// Adds the sittings of the panel that a question is about, unless the question states a calendar of its own.
+    pub fn add_to(&self, policy: &Policy, facts: &mut Facts) {
+        let is_told = !facts.is_absent(fact::PANEL_DATES) || !facts.is_absent(fact::ANCHOR_DATE);
+        let panel = policy.panel(facts.code(fact::PANEL).map(Code::as_str)).filter(|_| !is_told);
+        let own = panel.and_then(|panel| self.0.get(&panel.code));
+        for (name, value) in own.into_iter().flat_map(Facts::iter) {
+            facts.insert(name.clone(), value.clone());
+        }
+    }
+}
+
+fn facts_of(panel: &Panel, days: &[&PlannedDay], from: NaiveDate, as_of: NaiveDate) -> Facts {
+    let mut dates: Vec<NaiveDate> = days.iter().filter_map(|it| it.held_on).collect();
+    // A day from which a sitting was moved, or on which it was cancelled, is not free for the pattern.
+    if let Some(last) = days.iter().map(|it| it.planned_on).max() {
+        let regular = days.iter().rev().filter(|it| !it.off_pattern).filter_map(|it| it.held_on);
+        let mut fitting = regular.chain(days.iter().map(|it| it.planned_on));
+        let anchor = panel.anchor.or_else(|| fitting.find(|day| panel.sits.takes_anchor(*day)));
+        let beyond = last.succ_opt().zip(last.max(as_of).checked_add_months(REACH));
+        if let Some(period) = beyond.and_then(|(from, to)| Period::new(from, to)) {
+            dates.extend(panel.sits.dates(period, anchor, panel.on_bank_holiday).sittings);
+        }
+    } else if panel.sits != Pattern::AsCalled {
+        return Facts::default();
+    }
+    dates.sort_unstable();
+    dates.dedup();
+    let began_on = days.iter().map(|it| it.entered_on.min(it.planned_on)).min();
+    let mut sheet = FactSheet::default();
+    sheet
+        .set(
+            fact::PANEL_DATES,
+            Some(FactValue::List(dates.into_iter().map(FactValue::Date).collect())),
+        )
+        .day(Context::SITTINGS_KNOWN_FROM, began_on.map(|day| day.max(from)));
+    sheet.into_facts()
+}

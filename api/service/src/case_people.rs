@@ -1,0 +1,174 @@
+//! The people whom a case names. Scope, tasks, mail and the names in letters follow from this one list.
+
+use chrono::NaiveDate;
+use permanence_core::Code;
+use permanence_core::contract::code::{SOCIAL_WORKER, TEAM_MANAGER, is_about_carers};
+use permanence_core::vocabulary::Vocabulary;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use sha2::{Digest as _, Sha256};
+
+use crate::records::Case;
+
+/// The member of a case's details that has the list.
+const MEMBER: &str = "people";
+
+const FAMILY_FINDER: &str = "family_finding_social_worker";
+const LAWYER: &str = "local_authority_lawyer";
+const SUPERVISOR: &str = "supervising_social_worker";
+const CARER: &str = "foster_carer";
+
+/// The columns of a table and the members of a sync that name people, each with its role.
+pub const COLUMNS: [(&str, &str); 6] = [
+    ("teamManager", TEAM_MANAGER),
+    ("reviewingOfficer", "independent_reviewing_officer"),
+    ("lawyer", LAWYER),
+    ("familyFinder", FAMILY_FINDER),
+    ("supervisingSocialWorker", SUPERVISOR),
+    ("carers", CARER),
+];
+
+/// Separates several people in one of these.
+pub const SEPARATOR: &str = "; ";
+
+/// One person in one role for a child.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CasePerson {
+    pub role: Code,
+    /// The reference of the person, which is the `sub` claim of a user's tokens.
+    pub person: Option<String>,
+    /// For a carer of whom the council keeps no record.
+    pub name: Option<String>,
+    pub from: Option<NaiveDate>,
+}
+
+impl CasePerson {
+    #[must_use]
+    pub fn is_carer(&self) -> bool {
+        is_about_carers(&Vocabulary::shared(), self.role.as_str())
+    }
+
+    /// The reference, unless the role is a carer's.
+    #[must_use]
+    pub fn staff(&self) -> Option<&String> {
+        self.person.as_ref().filter(|_| !self.is_carer())
+    }
+}
+
+/// The usual name of a post that policies call differently.
+fn usual(role: &str) -> &str {
+    match role {
+        "fostering_family_finder" | "adoption_family_finder" | "fostering_permanency_worker" => {
+            FAMILY_FINDER
+        }
+        "legal_services_representative" | "legal_adviser" => LAWYER,
+        "connected_carer_supervising_social_worker" => SUPERVISOR,
+        "carer" | "current_carer" => CARER,
+        other => other,
+    }
+}
+
+#[must_use]
+pub fn is_same_post(one: &str, other: &str) -> bool {
+    usual(one) == usual(other)
+}
+
+/// Whether a post has many holders of whom each sees only the cases that name them.
+#[must_use]
+pub fn needs_naming(role: &str) -> bool {
+    [FAMILY_FINDER, SUPERVISOR].contains(&usual(role))
+}
+
+/// The list without the social worker, as it is stored.
+#[must_use]
+pub fn stored(details: &Value) -> Vec<CasePerson> {
+    details.get(MEMBER).and_then(|list| Vec::deserialize(list).ok()).unwrap_or_default()
+}
+
+pub fn store(case: &mut Case, people: &[CasePerson]) {
+    match &mut case.details {
+        Value::Object(members) if people.is_empty() => drop(members.shift_remove(MEMBER)),
+        Value::Object(members) => drop(members.insert(MEMBER.to_owned(), json!(people))),
+        _ if people.is_empty() => {}
+        other => *other = json!({ MEMBER: people }),
+    }
+}
+
+/// The whole list, the social worker first. The case itself says who that is, and an entry adds only the day.
+#[must_use]
+pub fn of(case: &Case) -> Vec<CasePerson> {
+    let (workers, others): (Vec<CasePerson>, Vec<CasePerson>) =
+        stored(&case.details).into_iter().partition(|it| it.role == *SOCIAL_WORKER);
+    let from = workers.iter().find(|it| it.person == case.social_worker).and_then(|it| it.from);
+    let worker = case.social_worker.clone().zip(Code::new(SOCIAL_WORKER).ok());
+    let worker = worker.map(|(it, role)| CasePerson { role, person: Some(it), name: None, from });
+    worker.into_iter().chain(others).collect()
+}
+
+/// Those of a list who have their role on a day. A member of staff takes over from those who had it from an earlier day.
+#[must_use]
+pub fn on_day(mut people: Vec<CasePerson>, day: NaiveDate) -> Vec<CasePerson> {
+    people.retain(|it| it.from <= Some(day));
+    let is_replaced = |one: &CasePerson| {
+        !one.is_carer() && people.iter().any(|it| it.role == one.role && it.from > one.from)
+    };
+    people.iter().filter(|one| !is_replaced(one)).cloned().collect()
+}
+
+/// The people in a role on a day; if there are none, those in the same post under another name.
+#[must_use]
+pub fn in_role(case: &Case, role: &str, day: NaiveDate) -> Vec<CasePerson> {
+    let mut people = on_day(of(case), day);
+    let is_named = people.iter().any(|it| it.role == *role);
+    people.retain(
+        |it| if is_named { it.role == *role } else { is_same_post(it.role.as_str(), role) },
+    );
+    people
+}
+
+/// The references of the staff among them.
+#[must_use]
+pub fn staff_in_role(case: &Case, role: &str, day: NaiveDate) -> Vec<String> {
+    in_role(case, role, day).iter().filter_map(CasePerson::staff).cloned().collect()
+}
+
+/// The people in a role as a table or a sync names them.
+#[must_use]
+pub fn text_of(case: &Case, role: &str, day: NaiveDate) -> Option<String> {
+    let own = on_day(stored(&case.details), day).into_iter().filter(|it| it.role == *role);
+    let names: Vec<String> = own.filter_map(|it| it.person.or(it.name)).collect();
+    (!names.is_empty()).then(|| names.join(SEPARATOR))
+}
+
+/// A text that names people, in the form of [`text_of`].
+#[must_use]
+pub fn tidy(text: &str) -> Option<String> {
+    let names: Vec<&str> = text.split(';').map(str::trim).filter(|it| !it.is_empty()).collect();
+    (!names.is_empty()).then(|| names.join(SEPARATOR))
+}
+
+/// Replaces the people in a role with those that a table or a sync names: staff by reference, and carers by name.
+pub fn set_text(case: &mut Case, role: &str, text: Option<&str>, from: NaiveDate) {
+    let mut people = stored(&case.details);
+    people.retain(|it| it.role != *role);
+    let named = text.into_iter().flat_map(|text| text.split(SEPARATOR));
+    people.extend(named.filter_map(|text| {
+        let (is_carer, text) = (role == CARER, Some(text.to_owned()));
+        let (person, name) = if is_carer { (None, text) } else { (text, None) };
+        Some(CasePerson { role: Code::new(role).ok()?, person, name, from: Some(from) })
+    }));
+    store(case, &people);
+}
+
+/// The column by which the cases of a member of staff are found. It has digests, so no character needs an escape.
+#[must_use]
+pub fn search_key(case: &Case) -> Option<String> {
+    let people = stored(&case.details);
+    let keys: Vec<String> =
+        people.iter().filter_map(CasePerson::staff).map(|it| key_of(it)).collect();
+    (!keys.is_empty()).then(|| keys.join(" "))
+}
+
+pub(crate) fn key_of(person: &str) -> String {
+    Sha256::digest(person).iter().take(8).map(|byte| format!("{byte:02x}")).collect()
+}
