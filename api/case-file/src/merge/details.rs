@@ -4,6 +4,7 @@ use chrono::NaiveDate;
 use permanence_cases::imported::{CLOSED_ON, Imported, STATUS, SYNCED, Synced, details_of};
 use permanence_cases::merged::{Duplicate, MERGED_FROM, MERGED_INTO, duplicates};
 use permanence_cases::record::{Case, CaseStatus};
+use permanence_service::case_people;
 use permanence_service::external::record::{ExternalRef, set_refs};
 use permanence_store::StoreError;
 use serde::Deserialize as _;
@@ -184,6 +185,9 @@ impl Filling<'_> {
         self.one("socialWorker", &mut case.social_worker, &duplicate.social_worker);
         self.one("team", &mut case.team, &duplicate.team);
         self.one("service", &mut case.service, &duplicate.service);
+        let mut people = case_people::stored(&case.details);
+        self.one("people", &mut people, &case_people::stored(&duplicate.details));
+        case_people::store(case, &people);
         // Without its marks, the next import would take a team from the files for a user's correction.
         let (mut details, other) = (details_of(case)?, details_of(duplicate)?.imported);
         let own = &mut details.imported;

@@ -5,6 +5,7 @@ use permanence_api_macros::op;
 use permanence_cases::routes::CasePath;
 use permanence_http::auth::{Authz, Scope, scope};
 use permanence_http::{Json, Path, Reply, Routes};
+use permanence_panel::people::names::Names;
 use permanence_service::CouncilContext;
 
 use super::service::{Readers, overview};
@@ -35,5 +36,11 @@ async fn get_case_overview(
         forms: also::<scope::FormsRead>(&who).await?,
     };
     let found = overview(who.services(), &who.caller(), readers, path.case_id.into()).await?;
-    Ok(Json(CaseOverview::of(found)?))
+    let mut view = CaseOverview::of(found)?;
+    let references = view.case.people.iter().filter_map(|one| one.person.clone());
+    let names = Names::load(&who.context()?, [], [], references).await?;
+    for one in view.case.people.iter_mut().filter(|one| one.name.is_none()) {
+        one.name = one.person.as_ref().and_then(|it| names.by_reference(it)).map(str::to_owned);
+    }
+    Ok(Json(view))
 }

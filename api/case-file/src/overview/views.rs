@@ -90,9 +90,7 @@ impl CaseOverview {
             form_submissions: forms.map(|all| all.iter().map(FormSubmissionView::from).collect()),
         };
         if let Some(PanelRecords { bookings, decisions, tasks, names }) = panel {
-            let bookings = bookings
-                .iter()
-                .map(|one| BookingSummary::new(&one.booking, one.decision_id, Some(&case)));
+            let bookings = bookings.iter().map(|one| BookingSummary::new(one, Some(&case), today));
             let decisions = decisions.iter().map(|one| DecisionSummary::new(one, Some(&case)));
             let tasks = tasks.iter().map(|one| FollowUpView::new(one, today).naming(one, &names));
             view.bookings = Some(bookings.collect());

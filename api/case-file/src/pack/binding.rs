@@ -158,7 +158,8 @@ pub(super) async fn as_zip(
                     (zip, ()) = zip.step(move |zip| original(zip, name, file)).await?;
                 }
                 Err(gap) => {
-                    let name = format!("{start}-not-included.pdf");
+                    let what = if gap.blocks.is_empty() { "not-included" } else { "record" };
+                    let name = format!("{start}-{what}.pdf");
                     rows.push(paper.entry(Some(&gap)).row(name.clone()));
                     zip = add(zip, name, gap.page(item, paper)).await?;
                 }

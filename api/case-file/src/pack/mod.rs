@@ -2,6 +2,7 @@
 
 mod binding;
 mod page;
+mod paper;
 mod record;
 pub mod routes;
 mod service;

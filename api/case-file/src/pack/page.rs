@@ -1,6 +1,6 @@
 //! The pages that take the place of papers.
 
-use permanence_pages::{Document, Omission, Text};
+use permanence_pages::{Block, Document, Omission, Text};
 use permanence_panel::papers::file_type::FileType;
 use permanence_panel::papers::record::Paper;
 
@@ -10,7 +10,29 @@ const IN_ZIP: &str = "The zip file of this pack has the original.";
 
 impl Gap {
     fn new(note: &str, text: impl Into<String>) -> Self {
-        Self { note: note.to_owned(), text: text.into() }
+        Self { note: note.to_owned(), text: text.into(), blocks: Vec::new() }
+    }
+
+    pub fn printed(blocks: Vec<Block>) -> Self {
+        Self { blocks, ..Self::new("", "") }
+    }
+
+    pub fn not_printed() -> Self {
+        let text = "This paper is a record that the pack cannot print, or that you may not read. Ask the panel administrator for it.";
+        Self::new("Not included", text)
+    }
+
+    pub fn shared(child: &str) -> Self {
+        Self::new(
+            "Shared",
+            format!(
+                "This paper is about the carers of all children in this item. It is with the papers of {child}."
+            ),
+        )
+    }
+
+    pub fn hidden() -> Self {
+        Self::new("Not included", "This paper was received, and you may not read it.")
     }
 
     pub fn missing() -> Self {
@@ -70,6 +92,7 @@ impl Gap {
         page.heading(1, paper.title.as_str())
             .paragraph(Text::bold(&item.title))
             .paragraph(self.text.as_str());
+        page.blocks.extend(self.blocks.iter().cloned());
         page
     }
 }

@@ -1,6 +1,6 @@
 //! What is in the pack of one reader.
 
-use permanence_pages::{Document, Entry};
+use permanence_pages::{Block, Document, Entry};
 use permanence_panel::papers::record::PaperFile;
 use permanence_store::ids::CaseId;
 
@@ -29,13 +29,15 @@ pub(super) struct PackPaper {
     pub file: Result<(PaperFile, String), Gap>,
 }
 
-/// Why a paper is not in the pack.
+/// The page in place of a file: the record that counts as the paper, or why the paper is not in the pack.
 #[derive(Clone)]
 pub(super) struct Gap {
     /// A few words for the contents.
     pub note: String,
     /// The explanation for its page.
     pub text: String,
+    /// The record, if it is printed.
+    pub blocks: Vec<Block>,
 }
 
 impl PackItem {

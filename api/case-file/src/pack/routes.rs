@@ -59,7 +59,8 @@ async fn also<T: Scope>(who: &Authz<scope::PanelRead>) -> Reply<Option<CouncilCo
 /// Get a sitting's pack
 ///
 /// Returns one PDF file with the agenda, a summary of each child and the papers that are PDF files, with contents, bookmarks
-/// and page numbers. A paper that is missing, linked, of another type, encrypted or damaged gets a page that says so. With
+/// and page numbers. A form or an exception report that counts as a paper is printed, and a paper that siblings share is there
+/// once. A paper that is missing, linked, of another type, encrypted or damaged gets a page that says so. With
 /// `Accept: application/zip` it returns the original files instead. The pack has only what the caller may read, and carries
 /// their name.
 #[op(get "/v1/councils/{council}/sittings/{sittingId}/pack", tag = "Panel", also(503))]

@@ -10,7 +10,6 @@ use permanence_panel::bookings::lists::{self, AgendaItem};
 use permanence_panel::bookings::service::{self as bookings, Judged};
 use permanence_panel::decisions::record::{Decision, DecisionFilter};
 use permanence_panel::decisions::service as decisions;
-use permanence_panel::papers::files::may_read;
 use permanence_panel::people::names::Names;
 use permanence_panel::posts::privilege::Privilege;
 use permanence_panel::sittings::page::{agenda, date_text, opened};
@@ -19,6 +18,7 @@ use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{CaseId, SittingId};
 
+use super::paper::content;
 use super::record::{Contents, Gap, PackItem, PackPaper};
 use super::summary::Summary;
 
@@ -53,7 +53,7 @@ pub(super) async fn contents(reader: &Reader, id: SittingId) -> Result<Contents,
             case_id: case.id,
             summary: summary.page(policy, &title, entry),
             title,
-            papers: papers(reader, policy, &judged).await?,
+            papers: papers(reader, policy, &judged, &entries).await?,
         });
     }
     Ok(Contents {
@@ -118,18 +118,11 @@ async fn papers(
     reader: &Reader,
     policy: &Policy,
     judged: &Judged,
+    entries: &[AgendaItem],
 ) -> Result<Vec<PackPaper>, ServiceError> {
     let mut papers = Vec::new();
-    for paper in &judged.item.papers {
-        let file = if may_read(&reader.panel, &reader.privilege, paper).await? {
-            let named = paper.file().map(|file| {
-                let name = paper.file_name(&file);
-                (file, name)
-            });
-            named.ok_or_else(|| Gap::without_file(paper))
-        } else {
-            Err(Gap::privileged())
-        };
+    for paper in judged.judgement.papers() {
+        let file = content(reader, policy, (&judged.item.booking, entries), paper).await?;
         papers.push(PackPaper { title: label(policy, paper.document.as_str()), file });
     }
     for entry in &judged.judgement.checklist {

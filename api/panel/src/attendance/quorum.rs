@@ -81,7 +81,7 @@ pub(super) async fn quorum_of_items(
     for booking in bookings.iter().filter(|booking| booking.holds_place()) {
         let whole = sessions.iter().find(|(session, _)| *session == booking.session);
         let Some((session, whole)) = whole else { continue };
-        let there = in_office.hearing(booking.id);
+        let there = in_office.hearing(&booking.item_among(bookings));
         let answer = if there.len() == in_office.attendance.len() {
             whole.clone()
         } else {

@@ -5,7 +5,7 @@
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_service::access::store::AttendanceRow;
-use permanence_store::ids::{BookingId, CaseId, SittingId};
+use permanence_store::ids::{AnyId, BookingId, CaseId, SittingId};
 use permanence_store::schema::{attendance, bookings};
 use permanence_store::{Conn, Row as _, StoreError, Tx, on};
 
@@ -75,16 +75,11 @@ pub(crate) async fn attendance_cases_stood_down(
     if ids.is_empty() {
         return Ok(Vec::new());
     }
-    let cases: Vec<CaseId> = on!(
-        conn,
-        load(
-            bookings::table
-                .filter(bookings::council.eq(council.as_str()))
-                .filter(bookings::id.eq_any(&ids))
-                .select(bookings::case_id)
-        )
-    )?;
-    Ok(cases)
+    let of_council = || bookings::table.filter(bookings::council.eq(council.as_str()));
+    let items = of_council().filter(bookings::id.eq_any(&ids)).select(bookings::item_id);
+    let items: Vec<Option<AnyId>> = on!(conn, load(items))?;
+    let with_siblings = bookings::id.eq_any(&ids).or(bookings::item_id.eq_any(&items));
+    Ok(on!(conn, load(of_council().filter(with_siblings).select(bookings::case_id)))?)
 }
 
 /// Replaces the attendance list of a sitting. The caller must hold the lock on the sitting.

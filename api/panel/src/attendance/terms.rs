@@ -62,14 +62,12 @@ impl InOffice {
     }
 
     /// Those who take part in an item. A person who stands down does so in all their roles.
-    pub(crate) fn hearing(&self, booking: BookingId) -> Vec<&Attendance> {
-        let stands_down = |entry: &&Attendance| {
-            entry.interests().iter().any(|one| one.booking_id == booking && one.stands_down)
-        };
-        let away: Vec<String> =
-            self.attendance.iter().filter(stands_down).filter_map(Attendance::person).collect();
-        let is_away = |entry: &Attendance| entry.person().is_some_and(|it| away.contains(&it));
-        self.attendance.iter().filter(|entry| entry.is_for(booking) && !is_away(entry)).collect()
+    pub(crate) fn hearing(&self, item: &[BookingId]) -> Vec<&Attendance> {
+        let standing_down = self.attendance.iter().filter(|entry| entry.stands_down_for(item));
+        let away: Vec<String> = standing_down.filter_map(Attendance::person).collect();
+        let mut there = Attendance::of_item(&self.attendance, item);
+        there.retain(|entry| !entry.person().is_some_and(|it| away.contains(&it)));
+        there
     }
 
     /// The facts for a question about the quorum, with the qualities of each person if the policy knows them.

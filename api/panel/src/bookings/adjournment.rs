@@ -32,10 +32,7 @@ pub async fn adjourn(
     heard: Option<String>,
 ) -> Result<Judged, ServiceError> {
     let item = load(context, id).await?;
-    if item.sitting.held_on > context.services.today() {
-        let reason = "The sitting has not taken place yet. Use deferBooking.";
-        return Err(ServiceError::Conflict(reason.into()));
-    }
+    super::offers::has_begun(item.sitting.held_on, context.services.today())?;
     let target = target(context, &item).await?;
     let (on, sitting_id) = (item.sitting.held_on, item.sitting.id);
     let entry = Adjournment { on, sitting_id, reason: reason.clone(), heard };

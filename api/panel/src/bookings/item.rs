@@ -120,6 +120,14 @@ impl Item {
         context.services.store.read(read).await?.ok_or(ServiceError::NotFound)
     }
 
+    /// The edition that judges the booking.
+    pub(crate) fn edition<'a>(
+        &self,
+        context: &'a CouncilContext,
+    ) -> Result<&'a Policy, ServiceError> {
+        super::terms::edition(context, &self.booking, &self.sitting)
+    }
+
     #[must_use]
     pub fn session(&self) -> Option<&SittingSession> {
         self.sitting.session(self.booking.session.as_ref())
@@ -147,7 +155,7 @@ impl Item {
 
     /// The people who attended for the item.
     pub fn attended(&self) -> impl Iterator<Item = &Attendance> {
-        self.attendance.iter().filter(|entry| entry.is_for(self.booking.id))
+        Attendance::of_item(&self.attendance, &self.booking.item_among(&self.others)).into_iter()
     }
 
     /// Returns the facts about the item as of a day.

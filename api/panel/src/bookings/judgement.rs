@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::assessment::{add_new, is_problem};
-use permanence_core::contract::{NamedDay, Output, Papers, fact};
+use permanence_core::contract::{NamedDay, Output, Papers, Reading, fact};
 use permanence_core::evaluation::{FollowUp, FollowUpKind};
 use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Capability, Code, Finding};
@@ -10,7 +10,9 @@ use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 
 use super::item::Item;
+use super::terms::{PAPERS_DUE, kept_for};
 use crate::papers::approvals::unconfirmed;
+use crate::papers::record::Paper;
 use crate::papers::unknown;
 use crate::posts::record::OnBehalf;
 
@@ -36,6 +38,33 @@ pub struct Judgement {
     pub findings: Vec<Finding>,
     /// Topics that the policy does not cover.
     pub silent: Vec<String>,
+    papers: Vec<Paper>,
+}
+
+impl Judgement {
+    /// The one list of the item's papers: see [`Paper::record`] and [`Paper::case_id`] for where each is kept.
+    #[must_use]
+    pub fn papers(&self) -> &[Paper] {
+        &self.papers
+    }
+
+    /// For an item that is heard earlier than planned. All that depends on a deadline is as on the day that was `given`.
+    fn with_deadline_of(mut self, mut given: Self) -> Self {
+        let is_deadline = |day: &NamedDay| PAPERS_DUE.contains(&day.name.as_str());
+        given.dates.retain(is_deadline);
+        given.dates.extend(self.dates.into_iter().filter(|day| !is_deadline(day)));
+        given.dates.sort_by_key(|day| day.on);
+        given.notices.retain(|notice| notice.removes_from_list);
+        self.notices.retain(|notice| !notice.removes_from_list);
+        given.notices.extend(self.notices);
+        // The later day must not make the item itself late.
+        let of_day = [&given.booking, &given.routing].map(|answer| &answer.findings);
+        given.findings.retain(|one| {
+            self.findings.iter().any(|real| real.code == one.code)
+                || of_day.iter().all(|findings| !findings.contains(one))
+        });
+        Self { booking: self.booking, routing: self.routing, ..given }
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -57,9 +86,15 @@ impl Item {
     ) -> Result<Judgement, ServiceError> {
         let capabilities =
             [Capability::Paperwork, Capability::Booking, Capability::FollowUp, Capability::Routing];
-        let item = self.with_recorded_papers(context, as_of).await?;
-        let answers = item.ask(context, as_of, capabilities).await?;
-        item.judgement(context, as_of, answers)
+        let item = self.with_all_papers(context, as_of).await?;
+        let judgement =
+            item.judgement(context, as_of, item.ask(context, as_of, capabilities).await?)?;
+        let Some(day) = kept_for(&self.booking) else { return Ok(judgement) };
+        let mut later = item.into_owned();
+        later.sitting.held_on = day;
+        let given =
+            later.judgement(context, as_of, later.ask(context, as_of, capabilities).await?)?;
+        Ok(judgement.with_deadline_of(given))
     }
 
     /// Assesses the item, and also returns the answer of the routing rules.
@@ -80,19 +115,19 @@ impl Item {
         as_of: NaiveDate,
         capabilities: [Capability; N],
     ) -> Result<[Answer; N], ServiceError> {
-        let policy = context.policy(as_of)?;
+        let policy = self.edition(context)?;
         let mut facts = self.facts(policy, as_of)?;
         let Some(last) = self.papers.iter().map(|paper| paper.received_at).max() else {
-            return context.ask_several(capabilities, as_of, facts.into_facts()).await;
+            return context.ask_edition(policy, capabilities, as_of, facts.into_facts()).await;
         };
         let known = facts.clone().into_facts();
-        let answers = context.ask_several(capabilities, as_of, known).await?;
+        let answers = context.ask_edition(policy, capabilities, as_of, known).await?;
         if !answers.first().is_some_and(|answer| Papers::of(policy, answer).is_complete()) {
             return Ok(answers);
         }
         // `submitted_at` is the time of the last paper, and is known only once the papers are complete.
         facts.moment(fact::SUBMITTED_AT, Some(last));
-        context.ask_several(capabilities, as_of, facts.into_facts()).await
+        context.ask_edition(policy, capabilities, as_of, facts.into_facts()).await
     }
 
     fn judgement(
@@ -101,7 +136,7 @@ impl Item {
         as_of: NaiveDate,
         [paperwork, booking, after, routing]: [Answer; 4],
     ) -> Result<Judgement, ServiceError> {
-        let policy = context.policy(as_of)?;
+        let policy = self.edition(context)?;
         let panel = policy.panel(Some(self.sitting.panel.as_str()));
         let mut dates: Vec<NamedDay> = Vec::new();
         let own = panel.and_then(|panel| panel.papers_due(self.sitting.held_on));
@@ -130,7 +165,8 @@ impl Item {
         findings.extend(self.posts_not_held(policy));
         add_new(&mut findings, routing.findings.iter().filter(|finding| is_problem(finding)));
         let mut rules = policy.rules(Capability::Paperwork);
-        let needs_none = rules.all(|rule| rule.is_for_other_panels(&self.sitting.panel));
+        let needs_none = rules.all(|rule| rule.is_for_other_panels(&self.sitting.panel))
+            || (papers.required.is_empty() && papers.missing == Reading::NoRule);
         Ok(Judgement {
             as_of,
             edition: paperwork.edition.clone(),
@@ -146,6 +182,7 @@ impl Item {
             paperwork,
             booking,
             routing,
+            papers: self.papers.clone(),
         })
     }
 

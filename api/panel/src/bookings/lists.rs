@@ -2,24 +2,28 @@
 
 use std::collections::BTreeMap;
 
+use chrono::NaiveDate;
 use permanence_cases::record::Case;
-use permanence_cases::store::case_get;
+use permanence_core::contract::record::RecordKind;
 use permanence_core::{Code, CouncilCode};
 use permanence_service::pages::{one_more, page};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, DecisionId, SittingId};
+use permanence_store::of_cases::distinct;
 use permanence_store::{Conn, StoreError};
+use serde_json::json;
 
+use super::item::item_load;
 use super::record::{Booking, BookingFilter, BookingStatus};
 use super::store::{booking_list, booking_list_of_sitting};
 use crate::attendance::quorum::names;
-use crate::attendance::record::{Attendance, Capacity};
+use crate::attendance::record::Capacity;
 use crate::attendance::store::attendance_list_of_sitting;
 use crate::decisions::store_list::decision_ids_of_bookings;
+use crate::due_work::store::sitting_days;
 use crate::due_work::{About, Extent, catch_up};
 use crate::papers::approvals::unconfirmed;
-use crate::papers::record::Paper;
-use crate::papers::store::paper_list_of_booking;
+use crate::papers::record::{Paper, RECORD};
 use crate::people::names::Names;
 use crate::posts::record::OnBehalf;
 use crate::sittings::order::numbers;
@@ -30,6 +34,7 @@ use crate::sittings::store::sitting_get;
 pub struct Listed {
     pub booking: Booking,
     pub decision_id: Option<DecisionId>,
+    pub(crate) held_on: NaiveDate,
 }
 
 /// Lists bookings, oldest first. Also returns the cursor of the next page, if there is one.
@@ -56,9 +61,15 @@ async fn listed(
     bookings: Vec<Booking>,
 ) -> Result<Vec<Listed>, StoreError> {
     let mut decisions = decisions_of(conn, council, &bookings).await?;
-    let with_decision =
-        |booking: Booking| Listed { decision_id: decisions.remove(&booking.id), booking };
-    Ok(bookings.into_iter().map(with_decision).collect())
+    let sittings = distinct(bookings.iter().map(|booking| booking.sitting_id));
+    let days = sitting_days(conn, council, &sittings).await?;
+    let listed = |booking: Booking| {
+        let (held_on, _) = *days
+            .get(&booking.sitting_id)
+            .ok_or(StoreError::Corrupt("a booking without its sitting"))?;
+        Ok(Listed { decision_id: decisions.remove(&booking.id), held_on, booking })
+    };
+    bookings.into_iter().map(listed).collect()
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -68,7 +79,7 @@ pub struct AgendaItem {
     pub listed: Listed,
     pub case: Case,
     pub papers: Vec<Code>,
-    /// The same papers as records.
+    /// The same papers as records: the one list that the checklist and the pack have too.
     pub received: Vec<Paper>,
     /// The papers with an approval that a user recorded without holding the post.
     pub unconfirmed: Vec<(Code, OnBehalf)>,
@@ -83,54 +94,56 @@ pub async fn agenda(
     id: SittingId,
 ) -> Result<(Sitting, Vec<AgendaItem>), ServiceError> {
     catch_up(context, About::Sitting(id), Extent::Status).await?;
-    let (sitting, mut entries, attendance) = context
-        .work()
-        .list(async move |conn, caller| {
-            let (council, scope) = (&caller.council, &caller.scope);
-            let sitting = sitting_get(conn, council, id).await?.ok_or(ServiceError::NotFound)?;
-            let mut entries = Vec::new();
-            let bookings = booking_list_of_sitting(conn, council, id).await?;
-            let numbers = numbers(&sitting, &bookings);
-            for listed in listed(conn, council, bookings).await? {
-                let Some(&number) = numbers.get(&listed.booking.id) else { continue };
-                let case_id = listed.booking.case_id;
-                if let Some(case) = case_get(conn, council, scope, case_id).await? {
-                    let received = paper_list_of_booking(conn, council, listed.booking.id).await?;
-                    let unconfirmed = unconfirmed(&received);
-                    let papers = received.iter().map(|paper| paper.document.clone()).collect();
-                    let (presenters, social_worker_name) = (Vec::new(), None);
-                    let item = AgendaItem {
-                        number,
-                        listed,
-                        case,
-                        papers,
-                        received,
-                        unconfirmed,
-                        presenters,
-                        social_worker_name,
-                    };
-                    entries.push(item);
-                }
-            }
-            let mut attendance = attendance_list_of_sitting(conn, council, id).await?;
-            attendance.retain(|entry| entry.capacity == Capacity::Presenter);
-            Ok::<_, ServiceError>((sitting, entries, attendance))
-        })
-        .await?;
-    entries.retain(|item| item.listed.booking.holds_place());
-    entries.sort_by_key(|item| (item.number, item.listed.booking.id));
+    let read = context.work().list(async move |conn, caller| {
+        let council = &caller.council;
+        let sitting = sitting_get(conn, council, id).await?.ok_or(ServiceError::NotFound)?;
+        let bookings = booking_list_of_sitting(conn, council, id).await?;
+        let mut items = Vec::new();
+        for booking in bookings.iter().filter(|booking| booking.holds_place()) {
+            items.extend(item_load(conn, council, &caller.scope, booking.id).await?);
+        }
+        let attendance = attendance_list_of_sitting(conn, council, id).await?;
+        Ok::<_, ServiceError>((numbers(&sitting, &bookings), sitting, items, attendance))
+    });
+    let (numbers, sitting, items, attendance) = read.await?;
     let names = names(context, &attendance).await?;
-    let workers = entries.iter().filter_map(|item| item.case.social_worker.clone());
+    let workers = items.iter().filter_map(|item| item.child.case.social_worker.clone());
     let people = Names::load(context, [], [], workers).await?;
-    for item in &mut entries {
-        let presents = |entry: &&Attendance| entry.is_for(item.listed.booking.id);
-        let presenters = attendance.iter().filter(presents);
-        item.presenters =
-            presenters.map(|entry| (entry.role.clone(), names.get(&entry.id).cloned())).collect();
-        let worker = item.case.social_worker.as_deref();
-        item.social_worker_name =
-            worker.and_then(|worker| people.by_reference(worker)).map(str::to_owned);
+    let mut entries = Vec::new();
+    for item in &items {
+        let Some(&number) = numbers.get(&item.booking.id) else { continue };
+        let mut received = match item.with_all_papers(context, context.services.today()).await {
+            // A case whose facts cannot be read must not keep the others off the agenda.
+            Err(ServiceError::Invalid(_) | ServiceError::Refused(_)) => item.papers.clone(),
+            all => all?.papers.clone(),
+        };
+        // Of a paper that is kept with a sibling whom the caller does not see here, only the type is shown.
+        for paper in received
+            .iter_mut()
+            .filter(|it| items.iter().all(|one| one.booking.case_id != it.case_id))
+        {
+            paper.details = json!({ RECORD: RecordKind::Paper });
+        }
+        let presenters = item.attended().filter(|entry| entry.capacity == Capacity::Presenter);
+        let worker = item.child.case.social_worker.as_deref();
+        entries.push(AgendaItem {
+            number,
+            listed: Listed {
+                booking: item.booking.clone(),
+                decision_id: item.decision_id,
+                held_on: sitting.held_on,
+            },
+            case: item.child.case.clone(),
+            papers: received.iter().map(|paper| paper.document.clone()).collect(),
+            unconfirmed: unconfirmed(&received),
+            received,
+            presenters: presenters
+                .map(|it| (it.role.clone(), names.get(&it.id).cloned()))
+                .collect(),
+            social_worker_name: worker.and_then(|it| people.by_reference(it)).map(str::to_owned),
+        });
     }
+    entries.sort_by_key(|item| (item.number, item.listed.booking.id));
     Ok((sitting, entries))
 }
 

@@ -21,10 +21,13 @@ use super::continuation::Carried;
 use super::item::Item;
 use super::record::{Booking, BookingStatus};
 use super::service::{Judged, admit, judged, load};
+use super::siblings::note_parting;
 use super::tasks::follow_booking_in_txn;
+use super::terms;
 use crate::due_work::closed::is_deferred_by_closure;
 use crate::follow_ups::cancellation::cancel_notices_in_txn;
 use crate::follow_ups::creation::asked_for;
+use crate::follow_ups::service::{Origin, create_in_txn};
 use crate::sittings::free::{Wanted, rooms_after};
 use crate::sittings::places::{
     MAX_TRIES, Place, check_place_in_txn, check_return_in_txn, citing_hours, join_in_txn,
@@ -54,9 +57,7 @@ pub async fn withdraw(
     let admits: Admits =
         Arc::new(move |version| admits(version) || (is_by_closure && admits(version - 1)));
     let item = change(context, item, admits, reason, move |booking| {
-        let is_waiting = booking.is_waiting() || is_by_closure;
-        let wanted = if is_waiting { BookingMove::StopWaiting } else { BookingMove::Withdraw };
-        booking.status = booking.after(wanted)?;
+        booking.status = super::offers::withdrawn(booking)?;
         Ok(())
     })
     .await?;
@@ -185,12 +186,18 @@ async fn move_once(
         ItemId::generate(),
     )
     .map_err(|rejection| citing_hours(context, &sitting, &to, rejection))?;
+    let today = context.services.today();
+    let policy = terms::edition(context, &moved, &sitting)?;
+    let mut kept = None;
+    if before.sitting_id != sitting.id {
+        kept = terms::keep_deadline(policy, &mut moved, (&item.sitting, &sitting), today);
+    }
+    note_parting(&mut moved, &item);
     let carried = Carried { papers: item.papers, advice: item.advice };
     let admitted = admit(context, moved, (child, sitting, others), carried).await?;
-    let asked = asked_for(&admitted.judgement.booking);
+    let asked = asked_for(policy, &admitted.judgement.booking);
     let Item { booking: mut goal, sitting: seen, .. } = admitted.item;
     goal.status_reason = Some(reason.clone());
-    let today = context.services.today();
     let work = context.work();
     work.write(async move |unit| {
         // Always in the same order, or two moves in opposite directions would wait for each other.
@@ -202,6 +209,7 @@ async fn move_once(
         let changed = unit.update(goal, Some(reason)).await.map_err(taken)?;
         if before.sitting_id != changed.sitting_id {
             cancel_notices_in_txn(unit, &before, "booking_moved").await?;
+            create_in_txn(unit, Origin::from(&changed), kept.into_iter().collect()).await?;
         }
         follow_booking_in_txn(unit, &changed, asked, "booking_moved").await?;
         if before.status == BookingStatus::Listed {

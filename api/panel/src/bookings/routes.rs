@@ -180,7 +180,7 @@ async fn list_bookings(
     let names = Names::load(&context, found.iter().map(|one| one.booking.case_id), [], []).await?;
     let view = |listed: &Listed| {
         let case = names.case(listed.booking.case_id);
-        BookingSummary::new(&listed.booking, listed.decision_id, case)
+        BookingSummary::new(listed, case, context.services.today())
     };
     listing.page(found.iter().map(view), next)
 }

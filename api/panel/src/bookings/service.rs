@@ -23,7 +23,7 @@ use super::record::{Booking, BookingStatus};
 use crate::due_work::item::{complete_in_txn, due};
 use crate::due_work::{settled_item, settled_item_with_notices};
 use crate::follow_ups::creation::asked_for;
-use crate::follow_ups::service::{Origin, create_in_txn};
+use crate::follow_ups::service::{Draft, Origin, create_in_txn};
 use crate::refusal::{NOT_PANEL_BUSINESS, naming_other_panels};
 use crate::sittings::places::{
     MAX_TRIES, Place, check_place_in_txn, citing_hours, join_in_txn, lost_slot, places, taken,
@@ -90,7 +90,7 @@ async fn create_once(
     let with = new.place.with;
     let planned = plan(context, new, work.now).await;
     work.create(once, async move |unit| {
-        let (mut judged, due) = planned?;
+        let (mut judged, due, asked) = planned?;
         let booking = &judged.item.booking;
         join_in_txn(unit, booking, with).await?;
         check_place_in_txn(unit.tx, unit.council, booking, &judged.item.sitting, today).await?;
@@ -101,19 +101,19 @@ async fn create_once(
             claim_in_txn(unit.tx, unit.caller, of, &refs).await?;
         }
         carry_over_in_txn(unit, &judged.item).await?;
-        create_in_txn(unit, Origin::from(booking), asked_for(&judged.judgement.booking)).await?;
+        create_in_txn(unit, Origin::from(booking), asked).await?;
         complete_in_txn(unit, &mut judged.item, due).await?;
         Ok(judged)
     })
     .await
 }
 
-/// Returns the new item, and what is due for it at once because it is booked late.
+/// Returns the new item, what is due for it at once because it is booked late, and its tasks.
 async fn plan(
     context: &CouncilContext,
     new: NewBooking,
     now: DateTime<Utc>,
-) -> Result<(Judged, Due), ServiceError> {
+) -> Result<(Judged, Due, Vec<Draft>), ServiceError> {
     let today = context.services.today();
     let (child, sitting, mut others) = places(context, new.case_id, &new.place).await?;
     let policy = context.policy(today)?;
@@ -159,7 +159,8 @@ async fn plan(
     };
     let judged = admit(context, booking, (child, sitting, others), carried).await?;
     let due = due(&judged.item, &judged.judgement);
-    Ok((judged, due))
+    let asked = asked_for(judged.item.edition(context)?, &judged.judgement.booking);
+    Ok((judged, due, asked))
 }
 
 /// Asks the policy whether it allows the booking at this place.

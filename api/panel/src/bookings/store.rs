@@ -25,6 +25,7 @@ row! {
     get booking_get(BookingId);
     update booking_update_in_txn;
     list booking_list_of_sitting(sitting_id: SittingId);
+    list booking_list_moved_from(moved_from: SittingId);
     of_cases booking_list_of_cases(by id);
 }
 

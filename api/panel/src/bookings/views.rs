@@ -3,27 +3,31 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_cases::assessment::Assessment;
+use permanence_cases::closure::refuse_closed;
 use permanence_cases::record::Case;
 use permanence_cases::views::ChildName;
+use permanence_core::contract::Papers;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::outcomes::AllowedOutcome;
 use permanence_core::{CouncilCode, Finding};
 use permanence_http::values::{texts, time_text};
-use permanence_http::{Created, Operations, Reply, Tagged};
+use permanence_http::{Created, ETag, NotOffered, Operations, Reply, Tagged, UnofferedOperation};
 use permanence_service::CouncilContext;
 use permanence_service::external::record::{ExternalRef, refs_in};
 use permanence_service::rights::Right;
-use permanence_store::ids::DecisionId;
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
 use super::adjournment::{Adjournment, adjournments};
 use super::judgement::ChecklistEntry;
+use super::lists::Listed;
+use super::offers::{Check, has_begun, takes_advice, takes_recommendation, withdrawn};
 use super::record::{Booking, BookingStatus};
 use super::service::Judged;
+use crate::decisions::judgement::not_before_sitting;
 use crate::decisions::outcomes::outcomes_of;
-use crate::due_work::closed::is_deferred_by_closure;
 use crate::follow_ups::views::FollowUpView;
+use crate::papers::service::open;
 use crate::papers::views::PaperView;
 use crate::posts::views::OnBehalfView;
 use crate::views::NamedDayView;
@@ -82,7 +86,7 @@ pub struct BookingSummary {
     /// Ids of the booking in other systems.
     #[rule(items(0, 1000))]
     pub external_refs: Vec<ExternalRef>,
-    /// Operations that the caller may call next. Their other conditions, such as the day of the sitting, still apply.
+    /// Operations that the caller can call now. The council's rules can still refuse what a request says.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["withdrawBooking"]))]
     pub operations: Operations,
@@ -90,6 +94,13 @@ pub struct BookingSummary {
     pub created_at: DateTime<Utc>,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
+    /// Date of the sitting.
+    #[schema(example = "2026-03-25")]
+    pub held_on: NaiveDate,
+    /// Version, to send as `If-Match` when changing the booking.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    pub etag: String,
 }
 
 /// A paper on the checklist.
@@ -111,6 +122,16 @@ pub struct ChecklistEntryView {
     #[rule(items(0, 50))]
     #[schema(example = json!(["team_manager"]))]
     pub approvals: Vec<String>,
+    /// Where a paper that was received is kept: `paper`, `paper_of_sibling`, or the kind of record that counts as it, such as
+    /// `form` or `exception_report`. The pack prints all of them.
+    #[rule(len(1, 80))]
+    #[schema(example = "paper")]
+    pub kept_as: Option<String>,
+    /// JSON Schema (2020-12) of the body of `submitPaperwork`, with the approvals and contents that the policy asks of this paper.
+    /// Only in the response of `getBooking` and `getExternalBooking`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Object>, example = json!({"type": "object", "required": ["document"]}))]
+    pub schema: Option<Value>,
 }
 
 /// Status of a paper.
@@ -212,10 +233,15 @@ pub struct BookingView {
     /// Notices about the booking that are or were due, such as reminders. They are open until they are sent.
     #[rule(items(0, 500))]
     pub notices: Vec<FollowUpView>,
+    /// The operations that are not in `booking.operations`, each with the reason.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<UnofferedOperation>)]
+    pub not_offered: NotOffered,
 }
 
 impl BookingSummary {
-    pub fn new(booking: &Booking, decision_id: Option<DecisionId>, case: Option<&Case>) -> Self {
+    pub fn new(listed: &Listed, case: Option<&Case>, today: NaiveDate) -> Self {
+        let Listed { booking, decision_id, held_on } = listed;
         Self {
             id: booking.id.into(),
             case_id: booking.case_id.into(),
@@ -235,37 +261,40 @@ impl BookingSummary {
             item_id: booking.item_id.map(Uuid::from),
             continues_id: booking.continues_id.map(Uuid::from),
             external_refs: refs_in(&booking.details),
-            operations: operations(booking),
+            operations: operations(booking, case, (*held_on, today), false),
+            held_on: *held_on,
+            etag: ETag::version(booking.version).as_str().to_owned(),
             created_at: booking.created_at,
             updated_at: booking.updated_at,
         }
     }
 }
 
-/// Operations that the state of a booking allows.
-pub(crate) fn operations(booking: &Booking) -> Operations {
-    operations_of(booking, false)
-}
-
-/// The same for a booking whose decision may be only a recommendation, so that another is awaited.
-fn operations_of(booking: &Booking, is_awaited: bool) -> Operations {
-    let can = |wanted| booking.status.after(wanted).is_some();
-    let is_open = booking.is_active() || booking.status == BookingStatus::Deferred;
-    let is_withdrawn = booking.status == BookingStatus::Withdrawn;
-    Operations::of([
-        ("submitPaperwork", Right::PanelBook, is_open),
-        ("recordLegalAdvice", Right::LegalAdvice, !is_withdrawn),
-        ("moveBooking", Right::PanelManage, can(BookingMove::Relocate)),
-        (
-            "withdrawBooking",
-            Right::PanelBook,
-            can(BookingMove::Withdraw) || booking.is_waiting() || is_deferred_by_closure(booking),
-        ),
+/// The operations whose own checks pass. With `is_awaited`, its decision was only a recommendation.
+pub(crate) fn operations(
+    booking: &Booking,
+    case: Option<&Case>,
+    (held_on, today): (NaiveDate, NaiveDate),
+    is_awaited: bool,
+) -> Operations {
+    let can = |wanted: BookingMove| -> Check { Ok(booking.after(wanted).map(drop)?) };
+    let is_heard = || not_before_sitting(held_on, held_on, today);
+    let moves = can(BookingMove::Relocate).and(case.map_or(Ok(()), refuse_closed));
+    let decides = if is_awaited { Ok(()) } else { can(BookingMove::Decide) };
+    Operations::checked([
+        ("submitPaperwork", Right::PanelBook, open(booking)),
+        ("recordLegalAdvice", Right::LegalAdvice, takes_advice(booking)),
+        ("moveBooking", Right::PanelManage, moves),
+        ("withdrawBooking", Right::PanelBook, withdrawn(booking).map(drop)),
         ("deferBooking", Right::PanelDecide, can(BookingMove::Defer)),
-        ("adjournBooking", Right::PanelRecord, can(BookingMove::Adjourn)),
+        (
+            "adjournBooking",
+            Right::PanelRecord,
+            can(BookingMove::Adjourn).and(has_begun(held_on, today)),
+        ),
         ("overridePaperworkRemoval", Right::PanelDecide, can(BookingMove::Keep)),
-        ("recordRecommendation", Right::PanelRecord, can(BookingMove::Decide)),
-        ("recordDecision", Right::PanelRecord, can(BookingMove::Decide) || is_awaited),
+        ("recordRecommendation", Right::PanelRecord, takes_recommendation(booking).and(is_heard())),
+        ("recordDecision", Right::PanelRecord, decides.and(is_heard())),
     ])
 }
 
@@ -293,6 +322,8 @@ impl From<&ChecklistEntry> for ChecklistEntryView {
             received_at: entry.received_at,
             late: entry.late,
             approvals: texts(&entry.approvals),
+            kept_as: None,
+            schema: None,
         }
     }
 }
@@ -306,18 +337,30 @@ impl From<&Judged> for BookingView {
             sitting_id: target.sitting_id.map(Uuid::from),
         });
         let today = judgement.as_of;
+        let (case, held_on) = (Some(&item.child.case), item.sitting.held_on);
+        let listed =
+            Listed { booking: item.booking.clone(), decision_id: item.decision_id, held_on };
+        let operations = operations(&item.booking, case, (held_on, today), item.awaited.is_some());
+        let kept_as = |entry: &ChecklistEntry| {
+            let mut papers = judgement.papers().iter();
+            let paper = papers.rfind(|it| Papers::serves(&it.document, &entry.document));
+            let kept_as = paper.map(|it| match it.record() {
+                Some(kind) => serde_json::json!(kind).as_str().unwrap_or_default().to_owned(),
+                None if it.booking_id == item.booking.id => "paper".to_owned(),
+                None => "paper_of_sibling".to_owned(),
+            });
+            ChecklistEntryView { kept_as, ..entry.into() }
+        };
         Self {
-            booking: BookingSummary {
-                operations: operations_of(&item.booking, item.awaited.is_some()),
-                ..BookingSummary::new(&item.booking, item.decision_id, Some(&item.child.case))
-            },
+            not_offered: operations.not_offered(),
+            booking: BookingSummary { operations, ..BookingSummary::new(&listed, case, today) },
             held_on: item.sitting.held_on,
             facts: Value::Object(item.booking.facts.clone()),
             as_of: judgement.as_of,
             edition: judgement.edition.clone(),
             papers: item.papers.iter().map(|paper| PaperView::new(paper, &item.booking)).collect(),
             adjournments: adjournments(&item.booking).iter().map(AdjournmentView::from).collect(),
-            checklist: judgement.checklist.iter().map(ChecklistEntryView::from).collect(),
+            checklist: judgement.checklist.iter().map(kept_as).collect(),
             papers_complete: judgement.papers_complete,
             dates: judgement.dates.iter().map(NamedDayView::from).collect(),
             policy_status: judgement.item_status.as_ref().map(ToString::to_string),
@@ -349,9 +392,16 @@ impl BookingView {
         Tagged::computed(Self::from(judged), judged.item.booking.version)
     }
 
-    /// The same with the outcomes, which are derived only for a request that reads one booking.
+    /// The same with the outcomes and the forms of papers, which are derived only for a request that reads one booking.
     pub(super) fn with_outcomes(context: &CouncilContext, judged: &Judged) -> Reply<Tagged<Self>> {
-        let outcomes = Some(outcomes_of(context, &judged.item)?);
-        Ok(Tagged::computed(Self { outcomes, ..Self::from(judged) }, judged.item.booking.version))
+        let Judged { item, judgement } = judged;
+        let mut view = Self { outcomes: Some(outcomes_of(context, item)?), ..Self::from(judged) };
+        let (policy, as_of) = (item.edition(context)?, judgement.as_of);
+        let question = context.council.ask(as_of, item.facts(policy, as_of)?.into_facts()).question;
+        for (view, entry) in view.checklist.iter_mut().zip(&judgement.checklist) {
+            view.schema =
+                Some(Papers::schema(policy, &question, &judgement.paperwork, &entry.document));
+        }
+        Ok(Tagged::computed(view, item.booking.version))
     }
 }

@@ -6,6 +6,7 @@ use chrono::{Months, NaiveDate};
 use permanence_cases::store_list::case_list_by_ids;
 use permanence_core::{Code, CouncilCode};
 use permanence_service::access::hidden_cases;
+use permanence_service::case_people;
 use permanence_service::pages::cases_of;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{CaseId, PersonId, SittingId};
@@ -104,7 +105,7 @@ async fn of_person(
 }
 
 /// The entries for a person's tasks. Without a token their roles are not known, and so the only cases certainly in their scope
-/// are those whose social worker they are. Tasks on other cases share one entry a day, which says nothing about them.
+/// are those that name them. Tasks on other cases share one entry a day, which says nothing about them.
 async fn of_tasks(
     context: &CouncilContext,
     person: &Person,
@@ -116,7 +117,10 @@ async fn of_tasks(
     let mut cases = work
         .list(async move |conn, caller| case_list_by_ids(conn, &caller.council, &ids).await)
         .await?;
-    cases.retain(|case| case.social_worker.is_some() && case.social_worker == person.reference);
+    cases.retain(|case| {
+        let named = case_people::on_day(case_people::of(case), context.services.today());
+        named.iter().any(|it| it.staff().is_some() && it.staff() == person.reference.as_ref())
+    });
     let own: BTreeSet<CaseId> = cases.iter().map(|case| case.id).collect();
     context.services.record_read(&context.caller, own.iter().copied())?;
     let mut entries = Vec::new();

@@ -14,10 +14,8 @@ use permanence_service::codes::{label, words};
 use super::entry::Entry;
 use crate::bookings::adjournment::adjournments;
 use crate::bookings::record::{Booking, BookingStatus};
+use crate::bookings::terms::{self, PAPERS_DUE};
 use crate::sittings::record::{Sitting, SittingStatus};
-
-/// The names of the deadline for papers among the dates of a sitting.
-const PAPERS_DUE: [&str; 2] = ["paperworkDueAt", "paperworkDueOn"];
 
 /// Length of the entry for a deadline with a time.
 const DEADLINE: TimeDelta = TimeDelta::minutes(15);
@@ -133,6 +131,7 @@ pub(super) fn of_booking(
     slot.status = status;
     let due = dates(sitting).into_iter().filter(|day| PAPERS_DUE.contains(&day.name.as_str()));
     let due = due.min_by_key(|day| (day.on, day.at.is_none()));
+    let due = terms::papers_due(context, booking, sitting).or(due);
     let papers = due.map(|day| deadline(format!("{}-papers", booking.id), &day, &slot));
     slot.title.push_str(why);
     let left =

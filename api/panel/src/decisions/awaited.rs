@@ -36,7 +36,7 @@ fn reopen(booking: &mut Booking, first: DecisionId) -> Result<(), ServiceError> 
 /// Makes room for the awaited decision, and completes the task to obtain it.
 pub(super) async fn make_room_in_txn(
     unit: &mut Unit<'_>,
-    (item, decision, drafts): &mut Planned,
+    (item, decision, drafts, _): &mut Planned,
 ) -> Result<(), ServiceError> {
     let Some(mut task) = item.awaited.take() else { return Ok(()) };
     let Some(id) = task.decision_id else { return Ok(()) };

@@ -17,6 +17,7 @@ use sha2::{Digest as _, Sha256};
 
 use super::decision_maker::{decides_later, is_member};
 use super::preparation::prepare;
+use super::ratification::{RatificationState, note_ratified};
 use super::record::Decision;
 use super::service::NewDecision;
 use crate::attendance::terms::InOffice;
@@ -40,8 +41,9 @@ pub(crate) const MEMBERS: [Member; 6] = [
     (fact::CHAIR_DECISION, "/chairDecision"),
 ];
 
-/// What is to be stored for a decision: the item as assessed, the decision, and its follow-ups.
-pub(crate) type Planned = (Item, Decision, Vec<Draft>);
+/// What is to be stored for a decision: the item as assessed, the decision, its follow-ups, and what it makes of the urgent
+/// decision that it is about, if any.
+pub(crate) type Planned = (Item, Decision, Vec<Draft>, RatificationState);
 
 /// The policy's answer on a decision, with the question.
 pub(crate) struct Judged {
@@ -74,9 +76,10 @@ pub(crate) async fn judge_item(
     let mut members: Vec<Member> = MEMBERS.to_vec();
     members.push((AFTER_DISSENT, if lacks_views { "/memberViews" } else { "/chairDecision" }));
     refuse(policy, &[&judged.answer], &members, "/outcome")?;
-    let (decision, drafts) =
+    let (mut decision, drafts) =
         prepare(context, policy, &item, new, decided_on, judged, quorum).await?;
-    Ok((item, decision, drafts))
+    let state = note_ratified(context, &item, &mut decision).await?;
+    Ok((item, decision, drafts, state))
 }
 
 pub(super) fn check(
@@ -134,7 +137,7 @@ fn reviewed_later(new: &NewDecision, decided_on: NaiveDate) -> Result<(), Servic
 }
 
 /// Rejects a decision on a sitting that is still ahead, or dated before it.
-pub(super) fn not_before_sitting(
+pub(crate) fn not_before_sitting(
     decided_on: NaiveDate,
     held_on: NaiveDate,
     today: NaiveDate,
@@ -164,7 +167,7 @@ pub(super) async fn quorum(
     as_of: NaiveDate,
 ) -> Result<Judged, ServiceError> {
     let in_office = InOffice::of(context, &item.sitting, &item.attendance).await?;
-    let there = in_office.hearing(item.booking.id);
+    let there = in_office.hearing(&item.booking.item_among(&item.others));
     let mut facts = in_office.facts(
         context.policy(as_of)?,
         &item.sitting,
@@ -239,8 +242,7 @@ async fn judge(
     new: &NewDecision,
     decided_on: NaiveDate,
 ) -> Result<Judged, ServiceError> {
-    let mut sheet =
-        item.with_recorded_papers(context, decided_on).await?.facts(policy, decided_on)?;
+    let mut sheet = item.with_all_papers(context, decided_on).await?.facts(policy, decided_on)?;
     sheet.code(fact::FORUM, Some(&item.sitting.panel));
     add_decision(&mut sheet, new, decided_on, policy);
     sheet.answer(fact::DECIDED_BY_MEMBER, is_member(context, item, new, decided_on).await?);

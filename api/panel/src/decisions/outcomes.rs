@@ -2,9 +2,14 @@
 
 use permanence_core::Code;
 use permanence_core::contract::code::PANEL;
+use permanence_core::contract::code::task::OBTAIN_DECISION;
 use permanence_core::contract::fact;
+use permanence_core::evaluation::Question;
 use permanence_core::life_cycle::BookingMove;
+use permanence_core::mechanism::Context;
 use permanence_core::outcomes::{AllowedOutcome, allowed};
+use permanence_core::rulebook::{Policy, Rule};
+use permanence_service::fact_sheet::FactSheet;
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::Value;
@@ -29,8 +34,11 @@ pub(crate) fn outcomes_of(
     let policy = context.policy(decided_on)?;
     let mut sheet = item.facts(policy, decided_on)?;
     sheet.code(fact::FORUM, Some(&item.sitting.panel)).day(fact::DECIDED_ON, Some(decided_on));
-    let mut outcomes =
-        allowed(policy, &context.council.ask(decided_on, sheet.into_facts()).question);
+    let question = context.council.ask(decided_on, sheet.into_facts()).question;
+    let mut outcomes = allowed(policy, &question);
+    if item.awaited.is_some() {
+        outcomes.retain(|outcome| !only_recommends(policy, &question, &outcome.code));
+    }
     if recommendation_of(&item.booking).is_some() {
         offer_to_ratifiers(&mut outcomes);
     }
@@ -42,6 +50,17 @@ pub(crate) fn outcomes_of(
         }
     }
     Ok(outcomes)
+}
+
+/// Whether a decision with this outcome would ask for another decision.
+fn only_recommends(policy: &Policy, question: &Question, outcome: &Code) -> bool {
+    let mut sheet = FactSheet::from(question.facts.clone());
+    sheet.code(fact::OUTCOME, Some(outcome));
+    let facts = sheet.into_facts();
+    let context = Context::new(policy, question.as_of, &facts);
+    let asks = |rule: &&Rule| Code::new(OBTAIN_DECISION).is_ok_and(|code| rule.can_create(&code));
+    let mut rules = policy.rulebook.rules.iter().filter(asks);
+    rules.any(|rule| rule.concerns.iter().chain(&rule.when).all(|it| it.holds(&context)))
 }
 
 /// The roles that alone may grant a recommended request may also refuse or postpone it, unless the policy names others.

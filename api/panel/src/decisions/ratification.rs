@@ -1,13 +1,15 @@
 //! Ratifying a decision made outside panel. The council's policy determines whether ratification is required, and at
 //! which sitting.
 //!
-//! The case is booked on a sitting as usual. The panel's decision on that booking follows the same rules as any other;
-//! it ratifies or refuses the urgent decision. A decision that only defers the booking leaves the ratification open.
+//! The case is booked on a sitting as usual. The panel's decision on that booking follows the same rules as any other.
+//! Whichever operation records it, it ratifies or refuses the urgent decision. A decision that only defers the booking leaves the ratification open.
 
 use chrono::NaiveDate;
+use permanence_cases::facts::stated::Stated;
 use permanence_core::Answer;
 use permanence_core::contract::code::is_favourable;
 use permanence_core::life_cycle::{DecisionMove, FollowUpMove};
+use permanence_core::rulebook::Policy;
 use permanence_service::codes::postpones;
 use permanence_service::records::RecordIds;
 use permanence_service::{
@@ -17,9 +19,11 @@ use permanence_store::ids::{BookingId, DecisionId};
 use serde_json::Map;
 
 use super::judgement::{Planned, judge_item};
-use super::record::{Decision, DecisionKind};
-use super::service::{Decided, NewDecision, get, write_in_txn};
+use super::record::{Decision, DecisionFilter, DecisionKind};
+use super::service::{Decided, NewDecision, get, list, write_in_txn};
+use super::store::decision_get;
 use super::withdrawal::alone;
+use crate::bookings::item::Item;
 use crate::bookings::service::load;
 use crate::follow_ups::service::Draft;
 use crate::follow_ups::store::follow_up_list_of_decision;
@@ -62,33 +66,25 @@ pub async fn ratify(
     // the ratification is no longer open.
     let planned = plan(context, id, &admits, booking_id, &new).await;
     let work = context.work();
-    work.create(once, async move |unit| {
-        let (urgent, planned) = planned?;
-        settle_in_txn(unit, urgent, &planned.1).await?;
-        write_in_txn(unit, planned).await
-    })
-    .await
+    work.create(once, async move |unit| write_in_txn(unit, planned?).await).await
 }
 
-/// Returns the updated urgent decision, and the panel's decision to store.
 async fn plan(
     context: &CouncilContext,
     id: DecisionId,
     admits: &Admits,
     booking_id: BookingId,
     new: &NewDecision,
-) -> Result<(Decision, Planned), ServiceError> {
+) -> Result<Planned, ServiceError> {
     let urgent = get(context, id).await?.decision;
     if urgent.kind != DecisionKind::Urgent {
         let reason = "Only decisions made outside panel can be ratified.";
         return Err(ServiceError::Conflict(reason.into()));
     }
-    let mut urgent = current(Some(urgent), admits)?;
-    let awaited = Ratification::of(&urgent)
-        .filter(|it| !it.is_settled() && urgent.allows(DecisionMove::Ratify));
-    let Some(mut ratification) = awaited else {
+    let urgent = current(Some(urgent), admits)?;
+    if !is_awaited(&urgent) {
         return Err(ServiceError::Conflict("This decision is not awaiting ratification.".into()));
-    };
+    }
     alone(new).map_err(|error| error.below("/decision"))?;
     let item = load(context, booking_id).await.map_err(|error| match error {
         ServiceError::NotFound => {
@@ -103,15 +99,10 @@ async fn plan(
             "The booking must have the same case and type of request as the urgent decision.",
         ));
     }
-    // If an edition has since given the request to another panel, that one ratifies.
-    let hearing = context.policy(item.sitting.held_on)?;
-    let own = urgent.details().panel.and_then(|code| hearing.panel(Some(code.as_str())));
-    if own
-        .is_some_and(|own| own.code != item.sitting.panel && own.hears(&item.booking.request_type))
-    {
+    if !is_its_panel(context.policy(item.sitting.held_on)?, &urgent, &item) {
         return Err(other_item("The booking must be on a sitting of the panel that ratifies."));
     }
-    let (item, mut decision, drafts) =
+    let (item, mut decision, drafts, state) =
         judge_item(context, item, new).await.map_err(|error| error.below("/decision"))?;
     if decision.decided_on < urgent.decided_on {
         return Err(ServiceError::invalid(
@@ -121,36 +112,72 @@ async fn plan(
         ));
     }
     decision.note(|details| details.ratifies = Some(id));
+    Ok((item, decision, drafts, state))
+}
+
+fn is_awaited(urgent: &Decision) -> bool {
+    Ratification::of(urgent).is_some_and(|it| !it.is_settled())
+        && urgent.allows(DecisionMove::Ratify)
+}
+
+/// If an edition has since given the request to another panel, that one ratifies.
+fn is_its_panel(hearing: &Policy, urgent: &Decision, item: &Item) -> bool {
+    let own = urgent.details().panel.and_then(|code| hearing.panel(Some(code.as_str())));
+    own.is_none_or(|own| own.code == item.sitting.panel || !own.hears(&item.booking.request_type))
+}
+
+/// Notes in a panel's decision the latest urgent decision on the same request that waits for it, also if the decision that it
+/// corrects has settled that. Returns what its outcome makes of an urgent decision.
+pub(super) async fn note_ratified(
+    context: &CouncilContext,
+    item: &Item,
+    decision: &mut Decision,
+) -> Result<RatificationState, ServiceError> {
     let policy = context.policy(decision.decided_on)?;
-    if !postpones(policy, &decision.outcome) {
-        if is_favourable(policy.dictionary(), &decision.outcome) {
-            ratification.state = RatificationState::Ratified;
-            urgent.ratified_on = Some(decision.decided_on);
-            urgent.ratified_by = Some(decision.decided_by.clone());
-        } else {
-            ratification.state = RatificationState::Refused;
-        }
-        ratification.decision_id = Some(decision.id);
-        ratification.note_on(&mut urgent);
+    if item.child.stated.iter().any(|it| matches!(it, Stated::Decision(it) if it.outside_panel)) {
+        let (case_id, to) = (Some(decision.case_id), Some(decision.decided_on));
+        let filter = DecisionFilter { case_id, to, ..DecisionFilter::default() };
+        let (earlier, _) = list(context, filter, true, None, 200).await?;
+        let is_corrected = |urgent: &Decision| {
+            item.decision_id.is_some()
+                && Ratification::of(urgent).and_then(|it| it.decision_id) == item.decision_id
+        };
+        let urgent = earlier.iter().find(|it| {
+            (is_awaited(it) || is_corrected(it))
+                && it.details().request_type.as_ref() == Some(&item.booking.request_type)
+                && is_its_panel(policy, it, item)
+        });
+        decision.note(|details| details.ratifies = urgent.map(|it| it.id));
     }
-    Ok((urgent, (item, decision, drafts)))
+    Ok(match &decision.outcome {
+        outcome if postpones(policy, outcome) => RatificationState::Awaited,
+        outcome if is_favourable(policy.dictionary(), outcome) => RatificationState::Ratified,
+        _ => RatificationState::Refused,
+    })
 }
 
 fn other_item(message: &str) -> ServiceError {
     ServiceError::invalid("/bookingId", "not_found", message)
 }
 
-/// Stores the updated urgent decision, and completes its ratification action unless the ratification is still open.
-async fn settle_in_txn(
+/// Settles the urgent decision that a panel's decision is about, and completes the action to ratify it.
+pub(super) async fn settle_in_txn(
     unit: &mut Unit<'_>,
-    urgent: Decision,
     panels: &Decision,
+    state: RatificationState,
 ) -> Result<(), ServiceError> {
-    let kept = unit.update(urgent, None).await?;
-    if Ratification::of(&kept).is_none_or(|it| !it.is_settled()) {
-        return Ok(());
+    let Some(id) = panels.details().ratifies else { return Ok(()) };
+    let found = decision_get(unit.tx, unit.council, id).await?.filter(is_awaited);
+    let mut urgent = found.ok_or(ServiceError::Stale)?;
+    let ratification = Ratification::of(&urgent).filter(|_| state != RatificationState::Awaited);
+    let Some(ratification) = ratification else { return Ok(()) };
+    if state == RatificationState::Ratified {
+        urgent.ratified_on = Some(panels.decided_on);
+        urgent.ratified_by = Some(panels.decided_by.clone());
     }
-    move_action(unit, kept.id, FollowUpMove::Complete, Some(panels.decided_on)).await
+    Ratification { state, decision_id: Some(panels.id), ..ratification }.note_on(&mut urgent);
+    unit.update(urgent, None).await?;
+    move_action(unit, id, FollowUpMove::Complete, Some(panels.decided_on)).await
 }
 
 /// Opens the ratification of an urgent decision again, because the panel's decision on it was withdrawn.

@@ -1,18 +1,20 @@
 //! A panel's recommendation on an item, for councils where another role decides. The item stays on the list, and the later
 //! decision refers to the recommendation.
 
-use permanence_core::life_cycle::BookingMove;
+use permanence_core::{Code, Effect, Finding};
 use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, DecisionId};
 
 use super::judgement::{check, not_before_sitting, quorum, refuse_without_quorum};
+use super::outcomes::outcomes_of;
 use super::preparation::decision;
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, recorder};
 use super::service::{Decided, NewDecision, create_in_txn, decided_by_whom, held_in_txn, keep};
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::item::Item;
+use crate::bookings::offers::takes_recommendation;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::service::load;
 
@@ -58,7 +60,7 @@ async fn plan(
     let on = new.decided_on.unwrap_or(item.sitting.held_on);
     not_before_sitting(on, item.sitting.held_on, today)?;
     check(context, new, on, today)?;
-    item.booking.after(BookingMove::Decide)?;
+    takes_recommendation(&item.booking)?;
     let judged = quorum(context, &item, on).await?;
     refuse_without_quorum(&judged.answer)?;
     let kind = DecisionKind::Recommendation;
@@ -67,7 +69,9 @@ async fn plan(
     made.booking_id = Some(id);
     made.sitting_id = Some(item.sitting.id);
     made.operation = permanence_core::Capability::Quorum.as_str().to_owned();
-    made.findings = serde_json::to_value(&judged.answer.findings).map_err(StoreError::from)?;
+    let unknown = unknown_outcome(context, &item, &new.outcome)?;
+    let findings: Vec<&Finding> = judged.answer.findings.iter().chain(&unknown).collect();
+    made.findings = serde_json::to_value(findings).map_err(StoreError::from)?;
     made.quorum = serde_json::to_value(&judged.answer).map_err(StoreError::from)?;
     let recorded_by = recorder(context).await?;
     made.note(|details| {
@@ -77,6 +81,23 @@ async fn plan(
     });
     note_posts(context, &mut made, &item.child.case, Some(&item)).await?;
     Ok((item, made))
+}
+
+/// A warning if the policy does not have the outcome, because no decision can then follow the recommendation.
+fn unknown_outcome(
+    context: &CouncilContext,
+    item: &Item,
+    outcome: &Code,
+) -> Result<Option<Finding>, ServiceError> {
+    let allowed = outcomes_of(context, item)?;
+    let codes: Vec<&str> = allowed.iter().map(|it| it.code.as_str()).collect();
+    let message = format!(
+        "The policy does not have this outcome. Withdraw the recommendation, and record it as one of: {}.",
+        codes.join(", ")
+    );
+    let is_unknown = !codes.is_empty() && !codes.contains(&outcome.as_str());
+    let code = Code::new("unknown_outcome").ok().filter(|_| is_unknown);
+    Ok(code.map(|code| Finding::new(code, Effect::Flag, message)))
 }
 
 /// Removes a withdrawn recommendation from its booking.

@@ -118,11 +118,12 @@ pub async fn record_decision(
 /// Stores a decision and its follow-ups if the item has not changed since it was assessed.
 pub(crate) async fn write_in_txn(
     unit: &mut Unit<'_>,
-    (item, decision, drafts): Planned,
+    (item, decision, drafts, state): Planned,
 ) -> Result<Decided, ServiceError> {
     let mut booking = unchanged_in_txn(unit, &item.booking).await?;
     let attendance = attendance_list_of_sitting(unit.tx, unit.council, item.sitting.id).await?;
     same_people(&item.attendance, &attendance)?;
+    super::ratification::settle_in_txn(unit, &decision, state).await?;
     let decision = create_in_txn(unit, decision, None).await?;
     booking.status = booking.after(BookingMove::Decide)?;
     booking.status_reason = Some(decision.outcome.to_string());

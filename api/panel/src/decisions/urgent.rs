@@ -5,9 +5,9 @@ use chrono::NaiveDate;
 use permanence_cases::child::child_load;
 use permanence_cases::closure::refuse_after_closure;
 use permanence_cases::record::Case;
+use permanence_core::contract::code::MINUTES;
 use permanence_core::contract::fact;
-use permanence_core::facts::FactValue;
-use permanence_core::rulebook::{Panel, Policy};
+use permanence_core::rulebook::Panel;
 use permanence_core::{Capability, Code};
 use permanence_service::codes::known_code;
 use permanence_service::fact_sheet::{FactSheet, read_sent};
@@ -24,7 +24,6 @@ use super::service::{Decided, NewDecision, create_in_txn, keep};
 use crate::follow_ups::creation::arising;
 use crate::follow_ups::service::Draft;
 use crate::refusal::{NOT_PANEL_BUSINESS, naming_other_panels, refuse};
-use crate::sittings::service::days_after;
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct NewUrgentDecision {
@@ -87,7 +86,6 @@ async fn plan(
         .code(fact::REQUEST_TYPE, Some(&new.request_type))
         .answer(fact::DECIDED_OUTSIDE_PANEL, Some(true))
         .code(fact::PANEL, code)
-        .set(fact::PANEL_DATES, sittings_after(context, policy, panel, decided_on).await?)
         .text(fact::REASON, new.reason.as_deref().filter(|reason| !reason.trim().is_empty()));
     let mut with = without.clone();
     add_decision(&mut with, &new.decision, decided_on, policy);
@@ -102,6 +100,8 @@ async fn plan(
     let ratification = asked_for([&judged.answer, &outcomes]);
     let (ratification, action) = ratification.unzip();
     let mut drafts = arising(context, decided_on, without.into_facts(), with, actions).await?;
+    // No panel sat, so there are no minutes.
+    drafts.retain(|draft| draft.code != *MINUTES);
     drafts.extend(action);
     let by_role = new.decided_by.to_string();
     let mut decided = decision(
@@ -151,19 +151,4 @@ fn panel_of<'a>(
     let fault = Fault::new("/panel", NOT_PANEL_BUSINESS, message);
     let error = ServiceError::Refused(vec![fault.citing(panel.clauses.iter().cloned())]);
     Err(naming_other_panels(error, context.policy(on)?, panel, &new.request_type))
-}
-
-/// The dates of the scheduled sittings after a day. `None` if there are none; the policy then uses the panel's pattern.
-async fn sittings_after(
-    context: &CouncilContext,
-    policy: &Policy,
-    panel: Option<&Panel>,
-    day: NaiveDate,
-) -> Result<Option<FactValue>, ServiceError> {
-    let Some(panel) = panel.or_else(|| policy.panel(None)) else {
-        return Ok(None);
-    };
-    let days = days_after(context, &panel.code, day).await?;
-    let list = days.into_iter().map(FactValue::Date).collect::<Vec<_>>();
-    Ok((!list.is_empty()).then_some(FactValue::List(list)))
 }

@@ -67,8 +67,7 @@ enum Replacement {
 /// is history is replaced by another such one.
 ///
 /// # Errors
-/// Any error of [`withdraw`] and of recording a decision; [`ServiceError::Conflict`] for a decision outside panel, and for
-/// one that ratified or refused such a decision.
+/// Any error of [`withdraw`] and of recording a decision; [`ServiceError::Conflict`] for a decision outside panel.
 pub async fn correct(
     context: &CouncilContext,
     id: DecisionId,
@@ -88,9 +87,8 @@ pub async fn correct(
             past.note(|details| (details.corrects, details.recorded_by) = (Some(id), Some(by)));
             return Ok((decision, Replacement::Past(Box::new(past))));
         }
-        let is_panels =
-            decision.details().ratifies.is_none() && decision.kind != DecisionKind::Recommendation;
-        let booking_id = decision.booking_id.filter(|_| is_panels);
+        let booking_id =
+            decision.booking_id.filter(|_| decision.kind != DecisionKind::Recommendation);
         let Some(booking_id) = booking_id else {
             let reason = "Withdraw this decision, and record another one as you recorded it.";
             return Err(ServiceError::Conflict(reason.into()));
@@ -103,10 +101,10 @@ pub async fn correct(
         // A correction does not make the decision maker late.
         let same_day = decides_later(context, &item, &new)?.then_some(decision.decided_on);
         let new = NewDecision { decided_on: new.decided_on.or(same_day), ..new.clone() };
-        let (item, mut corrected, drafts) =
+        let mut planned =
             judge_item(context, item, &new).await.map_err(|error| error.below("/decision"))?;
-        corrected.note(|details| details.corrects = Some(id));
-        Ok((decision, Replacement::Judged(Box::new((item, corrected, drafts)))))
+        planned.1.note(|details| details.corrects = Some(id));
+        Ok((decision, Replacement::Judged(Box::new(planned))))
     };
     let planned = planned.await;
     let work = context.work();

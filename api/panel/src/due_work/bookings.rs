@@ -16,6 +16,7 @@ use crate::bookings::item::Item;
 use crate::bookings::judgement::Judgement;
 use crate::bookings::record::{Booking, BookingFilter};
 use crate::bookings::store::{Placed, booking_list_placed};
+use crate::bookings::terms::edition_for;
 use crate::follow_ups::record::FollowUp;
 
 const LOG_TARGET: &str = "permanence_api::panel::bookings::settle";
@@ -36,7 +37,7 @@ pub(crate) async fn settled_item(
         return Ok((Item::load(context, scope, id).await?, None));
     }
     let place = (item.sitting.panel.as_str(), item.sitting.held_on);
-    if !may_be_due(context.policy(today)?, &item.booking, place, today, Extent::All) {
+    if !may_be_due(context, &item.booking, place, today, Extent::All) {
         return Ok((item, None));
     }
     let (judgement, due) = assess(context, &item, today).await?;
@@ -58,9 +59,8 @@ pub(super) async fn settle(
     extent: Extent,
 ) -> Result<Done, ServiceError> {
     let mut done = Done::default();
-    let policy = context.policy(as_of)?;
-    let has_rules = removes(policy) || (extent != Extent::Status && notifies(policy));
-    if !has_rules {
+    let has_rules = |it: &Policy| removes(it) || (extent != Extent::Status && notifies(it));
+    if !context.council.policy().editions().iter().any(has_rules) {
         return Ok(done);
     }
     let mut after: Option<BookingId> = None;
@@ -75,7 +75,7 @@ pub(super) async fn settle(
             .await?;
         let full = i64::try_from(page.len()).is_ok_and(|count| count == PAGE);
         after = page.last().map(|placed| placed.booking.id);
-        page.retain(|it| may_be_due(policy, &it.booking, (&it.panel, it.held_on), as_of, extent));
+        page.retain(|it| may_be_due(context, &it.booking, (&it.panel, it.held_on), as_of, extent));
         let memory = match &memory {
             Some(memory) => memory,
             None if page.is_empty() && !full => return Ok(done),
@@ -156,15 +156,14 @@ async fn carry_out(
 
 /// Whether anything can be due for a booking. This only saves questions to the policy, which gives the answer.
 fn may_be_due(
-    policy: &Policy,
+    context: &CouncilContext,
     booking: &Booking,
     (panel, held_on): (&str, NaiveDate),
     as_of: NaiveDate,
     extent: Extent,
 ) -> bool {
-    if !booking.is_active() {
-        return false;
-    }
+    let policy = edition_for(context, booking.booked_on, (panel, held_on));
+    let (Ok(policy), true) = (policy, booking.is_active()) else { return false };
     let papers = policy.panel(Some(panel)).and_then(|panel| panel.papers_due(held_on));
     let past = papers.is_none_or(|due| due.on <= as_of);
     let removed = removes(policy) && !booking.maintained_by_chair && (past || !booking.is_listed());

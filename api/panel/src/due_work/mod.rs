@@ -12,7 +12,7 @@ mod memory;
 mod minutes;
 pub(crate) mod overdue;
 mod status;
-mod store;
+pub(crate) mod store;
 
 use chrono::NaiveDate;
 use permanence_core::Code;

@@ -12,6 +12,7 @@ use serde_json::json;
 use crate::follow_ups::job_run::JobRun;
 use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpState, TASKS};
 use crate::follow_ups::service::{Origin, notice_about};
+use crate::follow_ups::shared::once;
 use crate::follow_ups::store::{
     follow_up_create_in_txn, follow_up_list, follow_up_list_of_booking, follow_up_list_to_remind,
 };
@@ -59,6 +60,8 @@ pub(super) async fn notify(
             let full = i64::try_from(page.len()).is_ok_and(|count| count == PAGE);
             after = page.last().map(|last| (last.due_key, last.id));
             let claimed: BTreeSet<(String, NaiveDate)> = claimed.into_iter().collect();
+            let all = super::own_work(context);
+            let page = all.list(async move |conn, caller| once(conn, caller, page).await).await?;
             // The action for the next period reminds of a duty.
             for late in page.into_iter().filter(|late| !crate::duties::actions::is_duty(late)) {
                 if !claimed.contains(&(subject(&late), late.due_key)) {

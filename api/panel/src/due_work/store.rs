@@ -18,7 +18,7 @@ use crate::bookings::store::is_active;
 use crate::sittings::record::SittingStatus;
 
 /// The day and the status of a sitting.
-pub(super) type SittingDay = (NaiveDate, SittingStatus);
+pub(crate) type SittingDay = (NaiveDate, SittingStatus);
 
 /// The panel that made a recommendation, and the day on which its decision maker received it.
 pub(super) struct Recommended {
@@ -45,7 +45,7 @@ pub(super) async fn booked_cases(
 }
 
 /// The day and the status of these sittings.
-pub(super) async fn sitting_days(
+pub(crate) async fn sitting_days(
     conn: &mut Conn,
     council: &CouncilCode,
     ids: &[SittingId],

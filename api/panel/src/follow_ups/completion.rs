@@ -17,6 +17,7 @@ use super::distribution::{Disclosure, Sending};
 use super::judgement::{load, refuse_forbidden};
 use super::record::{FollowUp, FollowUpDetails, FollowUpKind, FollowUpState};
 use super::service::visible;
+use super::shared::{complete_twins_in_txn, was_done_with_sibling};
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Completion {
@@ -246,7 +247,11 @@ pub(crate) async fn change_in_txn(
     edit: impl FnOnce(&mut FollowUp) -> Result<(), ServiceError>,
 ) -> Result<FollowUp, ServiceError> {
     // What a user says about a completion replaces what followed from a record.
-    if wanted == FollowUpMove::Complete && follow_up.is_completed_by_record() {
+    // A client that drafts and issues a letter for each sibling does not expect the first one to have been for all.
+    let is_redone = wanted == FollowUpMove::Edit
+        && follow_up.kind == FollowUpKind::Letter
+        && was_done_with_sibling(&follow_up);
+    if is_redone || (wanted == FollowUpMove::Complete && follow_up.is_completed_by_record()) {
         follow_up.forget_completion();
         follow_up.status = FollowUpState::Open;
     }
@@ -262,6 +267,7 @@ pub(crate) async fn change_in_txn(
     let follow_up = unit.update(follow_up, why).await?;
     if follow_up.status != FollowUpState::Open {
         cancel_overdue_in_txn(unit, &follow_up).await?;
+        complete_twins_in_txn(unit, &follow_up).await?;
     }
     Ok(follow_up)
 }

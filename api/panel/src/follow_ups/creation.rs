@@ -12,6 +12,7 @@ use serde_json::Value;
 use super::judgement::add_decided;
 use super::record::{FollowUpDetails, FollowUpKind};
 use super::service::{Draft, notices};
+use super::shared::marked;
 use crate::decisions::service::NewAction;
 
 /// Asks the policy for the follow-ups of a decision: those that it requires with the decision but not without it, and
@@ -32,7 +33,7 @@ pub async fn arising(
     let mut drafts = drafts(&without, &with);
     let policy = context.policy(as_of)?;
     drafts.extend(set.iter().map(|action| set_by_panel(action, policy, &with)));
-    Ok(drafts)
+    Ok(marked(policy, drafts))
 }
 
 /// An action set by the panel. If it names no responsible role, the policy's general role for actions is used.
@@ -108,9 +109,9 @@ fn join(drafts: &mut Vec<Draft>, draft: Draft) {
 
 /// The follow-ups that a booking creates immediately. Notices are sent on their due date, and the ratification of an urgent
 /// decision is created with that decision.
-pub(crate) fn asked_for(answer: &Answer) -> Vec<Draft> {
+pub(crate) fn asked_for(policy: &Policy, answer: &Answer) -> Vec<Draft> {
     let waits = |one: &&FollowUp| one.kind == PolicyKind::Notice || one.code == *RATIFY;
-    answer.follow_ups.iter().filter(|one| !waits(one)).map(Draft::from).collect()
+    marked(policy, answer.follow_ups.iter().filter(|one| !waits(one)).map(Draft::from).collect())
 }
 
 impl From<&FollowUp> for Draft {

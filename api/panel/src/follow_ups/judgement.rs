@@ -27,7 +27,7 @@ pub(crate) struct Known {
 }
 
 /// Loads a follow-up of any kind within the caller's scope.
-pub(super) async fn load_any(
+pub(crate) async fn load_any(
     context: &CouncilContext,
     id: FollowUpId,
 ) -> Result<FollowUp, ServiceError> {

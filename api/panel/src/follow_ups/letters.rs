@@ -7,18 +7,22 @@ use permanence_core::contract::Output;
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_core::panel::DraftedLetter;
 use permanence_core::{Answer, Capability, Code};
+use permanence_pages::Document;
 use permanence_service::ask::refuse_blocked;
+use permanence_service::case_people::is_same_post;
 use permanence_service::fact_sheet::read_sent;
-use permanence_service::{Admits, CouncilContext, ServiceError};
+use permanence_service::{Admits, CouncilContext, ServiceError, Unit};
 use permanence_store::StoreError;
 use permanence_store::ids::{FollowUpId, IssuedLetterId};
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 
-use super::completion::{Completion, change, load_in_txn};
+use super::completion::{Completion, change, change_in_txn, load_in_txn};
+use super::distribution::{joined, roles_in};
 use super::judgement::{Known, known, load, only_about};
-use super::record::{FollowUp, FollowUpKind};
+use super::record::{FollowUp, FollowUpDetails, FollowUpKind};
+use super::shared::{JOINT_DIGEST, complete_twin_in_txn};
 use crate::letters::people::People;
-use crate::letters::record::{ISSUED_DIGEST, IssuedLetter};
+use crate::letters::record::{ISSUED_DIGEST, IssuedLetter, digest_of};
 use crate::letters::store::issued_letter_create_in_txn;
 use crate::letters::text;
 
@@ -41,21 +45,29 @@ pub async fn draft(
     draft: LetterDraft,
 ) -> Result<FollowUp, ServiceError> {
     let letter = load(context, (FollowUpKind::Letter, id)).await?;
-    let answer = ask(context, &letter, &draft.facts).await?;
-    let missing = answer.as_ref().map(|answer| missing(context, &letter, answer)).transpose()?;
-    let kept = DraftedLetter {
-        facts: draft.facts,
-        text: draft.text,
-        drafted_on: context.services.today(),
-        drafted_by: context.caller.actor.id.clone(),
-        missing: missing.unwrap_or_default(),
-    };
+    let kept = drafted(context, &letter, draft).await?;
     let letter = (FollowUpKind::Letter, id);
     change(context, letter, admits, FollowUpMove::Edit, move |letter, _| {
         letter.set_details(|details| details.draft = Some(kept));
         Ok(())
     })
     .await
+}
+
+async fn drafted(
+    context: &CouncilContext,
+    letter: &FollowUp,
+    draft: LetterDraft,
+) -> Result<DraftedLetter, ServiceError> {
+    let answer = ask(context, letter, &draft.facts).await?;
+    let missing = answer.as_ref().map(|answer| missing(context, letter, answer)).transpose()?;
+    Ok(DraftedLetter {
+        facts: draft.facts,
+        text: draft.text,
+        drafted_on: context.services.today(),
+        drafted_by: context.caller.actor.id.clone(),
+        missing: missing.unwrap_or_default(),
+    })
 }
 
 /// Marks a letter as issued, and stores its text as it is then. A letter without the content required by the policy is rejected with the clause.
@@ -67,34 +79,97 @@ pub async fn issue(
     context: &CouncilContext,
     id: FollowUpId,
     admits: Admits,
-    mut done: Completion,
+    done: Completion,
     sent_to: Vec<Code>,
 ) -> Result<FollowUp, ServiceError> {
-    let letter = load(context, (FollowUpKind::Letter, id)).await?;
+    issue_as(context, id, admits, (done, sent_to), None).await
+}
+
+/// The same with a draft that replaces the stored one. The letter stays open until its addressees have it.
+pub(crate) async fn issue_as(
+    context: &CouncilContext,
+    id: FollowUpId,
+    admits: Admits,
+    (mut done, sent_to): (Completion, Vec<Code>),
+    draft: Option<LetterDraft>,
+) -> Result<FollowUp, ServiceError> {
+    let mut letter = load(context, (FollowUpKind::Letter, id)).await?;
     done.sent_to(context, &sent_to)?;
-    let done = done.for_post(context, &letter).await?;
+    let mut done = done.for_post(context, &letter).await?;
+    if let Some(draft) = draft {
+        let kept = drafted(context, &letter, draft).await?;
+        done.details.extend(FollowUpDetails::members(|details| details.draft = Some(kept)));
+        letter.add_details(done.details.clone());
+    }
     let facts = letter.details().draft.unwrap_or_default().facts;
     if let Some(answer) = ask(context, &letter, &facts).await? {
         let lacking = missing(context, &letter, &answer)?;
         refuse_blocked([&answer], "").map_err(|error| naming(error, &lacking))?;
     }
-    let content = text::letter(context, &letter).await?;
     let (work, today) = (context.work(), context.services.today());
+    let content = text::letter(context, &letter, &[], today).await?;
+    let (joint, twins) = for_siblings(context, &letter).await?;
     work.write(async move |unit| {
         let mut letter = load_in_txn(unit, id, &admits).await?;
-        let issued = IssuedLetter {
-            id: IssuedLetterId::generate(),
-            follow_up_id: id,
-            content,
-            issued_at: unit.now,
-        };
-        let digest = issued.digest().map_err(StoreError::from)?;
-        letter.add_details(Map::from_iter([(ISSUED_DIGEST.to_owned(), digest.into())]));
-        let letter = done.store_in_txn(unit, letter, today).await?;
-        issued_letter_create_in_txn(unit.tx, unit.council, &issued).await?;
-        Ok(letter)
+        let sent_to = joined(letter.details().sent_to.unwrap_or_default(), &sent_to);
+        let mut lacking = roles_in(&letter.details, Output::Addressees);
+        lacking.retain(|role| !sent_to.iter().any(|to| is_same_post(to.as_str(), role.as_str())));
+        let (mut done, on) = (done.clone(), done.on.unwrap_or(today));
+        done.details.extend(FollowUpDetails::members(|it| it.sent_to = Some(sent_to.clone())));
+        done.details.insert(Output::MissingRecipients.name().to_owned(), json!(lacking));
+        if !lacking.is_empty() && on <= today {
+            let edit = |one: &mut FollowUp| {
+                one.add_details(done.details);
+                one.note = done.note;
+                Ok(())
+            };
+            return change_in_txn(unit, letter, FollowUpMove::Edit, None, edit).await;
+        }
+        for (mut twin, own) in twins {
+            keep_text_in_txn(unit, &mut twin, own, joint.as_deref()).await?;
+            complete_twin_in_txn(unit, twin, on, Some(sent_to.clone())).await?;
+        }
+        keep_text_in_txn(unit, &mut letter, content, joint.as_deref()).await?;
+        done.store_in_txn(unit, letter, today).await
     })
     .await
+}
+
+/// The digest of a letter that is about siblings too, and their letters, each with the text for that child's file.
+async fn for_siblings(
+    context: &CouncilContext,
+    letter: &FollowUp,
+) -> Result<(Option<String>, Vec<(FollowUp, Document)>), ServiceError> {
+    let (siblings, today) = (text::siblings(context, letter).await?, context.services.today());
+    if siblings.is_empty() {
+        return Ok((None, Vec::new()));
+    }
+    let joint = text::letter(context, letter, &siblings, today).await?;
+    let mut copies = Vec::new();
+    for twin in siblings.into_iter().map(|it| it.follow_up) {
+        let own = FollowUp { details: letter.details.clone(), ..twin.clone() };
+        copies.push((twin, text::letter(context, &own, &[], today).await?));
+    }
+    Ok((Some(digest_of(&joint).map_err(StoreError::from)?), copies))
+}
+
+/// Stores the text for a child's file, and notes its digest and that of a `joint` letter.
+async fn keep_text_in_txn(
+    unit: &mut Unit<'_>,
+    letter: &mut FollowUp,
+    content: Document,
+    joint: Option<&str>,
+) -> Result<(), ServiceError> {
+    let issued = IssuedLetter {
+        id: IssuedLetterId::generate(),
+        follow_up_id: letter.id,
+        content,
+        issued_at: unit.now,
+    };
+    let digest = issued.digest().map_err(StoreError::from)?;
+    letter.add_details(Map::from_iter([(ISSUED_DIGEST.to_owned(), digest.into())]));
+    letter.add_details(joint.iter().map(|it| (JOINT_DIGEST.to_owned(), json!(it))).collect());
+    Ok(issued_letter_create_in_txn(unit.tx, unit.council, &issued).await?)
 }
 
 /// Asks the policy about a letter with these facts. Returns `None` if the letter does not belong to a decision.

@@ -19,6 +19,7 @@ pub mod routes_completion;
 pub mod routes_management;
 pub mod routes_notices;
 pub mod service;
+pub(crate) mod shared;
 pub mod store;
 pub(crate) mod store_job_runs;
 pub mod upgraded;

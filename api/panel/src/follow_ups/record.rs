@@ -68,3 +68,10 @@ pub struct FollowUpFilter {
     /// Open follow-ups due before this date.
     pub overdue_on: Option<NaiveDate>,
 }
+
+impl FollowUpFilter {
+    /// Whether it names a record of one child, so that a sibling's follow-up cannot stand for theirs.
+    pub(crate) fn is_of_one_child(&self) -> bool {
+        self.case_id.is_some() || self.booking_id.is_some() || self.decision_id.is_some()
+    }
+}

@@ -139,7 +139,7 @@ pub struct RecordCompletion {
     pub note: Option<String>,
 }
 
-pub(super) async fn shown(
+pub(crate) async fn shown(
     context: &CouncilContext,
     done: &FollowUp,
 ) -> Reply<Tagged<FollowUpView>> {
@@ -200,7 +200,8 @@ async fn draft_letter(
 ///
 /// Marks the letter as sent, with the date and recipients. The council's policy checks the facts of the draft; if
 /// required content is missing, the response is 422 with the clause. A letter sent after its due date is accepted and
-/// reported as late. `getLetterPage` returns the text exactly as it was issued.
+/// reported as late. It stays open until its addressees are among the recipients, and names those who are not in
+/// `details.missingRecipients`. Siblings with the same carers and outcome get one letter. `getLetterPage` returns the text exactly as it was issued.
 #[op(post "/v1/councils/{council}/letters/{letterId}/issue", tag = "Panel", also(409, 503))]
 async fn issue_letter(
     who: Authz<scope::ActionsWrite>,

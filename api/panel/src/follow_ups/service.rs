@@ -11,6 +11,7 @@ use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId
 use serde_json::{Map, Value, json};
 
 use super::record::{FollowUp, FollowUpDetails, FollowUpFilter, FollowUpKind, FollowUpState};
+use super::shared::once;
 use super::store::{
     NO_DAY, follow_up_create_in_txn, follow_up_get, follow_up_get_within, follow_up_list,
 };
@@ -135,13 +136,17 @@ pub async fn list(
 ) -> Result<(Vec<FollowUp>, Option<(NaiveDate, FollowUpId)>), ServiceError> {
     catch_up(context, About::FollowUps(&filter), Extent::All).await?;
     let work = context.work();
-    let follow_ups = work
-        .list(async move |conn, caller| {
-            let page = (after.as_ref(), one_more(limit));
-            follow_up_list(conn, &caller.council, &caller.scope, kind, &filter, page).await
-        })
-        .await?;
-    Ok(page(follow_ups, limit, |last| (last.due_key, last.id)))
+    work.list(async move |conn, caller| {
+        let rows = (after.as_ref(), one_more(limit));
+        let found =
+            follow_up_list(conn, &caller.council, &caller.scope, kind, &filter, rows).await?;
+        let (found, next) = page(found, limit, |last| (last.due_key, last.id));
+        Ok::<_, ServiceError>((
+            if filter.is_of_one_child() { found } else { once(conn, caller, found).await? },
+            next,
+        ))
+    })
+    .await
 }
 
 /// A follow-up as [`list`] has it, after the due work.

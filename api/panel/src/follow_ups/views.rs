@@ -16,6 +16,7 @@ use super::judgement::is_approved;
 use super::management::is_cancellable;
 use super::own::IMPORTED_ROW;
 use super::record::{FollowUp, FollowUpKind, FollowUpState};
+use super::shared::{ABOUT_CARERS, JOINT_DIGEST};
 use crate::letters::record::ISSUED_DIGEST;
 use crate::people::names::Names;
 use crate::posts::record::OnBehalf;
@@ -101,7 +102,9 @@ impl FollowUpView {
     pub fn new(follow_up: &FollowUp, today: NaiveDate) -> Self {
         let mut details = OnBehalf::left_out_of(&follow_up.details);
         if let Some(members) = details.as_object_mut() {
-            members.retain(|name, _| name != IMPORTED_ROW && name != ISSUED_DIGEST);
+            members.retain(|name, _| {
+                ![IMPORTED_ROW, ISSUED_DIGEST, ABOUT_CARERS, JOINT_DIGEST].contains(&name.as_str())
+            });
         }
         Self {
             id: follow_up.id.into(),
@@ -167,6 +170,7 @@ fn operations(one: &FollowUp) -> Operations {
     let write = Right::ActionsWrite;
     Operations::of([
         (completed_by(one.kind), write, can(FollowUpMove::Complete)),
+        ("completeTask", write, can(FollowUpMove::Complete)),
         ("draftLetter", write, is_open && one.kind == FollowUpKind::Letter),
         (
             "approveMinutes",

@@ -13,7 +13,7 @@ use permanence_store::{CaseScope, Conn};
 use super::record::{LegalAdvice, LegalAdviceDetails};
 use super::store::{legal_advice_list_of_booking, legal_advice_page_of_booking};
 use crate::bookings::additions::current_in_txn;
-use crate::bookings::record::BookingStatus;
+use crate::bookings::offers::takes_advice;
 use crate::bookings::service::{Judged, load};
 use crate::bookings::store::booking_get;
 use crate::minutes::service::Shown;
@@ -45,9 +45,7 @@ pub async fn record(
     work.create(once, async move |unit| {
         let (advice, judged) = planned?;
         let current = current_in_txn(unit, id).await?;
-        if current.status == BookingStatus::Withdrawn {
-            return Err(ServiceError::Conflict("The booking is withdrawn.".into()));
-        }
+        takes_advice(&current)?;
         unit.create(&advice, None).await?;
         Ok(judged.with(unit.update(current, None).await?))
     })

@@ -9,12 +9,14 @@ use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::contract::{Output, fact};
 use permanence_core::facts::{Dictionary, FactValue};
 use permanence_core::{Code, Facts};
+use permanence_service::case_people::{self, CasePerson};
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::{CaseScope, Conn};
 use serde_json::{Map, Value, json};
 
 use crate::attendance::quorum::names;
+use crate::attendance::record::Attendance;
 use crate::bookings::item::Item;
 use crate::decisions::record::Decision;
 use crate::decisions::recorder::on_behalf_of;
@@ -23,8 +25,6 @@ use crate::follow_ups::record::FollowUpKind;
 use crate::follow_ups::service::Draft;
 use crate::people::names::Names;
 use crate::sittings::chair::chair_of;
-
-const SOCIAL_WORKER: &str = "social_worker";
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct People {
@@ -50,8 +50,10 @@ impl People {
         let mut by_role: BTreeMap<String, Vec<String>> = BTreeMap::new();
         let (case, facts) = if let Some(id) = decision.booking_id {
             let item = Item::load(context, &all, id).await?;
+            let item = item.with_siblings(context, policy).await?.unwrap_or(item);
             let names = names(context, &item.attendance).await?;
-            let chair = chair_of(&item.sitting, &item.booking, &item.attendance, &names);
+            let there: Vec<&Attendance> = item.attended().collect();
+            let chair = chair_of(&item.sitting, &item.booking, &there, &names);
             if let Some((post, name)) = chair {
                 (people.chair_post, people.chair) = (Some(post), name);
             }
@@ -75,10 +77,21 @@ impl People {
                 by_role.insert(role.to_string(), found);
             }
         }
-        if let Some(worker) = &case.social_worker {
-            let known = Names::load(context, [], [], [worker.clone()]).await?;
-            if let Some(name) = known.by_reference(worker) {
-                by_role.insert(SOCIAL_WORKER.to_owned(), vec![name.to_owned()]);
+        let references = case_people::of(&case).into_iter().filter_map(|one| one.person);
+        let known = Names::load(context, [], [], references).await?;
+        let placed_on = facts.date("placement_started_on");
+        for role in
+            [Output::Addressees, Output::Copies].into_iter().flat_map(|it| roles_in(details, it))
+        {
+            let mut named = case_people::in_role(&case, role.as_str(), today);
+            // Carers who were named before the child's last move must not get the letter.
+            named.retain(|one| !one.is_carer() || one.from >= placed_on);
+            let name = |one: CasePerson| {
+                one.name.or_else(|| Some(known.by_reference(&one.person?)?.to_owned()))
+            };
+            let named: Vec<String> = named.into_iter().filter_map(name).collect();
+            if !named.is_empty() {
+                by_role.insert(role.to_string(), named);
             }
         }
         let of = |role: &Code| by_role.get(role.as_str()).cloned().unwrap_or_default();

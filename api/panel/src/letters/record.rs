@@ -38,6 +38,10 @@ pub struct IssuedLetter {
 impl IssuedLetter {
     /// The digest of the content as it is stored.
     pub fn digest(&self) -> Result<String, serde_json::Error> {
-        Ok(hex(&Sha256::digest(serde_json::to_string(&self.content)?)))
+        digest_of(&self.content)
     }
+}
+
+pub(crate) fn digest_of(content: &Document) -> Result<String, serde_json::Error> {
+    Ok(hex(&Sha256::digest(serde_json::to_string(content)?)))
 }

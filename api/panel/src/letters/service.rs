@@ -3,11 +3,13 @@
 use permanence_core::Code;
 use permanence_core::rulebook::Policy;
 use permanence_pages::{Document, Text};
+use permanence_service::fact_sheet::local_day;
 use permanence_service::{Admits, CouncilContext, ServiceError, audited};
 use permanence_store::ids::{CaseId, FollowUpId, TemplateId};
 use permanence_store::{Conn, StoreError};
+use serde_json::Value;
 
-use super::record::LetterTemplate;
+use super::record::{LetterTemplate, digest_of};
 use super::store::{
     issued_letter_get_last, letter_template_get, letter_template_list, letter_template_put_in_txn,
 };
@@ -15,6 +17,7 @@ use super::text;
 use crate::decisions::store::decision_get;
 use crate::follow_ups::judgement::load;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::follow_ups::shared::{JOINT_DIGEST, was_done_with_sibling};
 use crate::sittings::page::date_text;
 
 /// Lists the council's own templates, and the default for each other letter of its policy, sorted by code.
@@ -105,13 +108,13 @@ pub async fn page(context: &CouncilContext, id: FollowUpId) -> Result<Document, 
     Ok(page_with_case(context, id).await?.1)
 }
 
-/// The same with the case of the letter.
+/// The same with the cases that the letter names.
 pub(crate) async fn page_with_case(
     context: &CouncilContext,
     id: FollowUpId,
-) -> Result<(Option<CaseId>, Document), ServiceError> {
+) -> Result<(Vec<CaseId>, Document), ServiceError> {
     let letter = load(context, (FollowUpKind::Letter, id)).await?;
-    let mut page = as_written(context, &letter).await?;
+    let (cases, mut page) = as_written(context, &letter).await?;
     if let Some(decision_id) = letter.decision_id {
         let council = &context.caller.council;
         let read = async |conn: &mut Conn| decision_get(conn, council, decision_id).await;
@@ -124,18 +127,41 @@ pub(crate) async fn page_with_case(
             page.blocks.rotate_right(1);
         }
     }
-    Ok((letter.case_id, page))
+    Ok((cases, page))
 }
 
-async fn as_written(context: &CouncilContext, letter: &FollowUp) -> Result<Document, ServiceError> {
-    if letter.status == FollowUpState::Completed {
-        let (council, id) = (&context.caller.council, letter.id);
-        let read = async |conn: &mut Conn| issued_letter_get_last(conn, council, id).await;
-        if let Some(issued) = context.services.store.read(read).await? {
-            return Ok(issued.content);
-        }
+/// The text with all cases that it names.
+///
+/// A child's file keeps only their own part of a letter about siblings. The whole is written again from the records, and is shown
+/// if its digest proves that it is what was issued.
+async fn as_written(
+    context: &CouncilContext,
+    letter: &FollowUp,
+) -> Result<(Vec<CaseId>, Document), ServiceError> {
+    let (own, siblings) = (Vec::from_iter(letter.case_id), text::siblings(context, letter).await?);
+    let all = siblings.iter().map(|it| it.case.id).chain(letter.case_id).collect();
+    let read = async |conn: &mut Conn| {
+        issued_letter_get_last(conn, &context.caller.council, letter.id).await
+    };
+    let issued = context.services.store.read(read).await?;
+    let Some(issued) = issued.filter(|_| letter.status == FollowUpState::Completed) else {
+        return Ok((
+            all,
+            text::letter(context, letter, &siblings, context.services.today()).await?,
+        ));
+    };
+    let lead = siblings.iter().map(|it| &it.follow_up).find(|it| !was_done_with_sibling(it));
+    let (lead, others) = match lead {
+        Some(lead) => (lead, text::siblings(context, lead).await?),
+        None => (letter, siblings.clone()),
+    };
+    if !others.is_empty()
+        && let Ok(joint) = text::letter(context, lead, &others, local_day(issued.issued_at)).await
+        && digest_of(&joint).ok().map(Value::from).as_ref() == letter.details.get(JOINT_DIGEST)
+    {
+        return Ok((all, joint));
     }
-    text::letter(context, letter).await
+    Ok((own, issued.content))
 }
 
 audited!(LetterTemplate as LETTER_TEMPLATE);

@@ -1,5 +1,6 @@
 //! Fills the template of a letter with the values of its decision.
 
+use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_cases::store::case_get;
 use permanence_core::Code;
@@ -7,7 +8,7 @@ use permanence_core::rulebook::Policy;
 use permanence_pages::{Document, TemplateError, fill};
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::{CaseScope, StoreError};
+use permanence_store::{CaseScope, Conn, StoreError};
 use serde_json::{Map, Value, json};
 
 use super::people::People;
@@ -17,7 +18,8 @@ use super::store::letter_template_get;
 use crate::bookings::store::booking_get;
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_get;
-use crate::follow_ups::record::FollowUp;
+use crate::follow_ups::record::{FollowUp, FollowUpState};
+use crate::follow_ups::shared::{JOINT_DIGEST, Twin, twins};
 use crate::sittings::page::in_words;
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_get;
@@ -39,22 +41,76 @@ struct About {
     template: Option<LetterTemplate>,
 }
 
-/// The text of a letter that is not issued yet.
+impl About {
+    /// Makes it about siblings too. Reasons and conditions that are not the same for all say whose they are.
+    fn add(&mut self, siblings: &[Twin]) {
+        let (Some(case), Some(decision), false) =
+            (&mut self.case, &mut self.decision, siblings.is_empty())
+        else {
+            return;
+        };
+        let others = siblings.iter().filter_map(|it| Some((it.case.clone(), it.decision.clone()?)));
+        let mut all: Vec<(Case, Decision)> =
+            others.chain([(case.clone(), decision.clone())]).collect();
+        all.sort_by_key(|(_, decision)| decision.booking_id);
+        let each = |part: fn(&Decision) -> Vec<String>| -> Vec<String> {
+            if all.iter().all(|(_, it)| part(it) == part(decision)) {
+                return part(decision);
+            }
+            let own = |(case, it): &(Case, Decision)| {
+                part(it)
+                    .iter()
+                    .map(|text| format!("{}: {text}", case.full_name()))
+                    .collect::<Vec<_>>()
+            };
+            all.iter().flat_map(own).collect()
+        };
+        let (reasons, conditions) =
+            (each(|it| vec![it.rationale.clone()]), each(|it| it.conditions.clone()));
+        let timescales = each(|it| it.timescale.iter().cloned().collect());
+        (decision.rationale, decision.conditions) = (reasons.join("\n\n"), conditions);
+        decision.timescale = (!timescales.is_empty()).then(|| timescales.join("; "));
+        let names = |part: fn(&Case) -> String| {
+            listed(&all.iter().map(|(it, _)| part(it)).collect::<Vec<_>>())
+        };
+        case.reference = names(|it| it.reference.clone()).unwrap_or_default();
+        (case.given_name, case.family_name) = (names(Case::full_name), None);
+    }
+}
+
+/// The siblings whom a letter is about too: those whose letters are open like it, or were issued with it.
+pub(crate) async fn siblings(
+    context: &CouncilContext,
+    letter: &FollowUp,
+) -> Result<Vec<Twin>, ServiceError> {
+    let read = async |conn: &mut Conn| twins(conn, &context.caller, letter).await;
+    let mut twins = context.services.store.read(read).await?;
+    let joint = letter.details.get(JOINT_DIGEST);
+    twins.retain(|Twin { follow_up: it, .. }| match letter.status {
+        FollowUpState::Open => it.status == FollowUpState::Open,
+        _ => joint.is_some() && it.details.get(JOINT_DIGEST) == joint,
+    });
+    Ok(twins)
+}
+
+/// The text of a letter about its child and these siblings, written on a day.
 ///
 /// # Errors
 /// [`ServiceError::Conflict`] if the council's template does not fit this letter, or any store error.
 pub(crate) async fn letter(
     context: &CouncilContext,
     letter: &FollowUp,
+    siblings: &[Twin],
+    today: NaiveDate,
 ) -> Result<Document, ServiceError> {
-    let about = about(context, letter).await?;
-    let today = context.services.today();
+    let mut about = about(context, letter).await?;
+    about.add(siblings);
     let policy = context.policy(about.decision.as_ref().map_or(today, |it| it.decided_on))?;
     let people = match &about.decision {
         Some(decision) => People::load(context, decision, &letter.code, &letter.details).await?,
         None => People::default(),
     };
-    let values = values(context, policy, letter, &about, people);
+    let values = values(context, policy, (letter, today), &about, people);
     let stored = about.template.as_ref().map(|template| template.text.as_str());
     let template = stored.unwrap_or_else(|| standard(policy, &letter.code));
     let blocks = fill(template, &values).map_err(|error| {
@@ -119,7 +175,7 @@ async fn about(context: &CouncilContext, letter: &FollowUp) -> Result<About, Ser
 fn values(
     context: &CouncilContext,
     policy: &Policy,
-    letter: &FollowUp,
+    (letter, today): (&FollowUp, NaiveDate),
     about: &About,
     mut people: People,
 ) -> Value {
@@ -141,7 +197,7 @@ fn values(
     let child = named.map(Case::full_name).or(people.child.take());
     json!({
         "council": { "name": context.council.policy().council.name },
-        "today": context.services.today(),
+        "today": today,
         "child": {
             "name": child.or_else(|| case.map(Case::full_name)),
             "givenName": about.case.as_ref().and_then(|case| case.given_name.clone()),

@@ -103,14 +103,18 @@ fn guests<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<Guest<'a>> {
     if !is_prescribed(state) {
         let posts = state.policy.panel(Some(sitting.panel.as_str())).map(|panel| &panel.members);
         let invited = posts.into_iter().flatten().filter(|post| post.part == Part::Invited);
-        // Of the other invited posts, no record says which holder has to do with the child.
-        let of_case = invited.map(|post| post.role.as_str()).filter(|role| *role == TEAM_MANAGER);
-        usual.extend(of_case.chain([SOCIAL_WORKER]));
+        usual.extend(invited.map(|post| post.role.as_str()).chain([SOCIAL_WORKER]));
     }
     let mut all = Vec::new();
     let is_heard = |it: &&Booking| it.is_listed() || it.status == BookingStatus::Decided;
     for booking in day.bookings.iter().filter(is_heard) {
-        let mut roles: Vec<(&str, bool)> = usual.iter().map(|role| (*role, true)).collect();
+        // Of the other invited posts, only the case can say which holder has to do with the child.
+        let is_of_case = |role: &&&str| {
+            [SOCIAL_WORKER, TEAM_MANAGER].contains(role)
+                || state.names(Place::of(day, booking), role)
+        };
+        let mut roles: Vec<(&str, bool)> =
+            usual.iter().filter(is_of_case).map(|role| (*role, true)).collect();
         for one in state.records.follow_ups.iter().filter(|it| it.case_id == Some(booking.case_id))
         {
             if let Some(is_due) = invites(one, day, booking) {

@@ -9,7 +9,7 @@ mod news;
 mod recipients;
 mod sent;
 mod state;
-mod store;
+pub(crate) mod store;
 mod text;
 mod unsent;
 

@@ -5,6 +5,7 @@ use permanence_core::calendar::london;
 use permanence_core::contract::code::{
     OTHER_ACTION, PANEL_ADMINISTRATOR, PANEL_CHAIR, SOCIAL_WORKER, TEAM_MANAGER, task,
 };
+use permanence_service::case_people::needs_naming;
 use permanence_service::codes::label;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{CouncilContext, ServiceError};
@@ -15,7 +16,8 @@ use super::invitations::Offer;
 use super::recipients::{Place, Recipient};
 use super::state::{Day, State};
 use crate::bookings::item::Item;
-use crate::bookings::record::BookingStatus;
+use crate::bookings::record::{Booking, BookingStatus};
+use crate::bookings::terms;
 use crate::due_work::overdue::{OVERDUE, REMINDER};
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::minutes::record::{Minutes, MinutesStatus};
@@ -140,6 +142,10 @@ fn of_follow_up<'a>(state: &'a State<'_>, one: &'a FollowUp) -> Option<Vec<News<
         let task = state.records.follow_ups.iter().find(|task| task.id == id)?;
         // Assignment can change after the notice was created.
         let assignee = if one.code == *OVERDUE || one.code == *REMINDER { task } else { one };
+        // Whoever the case does not name in such a post could not open the task.
+        if roles_of(one).iter().any(|role| needs_naming(role) && !state.names(place, role)) {
+            people.clear();
+        }
         people = in_charge(state, assignee, place, people);
         (vec![about_task(state, one, task)?], None, Some(one))
     } else if one.booking_id.is_some() && one.decision_id.is_none() {
@@ -215,30 +221,43 @@ fn about_item(state: &State<'_>, notice: &FollowUp, day: &Day) -> Option<Vec<Top
         }
         _ if status != Some(BookingStatus::Listed) => return None,
         BOOKING_EMAIL => vec![Topic::CaseToAttend],
-        PAPERS_REMINDER => vec![Topic::PapersDue(papers_due(state, day))],
+        PAPERS_REMINDER => {
+            vec![Topic::PapersDue(papers_due(state, day, day.booking(notice.booking_id)))]
+        }
         PAPERS_TO_CHAIR => vec![Topic::PapersReady],
         code => vec![Topic::Notice(label(state.policy, code), notice.id)],
     })
 }
 
-fn papers_due(state: &State<'_>, day: &Day) -> Option<(NaiveDate, Option<NaiveTime>)> {
-    let panel = state.policy.panel(Some(day.sitting.panel.as_str()))?;
-    let due = panel.papers_due(day.sitting.held_on)?;
+/// The deadline for the papers of a booking, or of the sitting as a whole.
+fn papers_due(
+    state: &State<'_>,
+    day: &Day,
+    booking: Option<&Booking>,
+) -> Option<(NaiveDate, Option<NaiveTime>)> {
+    let due = match booking {
+        Some(booking) => terms::papers_due(state.context, booking, &day.sitting)?,
+        None => {
+            state.policy.panel(Some(day.sitting.panel.as_str()))?.papers_due(day.sitting.held_on)?
+        }
+    };
     Some((due.on, due.at.as_deref().and_then(london::parse).map(|moment| moment.time())))
 }
 
 /// The messages about papers that every council has, except where the policy has its own notice.
 fn of_papers<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<News<'a>> {
-    let (due, held_on) = (papers_due(state, day), day.sitting.held_on);
+    let (due, held_on) = (papers_due(state, day, None), day.sitting.held_on);
     let last = due.map_or(held_on, |(on, _)| on);
     let is_near = last.checked_sub_days(A_WEEK).is_some_and(|from| from <= state.today);
     let mut all = Vec::new();
     for booking in &day.bookings {
         let (name, topic, if_papers_missing) = match booking.status {
             BookingStatus::RemovedFromList => ("removed", Topic::Removed(booking.id), None),
-            BookingStatus::Listed if is_near && !state.prescribes(PAPERS_REMINDER) => {
-                ("papers", Topic::PapersDue(due), Some(booking.id))
-            }
+            BookingStatus::Listed if is_near && !state.prescribes(PAPERS_REMINDER) => (
+                "papers",
+                Topic::PapersDue(papers_due(state, day, Some(booking))),
+                Some(booking.id),
+            ),
             _ => continue,
         };
         let about = format!("{name}:{}:{held_on}", booking.id);
@@ -314,12 +333,13 @@ fn of_minutes<'a>(
     for place in items.chain(whole) {
         for role in roles.iter().copied() {
             // Not all who hold another role have to do with these children.
-            let is_of_case = place.case.is_some() && [SOCIAL_WORKER, TEAM_MANAGER].contains(&role);
+            let is_of_case = place.case.is_some()
+                && ([SOCIAL_WORKER, TEAM_MANAGER].contains(&role) || state.names(place, role));
             let found = match is_of_case || THE_CHAIR.contains(&role) {
                 true => state.in_role(role, place),
                 false => state.attending(day, |entry| {
                     (role == ATTENDEES || entry.role == *role)
-                        && place.booking.is_none_or(|booking| entry.is_for(booking.id))
+                        && place.booking.is_none_or(|booking| day.hears(entry, booking))
                 }),
             };
             people.extend(found.into_iter().filter(|to| state.may_know(to, place.case)));

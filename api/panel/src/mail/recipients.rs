@@ -4,6 +4,7 @@ use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_core::Code;
 use permanence_core::contract::code::{SOCIAL_WORKER, TEAM_MANAGER};
+use permanence_service::case_people::{needs_naming, staff_in_role};
 use permanence_store::ids::{CaseId, PersonId};
 
 use super::state::{Day, State};
@@ -25,6 +26,8 @@ pub(super) struct Recipient {
     pub(super) daily_summary: bool,
     roles: Vec<Code>,
     team: Option<String>,
+    /// Whether their record says that they are not staff.
+    is_outside: bool,
 }
 
 impl Recipient {
@@ -55,9 +58,10 @@ impl From<&Person> for Recipient {
             name: person.name.clone(),
             email: person.email.clone(),
             daily_summary: person.daily_summary,
-            // A carer has their role for one child, and no record says for which.
+            // Carers get letters, and no mail.
             roles: if person.kind == PersonKind::Carer { Vec::new() } else { person.roles.clone() },
             team: person.team.clone(),
+            is_outside: person.kind != PersonKind::Staff,
         }
     }
 }
@@ -151,7 +155,7 @@ impl State<'_> {
             let mut found = self.attending(day, |entry| {
                 (entry.role == *post
                     || entry.substitute_for.as_ref().is_some_and(|it| *it == *post))
-                    && booking.is_none_or(|booking| entry.is_for(booking.id))
+                    && booking.is_none_or(|booking| day.hears(entry, booking))
             });
             if found.is_empty() {
                 found = self.holders(post, None, Some(day));
@@ -185,6 +189,10 @@ impl State<'_> {
         if let Some(case) = case.filter(|_| role == SOCIAL_WORKER) {
             return self.person(case.social_worker.as_ref()).into_iter().collect();
         }
+        let named = case.map(|case| self.named(case, role)).unwrap_or_default();
+        if !named.is_empty() {
+            return named;
+        }
         let on = day.map_or(self.today, |day| day.sitting.held_on);
         let counts = |term: &&PanelMember| {
             term.role == *role
@@ -197,6 +205,24 @@ impl State<'_> {
             (person.roles.iter().any(|own| *own == *role) || appointed.contains(&person.key))
                 && (role != TEAM_MANAGER || case.is_none_or(is_in_team))
         };
-        self.records.people.iter().filter(holds).collect()
+        let all: Vec<&Recipient> = self.records.people.iter().filter(holds).collect();
+        // Of several, none is known to have to do with this child.
+        if case.is_some() && needs_naming(role) && all.len() > 1 { Vec::new() } else { all }
+    }
+
+    /// The staff whom a case names in a role.
+    fn named(&self, case: &Case, role: &str) -> Vec<&Recipient> {
+        let references = staff_in_role(case, role, self.today);
+        references
+            .iter()
+            .filter_map(|it| self.person(Some(it)))
+            .filter(|it| !it.is_outside)
+            .collect()
+    }
+
+    /// Whether the case of a place names a member of staff in a role.
+    pub(super) fn names(&self, place: Place<'_>, role: &str) -> bool {
+        let case = place.case.and_then(|id| self.records.cases.get(&id));
+        case.is_some_and(|case| !self.named(case, role).is_empty())
     }
 }

@@ -10,6 +10,7 @@ use permanence_core::contract::code::MINUTES;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};
 use permanence_service::access::store::hidden_case_ids;
+use permanence_service::case_people::{self, CasePerson};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, CaseId, SittingId};
 use permanence_store::{CaseScope, Conn, StoreError};
@@ -55,6 +56,12 @@ pub(super) struct Day {
 }
 
 impl Day {
+    /// Whether an entry of the attendance list takes part in the item of a booking.
+    pub(super) fn hears(&self, entry: &Attendance, booking: &Booking) -> bool {
+        let there = Attendance::of_item(&self.attendance, &booking.item_among(&self.bookings));
+        there.iter().any(|it| it.id == entry.id)
+    }
+
     pub(super) fn takes_place(&self) -> bool {
         self.sitting.status == SittingStatus::Scheduled
     }
@@ -69,6 +76,7 @@ impl Day {
 }
 
 pub(super) struct State<'a> {
+    pub(super) context: &'a CouncilContext,
     pub(super) policy: &'a Policy,
     pub(super) today: NaiveDate,
     pub(super) records: Records,
@@ -93,7 +101,7 @@ impl<'a> State<'a> {
         let work = context.work();
         let (now, today) = (work.now, london::local(work.now).date());
         let records = work.list(async move |conn, caller| read(conn, &caller.council, now).await);
-        Ok(Self { records: records.await?, policy: context.policy(today)?, today })
+        Ok(Self { context, records: records.await?, policy: context.policy(today)?, today })
     }
 
     pub(super) fn upcoming(&self) -> impl Iterator<Item = &Day> {
@@ -148,7 +156,8 @@ async fn read(
     let terms = panel_member_list(conn, council, &MemberFilter::default(), None, ALL).await?;
     let known = person_list(conn, council, &PersonFilter::default(), None, ALL).await?;
     let attending = days.iter().flat_map(|day| &day.attendance).map(|it| &it.person_ref);
-    let named = attending.chain(cases.values().map(|case: &Case| &case.social_worker)).flatten();
+    let of_cases: Vec<CasePerson> = cases.values().flat_map(case_people::of).collect();
+    let named = attending.flatten().chain(of_cases.iter().filter_map(CasePerson::staff));
     let people = Recipient::all(&known, &terms, named, local.date());
     Ok(Records { days, to_send, follow_ups, cases, terms, people, hidden })
 }

@@ -32,7 +32,7 @@ pub(super) async fn job_run_details(
 }
 
 /// The people who have access to a restricted case, or are excluded from a case.
-pub(super) async fn case_access_people(
+pub(crate) async fn case_access_people(
     conn: &mut Conn,
     council: &CouncilCode,
 ) -> Result<Vec<String>, StoreError> {

@@ -107,7 +107,7 @@ fn of_sitting(
     let mut topics: Vec<&Topic> = news.iter().map(|one| &one.topic).collect();
     topics.sort_by_key(|topic| **topic != Topic::CaseListed);
     topics.dedup();
-    if topics.iter().any(|topic| matches!(topic, Topic::PapersDue(_))) {
+    if topics.iter().any(|topic| matches!(topic, Topic::PapersDue(_) | Topic::Removed(_))) {
         topics.retain(|topic| **topic != Topic::PapersComplete);
     }
     let removed = topics.iter().filter(|topic| matches!(topic, Topic::Removed(_))).count();

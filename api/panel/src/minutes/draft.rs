@@ -9,11 +9,12 @@ use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::ids::{CaseId, DecisionId, SittingId};
+use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId};
 use permanence_store::{Conn, StoreError};
 
 use super::facts;
 use super::record::{MinutesAction, MinutesContent, MinutesDecision, MinutesItem, MinutesPerson};
+use crate::attendance::record::Attendance;
 use crate::attendance::service::{Attended, of_sitting};
 use crate::bookings::adjournment::adjournments;
 use crate::bookings::lists::decisions_of;
@@ -38,6 +39,8 @@ type Made = (Decision, Vec<FollowUp>);
 /// An item with what the panel decided and recommended on it.
 struct Heard {
     number: u32,
+    /// The bookings that are heard together.
+    item: Vec<BookingId>,
     booking: Booking,
     decision: Option<Made>,
     recommendation: Option<Made>,
@@ -113,11 +116,17 @@ async fn heard(
         let cases = case_list_by_ids(conn, council, &ids).await?;
         let decisions = decisions_of(conn, council, &bookings).await?;
         let mut heard: Vec<Heard> = Vec::with_capacity(bookings.len());
-        for booking in bookings {
+        for booking in bookings.iter().cloned() {
             let Some(&number) = numbers.get(&booking.id) else { continue };
             let decision = load_made(conn, council, decisions.get(&booking.id).copied()).await?;
             let recommendation = load_made(conn, council, recommendation_of(&booking)).await?;
-            heard.push(Heard { number, booking, decision, recommendation });
+            heard.push(Heard {
+                number,
+                item: booking.item_among(&bookings),
+                booking,
+                decision,
+                recommendation,
+            });
         }
         let cases: HashMap<CaseId, Case> = cases.into_iter().map(|case| (case.id, case)).collect();
         Ok::<_, StoreError>((heard, cases))
@@ -143,7 +152,8 @@ fn item(
     known: Option<&MinutesItem>,
 ) -> MinutesItem {
     let booking = &heard.booking;
-    let chair = chair_of(&attended.sitting, booking, &attended.attendance, &attended.names);
+    let there = Attendance::of_item(&attended.attendance, &heard.item);
+    let chair = chair_of(&attended.sitting, booking, &there, &attended.names);
     let chair =
         chair.map(|(role, name)| MinutesPerson { role, name, booking_id: None, capacity: None });
     let minuted = |one: Made| made(policy, one, chair.as_ref());
@@ -168,6 +178,7 @@ fn item(
         recommendation,
         postponed: booking.status_reason.clone().filter(|_| deferred),
         privileged: known.and_then(|known| known.privileged.clone()),
+        discussed_with: known.and_then(|known| known.discussed_with),
     }
 }
 
@@ -201,13 +212,15 @@ pub(crate) fn made(
         due_on: one.due_on,
     };
     let details = decision.details();
+    let mut sent = details.facts.unwrap_or_default();
+    sent.retain(|_, value| value.as_str() != Some(decision.rationale.as_str()));
     MinutesDecision {
         decision_id: Some(decision.id),
         withdrawn_on: None,
         decided_by: decider(&decision, chair),
         decided_on: Some(decision.decided_on),
         review_on: details.review_on.flatten(),
-        facts: facts::minuted(policy, details.facts.unwrap_or_default()),
+        facts: facts::minuted(policy, sent),
         kind: decision.kind,
         on_behalf: OnBehalf::all_in(&decision.details),
         outcome: decision.outcome,

@@ -41,14 +41,11 @@ impl Shown {
     pub(super) fn only(mut self, case_id: Option<CaseId>) -> Result<Self, ServiceError> {
         let Some(id) = case_id else { return Ok(self) };
         let content = &mut self.minutes.content;
-        content.items.retain(|item| item.case_id == id);
-        if content.items.is_empty() {
+        let own: Vec<_> = content.items.iter().filter(|item| item.case_id == id).cloned().collect();
+        if own.is_empty() {
             return Err(ServiceError::NotFound);
         }
-        let items = &content.items;
-        content.present.retain(|person| {
-            person.booking_id.is_none_or(|id| items.iter().any(|item| item.booking_id == id))
-        });
+        (content.present, content.items) = (content.present_for(&own), own);
         (content.opening, content.closing) = (None, None);
         self.minutes.details.reason = None;
         self.restricted.retain(|other| *other == id);

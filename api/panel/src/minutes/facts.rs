@@ -35,7 +35,7 @@ pub(crate) fn lines(policy: &Policy, facts: &Map<String, Value>) -> Vec<String> 
     facts.iter().map(line).collect()
 }
 
-fn text(policy: &Policy, value: &Value, between: &str) -> String {
+pub(crate) fn text(policy: &Policy, value: &Value, between: &str) -> String {
     match value {
         Value::Null => "None".to_owned(),
         Value::Bool(answer) => if *answer { "Yes" } else { "No" }.to_owned(),

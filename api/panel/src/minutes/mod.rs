@@ -8,6 +8,7 @@ pub mod record;
 pub mod routes;
 pub mod routes_approval;
 pub mod service;
+mod siblings;
 pub mod sign_off;
 pub mod store;
 pub(crate) mod views;

@@ -41,34 +41,37 @@ pub(crate) fn minutes(
         if let Some(chair) = chair.filter(|_| has_one_chair) {
             document.paragraph(format!("Chair: {chair}"));
         }
-        let is_here = |id| items(shown, false).any(|item| item.booking_id == id);
-        let mut present = content.present.clone();
-        present.retain(|person| person.booking_id.is_none_or(is_here));
+        let present = content.present_for(&items(shown, false).cloned().collect::<Vec<_>>());
         people(&mut document, policy, "Present", &present);
         people(&mut document, policy, "Apologies", &content.apologies);
         if let Some(opening) = &content.opening {
             document.heading(2, "Opening").paragraph(opening.clone());
         }
     }
-    let mut count: u32 = 0;
-    for item in items(shown, restricted) {
-        let is_restricted = shown.restricted.contains(&item.case_id);
-        count += 1;
-        let number = item.number.unwrap_or(count);
-        document.heading(2, format!("{number}. {} ({})", item.child_name, item.reference));
-        if is_restricted {
-            let mut present = content.present.clone();
-            present.retain(|person| person.booking_id == Some(item.booking_id));
+    let all: Vec<&MinutesItem> = items(shown, restricted).collect();
+    let is_restricted = |item: &MinutesItem| shown.restricted.contains(&item.case_id);
+    let is_one_item = |one: &&MinutesItem, next: &&MinutesItem| {
+        one.is_heard_with(next) && !restricted && one.request_type == next.request_type
+    };
+    for (together, count) in all.chunk_by(is_one_item).zip(1..) {
+        let Some(first) = together.first() else { continue };
+        let child = |item: &&MinutesItem| format!("{} ({})", item.child_name, item.reference);
+        let children: Vec<String> = together.iter().map(child).collect();
+        document
+            .heading(2, format!("{}. {}", first.number.unwrap_or(count), children.join(" and ")));
+        if is_restricted(first) {
+            let mut present = content.present_for(std::slice::from_ref(first));
+            present.retain(|person| person.booking_id.is_some());
             people(&mut document, policy, "Present for this case", &present);
         }
-        if is_restricted || !restricted {
-            case(&mut document, policy, item, !has_one_chair);
+        if is_restricted(first) || !restricted {
+            heard(&mut document, policy, together, !has_one_chair);
         }
-        if let Some(text) = &item.privileged {
-            document.heading(3, "Legally privileged").paragraph(text.clone());
+        for text in together.iter().filter_map(|item| item.privileged.clone()) {
+            document.heading(3, "Legally privileged").paragraph(text);
         }
     }
-    if count == 0 {
+    if all.is_empty() {
         document.paragraph("No cases.");
     }
     if let Some(closing) = content.closing.as_ref().filter(|_| !restricted) {
@@ -109,40 +112,60 @@ fn named(policy: &Policy, person: &MinutesPerson) -> String {
 
 fn people(document: &mut Document, policy: &Policy, title: &str, people: &[MinutesPerson]) {
     if !people.is_empty() {
-        let lines = people.iter().map(|person| Text::from(named(policy, person)));
+        // A person who was entered for each of two siblings has one line.
+        let is_repeated = |(place, one): &(usize, &MinutesPerson)| {
+            let is_same = |it: &MinutesPerson| named(policy, it) == named(policy, one);
+            one.name.is_some() && people.iter().take(*place).any(is_same)
+        };
+        let once = people.iter().enumerate().filter(|it| !is_repeated(it));
+        let lines = once.map(|(_, person)| Text::from(named(policy, person)));
         document.heading(2, title).list(lines.collect());
     }
 }
 
-fn case(document: &mut Document, policy: &Policy, item: &MinutesItem, names_chair: bool) {
-    let mut lines = vec![format!("Request: {}", label(policy, item.request_type.as_str()))];
-    lines.extend(item.starts_at.map(|time| format!("Time: {}", time.format("%H:%M"))));
-    let chair = item.chair.as_ref().filter(|_| names_chair);
+/// An item, with the discussion once and a decision for each child.
+fn heard(document: &mut Document, policy: &Policy, together: &[&MinutesItem], names_chair: bool) {
+    let Some(first) = together.first() else { return };
+    let mut lines = vec![format!("Request: {}", label(policy, first.request_type.as_str()))];
+    lines.extend(first.starts_at.map(|time| format!("Time: {}", time.format("%H:%M"))));
+    let chair = first.chair.as_ref().filter(|_| names_chair);
     lines.extend(chair.map(|chair| format!("Chair: {}", named(policy, chair))));
     document.paragraph(lines.join("\n"));
-    if !item.interests.is_empty() {
-        document.heading(3, "Interests");
-        document.list(item.interests.iter().map(|line| line.as_str().into()).collect());
+    let interests: Vec<Text> =
+        together.iter().flat_map(|it| &it.interests).map(|it| it.as_str().into()).collect();
+    if !interests.is_empty() {
+        document.heading(3, "Interests").list(interests);
     }
-    if let Some(text) = &item.discussion {
-        document.heading(3, "Discussion").paragraph(text.clone());
+    let whose = |item: &MinutesItem| match together.len() {
+        1 => String::new(),
+        _ => format!(": {}", item.child_name),
+    };
+    let is_shared = together.iter().all(|item| item.discussion == first.discussion);
+    for item in together.iter().take(if is_shared { 1 } else { together.len() }) {
+        if let Some(text) = &item.discussion {
+            let whose = if is_shared { String::new() } else { whose(item) };
+            document.heading(3, format!("Discussion{whose}")).paragraph(text.clone());
+        }
     }
-    for made in item.recommendation.iter().chain(&item.decision) {
-        decision(document, policy, made);
-    }
-    if let Some(reason) = &item.postponed {
-        document.heading(3, "Postponed").paragraph(format!("Reason: {}", label(policy, reason)));
-    } else if item.decision.is_none() {
-        document.paragraph("No decision is recorded.");
+    for item in together {
+        for made in item.recommendation.iter().chain(&item.decision) {
+            decision(document, policy, made, &whose(item));
+        }
+        if let Some(reason) = &item.postponed {
+            document.heading(3, format!("Postponed{}", whose(item)));
+            document.paragraph(format!("Reason: {}", label(policy, reason)));
+        } else if item.decision.is_none() {
+            document.paragraph(format!("No decision is recorded{}.", whose(item)));
+        }
     }
 }
 
-fn decision(document: &mut Document, policy: &Policy, made: &MinutesDecision) {
+fn decision(document: &mut Document, policy: &Policy, made: &MinutesDecision, whose: &str) {
     let (title, verb) = match made.kind {
         DecisionKind::Recommendation => ("Recommendation", "Recommended"),
         _ => ("Decision", "Decided"),
     };
-    document.heading(3, title);
+    document.heading(3, format!("{title}{whose}"));
     if let Some(on) = made.withdrawn_on {
         let (what, on) = (title.to_lowercase(), date_text(on));
         let note = format!("Note added later: this {what} was withdrawn on {on}.");

@@ -140,6 +140,9 @@ pub struct MinutesItem {
     pub postponed: Option<String>,
     /// Legally privileged text.
     pub privileged: Option<String>,
+    /// The booking of the sibling for which the discussion was typed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) discussed_with: Option<BookingId>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

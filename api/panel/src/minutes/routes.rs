@@ -12,7 +12,7 @@ use permanence_http::{
 use permanence_store::CaseScope;
 use uuid::Uuid;
 
-use super::record::Minutes;
+use super::record::{Minutes, MinutesStatus};
 use super::service::{ItemChanges, MinutesChanges, Shown};
 use super::views::{MinutesSummary, MinutesView};
 use super::{page, service};
@@ -146,10 +146,15 @@ async fn list_minutes(
 ) -> Reply<Page<MinutesSummary>> {
     let after: Option<i64> = listing.after(&query.0)?;
     let found = service::list(&who.context()?, path.sitting_id.into()).await?;
+    let has_draft = found.iter().any(|one| one.status == MinutesStatus::Draft);
     let rest = found.iter().filter(|one| after.is_none_or(|after| one.revision > after));
     let page = listing.keyed(rest, query.limit, |one: &&Minutes| one.revision)?;
     Ok(Page {
-        items: page.items.into_iter().map(MinutesSummary::from).collect(),
+        items: page
+            .items
+            .into_iter()
+            .map(|one| MinutesSummary::new(one, false, has_draft))
+            .collect(),
         next_cursor: page.next_cursor,
         more: page.more,
     })

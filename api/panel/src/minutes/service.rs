@@ -19,10 +19,12 @@ use super::extract::unsent;
 use super::record::{Minutes, MinutesDetails, MinutesItem, MinutesPerson, MinutesStatus};
 use super::store::{
     minutes_create_in_txn, minutes_get, minutes_list_of_sitting, minutes_update_in_txn,
+    sittings_with_draft,
 };
 use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
 use crate::follow_ups::record::FollowUp;
+use crate::sittings::record::Sitting;
 use crate::sittings::service::get as sitting;
 use crate::sittings::store::sitting_lock_in_txn;
 use crate::sittings::texts::SittingTexts;
@@ -36,6 +38,8 @@ pub struct Shown {
     pub restricted: BTreeSet<CaseId>,
     /// The distributions that are still open although the minutes were sent.
     pub unsent: Vec<FollowUp>,
+    /// Whether a revision of them is a draft.
+    pub(super) has_draft: bool,
 }
 
 /// Changes to a draft: `None` keeps a text, `Some(None)` removes it.
@@ -142,7 +146,18 @@ fn with_privileged_text(first: &FirstAnswer) -> Result<BTreeSet<CaseId>, StoreEr
     Ok(entries.filter(has_text).filter_map(case_of).collect())
 }
 
-fn already_drafted() -> ServiceError {
+/// Those of these sittings whose minutes have a draft.
+pub(crate) async fn with_draft(
+    context: &CouncilContext,
+    sittings: &[Sitting],
+) -> Result<Vec<SittingId>, ServiceError> {
+    let ids: Vec<SittingId> = sittings.iter().map(|sitting| sitting.id).collect();
+    let read =
+        async |conn: &mut Conn| sittings_with_draft(conn, &context.caller.council, &ids).await;
+    Ok(context.services.store.read(read).await?)
+}
+
+pub(crate) fn already_drafted() -> ServiceError {
     ServiceError::Conflict("The sitting already has a draft of its minutes.".into())
 }
 
@@ -155,7 +170,7 @@ pub(super) async fn shown(
 ) -> Result<Shown, StoreError> {
     let council = &caller.council;
     let (mut items, mut restricted) = (Vec::new(), BTreeSet::new());
-    for mut item in std::mem::take(&mut minutes.content.items) {
+    for mut item in minutes.content.items.clone() {
         let Some(case) = case_get(conn, council, &caller.scope, item.case_id).await? else {
             continue;
         };
@@ -178,12 +193,12 @@ pub(super) async fn shown(
             &attendance_list_of_sitting(conn, council, minutes.sitting_id).await?,
         );
     }
-    let is_shown = |id: BookingId| items.iter().any(|item: &MinutesItem| item.booking_id == id);
-    present.retain(|person| person.booking_id.is_none_or(is_shown));
+    minutes.content.present = minutes.content.present_for(&items);
     minutes.content.items = items;
     super::withdrawn::mark(conn, caller, &mut minutes).await?;
     let unsent = unsent(conn, caller, &minutes).await?;
-    Ok(Shown { minutes, restricted, unsent })
+    let has_draft = !sittings_with_draft(conn, council, &[minutes.sitting_id]).await?.is_empty();
+    Ok(Shown { minutes, restricted, unsent, has_draft })
 }
 
 pub async fn get(
@@ -273,7 +288,11 @@ pub async fn update(
                 }
                 item.privileged = text;
             }
-            item.discussion = change.discussion.unwrap_or_else(|| item.discussion.take());
+            if let Some(text) = change.discussion {
+                content.discuss(change.booking_id, text.as_ref(), |it| {
+                    may.shares(change.booking_id, it)
+                });
+            }
         }
         let minutes = update_in_txn(unit, minutes).await?;
         Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?)

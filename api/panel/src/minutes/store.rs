@@ -42,3 +42,16 @@ pub async fn minutes_list_of_sitting(
         )
     )?)
 }
+
+/// Those of these sittings whose minutes have a draft.
+pub(super) async fn sittings_with_draft(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    sittings: &[SittingId],
+) -> Result<Vec<SittingId>, StoreError> {
+    let drafts = minutes::table
+        .filter(minutes::council.eq(council.as_str()))
+        .filter(minutes::sitting_id.eq_any(sittings))
+        .filter(minutes::status.eq(MinutesStatus::Draft.as_str()));
+    Ok(on!(conn, load(drafts.select(minutes::sitting_id)))?)
+}

@@ -178,14 +178,8 @@ pub struct MinutesItemView {
     pub restricted: bool,
 }
 
-impl From<&Minutes> for MinutesSummary {
-    fn from(minutes: &Minutes) -> Self {
-        Self::new(minutes, false)
-    }
-}
-
 impl MinutesSummary {
-    fn new(minutes: &Minutes, lacks_recipients: bool) -> Self {
+    pub(super) fn new(minutes: &Minutes, lacks_recipients: bool, has_draft: bool) -> Self {
         let can = |wanted| minutes.status.after(wanted).is_some();
         let record = Right::PanelRecord;
         Self {
@@ -205,7 +199,7 @@ impl MinutesSummary {
                 ("updateMinutes", record, can(MinutesMove::Edit)),
                 ("approveSittingMinutes", record, can(MinutesMove::Approve)),
                 ("distributeMinutes", record, can(MinutesMove::Distribute) || lacks_recipients),
-                ("draftMinutes", record, can(MinutesMove::Supersede)),
+                ("draftMinutes", record, can(MinutesMove::Supersede) && !has_draft),
             ]),
             created_at: minutes.created_at,
             updated_at: minutes.updated_at,
@@ -229,7 +223,7 @@ impl From<&Shown> for MinutesView {
             }
         }
         Self {
-            minutes: MinutesSummary::new(&shown.minutes, !missing.is_empty()),
+            minutes: MinutesSummary::new(&shown.minutes, !missing.is_empty(), shown.has_draft),
             missing_recipients: missing,
             chair: content.chair.as_ref().map(Code::to_string),
             present: content.present.iter().map(MinutesPersonView::from).collect(),

@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::Code;
+use permanence_core::contract::record::RecordKind;
 use permanence_core::life_cycle::{LifeCycle as _, PaperMove, PaperState};
 use permanence_core::panel::details;
 use permanence_store::ids::{BookingId, CaseId, FileId, PaperworkId};
@@ -12,6 +13,9 @@ use super::file_type::FileType;
 
 /// The type of document whose files are legally privileged.
 pub const PRIVILEGED_DOCUMENT: &str = "written_legal_advice";
+
+/// The member of the details of a paper that is not stored, with the kind of the record that counts as it.
+pub(crate) const RECORD: &str = "record";
 
 /// A paper submitted for a booking. The audit log stores its JSON form.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -67,6 +71,12 @@ pub struct PaperFile {
 }
 
 impl Paper {
+    /// The kind of record that counts as this paper; `None` if it was submitted.
+    #[must_use]
+    pub fn record(&self) -> Option<RecordKind> {
+        RecordKind::deserialize(self.details.get(RECORD)?).ok()
+    }
+
     /// The versions of its file, oldest first.
     #[must_use]
     pub fn files(&self) -> Vec<PaperFile> {

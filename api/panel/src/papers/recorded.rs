@@ -1,10 +1,11 @@
-//! Records that count as a paper of a booking, so that nobody submits them again.
+//! Records that count as a paper of a booking, so that no one submits them again.
 
 use std::borrow::Cow;
 
 use chrono::NaiveDate;
 use permanence_cases::facts::stated::{Named, Stated};
-use permanence_core::contract::record::RecordKind;
+use permanence_core::code::camel;
+use permanence_core::contract::record::{FIRST_SAVED_ON, RecordKind, day};
 use permanence_core::contract::{Papers, fact};
 use permanence_core::rulebook::Policy;
 use permanence_core::{Capability, Code};
@@ -12,28 +13,31 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::PaperworkId;
 use serde_json::{Value, json};
 
-use super::record::Paper;
+use super::record::{Paper, RECORD};
 use crate::bookings::item::Item;
 
 impl Item {
-    /// The item with the required papers that the child's records provide. They are not stored, so they follow their records.
-    pub(crate) async fn with_recorded_papers(
+    /// The item with all its papers: those that were submitted for it, those that it shares with siblings, and those of its
+    /// checklist that the child's records provide. The last two are not stored, so they follow their records.
+    pub(crate) async fn with_all_papers(
         &self,
         context: &CouncilContext,
         as_of: NaiveDate,
     ) -> Result<Cow<'_, Self>, ServiceError> {
-        let policy = context.policy(as_of)?;
-        let mut offered = self.offered(policy, as_of)?;
+        let policy = self.edition(context)?;
+        let mut item =
+            self.with_siblings(context, policy).await?.map_or(Cow::Borrowed(self), Cow::Owned);
+        let mut offered = item.offered(policy, as_of)?;
         if offered.is_empty() {
-            return Ok(Cow::Borrowed(self));
+            return Ok(item);
         }
-        let facts = self.facts(policy, as_of)?.into_facts();
-        let answer = context.ask(Capability::Paperwork, as_of, facts).await?;
-        let missing = Papers::of(policy, &answer).missing.known().unwrap_or_default();
-        offered.retain(|paper| missing.iter().any(|entry| Papers::serves(&paper.document, entry)));
-        let mut item = self.clone();
-        item.papers.extend(offered);
-        Ok(Cow::Owned(item))
+        let facts = item.facts(policy, as_of)?.into_facts();
+        let [answer] = context.ask_edition(policy, [Capability::Paperwork], as_of, facts).await?;
+        let Papers { missing, optional, .. } = Papers::of(policy, &answer);
+        let wanted = [missing.known().unwrap_or_default(), optional].concat();
+        offered.retain(|paper| wanted.iter().any(|entry| Papers::serves(&paper.document, entry)));
+        item.to_mut().papers.extend(offered);
+        Ok(item)
     }
 
     /// The latest record for each paper that was not submitted. An earlier hearing of the same request has used up the
@@ -42,7 +46,7 @@ impl Item {
         let (dictionary, until) = (policy.dictionary(), as_of.min(self.sitting.held_on));
         let records = || {
             self.child.stated.iter().filter_map(move |stated| match stated {
-                Stated::Record(named) if named.record.date <= until => Some(named),
+                Stated::Record(named) if first_day(named) <= until => Some(named),
                 _ => None,
             })
         };
@@ -55,7 +59,8 @@ impl Item {
         let heard_on = records().filter(settles).map(|named| named.record.date).max();
         let mut papers: Vec<Paper> = Vec::new();
         for named in records().filter(|named| Some(named.record.date) > heard_on) {
-            let Some(document) = policy.paper_of(&named.record, until) else { continue };
+            let on = until.max(named.record.date);
+            let Some(document) = policy.paper_of(&named.record, on) else { continue };
             if self.papers.iter().any(|paper| paper.document == document) {
                 continue;
             }
@@ -73,20 +78,26 @@ impl Item {
     }
 
     fn paper(&self, named: &Named, document: Code, approvals: Vec<Code>) -> Paper {
+        // A correction does not make a form late.
+        let days_since = named.record.date - first_day(named);
         Paper {
             id: PaperworkId::generate(),
             booking_id: self.booking.id,
             case_id: self.booking.case_id,
             document,
-            received_at: named.at,
+            received_at: named.at - days_since,
             submitted_by: None,
             approvals,
             contents: Vec::new(),
-            details: json!({}),
+            details: json!({ RECORD: named.record.kind }),
             version: 1,
             created_at: named.at,
             updated_at: named.at,
             withdrawn_on: None,
         }
     }
+}
+
+fn first_day(named: &Named) -> NaiveDate {
+    named.record.members.get(&camel(FIRST_SAVED_ON)).and_then(day).unwrap_or(named.record.date)
 }

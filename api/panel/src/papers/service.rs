@@ -187,7 +187,7 @@ pub(super) fn not_after(
     Ok(received_at)
 }
 
-pub(super) fn open(booking: &Booking) -> Result<(), ServiceError> {
+pub(crate) fn open(booking: &Booking) -> Result<(), ServiceError> {
     match booking.status {
         BookingStatus::Listed | BookingStatus::RemovedFromList | BookingStatus::Deferred => Ok(()),
         _ => Err(ServiceError::Conflict("The booking is decided or withdrawn.".into())),
@@ -224,7 +224,7 @@ pub async fn keep_on_list(
     }
     item.booking.after(BookingMove::Keep)?;
     let today = context.services.today();
-    let policy = context.policy(today)?;
+    let policy = item.edition(context)?;
     known_code(policy, "roles", "/requestedBy", &keeping.requested_by)?;
     known_code(policy, "roles", "/decidedBy", &keeping.decided_by)?;
     let mut facts = item.facts(policy, today)?;
@@ -234,7 +234,8 @@ pub async fn keep_on_list(
         .answer(fact::AGREED, Some(true))
         .code(fact::CHAIR, item.chair_role())
         .text(fact::REASON, Some(&keeping.reason));
-    let answer = context.ask(Capability::Paperwork, today, facts.into_facts()).await?;
+    let [answer] =
+        context.ask_edition(policy, [Capability::Paperwork], today, facts.into_facts()).await?;
     refuse(policy, &[&answer], &MEMBERS, "/decidedBy")?;
     let Keeping { requested_by, decided_by, reason } = keeping;
     let posts =

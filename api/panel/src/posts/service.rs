@@ -8,6 +8,7 @@ use permanence_core::Code;
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::panel::Recorder;
 use permanence_core::rulebook::Policy;
+use permanence_service::case_people::staff_in_role;
 use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::{Conn, StoreError};
@@ -51,6 +52,8 @@ pub struct Posts<'a> {
     is_chair_taken: bool,
     recorder: Recorder,
     records_for_others: bool,
+    is_system: bool,
+    on: NaiveDate,
 }
 
 impl<'a> Posts<'a> {
@@ -68,7 +71,8 @@ impl<'a> Posts<'a> {
         let mut teams = caller.scope.teams.clone();
         let mut chairs = Vec::new();
         // A system writes the records of people, so it could give itself any post.
-        if !caller.rights.has_role(Role::IntegrationClient) {
+        let is_system = caller.rights.has_role(Role::IntegrationClient);
+        if !is_system {
             if let Some(person) = person.as_ref().filter(|person| !person.has_left(on)) {
                 roles.extend(person.roles.iter().map(Code::to_string));
                 teams.extend(person.team.clone());
@@ -90,6 +94,8 @@ impl<'a> Posts<'a> {
             panel: None,
             chairing: None,
             is_chair_taken: false,
+            is_system,
+            on,
             recorder: Recorder { id: me.clone(), role: caller.actor.role.clone(), name },
             records_for_others: RECORD_FOR_OTHERS.iter().any(|role| caller.rights.has_role(*role)),
         })
@@ -155,7 +161,7 @@ impl<'a> Posts<'a> {
                 .all(|it| it.person_ref.as_ref().is_some_and(|id| *id != self.recorder.id))
     }
 
-    /// Whether the caller holds a post: for this child, if the post is the child's social worker or team manager.
+    /// Whether the caller holds a post: for this child, if the case names them in it, or the post is its worker's or manager's.
     #[must_use]
     pub fn holds(&self, post: &str, case: Option<&Case>) -> bool {
         if self.is_chair_taken {
@@ -224,7 +230,9 @@ impl<'a> Posts<'a> {
     fn has(&self, role: &str, case: Option<&Case>) -> bool {
         let worker = case.and_then(|case| case.social_worker.as_ref());
         let team = case.and_then(|case| case.team.as_ref());
+        let named = case.map(|case| staff_in_role(case, role, self.on)).unwrap_or_default();
         match (Role::parse(role), worker, team) {
+            _ if named.contains(&self.recorder.id) && !self.is_system => true,
             (Some(Role::SocialWorker), Some(worker), _) => *worker == self.recorder.id,
             (Some(Role::TeamManager), _, Some(team)) => {
                 self.roles.contains(role) && self.teams.contains(team)

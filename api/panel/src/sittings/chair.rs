@@ -20,17 +20,15 @@ pub(crate) fn chair_role(sitting: &Sitting, session: Option<&Code>) -> Option<Co
 pub(crate) fn chair_of(
     sitting: &Sitting,
     booking: &Booking,
-    attendance: &[Attendance],
+    there: &[&Attendance],
     names: &HashMap<AttendanceId, String>,
 ) -> Option<(Code, Option<String>)> {
     let role = chair_role(sitting, booking.session.as_ref());
     for post in role.iter().map(Code::as_str).chain([PANEL_CHAIR]) {
         let holds = |entry: &&Attendance| {
-            entry.is_for(booking.id)
-                && (entry.role == *post
-                    || entry.substitute_for.as_ref().is_some_and(|it| *it == *post))
+            entry.role == *post || entry.substitute_for.as_ref().is_some_and(|it| *it == *post)
         };
-        match attendance.iter().filter(holds).collect::<Vec<_>>().as_slice() {
+        match there.iter().copied().filter(holds).collect::<Vec<_>>().as_slice() {
             [] => {}
             [one] => return Some((one.role.clone(), names.get(&one.id).cloned())),
             _ => break,

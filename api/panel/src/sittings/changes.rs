@@ -12,9 +12,7 @@ use permanence_store::ids::SittingId;
 
 use super::calendar::{Unknown, clash_in_txn};
 use super::deadlines::{Draft, anchor_on_record, is_off_pattern, judge};
-use super::dependents::{
-    cancel_old_notices_in_txn, due_days, keep_due_days_in_txn, shift_slots_in_txn,
-};
+use super::dependents::{due_days, follow_date_in_txn, keep_due_days_in_txn, shift_slots_in_txn};
 use super::ratifications::{Changed, follow_calendar_in_txn};
 use super::record::{Sitting, SittingStatus};
 use super::reinstatement::defer_in_txn;
@@ -95,7 +93,7 @@ pub async fn update(
         false => Vec::new(),
     };
     let why = changes.reason;
-    let work = context.work();
+    let (work, context) = (context.work(), context.clone());
     work.write(async move |unit| {
         if !cancelled && (moved || timed) {
             let unknown = if moved { Unknown::Overlaps } else { Unknown::Fits };
@@ -117,7 +115,7 @@ pub async fn update(
             keep_due_days_in_txn(unit, due, why).await?;
         }
         if moved && !cancelled {
-            cancel_old_notices_in_txn(unit, &changed).await?;
+            follow_date_in_txn(unit, &context, (&before, &changed)).await?;
         }
         // More time or a larger capacity has room for those who wait.
         fill_places_in_txn(unit, id).await?;

@@ -4,7 +4,7 @@ use chrono::{Months, NaiveDate, NaiveTime};
 use permanence_core::contract::{NamedDay, fact};
 use permanence_core::facts::FactValue;
 use permanence_core::rulebook::{Panel, Policy};
-use permanence_core::{Capability, ClauseId, Facts};
+use permanence_core::{Answer, Capability, ClauseId, Facts};
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
@@ -13,6 +13,7 @@ use serde_json::Value;
 
 use super::record::SittingFilter;
 use super::service::list;
+use crate::bookings::terms::edition_for;
 
 #[derive(Debug, Clone, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -76,32 +77,27 @@ pub(crate) async fn judge(
     panel: &Panel,
     drafts: &[Draft],
 ) -> Result<Vec<Deadlines>, ServiceError> {
-    let today = context.services.today();
-    let facts: Vec<Facts> = drafts.iter().map(|draft| sitting_facts(panel, draft)).collect();
-    let mut all: Vec<Deadlines> = drafts.iter().map(|_| Deadlines::default()).collect();
-    for capability in [Capability::Sittings, Capability::Paperwork, Capability::FollowUp] {
-        let answers = context.ask_each(capability, today, facts.clone()).await?;
-        for (deadlines, answer) in all.iter_mut().zip(answers) {
-            for day in NamedDay::all(context.policy(today)?, &answer) {
-                if !deadlines.dates.iter().any(|known| known.name == day.name && known.on == day.on)
-                {
-                    deadlines.dates.push(day);
-                }
+    let (today, mut all) = (context.services.today(), Vec::new());
+    for draft in drafts {
+        // The edition that will judge the last of its bookings.
+        let policy =
+            edition_for(context, draft.held_on.max(today), (panel.code.as_str(), draft.held_on))?;
+        let capabilities = [Capability::Sittings, Capability::Paperwork, Capability::FollowUp];
+        let facts = sitting_facts(panel, draft);
+        let answers = context.ask_edition(policy, capabilities, today, facts).await?;
+        let mut dates: Vec<NamedDay> = Vec::new();
+        for day in answers.iter().flat_map(|answer| NamedDay::all(policy, answer)) {
+            if !dates.iter().any(|known| known.name == day.name && known.on == day.on) {
+                dates.push(day);
             }
-            if capability == Capability::Sittings {
-                deadlines.findings =
-                    serde_json::to_value(&answer.findings).map_err(StoreError::from)?;
-            }
-            deadlines.edition = answer.edition;
         }
-    }
-    for (deadlines, draft) in all.iter_mut().zip(drafts) {
-        deadlines.clauses = calendar_clauses(context.policy(today)?, panel);
-        let own = panel.papers_due(draft.held_on);
-        deadlines
-            .dates
-            .extend(own.filter(|own| !deadlines.dates.iter().any(|known| known.name == own.name)));
-        deadlines.dates.sort_by(|one, other| (one.on, &one.name).cmp(&(other.on, &other.name)));
+        let own =
+            policy.panel(Some(panel.code.as_str())).unwrap_or(panel).papers_due(draft.held_on);
+        dates.extend(own.filter(|own| !dates.iter().any(|known| known.name == own.name)));
+        dates.sort_by(|one, other| (one.on, &one.name).cmp(&(other.on, &other.name)));
+        let [Answer { findings, edition, .. }, ..] = answers;
+        let findings = serde_json::to_value(findings).map_err(StoreError::from)?;
+        all.push(Deadlines { dates, findings, edition, clauses: calendar_clauses(policy, panel) });
     }
     Ok(all)
 }

@@ -9,9 +9,11 @@ use permanence_store::ids::FollowUpId;
 use super::record::Sitting;
 use crate::bookings::item::item_load;
 use crate::bookings::store::booking_list_of_sitting;
+use crate::bookings::terms::{edition, keep_deadline};
 use crate::follow_ups::cancellation::cancel_notices_in_txn;
 use crate::follow_ups::creation::asked_for;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::follow_ups::service::{Origin, create_in_txn};
 use crate::follow_ups::store::{NO_DAY, follow_up_get, follow_up_list_of_booking};
 
 /// A follow-up with its new due date.
@@ -45,14 +47,23 @@ pub(crate) async fn due_days(
         .await?;
     let mut due = Vec::new();
     for (mut item, open) in waiting {
+        let today = context.services.today();
         item.sitting = moved.clone();
-        let judgement = item.judge(context, context.services.today()).await?;
-        let asked = asked_for(&judgement.booking);
+        let judgement = item.judge(context, today).await?;
+        let asked = asked_for(item.edition(context)?, &judgement.booking);
         for follow_up in open {
             let again =
                 asked.iter().find(|one| one.kind == follow_up.kind && one.code == follow_up.code);
-            let changed = again.filter(|again| again.due_on != follow_up.due_on);
-            due.extend(changed.map(|again| (follow_up.id, again.due_on)));
+            // A due date that was given does not move into the past.
+            let kept = follow_up.due_on.map(|day| day.min(moved.held_on));
+            let new = again.map(|it| {
+                if it.due_on.is_some_and(|day| day < today) {
+                    it.due_on.max(kept)
+                } else {
+                    it.due_on
+                }
+            });
+            due.extend(new.filter(|day| *day != follow_up.due_on).map(|day| (follow_up.id, day)));
         }
     }
     Ok(due)
@@ -77,14 +88,23 @@ pub(crate) async fn keep_due_days_in_txn(
     Ok(())
 }
 
-/// Cancels the open notices about the bookings of a sitting that moved. The due work creates those of its new date.
-pub(crate) async fn cancel_old_notices_in_txn(
+/// Cancels the open notices about the bookings of a sitting that moved, and keeps the deadlines for their papers out of the past.
+/// The due work creates the notices of its new date.
+pub(crate) async fn follow_date_in_txn(
     unit: &mut Unit<'_>,
-    moved: &Sitting,
+    context: &CouncilContext,
+    (before, after): (&Sitting, &Sitting),
 ) -> Result<(), ServiceError> {
-    for booking in booking_list_of_sitting(unit.tx, unit.council, moved.id).await? {
-        if booking.is_active() {
-            cancel_notices_in_txn(unit, &booking, "sitting_moved").await?;
+    for seen in booking_list_of_sitting(unit.tx, unit.council, after.id).await? {
+        if !seen.is_active() {
+            continue;
+        }
+        cancel_notices_in_txn(unit, &seen, "sitting_moved").await?;
+        let (mut booking, policy) = (seen.clone(), edition(context, &seen, after)?);
+        let notice = keep_deadline(policy, &mut booking, (before, after), context.services.today());
+        create_in_txn(unit, Origin::from(&booking), notice.into_iter().collect()).await?;
+        if booking != seen {
+            unit.update(booking, None).await?;
         }
     }
     Ok(())

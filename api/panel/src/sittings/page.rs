@@ -125,7 +125,9 @@ fn row(policy: &Policy, item: &AgendaItem, is_with: bool) -> Vec<Text> {
     };
     let paper = |paper: &Paper| {
         let unknown = (!is_known(policy, &paper.document)).then(|| "unknown type".to_owned());
-        let notes: Vec<String> = unknown.into_iter().chain(paper.reference()).collect();
+        let shared = (paper.case_id != booking.case_id).then(|| "shared".to_owned());
+        let notes: Vec<String> =
+            unknown.into_iter().chain(shared).chain(paper.reference()).collect();
         let name = label(policy, paper.document.as_str());
         if notes.is_empty() { name } else { format!("{name} ({})", notes.join(", ")) }
     };

@@ -24,7 +24,11 @@ use super::views_sessions::{SessionInput, settings};
 use super::{creation, page, service};
 use crate::attendance::service as attendance;
 use crate::bookings::lists;
+use crate::bookings::record::{BookingFilter, BookingStatus};
+use crate::bookings::views::BookingSummary;
 use crate::duties::findings::add_to_sittings;
+use crate::minutes::service::with_draft;
+use crate::people::names::Names;
 
 pub fn configure(routes: &mut Routes) {
     routes
@@ -187,7 +191,8 @@ async fn list_sittings(
     let texts = SittingTexts::of(&context).await?;
     found.iter_mut().for_each(|sitting| texts.limit_sitting(sitting));
     add_to_sittings(&context, &mut found).await?;
-    listing.page(found.iter().map(SittingView::from), next)
+    let drafts = with_draft(&context, &found).await?;
+    listing.page(found.iter().map(|sitting| SittingView::among(sitting, &drafts)), next)
 }
 
 /// Create sittings
@@ -252,7 +257,7 @@ async fn get_sitting(
 /// Get a sitting's agenda
 ///
 /// Returns the bookings that are listed or decided, in the order of time. Each has the child's name and
-/// social worker, and the papers that were received.
+/// social worker, and the papers that were received. Those that were removed for late papers are in a list of their own.
 #[op(get "/v1/councils/{council}/sittings/{sittingId}/agenda", tag = "Panel", also(503))]
 async fn get_agenda(
     who: Authz<scope::PanelRead>,
@@ -262,9 +267,18 @@ async fn get_agenda(
     let (mut sitting, entries) = lists::agenda(&context, path.sitting_id.into()).await?;
     SittingTexts::of(&context).await?.limit_sitting(&mut sitting);
     add_to_sittings(&context, std::slice::from_mut(&mut sitting)).await?;
+    let status = vec![BookingStatus::RemovedFromList];
+    let filter = BookingFilter { sitting_id: Some(sitting.id), status, ..BookingFilter::default() };
+    let (removed, _) = lists::list(&context, filter, None, 200).await?;
+    let names = Names::load(&context, removed.iter().map(|it| it.booking.case_id), [], []).await?;
+    let (drafts, today) =
+        (with_draft(&context, std::slice::from_ref(&sitting)).await?, context.services.today());
+    let summary =
+        |it: &lists::Listed| BookingSummary::new(it, names.case(it.booking.case_id), today);
     let agenda = Agenda {
-        sitting: SittingView::from(&sitting),
-        entries: entries.iter().map(AgendaEntry::new).collect(),
+        sitting: SittingView::among(&sitting, &drafts),
+        entries: entries.iter().map(|item| AgendaEntry::new(item, today)).collect(),
+        removed: removed.iter().map(summary).collect(),
     };
     Ok(Tagged::computed(agenda, sitting.version))
 }

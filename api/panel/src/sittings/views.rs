@@ -5,8 +5,10 @@ use permanence_api_macros::dto;
 use permanence_core::Finding;
 use permanence_core::contract::NamedDay;
 use permanence_http::values::{texts, time_text};
-use permanence_http::{About, Operations, Tagged};
+use permanence_http::{About, NotOffered, Operations, Tagged, UnofferedOperation};
+use permanence_service::ServiceError;
 use permanence_service::rights::Right;
+use permanence_store::ids::SittingId;
 use serde_json::Value;
 use uuid::Uuid;
 
@@ -18,7 +20,8 @@ use crate::attendance::record::Attendance;
 use crate::attendance::routes::{ApologyRecord, AttendanceView};
 use crate::attendance::service as attendance;
 use crate::bookings::lists::AgendaItem;
-use crate::bookings::views::operations as booking_operations;
+use crate::bookings::views::{BookingSummary, operations as booking_operations};
+use crate::minutes::service::already_drafted;
 use crate::papers::views::PaperView;
 use crate::views::{NamedDayView, QuorumView};
 
@@ -107,6 +110,10 @@ pub struct SittingDetail {
     #[rule(items(0, 100))]
     #[schema(example = json!([]))]
     pub apologies: Vec<ApologyRecord>,
+    /// The operations that are not in `sitting.operations`, each with the reason.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<UnofferedOperation>)]
+    pub not_offered: NotOffered,
 }
 
 /// The quorum for one booking.
@@ -166,6 +173,9 @@ pub struct Agenda {
     /// Bookings in the order of sessions and slots.
     #[rule(items(0, 500))]
     pub entries: Vec<AgendaEntry>,
+    /// Bookings that were removed from the list because papers were missing.
+    #[rule(items(0, 200))]
+    pub removed: Vec<BookingSummary>,
 }
 
 /// A booking on the agenda.
@@ -237,7 +247,7 @@ pub struct AgendaEntry {
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["recordDecision"]))]
     pub operations: Operations,
-    /// The papers that were received, with their references, links and files.
+    /// The papers that were submitted, with their references, links and files. A form that counts as a paper is only in `papers`.
     #[rule(items(0, 200))]
     pub paper_details: Vec<PaperView>,
 }
@@ -277,22 +287,36 @@ impl From<&Sitting> for SittingView {
             dates: dates.iter().map(NamedDayView::from).collect(),
             clauses: serde_json::from_value(read("clauses")).unwrap_or_default(),
             findings: serde_json::from_value(read("findings")).unwrap_or_default(),
-            operations: operations(sitting.status),
+            operations: operations(sitting.status, false),
             created_at: sitting.created_at,
             updated_at: sitting.updated_at,
         }
     }
 }
 
-fn operations(status: SittingStatus) -> Operations {
-    let (manage, is) = (Right::PanelManage, |wanted| status == wanted);
-    let takes_place = is(SittingStatus::Scheduled) || is(SittingStatus::Held);
-    Operations::of([
-        ("updateSitting", manage, is(SittingStatus::Scheduled)),
-        ("createBooking", Right::PanelBook, is(SittingStatus::Scheduled)),
-        ("recordAttendance", manage, takes_place),
-        ("draftMinutes", Right::PanelRecord, is(SittingStatus::Held)),
-        ("reinstateSitting", manage, is(SittingStatus::Cancelled)),
+impl SittingView {
+    /// `drafts` are the sittings whose minutes have a draft.
+    pub(super) fn among(sitting: &Sitting, drafts: &[SittingId]) -> Self {
+        Self {
+            operations: operations(sitting.status, drafts.contains(&sitting.id)),
+            ..sitting.into()
+        }
+    }
+}
+
+fn operations(status: SittingStatus, has_draft: bool) -> Operations {
+    use SittingStatus::{Cancelled, Held, Scheduled};
+    let is = |wanted: &[SittingStatus]| match wanted.contains(&status) {
+        true => Ok(()),
+        false => Err(ServiceError::Conflict(format!("The sitting is {}.", status.as_str()))),
+    };
+    let drafts = if has_draft { Err(already_drafted()) } else { is(&[Held]) };
+    Operations::checked([
+        ("updateSitting", Right::PanelManage, is(&[Scheduled])),
+        ("createBooking", Right::PanelBook, is(&[Scheduled])),
+        ("recordAttendance", Right::PanelManage, is(&[Scheduled, Held])),
+        ("draftMinutes", Right::PanelRecord, drafts),
+        ("reinstateSitting", Right::PanelManage, is(&[Cancelled])),
     ])
 }
 
@@ -323,8 +347,10 @@ impl SittingDetail {
         let items = attended.items.iter().filter(|item| visible.has(item.booking_id));
         let named = attended.attendance.iter().flat_map(Attendance::bookings);
         let bookings = named.chain(attended.items.iter().map(|item| item.booking_id));
+        let sitting = SittingView::among(&attended.sitting, &attended.drafts);
         let detail = Self {
-            sitting: SittingView::from(&attended.sitting),
+            not_offered: sitting.operations.not_offered(),
+            sitting,
             attendance: entries
                 .map(|entry| AttendanceView::new(&entry, attended.names.get(&entry.id)))
                 .collect(),
@@ -352,7 +378,7 @@ impl From<&ItemQuorum> for BookingQuorumView {
 }
 
 impl AgendaEntry {
-    pub(crate) fn new(item: &AgendaItem) -> Self {
+    pub(crate) fn new(item: &AgendaItem, today: NaiveDate) -> Self {
         let (listed, case) = (&item.listed, &item.case);
         let booking = &listed.booking;
         let decided = booking.status == crate::bookings::record::BookingStatus::Decided;
@@ -379,8 +405,13 @@ impl AgendaEntry {
             request_type: booking.request_type.to_string(),
             outcome: booking.status_reason.clone().filter(|_| decided),
             decision_id: listed.decision_id.map(Uuid::from),
-            operations: booking_operations(booking),
-            paper_details: item.received.iter().map(|it| PaperView::new(it, booking)).collect(),
+            operations: booking_operations(booking, Some(case), (listed.held_on, today), false),
+            paper_details: item
+                .received
+                .iter()
+                .filter(|it| it.record().is_none())
+                .map(|it| PaperView::new(it, booking))
+                .collect(),
         }
     }
 }

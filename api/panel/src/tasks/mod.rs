@@ -1,4 +1,7 @@
 //! Open follow-ups of all kinds as one to-do list.
 
+pub(crate) mod owner;
 pub mod routes;
+pub mod routes_completion;
 pub mod service;
+mod views_schema;

@@ -2,23 +2,29 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
-use permanence_core::Code;
-use permanence_http::auth::{Authz, scope};
+use permanence_core::contract::code::RATIFY;
+use permanence_core::rulebook::Policy;
+use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::filters::Filters;
 use permanence_http::{Listing, Page, Query, Reply, Routes};
+use serde_json::Value;
 use uuid::Uuid;
 
+use super::owner::Owner;
 use super::service;
 use super::service::Task;
-use crate::follow_ups::record::{FollowUp, FollowUpFilter, Whose};
+use super::views_schema::schema;
+use crate::follow_ups::record::{FollowUp, FollowUpFilter};
 use crate::follow_ups::routes::names;
 use crate::follow_ups::views::{FollowUpView, completed_by};
 use crate::people::names::Names;
-use crate::posts::service::Posts;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(list_tasks);
+    super::routes_completion::configure(routes);
 }
+
+const COMPLETE: &str = "completeTask";
 
 /// Filters of the to-do list.
 #[dto(query, paged)]
@@ -29,10 +35,10 @@ pub struct ListTasks {
     pub role: Vec<String>,
     /// Only tasks assigned to this person.
     pub assignee_id: Option<Uuid>,
-    /// Only the caller's own tasks: those assigned to them, and those assigned to nobody for which one of their roles is
-    /// responsible. The caller is the person whose `reference` is the `sub` claim of the token. The panel administrator also
-    /// has the notices to send, and the tasks whose role no token can have. An action on its own stays with its role
-    /// when it is assigned, and one without a case with the panel administrator.
+    /// Only the caller's own tasks: those assigned to them, and the unassigned ones of a post in which the case names them. If it
+    /// names no one, the task is for all who hold the post. The caller is the person whose `reference` is the `sub` claim of the
+    /// token. The panel administrator also has the notices to send, and the tasks that no other user has. An action on its own stays
+    /// with its role when it is assigned, and one without a case with the panel administrator.
     #[serde(default)]
     #[schema(default = false, example = false)]
     pub mine: bool,
@@ -65,6 +71,9 @@ pub struct TaskView {
     #[rule(len(1, 200))]
     #[schema(example = "Finch")]
     pub family_name: Option<String>,
+    /// JSON Schema (2020-12) of the body of `completeTask` for this task, with the recipients and content that the policy asks for.
+    #[schema(value_type = Object, example = json!({"type": "object", "required": []}))]
+    pub schema: Value,
 }
 
 /// List open tasks
@@ -84,41 +93,60 @@ async fn list_tasks(
     let mut named = Filters::of_records(&context.council);
     let role = named.responsible("role", &query.role);
     named.check()?;
-    let whose = match query.mine {
-        true => {
-            let posts = Posts::of(&context, today).await?;
-            let roles = posts.all().into_iter().filter_map(|post| Code::new(post).ok()).collect();
-            let me = context.caller.actor.id.clone();
-            let person = Names::load(&context, [], [], [me.clone()]).await?.id_of(&me);
-            Some(Whose { person, roles })
-        }
+    let completes_all = context.caller.rights.has(Right::ActionsWrite);
+    let owner = match query.mine || !completes_all {
+        true => Some(Owner::of(&context).await?),
         false => None,
     };
     let due_before = query.due_to.and_then(|day| day.succ_opt());
     let filter = FollowUpFilter {
         role,
-        whose,
         today,
         assignee: query.assignee_id.map(Into::into),
         overdue_on: due_before.into_iter().chain(query.overdue.then_some(today)).min(),
         ..FollowUpFilter::default()
     };
-    let (found, next) = service::list(&context, filter, after, query.limit).await?;
+    let (found, next) = service::list_of(
+        &context,
+        owner.as_ref().filter(|_| query.mine),
+        filter,
+        after,
+        query.limit,
+    )
+    .await?;
     let follow_ups: Vec<FollowUp> = found.iter().map(|task| task.follow_up.clone()).collect();
     let names = names(&context, &follow_ups).await?;
-    listing.page(found.iter().map(|task| TaskView::new(task, today, &names)), next)
+    let policy = context.policy(today)?;
+    let view = |task: &Task| {
+        let mut view = TaskView::new(policy, task, today, &names);
+        if !completes_all
+            && owner.as_ref().is_some_and(|it| it.has(&task.follow_up, task.case.as_ref()))
+        {
+            view.follow_up.operations.add(COMPLETE, Right::PanelRead);
+            COMPLETE.clone_into(&mut view.operation);
+        }
+        view
+    };
+    listing.page(found.iter().map(view), next)
 }
 
 impl TaskView {
-    fn new(task: &Task, today: NaiveDate, names: &Names) -> Self {
-        let case = task.case.as_ref();
-        let operation = task.follow_up.details().operation;
+    fn new(
+        policy: &Policy,
+        Task { follow_up, case }: &Task,
+        today: NaiveDate,
+        names: &Names,
+    ) -> Self {
+        let case = case.as_ref();
+        let usual =
+            if follow_up.code == *RATIFY { "recordDecision" } else { completed_by(follow_up.kind) };
         Self {
-            follow_up: FollowUpView::new(&task.follow_up, today).naming(&task.follow_up, names),
-            operation: operation.unwrap_or_else(|| completed_by(task.follow_up.kind).to_owned()),
+            follow_up: FollowUpView::new(follow_up, today).naming(follow_up, names),
+            operation: follow_up.details().operation.unwrap_or_else(|| usual.to_owned()),
             reference: case.map(|case| case.reference.clone()),
             given_name: case.and_then(|case| case.given_name.clone()),
             family_name: case.and_then(|case| case.family_name.clone()),
+            schema: schema(policy, follow_up),
         }
     }
 }

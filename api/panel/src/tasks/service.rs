@@ -5,14 +5,23 @@ use std::collections::BTreeMap;
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_cases::store_list::case_list_by_ids;
+use permanence_core::Code;
+use permanence_core::contract::record::RecordKind;
+use permanence_core::rulebook::Recorded;
 use permanence_service::pages::{one_more, page};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::{CaseId, FollowUpId};
+use serde_json::Value;
 
+use super::owner::Owner;
 use crate::due_work::{About, Extent, catch_up};
 use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
-use crate::follow_ups::store::follow_up_list;
+use crate::follow_ups::shared::once;
+use crate::follow_ups::store::{follow_up_list, follow_up_list_of_decision};
+
+/// Number of follow-ups read at a time, at least.
+const MIN_READ: u16 = 200;
 
 /// The kinds of follow-up that can be open.
 const KINDS: [FollowUpKind; 5] = [
@@ -41,8 +50,41 @@ pub async fn list(
     after: Option<TaskCursor>,
     limit: u16,
 ) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
+    list_of(context, None, filter, after, limit).await
+}
+
+/// The same; with an owner, only their tasks.
+pub(super) async fn list_of(
+    context: &CouncilContext,
+    owner: Option<&Owner<'_>>,
+    filter: FollowUpFilter,
+    mut after: Option<TaskCursor>,
+    limit: u16,
+) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
     let filter = FollowUpFilter { status: vec![FollowUpStanding::Open], ..filter };
     catch_up(context, About::FollowUps(&filter), Extent::All).await?;
+    let mut tasks: Vec<Task> = Vec::new();
+    loop {
+        let (found, next) = some(context, filter.clone(), after, limit.max(MIN_READ)).await?;
+        let is_own =
+            |it: &Task| owner.is_none_or(|owner| owner.has(&it.follow_up, it.case.as_ref()));
+        tasks.extend(found.into_iter().filter(is_own));
+        after = next;
+        if after.is_none() || tasks.len() > usize::from(limit) {
+            return Ok(page(tasks, limit, |it| (it.follow_up.due_key, it.follow_up.id)));
+        }
+    }
+}
+
+/// The next open follow-ups. Each piece of work is there once.
+async fn some(
+    context: &CouncilContext,
+    filter: FollowUpFilter,
+    after: Option<TaskCursor>,
+    limit: u16,
+) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
+    let entries = &context.policy(context.services.today())?.rulebook.recorded;
+    let twins: Vec<(Code, Value)> = entries.iter().flat_map(completed_by_letter).collect();
     let work = context.work();
     work.list(async move |conn, caller| {
         let (council, scope) = (&caller.council, &caller.scope);
@@ -52,7 +94,25 @@ pub async fn list(
             all.extend(follow_up_list(conn, council, scope, kind, &filter, rows).await?);
         }
         all.sort_by_key(|one| (one.due_key, one.id));
-        let (found, next) = page(all, limit, |one: &FollowUp| (one.due_key, one.id));
+        let (all, next) = page(all, limit, |one: &FollowUp| (one.due_key, one.id));
+        let mut found = Vec::new();
+        for one in if filter.is_of_one_child() { all } else { once(conn, caller, all).await? } {
+            let twin = twins.iter().find(|(action, _)| *action == one.code).zip(one.decision_id);
+            let Some(((_, letter), id)) = twin else {
+                found.push(one);
+                continue;
+            };
+            let stands_for = |it: &FollowUp| {
+                (it.kind, it.status, it.due_key <= one.due_key)
+                    == (FollowUpKind::Letter, one.status, true)
+                    && (&it.responsible_role, it.assignee_id)
+                        == (&one.responsible_role, one.assignee_id)
+                    && *letter == it.code.as_str()
+            };
+            let is_listed =
+                follow_up_list_of_decision(conn, council, id).await?.iter().any(stands_for);
+            found.extend((!is_listed).then_some(one));
+        }
         let ids: Vec<CaseId> = found.iter().filter_map(|one| one.case_id).collect();
         let cases = case_list_by_ids(conn, council, &ids).await?;
         let cases: BTreeMap<CaseId, Case> = cases.into_iter().map(|case| (case.id, case)).collect();
@@ -63,4 +123,10 @@ pub async fn list(
         Ok::<_, StoreError>((found.into_iter().map(task).collect::<Vec<_>>(), next))
     })
     .await
+}
+
+/// The actions that another follow-up completes, each with the code of that one. An open letter stands for such an action.
+fn completed_by_letter(entry: &Recorded) -> Vec<(Code, Value)> {
+    let code = entry.only.get("code").filter(|_| entry.from == RecordKind::FollowUp);
+    entry.completes.iter().filter_map(|action| Some((action.clone(), code?.clone()))).collect()
 }

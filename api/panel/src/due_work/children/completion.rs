@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_cases::child::Child;
+use permanence_core::FactName;
 use permanence_core::contract::code::MINUTES;
 use permanence_core::contract::fact::REQUEST_TYPE;
 use permanence_core::contract::record::{Record, RecordKind, THIS_BOOKING};
@@ -12,6 +13,7 @@ use permanence_store::ids::BookingId;
 use super::file::{File, Shared};
 use crate::follow_ups::completion::complete_by_record;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::follow_ups::shared::was_done_with_sibling;
 
 pub(super) fn follow_records(
     tasks: &mut [FollowUp],
@@ -21,7 +23,9 @@ pub(super) fn follow_records(
 ) {
     let records = file.child.as_ref().map(Child::records).unwrap_or_default();
     for task in tasks {
-        if task.status != FollowUpState::Open && !task.is_completed_by_record() {
+        if task.status != FollowUpState::Open
+            && (!task.is_completed_by_record() || was_done_with_sibling(task))
+        {
             continue;
         }
         let details = task.details();
@@ -38,7 +42,7 @@ pub(super) fn follow_records(
                 let record = record.clone().with(THIS_BOOKING, is_own);
                 if record.date >= from
                     && entry.selects(&record, policy.dictionary(), shared.today)
-                    && is_about(task, *booking, &record, file)
+                    && (is_about(task, *booking, &record, file) || (is_own && reads_facts(entry)))
                     && !is_other_request(task, entry, *booking, file)
                 {
                     found.push((record.date, record.kind));
@@ -61,6 +65,12 @@ pub(super) fn follow_records(
             _ => {}
         }
     }
+}
+
+/// Whether an entry selects decisions by a fact that is sent with them. The decision that requires a task can then complete it.
+fn reads_facts(entry: &Recorded) -> bool {
+    let is_fact = |name: &FactName| !entry.from.members().contains(&name.as_str());
+    entry.from == RecordKind::Decision && entry.only.keys().chain(entry.unless.keys()).any(is_fact)
 }
 
 /// The date of the decision, the booking or the occasion that required a follow-up.

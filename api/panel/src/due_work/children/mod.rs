@@ -16,6 +16,7 @@ use file::{File, Shared};
 use permanence_cases::retention::sealing::seal;
 use permanence_cases::store::case_lock_in_txn;
 use permanence_core::care::Timeline;
+use permanence_core::contract::record::RecordKind;
 use permanence_service::audit::kinds::Cache;
 use permanence_service::store::changes_since;
 use permanence_service::{CouncilContext, ServiceError};
@@ -26,6 +27,7 @@ use spans::Spans;
 use super::own_work;
 use super::store::case_ids;
 use crate::follow_ups::record::FollowUp;
+use crate::follow_ups::shared::complete_twins_in_txn;
 use crate::follow_ups::store::{follow_up_create_in_txn, follow_up_list_of_cases};
 
 const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
@@ -168,7 +170,13 @@ async fn store(
         }
         for (task, before) in tasks.into_iter().zip(&seen) {
             if task != *before {
-                unit.update(task, None).await?;
+                let task = unit.update(task, None).await?;
+                // A letter for both has completed each child's own action already.
+                if before.completed_on.is_none()
+                    && task.details().completed_by_record != Some(RecordKind::FollowUp)
+                {
+                    complete_twins_in_txn(unit, &task).await?;
+                }
             }
         }
         follow_up_create_in_txn(unit.tx, unit.council, &new).await?;

@@ -159,14 +159,15 @@ fn awaits_decision(booking: &Booking, tasks: &[FollowUp], shared: &Shared) -> bo
     })
 }
 
-/// The day on which the panel wants to see the case again.
+/// The day on which the panel wants to see the case again, or else by which the last action of its decision is due.
 fn review_on(booking: &Booking, tasks: &[FollowUp]) -> Option<NaiveDate> {
-    let reviews = tasks.iter().filter(|one| {
-        one.code == *REVIEW
+    let actions = tasks.iter().filter(|one| {
+        one.kind == FollowUpKind::Action
             && one.booking_id == Some(booking.id)
+            && one.decision_id.is_some()
             && one.status != FollowUpState::Cancelled
     });
-    reviews.filter_map(|one| one.due_on).max()
+    actions.max_by_key(|one| (one.code == *REVIEW, one.due_on))?.due_on
 }
 
 /// Whether the policy has its own open task to book the case again.

@@ -1,0 +1,126 @@
+//! What the pack has for one paper: its file, the record that counts as it, or a page that says why it has neither.
+
+use permanence_core::contract::record::RecordKind;
+use permanence_core::rulebook::Policy;
+use permanence_drift::exception_reports::record::{ExceptionReport, ReportFilter};
+use permanence_drift::exception_reports::store::exception_report_list;
+use permanence_pages::Document;
+use permanence_panel::bookings::lists::AgendaItem;
+use permanence_panel::bookings::record::Booking;
+use permanence_panel::forms::page::add_answers;
+use permanence_panel::forms::record::{FormFilter, FormSubmission};
+use permanence_panel::forms::service as forms;
+use permanence_panel::papers::files::may_read;
+use permanence_panel::papers::record::{Paper, PaperFile};
+use permanence_panel::sittings::page::date_text;
+use permanence_service::codes::label;
+use permanence_service::fact_sheet::local_day;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::CaseId;
+
+use super::record::Gap;
+use super::service::Reader;
+
+/// Maximum number of a child's forms of one kind, and of their exception reports.
+const MAX_RECORDS: u16 = 200;
+
+/// `entries` are those that the reader sees on the agenda.
+pub(super) async fn content(
+    reader: &Reader,
+    policy: &Policy,
+    (booking, entries): (&Booking, &[AgendaItem]),
+    paper: &Paper,
+) -> Result<Result<(PaperFile, String), Gap>, ServiceError> {
+    let context = &reader.panel;
+    let is_same = |it: &Paper| {
+        it.id == paper.id
+            || (it.record().is_some()
+                && (&it.document, it.updated_at) == (&paper.document, paper.updated_at))
+    };
+    let is_together = |it: &&AgendaItem| {
+        it.listed.booking.id == booking.id || it.listed.booking.is_heard_with(booking)
+    };
+    let together: Vec<&AgendaItem> = entries.iter().filter(is_together).collect();
+    let first = together.iter().find(|it| it.received.iter().any(is_same));
+    if let Some(first) = first.filter(|it| it.listed.booking.id != booking.id) {
+        return Ok(Err(Gap::shared(&first.case.full_name())));
+    }
+    if !visible(context, paper.case_id).await? {
+        return Ok(Err(Gap::hidden()));
+    }
+    if !may_read(context, &reader.privilege, paper).await? {
+        return Ok(Err(Gap::privileged()));
+    }
+    if let Some(file) = paper.file() {
+        let name = paper.file_name(&file);
+        return Ok(Ok((file, name)));
+    }
+    let mut page = Document::default();
+    if paper.record() == Some(RecordKind::ExceptionReport) {
+        report(context, paper).await?.iter().for_each(|it| add_report(&mut page, policy, it));
+    } else if paper.link().is_none() {
+        let cases = together.iter().map(|it| it.case.id).collect();
+        form(context, paper, cases).await?.iter().for_each(|it| add_answers(&mut page, policy, it));
+    }
+    Ok(Err(match (page.blocks.is_empty(), paper.record()) {
+        (false, _) => Gap::printed(page.blocks),
+        (true, None) => Gap::without_file(paper),
+        (true, Some(_)) => Gap::not_printed(),
+    }))
+}
+
+async fn visible(context: &CouncilContext, id: CaseId) -> Result<bool, ServiceError> {
+    let found = permanence_cases::service::visible(&context.services, &context.caller, vec![id]);
+    Ok(!found.await?.is_empty())
+}
+
+/// The form that counts as a paper. For a paper that was submitted without a file it is the child's latest of that name.
+async fn form(
+    context: &CouncilContext,
+    paper: &Paper,
+    cases: Vec<CaseId>,
+) -> Result<Option<FormSubmission>, ServiceError> {
+    let mut all = Vec::new();
+    for id in cases {
+        all.extend(
+            forms::list(context, Some(id), FormFilter::default(), None, MAX_RECORDS).await?.0,
+        );
+    }
+    let is_it = |it: &FormSubmission| match paper.record() {
+        Some(_) => it.updated_at == paper.updated_at,
+        None => it.form == paper.document && it.case_id == Some(paper.case_id),
+    };
+    Ok(all.into_iter().filter(is_it).max_by_key(|it| (it.form == paper.document, it.updated_at)))
+}
+
+/// A report that an item is about is one of its papers, so whoever reads these reads it.
+async fn report(
+    context: &CouncilContext,
+    paper: &Paper,
+) -> Result<Option<ExceptionReport>, ServiceError> {
+    let filter = ReportFilter { case_id: Some(paper.case_id), ..ReportFilter::default() };
+    let all = context.work().list(async move |conn, caller| {
+        exception_report_list(
+            conn,
+            &caller.council,
+            &caller.scope,
+            &filter,
+            None,
+            MAX_RECORDS.into(),
+        )
+        .await
+    });
+    Ok(all.await?.into_iter().rfind(|report| report.updated_at == paper.updated_at))
+}
+
+fn add_report(page: &mut Document, policy: &Policy, report: &ExceptionReport) {
+    page.heading(3, format!("Finding of {}", date_text(report.as_of)))
+        .paragraph(report.finding.message.as_str());
+    page.heading(3, "Reasons for the delay").paragraph(report.reasons.as_str());
+    page.heading(3, "Plan").paragraph(report.plan.as_str());
+    let signatures = report.signatures.iter().filter(|it| !it.set_aside).map(|it| {
+        let (post, on) = (label(policy, it.role.as_str()), date_text(local_day(it.signed_at)));
+        vec![post.into(), it.name.clone().unwrap_or_default().into(), on.into()]
+    });
+    page.heading(3, "Signatures").table(&["Post", "Name", "Date"], signatures.collect());
+}

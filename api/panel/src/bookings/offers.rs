@@ -1,0 +1,34 @@
+//! Checks that an operation on a booking shares with the list of the operations that the booking offers.
+
+use chrono::NaiveDate;
+use permanence_core::life_cycle::BookingMove;
+use permanence_service::ServiceError;
+
+use super::record::{Booking, BookingStatus};
+use crate::decisions::recommendation::recommendation_of;
+use crate::due_work::closed::is_deferred_by_closure;
+
+pub(super) type Check = Result<(), ServiceError>;
+
+/// The status after a withdrawal.
+pub(super) fn withdrawn(booking: &Booking) -> Result<BookingStatus, ServiceError> {
+    let is_waiting = booking.is_waiting() || is_deferred_by_closure(booking);
+    Ok(booking.after(if is_waiting { BookingMove::StopWaiting } else { BookingMove::Withdraw })?)
+}
+
+pub(super) fn has_begun(held_on: NaiveDate, today: NaiveDate) -> Check {
+    refuse_if(held_on > today, "The sitting has not taken place yet. Use deferBooking.")
+}
+
+pub(crate) fn takes_advice(booking: &Booking) -> Check {
+    refuse_if(booking.status == BookingStatus::Withdrawn, "The booking is withdrawn.")
+}
+
+pub(crate) fn takes_recommendation(booking: &Booking) -> Check {
+    booking.after(BookingMove::Decide)?;
+    refuse_if(recommendation_of(booking).is_some(), "The booking already has a recommendation.")
+}
+
+fn refuse_if(is_refused: bool, reason: &str) -> Check {
+    if is_refused { Err(ServiceError::Conflict(reason.into())) } else { Ok(()) }
+}

@@ -1,0 +1,97 @@
+//! Siblings who are heard as one item and have the same carers share the papers and forms about these carers.
+
+use chrono::NaiveDate;
+use permanence_cases::facts::stated::{Named, Stated};
+use permanence_cases::record::Case;
+use permanence_core::contract::code::is_about_carers;
+use permanence_core::contract::record::RecordKind;
+use permanence_core::rulebook::Policy;
+use permanence_service::case_people::in_role;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::BookingId;
+use permanence_store::{CaseScope, Conn, StoreError};
+use serde::Deserialize as _;
+use serde_json::{Value, json};
+
+use super::item::{Item, item_load};
+use super::record::Booking;
+use super::store::booking_list_moved_from;
+
+/// The member of a booking's details with the bookings from whose item it was moved. They go on sharing their papers.
+const LEFT: &str = "formerlyWith";
+
+fn left(booking: &Booking) -> Vec<BookingId> {
+    booking.details.get(LEFT).and_then(|ids| Vec::deserialize(ids).ok()).unwrap_or_default()
+}
+
+/// Notes in a booking that is moved with whom it was heard.
+pub(super) fn note_parting(moved: &mut Booking, before: &Item) {
+    let mut ids = left(moved);
+    ids.extend(before.booking.item_among(&before.others).into_iter().skip(1));
+    ids.sort_unstable();
+    ids.dedup();
+    if let (Value::Object(details), false) = (&mut moved.details, ids.is_empty()) {
+        details.insert(LEFT.to_owned(), json!(ids));
+    }
+}
+
+/// Whether two children have the same carers, as far as their cases say.
+pub(crate) fn share_carers(one: &Case, other: &Case) -> bool {
+    ["foster_carer", "supervising_social_worker"].into_iter().all(|role| {
+        let [own, theirs] = [one, other].map(|case| in_role(case, role, NaiveDate::MAX));
+        let is_both = |it| own.iter().any(|own| (&own.person, &own.name) == it);
+        own.is_empty()
+            || theirs.is_empty()
+            || theirs.iter().map(|it| (&it.person, &it.name)).any(is_both)
+    })
+}
+
+impl Item {
+    /// The item with what its siblings have on their carers, unless it has its own. `None` if it never had a sibling.
+    pub(crate) async fn with_siblings(
+        &self,
+        context: &CouncilContext,
+        policy: &Policy,
+    ) -> Result<Option<Self>, ServiceError> {
+        let (booking, council) = (&self.booking, &context.caller.council);
+        let mut ids = left(booking);
+        if booking.item_id.is_none() && ids.is_empty() {
+            return Ok(None);
+        }
+        ids.extend(booking.item_among(&self.others).into_iter().skip(1));
+        let read = async |conn: &mut Conn| {
+            let gone = booking_list_moved_from(conn, council, booking.sitting_id).await?;
+            let gone = gone.iter().filter(|it| left(it).contains(&booking.id)).map(|it| it.id);
+            let mut siblings = Vec::new();
+            for id in ids.iter().copied().chain(gone) {
+                siblings.extend(item_load(conn, council, &CaseScope::all(), id).await?);
+            }
+            Ok::<_, StoreError>(siblings)
+        };
+        let mut siblings = context.services.store.read(read).await?;
+        siblings.retain(|it| share_carers(&self.child.case, &it.child.case));
+        let is_shared = |code: &str| is_about_carers(policy.dictionary().vocabulary(), code);
+        let mut item = self.clone();
+        for sibling in siblings {
+            let mut papers = sibling.papers;
+            papers.retain(|it| {
+                is_shared(it.document.as_str())
+                    && item.papers.iter().all(|own| own.document != it.document)
+            });
+            item.papers.extend(papers);
+            let forms = sibling.child.records_of(RecordKind::Form);
+            let is_new = |it: &&Named| {
+                let mut own = item.child.records_of(RecordKind::Form);
+                form_of(it).is_some_and(is_shared)
+                    && own.all(|own| form_of(own) != form_of(it) || own.at < it.at)
+            };
+            let forms: Vec<Stated> = forms.filter(is_new).cloned().map(Stated::Record).collect();
+            item.child.stated.extend(forms);
+        }
+        Ok(Some(item))
+    }
+}
+
+fn form_of(named: &Named) -> Option<&str> {
+    named.record.members.get("form")?.as_str()
+}

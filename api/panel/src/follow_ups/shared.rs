@@ -1,0 +1,147 @@
+//! Letters and tasks about carers, for siblings who are heard as one item. Each child's file has its own, so that it follows that
+//! child's decision. As long as they are alike, lists show one of them, and completing one completes all.
+
+use chrono::NaiveDate;
+use permanence_cases::record::Case;
+use permanence_cases::store::case_get;
+use permanence_core::Code;
+use permanence_core::contract::code::is_about_carers;
+use permanence_core::contract::record::RecordKind;
+use permanence_core::rulebook::Policy;
+use permanence_service::{Caller, ServiceError, Unit};
+use permanence_store::{Conn, StoreError};
+use serde_json::{Map, Value};
+
+use super::cancellation::cancel_overdue_in_txn;
+use super::completion::complete_by_record;
+use super::record::{FollowUp, FollowUpState};
+use super::service::Draft;
+use super::store::follow_up_list_of_booking;
+use crate::bookings::siblings::share_carers;
+use crate::bookings::store::{booking_get, booking_list_of_sitting};
+use crate::decisions::record::Decision;
+use crate::decisions::store::decision_get;
+
+/// Members of a follow-up's details: that it is about the carers, that a sibling's has completed it, and the digest of the
+/// letter that was issued for all. Views leave out the first and the last.
+pub(crate) const ABOUT_CARERS: &str = "aboutCarers";
+const WITH_SIBLING: &str = "completedWithSibling";
+pub(crate) const JOINT_DIGEST: &str = "jointSha256";
+
+pub(super) fn marked(policy: &Policy, mut drafts: Vec<Draft>) -> Vec<Draft> {
+    for draft in &mut drafts {
+        if is_about_carers(policy.dictionary().vocabulary(), draft.code.as_str()) {
+            draft.details.insert(ABOUT_CARERS.to_owned(), Value::Bool(true));
+        }
+    }
+    drafts
+}
+
+pub(crate) fn was_done_with_sibling(one: &FollowUp) -> bool {
+    one.is_completed_by_record() && one.details.get(WITH_SIBLING).is_some()
+}
+
+/// The same follow-up for a sibling.
+#[derive(Clone)]
+pub(crate) struct Twin {
+    pub(crate) follow_up: FollowUp,
+    pub(crate) case: Case,
+    pub(crate) decision: Option<Decision>,
+}
+
+/// Those of the siblings in the caller's scope who have the same carers and the same outcome. A restricted case shares nothing.
+pub(crate) async fn twins(
+    conn: &mut Conn,
+    caller: &Caller,
+    one: &FollowUp,
+) -> Result<Vec<Twin>, StoreError> {
+    let Some(id) = one.booking_id.filter(|_| one.details.get(ABOUT_CARERS).is_some()) else {
+        return Ok(Vec::new());
+    };
+    let council = &caller.council;
+    let booking = booking_get(conn, council, id).await?.filter(|it| it.item_id.is_some());
+    let Some(booking) = booking else { return Ok(Vec::new()) };
+    let Some(own) = twin(conn, caller, one.clone()).await? else { return Ok(Vec::new()) };
+    let outcome = |it: &Twin| it.decision.as_ref().map(|it| it.outcome.clone());
+    let is_alike = |it: &FollowUp| {
+        (it.kind, &it.code, it.assignee_id) == (one.kind, &one.code, one.assignee_id)
+            && it.status != FollowUpState::Cancelled
+    };
+    let bookings = booking_list_of_sitting(conn, council, booking.sitting_id).await?;
+    let mut found = Vec::new();
+    for id in booking.item_among(&bookings).into_iter().skip(1) {
+        for other in
+            follow_up_list_of_booking(conn, council, id).await?.into_iter().filter(is_alike)
+        {
+            found.extend(twin(conn, caller, other).await?);
+        }
+    }
+    found.retain(|it| outcome(it) == outcome(&own) && share_carers(&own.case, &it.case));
+    Ok(found)
+}
+
+async fn twin(
+    conn: &mut Conn,
+    caller: &Caller,
+    follow_up: FollowUp,
+) -> Result<Option<Twin>, StoreError> {
+    let (mut case, mut decision) = (None, None);
+    if let Some(id) = follow_up.case_id {
+        case = case_get(conn, &caller.council, &caller.scope, id).await?;
+    }
+    if let Some(id) = follow_up.decision_id {
+        decision = decision_get(conn, &caller.council, id).await?;
+    }
+    let is_withdrawn = decision.as_ref().is_some_and(|it| it.withdrawn_on.is_some());
+    let case = case.filter(|case| !case.restricted && !is_withdrawn);
+    Ok(case.map(|case| Twin { follow_up, case, decision }))
+}
+
+/// Leaves out each follow-up for which a sibling's stands.
+pub(crate) async fn once(
+    conn: &mut Conn,
+    caller: &Caller,
+    all: Vec<FollowUp>,
+) -> Result<Vec<FollowUp>, StoreError> {
+    let mut kept = Vec::with_capacity(all.len());
+    for one in all {
+        let stands_for = |it: &Twin| {
+            let it = &it.follow_up;
+            it.status == one.status && (it.due_key, it.id) < (one.due_key, one.id)
+        };
+        if !twins(conn, caller, &one).await?.iter().any(stands_for) {
+            kept.push(one);
+        }
+    }
+    Ok(kept)
+}
+
+/// Completes the open twins of a follow-up that was completed.
+pub(crate) async fn complete_twins_in_txn(
+    unit: &mut Unit<'_>,
+    done: &FollowUp,
+) -> Result<(), ServiceError> {
+    let Some(on) = done.completed_on else { return Ok(()) };
+    for Twin { follow_up, .. } in twins(unit.tx, unit.caller, done).await? {
+        if follow_up.status == FollowUpState::Open {
+            complete_twin_in_txn(unit, follow_up, on, done.details().sent_to).await?;
+        }
+    }
+    Ok(())
+}
+
+/// The note and the evidence stay with the child for whom they were typed.
+pub(super) async fn complete_twin_in_txn(
+    unit: &mut Unit<'_>,
+    mut twin: FollowUp,
+    on: NaiveDate,
+    sent_to: Option<Vec<Code>>,
+) -> Result<(), ServiceError> {
+    complete_by_record(&mut twin, RecordKind::FollowUp, on);
+    twin.completed_by = Some(unit.caller.actor.id.clone());
+    twin.note = Some("Completed together with the same task for a brother or sister.".to_owned());
+    twin.set_details(|details| details.sent_to = sent_to);
+    twin.add_details(Map::from_iter([(WITH_SIBLING.to_owned(), Value::Bool(true))]));
+    let twin = unit.update(twin, None).await?;
+    cancel_overdue_in_txn(unit, &twin).await
+}

@@ -1,0 +1,167 @@
+//! Completing a task of any kind. Permission: `actions.write`, or `panel.read` for the task's owner.
+
+use chrono::NaiveDate;
+use permanence_api_macros::{dto, op};
+use permanence_cases::service::get as case;
+use permanence_http::auth::{Authz, scope};
+use permanence_http::outcome::admits;
+use permanence_http::problem::{Problem, ProblemCode};
+use permanence_http::values::codes;
+use permanence_http::{IfMatch, Json, Path, Reply, Routes, Tagged};
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::FollowUpId;
+use serde_json::{Map, Value, json};
+
+use super::owner::Owner;
+use super::views_schema::recipients;
+use crate::follow_ups::completion::{self, Completion};
+use crate::follow_ups::distribution::Disclosure;
+use crate::follow_ups::judgement::load_any;
+use crate::follow_ups::letters::{LetterDraft, issue_as};
+use crate::follow_ups::record::{FollowUp, FollowUpDetails, FollowUpKind};
+use crate::follow_ups::routes_completion::{Evidence, shown};
+use crate::follow_ups::routes_notices::FollowUpPath;
+use crate::follow_ups::views::FollowUpView;
+
+pub(super) fn configure(routes: &mut Routes) {
+    routes.add(complete_task);
+}
+
+/// Completion of a task. Its `schema` in `listTasks` says which members it needs.
+#[dto(input)]
+pub struct TaskCompletion {
+    /// Date of completion, not in the future. Default: today.
+    #[schema(example = "2026-02-27")]
+    pub completed_on: Option<NaiveDate>,
+    /// Free-text note.
+    #[rule(len(1, 2000))]
+    #[schema(example = "Told the carers at home.")]
+    pub note: Option<String>,
+    /// Documents in the council's own systems that show that it was done.
+    #[rule(items(0, 20), nested)]
+    #[schema(example = json!(null))]
+    pub evidence: Option<Vec<Evidence>>,
+    /// For a record: its reference in the council's case management system.
+    #[rule(len(1, 200))]
+    #[schema(example = json!(null))]
+    pub reference: Option<String>,
+    /// For a letter, a distribution or a notice: the recipients, by role. Default: all whom the policy names.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(null))]
+    pub sent_to: Option<Vec<String>>,
+    /// For a distribution: whether legal advice was taken on a recipient outside the panel.
+    #[schema(example = json!(null))]
+    pub legal_advice_taken: Option<bool>,
+    /// For a distribution: whether the chair consented to a recipient outside the panel.
+    #[schema(example = json!(null))]
+    pub chair_consent: Option<bool>,
+    /// For a letter: the facts that it states. With `text` they replace its draft.
+    #[schema(value_type = Option<Object>, example = json!(null))]
+    pub facts: Option<Map<String, Value>>,
+    /// For a letter: its further text.
+    #[rule(len(1, 20000))]
+    #[schema(example = json!(null))]
+    pub text: Option<String>,
+}
+
+/// Complete a task
+///
+/// Completes an action, a record, a letter, a distribution or a notice, as the operation for its kind does. A caller with
+/// `actions.write` can complete every task in their scope, and any other caller those that `listTasks` has for them with `mine`.
+/// A letter stays open until its addressees have it, and minutes until all recipients do; `details.missingRecipients` names them.
+#[op(post "/v1/councils/{council}/follow-ups/{followUpId}/completion", tag = "Panel", also(409, 503))]
+async fn complete_task(
+    who: Authz<scope::PanelRead>,
+    path: Path<FollowUpPath>,
+    version: IfMatch,
+    body: Json<TaskCompletion>,
+) -> Reply<Tagged<FollowUpView>> {
+    let (id, body, admits) = (path.follow_up_id.into(), body.0, admits(version));
+    let (context, task) = permitted(&who, id).await?;
+    body.fits(task.kind)?;
+    let sent_to = match body.sent_to.filter(|roles| !roles.is_empty()) {
+        Some(roles) => codes("/sentTo", &roles)?,
+        None => recipients(&task),
+    };
+    if sent_to.is_empty() && ![FollowUpKind::Action, FollowUpKind::Record].contains(&task.kind) {
+        let message = "The policy names no recipient, so at least one is required.";
+        return Err(ServiceError::invalid("/sentTo", "required", message).into());
+    }
+    let evidence = body.evidence.filter(|all| !all.is_empty()).map(|all| json!(all));
+    let mut details = FollowUpDetails::members(|details| details.evidence = evidence);
+    let TaskCompletion { legal_advice_taken, chair_consent, facts, text, .. } = body;
+    if task.kind == FollowUpKind::Distribution {
+        details.extend(Disclosure { legal_advice_taken, chair_consent }.details());
+    }
+    let done = Completion { on: body.completed_on, note: body.note, details };
+    let task = match task.kind {
+        FollowUpKind::Action => completion::complete_action(&context, id, admits, done).await,
+        FollowUpKind::Record => {
+            completion::complete_record(&context, id, admits, done, body.reference).await
+        }
+        FollowUpKind::Notice => {
+            completion::complete_notice(&context, id, admits, done, sent_to).await
+        }
+        FollowUpKind::Distribution => {
+            completion::complete_distribution(&context, id, admits, done, sent_to).await
+        }
+        FollowUpKind::Letter => {
+            let draft = (facts.is_some() || text.is_some())
+                .then(|| LetterDraft { facts: facts.unwrap_or_default(), text });
+            issue_as(&context, id, admits, (done, sent_to), draft).await
+        }
+    };
+    shown(&context, &task?).await
+}
+
+impl TaskCompletion {
+    /// Refuses a member that this kind of task has no place for.
+    fn fits(&self, kind: FollowUpKind) -> Result<(), ServiceError> {
+        use FollowUpKind::{Distribution, Letter, Notice, Record};
+        let members: [(&str, bool, &[FollowUpKind]); 6] = [
+            ("/reference", self.reference.is_some(), &[Record]),
+            (
+                "/sentTo",
+                self.sent_to.iter().flatten().next().is_some(),
+                &[Letter, Distribution, Notice],
+            ),
+            ("/legalAdviceTaken", self.legal_advice_taken == Some(true), &[Distribution]),
+            ("/chairConsent", self.chair_consent == Some(true), &[Distribution]),
+            ("/facts", self.facts.iter().flatten().next().is_some(), &[Letter]),
+            ("/text", self.text.is_some(), &[Letter]),
+        ];
+        match members.iter().find(|(_, is_sent, kinds)| *is_sent && !kinds.contains(&kind)) {
+            Some((member, ..)) => Err(ServiceError::invalid(
+                *member,
+                "not_of_this_kind",
+                "This member is not allowed for this kind of task.",
+            )),
+            None => Ok(()),
+        }
+    }
+}
+
+/// The task, and the caller under the permission with which they may complete it.
+async fn permitted(
+    who: &Authz<scope::PanelRead>,
+    id: FollowUpId,
+) -> Reply<(CouncilContext, FollowUp)> {
+    if let Some(writer) = who.if_permitted::<scope::ActionsWrite>().await? {
+        let context = writer.context()?;
+        match load_any(&context, id).await {
+            Err(ServiceError::NotFound) => {}
+            task => return Ok((context, task?)),
+        }
+    }
+    let context = who.context()?;
+    let task = load_any(&context, id).await?;
+    let mut child = None;
+    if let Some(id) = task.case_id {
+        child = Some(case(&context.services, &context.caller, id).await?);
+    }
+    if !Owner::of(&context).await?.has(&task, child.as_ref()) {
+        let detail = "This task is not yours, and completing another person's needs the permission actions.write.";
+        return Err(Problem::new(ProblemCode::Forbidden, detail));
+    }
+    Ok((context, task))
+}
