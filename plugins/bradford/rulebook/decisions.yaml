@@ -215,6 +215,25 @@ rules:
         returns: {complete: approvable, missing: missing_requirements}
     unmet: [{result: approvable, flag: requirement_missing}]
 
+  # The same for the last stored approval, so that the child stays on the list.
+  - clauses: [BRA-DECISION-06]
+    also: [exceptions]
+    concerns: &approved_for_one_child
+      all:
+        - {fact: request_type, absent: true}
+        - {fact: temporary_approval_on, known: true}
+        - any: [{fact: temporary_approval_requirements, known: true}, {fact: early_permanence_carer_kind, is: foster_to_adopt_carers}]
+    when: *approved_for_one_child
+    responsible: fostering_agency_decision_maker
+    matter: temporary_approval
+    next_step: Record the approval again when the carers and the arrangement have been assessed.
+    rule:
+      checklist:
+        given: [temporary_approval_requirements]
+        required: [approved_prospective_adopter, named_child, in_childs_best_interests, suitability_assessed,
+          arrangements_safeguard_and_meet_care_plan]
+        flag: requirement_missing
+
   - clauses: [BRA-CONFIDENTIALITY-01]
     concerns: {any: [{fact: legal_advice_taken, absent: false}, {fact: chair_consent, absent: false}]}
     when:

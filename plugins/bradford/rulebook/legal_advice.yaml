@@ -66,7 +66,7 @@ rules:
       coded:
         name: legal_advice_confirmed
         reads: [panel_date, legal_advice_given, legal_advice, legal_advice_mode, advice_at_meeting, advice_remote, given_on,
-          legal_advice_confirmed_on, legal_advice_confirmed, confirmed_by, confirmed_to]
+          legal_advice_confirmed_on, legal_advice_confirmed, confirmed_by, confirmed_to, advice_confirmed_by_task_on]
         returns: [legal_advice_unconfirmed]
 
   - clauses: [BRA-LEGAL-ADVICE-04]

@@ -38,10 +38,13 @@ facts:
   sgo_part_decided_on: {type: date, means: Day of the last decision on such a part.}
   early_permanence_decided_on: {type: date, scope: early_permanence_placement, means: Day of the last decision on an early permanence placement.}
   early_permanence_endorsed_on: {type: date, scope: early_permanence_placement, means: Day on which the fostering agency's decision maker last endorsed one.}
+  temporary_approval_on: {type: date, scope: early_permanence_placement, means: Day on which an early permanence placement was last approved.}
+  temporary_approval_requirements: {type: {list: {code: null}}, scope: early_permanence_placement, means: The requirements that this approval recorded as met.}
   last_decision_panel_on: {type: date, means: Day of the last sitting that decided on the child.}
   last_summary_on: {type: date, means: Day on which a summary of a decision last went on the child's file.}
   advice_panel_on: {type: date, planned: true, means: Day of the last sitting for which the lawyer gave advice.}
   advice_confirmed_panel_on: {type: date, planned: true, means: Day of the last sitting whose advice the lawyer confirmed.}
+  advice_confirmed_by_task_on: {type: date, means: Day on which the lawyer last completed the task to confirm advice.}
   open_departure_on: {type: date, means: Day of the first departure from a decision that still lacks a step.}
   tracked_target_on: {type: date, planned: true, means: Day by which the decision on the tracking sheet is still to be carried out.}
   open_action_due_on: {type: date, planned: true, means: Day on which the next open action that a decision set is due.}
@@ -144,6 +147,8 @@ recorded:
   - {fact: early_permanence_decided_on, from: decision, where: {request_type: early_permanence_consideration, postponed: false}, member: date}
   - {fact: early_permanence_endorsed_on, from: decision, where: {request_type: early_permanence_consideration, favourable: true, decided_by: fostering_agency_decision_maker}, member: date}
   - {fact: early_permanence_endorsed_on, from: decision, where: {favourable: true, endorsed_by_role: fostering_agency_decision_maker}, member: date}
+  - {fact: temporary_approval_on, from: decision, where: &temporary {request_type: early_permanence_consideration, favourable: true, history: false}, member: date}
+  - {fact: temporary_approval_requirements, from: decision, where: *temporary, since: temporary_approval_on, member: requirements_met}
 
   # After the sitting.
   - {fact: last_decision_panel_on, from: decision, where: {outside_panel: false, history: false}, member: panel_date}
@@ -159,6 +164,7 @@ recorded:
   - {fact: advice_panel_on, from: legal_advice, unless: {kind: lawyer_says_not_required}, member: panel_date}
   - {fact: advice_confirmed_panel_on, from: legal_advice, unless: {confirmed_on: null}, member: panel_date}
   - {completes: [confirm_legal_advice], from: legal_advice, unless: {confirmed_on: null}}
+  - {fact: advice_confirmed_by_task_on, from: follow_up, where: {code: confirm_legal_advice}, member: date}
   - {fact: open_departure_on, from: form, where: {form: departure_from_decision, discussed_with_chair_on: null}, dated_by: arose_on, take: first, member: arose_on}
   - {fact: open_departure_on, from: form, where: {form: departure_from_decision, administrator_told_on: null}, dated_by: arose_on, take: first, member: arose_on}
   - {fact: open_departure_on, from: form, where: {form: departure_from_decision, departure: non_compliance, exceptional_circumstances: null}, dated_by: arose_on, take: first, member: arose_on}

@@ -26,14 +26,15 @@ steps:
 - legal_adviser recordLegalAdvice: { givenBy: local_authority_lawyer, kind: advice_remote, advice: The order can end. }
   finds: { BRA-LEGAL-ADVICE-02: [remote_without_exceptional_reason, legal_advice_missing] }
   clears: [BRA-LEGAL-ADVICE-03]
-- legal_adviser recordLegalAdvice: &advice { givenBy: local_authority_lawyer, kind: advice_remote, exceptionalReason: The lawyer was in court. }
+- legal_adviser recordLegalAdvice: { givenBy: local_authority_lawyer, kind: advice_remote, exceptionalReason: The lawyer was in court. }
   clears: [BRA-LEGAL-ADVICE-01, BRA-LEGAL-ADVICE-02]
 - day: 2026-03-11
 - legal_adviser listTasks: { mine: true }
   gives: { BRA-LEGAL-ADVICE-04: { code: confirm_legal_advice, dueOn: 2026-03-10, status: overdue } }
 - panel_administrator getBooking:
   finds: { BRA-LEGAL-ADVICE-04: legal_advice_unconfirmed }
-- legal_adviser recordLegalAdvice: { <<: *advice, confirmedOn: 2026-03-11 }
+- legal_adviser completeTask: { followUpId: $confirm_legal_advice }
+- panel_administrator getBooking:
   clears: [BRA-LEGAL-ADVICE-04]
 - legal_adviser listTasks: { mine: true }
   lacks: { items: [{ followUp: { code: confirm_legal_advice } }] }

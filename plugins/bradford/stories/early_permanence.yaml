@@ -23,6 +23,8 @@ steps:
     facts: { requirementsMet: [approved_prospective_adopter, named_child] }
   clears: [BRA-DECISION-05]
   finds: { BRA-DECISION-06: requirement_missing }
+- team_manager listExceptions:
+  has: { items: [{ finding: { code: requirement_missing } }] }
 - head_of_service recordUrgentDecision:
     <<: *endorsement
     decidedBy: fostering_agency_decision_maker
@@ -30,7 +32,7 @@ steps:
       requirementsMet: [approved_prospective_adopter, named_child, in_childs_best_interests, suitability_assessed, arrangements_safeguard_and_meet_care_plan]
   clears: [BRA-DECISION-06]
 - team_manager listExceptions:
-  lacks: { items: [{ finding: { code: early_permanence_not_endorsed } }] }
+  lacks: { items: [{ finding: { code: early_permanence_not_endorsed } }, { finding: { code: requirement_missing } }] }
 
 - include: child_in_care
   with: { ref: CH-2, born: 2025-01-02, since: 2026-01-05, status: C1, placement: U6 }

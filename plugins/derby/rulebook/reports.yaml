@@ -174,12 +174,12 @@ duties:
     first_month: *first_month
   - code: send_decision_indicator
     clauses: [DER-KPI-01]
-    next_step: Send the monthly figures on permanence decisions to the Social Care managers.
+    next_step: Send last month's figures on permanence decisions to the Social Care managers.
     responsible: panel_administrator
     every: 1 calendar_months
   - code: send_stability_indicator
     clauses: [DER-KPI-02]
-    next_step: Send the monthly figures on moves to the Social Care managers.
+    next_step: Send last month's figures on moves to the Social Care managers.
     responsible: panel_administrator
     every: 1 calendar_months
 

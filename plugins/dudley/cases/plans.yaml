@@ -237,7 +237,7 @@
     initial_sections_late: false
     open_actions: [allocate_family_finder, agree_planning_meeting, complete_initial_sections]
     actions:
-      - {action: allocate_family_finder, responsible: null, responsible_assumed: false, due_on: null, role: fostering_family_finder}
+      - {action: allocate_family_finder, responsible: team_manager, responsible_assumed: true, due_on: null, role: fostering_family_finder}
       - {action: agree_planning_meeting, responsible: null, responsible_assumed: false, due_on: null}
       - {action: complete_initial_sections, responsible: social_worker, responsible_assumed: false, due_on: '2025-06-15', document: fostering_permanency_assessment_report}
   findings: [allocate_family_finder, agree_planning_meeting, complete_initial_sections]
@@ -316,7 +316,7 @@
     family_finder_role: adoption_family_finder
     open_actions: [allocate_family_finder, agree_planning_meeting]
     actions:
-      - {action: allocate_family_finder, responsible: null, responsible_assumed: false, due_on: null, role: adoption_family_finder}
+      - {action: allocate_family_finder, responsible: team_manager, responsible_assumed: true, due_on: null, role: adoption_family_finder}
       - {action: agree_planning_meeting, responsible: null, responsible_assumed: false, due_on: null}
   findings: [allocate_family_finder, agree_planning_meeting]
 

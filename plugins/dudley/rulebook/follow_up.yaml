@@ -56,7 +56,7 @@ rules:
     rule:
       create_actions:
         actions:
-          - {action: allocate_family_finder, with: {role: fostering_family_finder}}
+          - {action: allocate_family_finder, responsible: team_manager, responsible_assumed: true, with: {role: fostering_family_finder}}
           - {action: agree_planning_meeting}
           - action: complete_initial_sections
             responsible: social_worker
@@ -156,7 +156,7 @@ rules:
     rule:
       create_actions:
         actions:
-          - {action: allocate_family_finder, with: {role: adoption_family_finder}}
+          - {action: allocate_family_finder, responsible: team_manager, responsible_assumed: true, with: {role: adoption_family_finder}}
           - {action: agree_planning_meeting}
         returns: actions
     states: {family_finder_role: adoption_family_finder}

@@ -59,6 +59,7 @@ recorded:
   - {fact: sgo_referral_sent_on, from: follow_up, where: {code: send_sgo_referral_form}, member: date}
   - {fact: sgo_advice_given_on, from: follow_up, where: {code: recommend_initial_assessments_and_support_plans}, member: date}
   - {completes: [agree_planning_meeting], from: care_event, where: {kind: planning_meeting}}
+  - {completes: [agree_planning_meeting], from: decision, unless: {first_planning_meeting_on: null}}
   - {completes: [complete_initial_sections], from: paper, where: {document: fostering_permanency_assessment_report}}
   - {completes: [send_sgo_referral_form], from: paper, where: {document: sgo_referral_form}}
   - completes: [recommend_initial_assessments_and_support_plans]

@@ -11,11 +11,14 @@ steps:
       firstPlanningMeetingOn: 2026-03-30
   gives:
     DUD-ACTION-01:
-    - { code: allocate_family_finder }
+    - { code: allocate_family_finder, responsibleRole: team_manager }
     - { code: agree_planning_meeting }
     - { code: complete_initial_sections, dueOn: 2026-03-29, responsibleRole: social_worker }
 - team_manager listExceptions: {}
   lacks: { items: [{ finding: { code: first_planning_meeting_date_missing } }, { finding: { code: panel_record_incomplete } }] }
+- team_manager listTasks: { mine: true }
+  has: { items: [{ followUp: { code: allocate_family_finder } }] }
+  lacks: { items: [{ followUp: { code: agree_planning_meeting } }] }
 - day: 2026-03-30
 - team_manager listExceptions: {}
   finds: { DUD-ACTION-01: { code: initial_sections_overdue, dueOn: 2026-03-29 } }

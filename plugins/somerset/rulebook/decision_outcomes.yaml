@@ -105,13 +105,14 @@ clauses:
   at: "4. Outcomes of the Permanence Panel, bullet 5"
   topic: decision
   says: When the panel refuses a request, it explains clearly why.
+  reading: The reasons that are recorded with the decision are that explanation.
   values: { outcome: refused, field: explanation }
   rules:
     - when: { fact: outcome, is: refused }
       message: A refusal needs an explanation.
       rule:
         must_be_recorded:
-          requires: { fact: explanation, known: true }
+          requires: { any: [{ fact: explanation, known: true }, { fact: rationale, known: true }] }
           flag: explanation_missing
           effect: block
           returns: *verdict

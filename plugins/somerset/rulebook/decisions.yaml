@@ -165,6 +165,18 @@ clauses:
       rule:
         target_sitting: { earliest: { after: decided_on }, flag: retrospective_item_missing, flag_after_target: true }
 
+    # The same for a stored decision.
+    - also: [checkpoints, exceptions]
+      concerns: &of_the_child { all: [{ fact: emergency_decided_on, known: true }, { fact: request_type, absent: true }] }
+      when: { all: [*of_the_child, { not: { fact: emergency_heard_on, known: true } }] }
+      responsible: panel_administrator
+      step: once
+      message: The first panel after this emergency decision has passed without hearing it.
+      matter: emergency_decision
+      next_step: Put the emergency decision on the agenda of the next panel.
+      rule:
+        target_sitting: { earliest: { after: emergency_decided_on }, flag: retrospective_item_missing, flag_after_target: true }
+
 - id: SOM-CHECKPOINT-03
   at: "7. Panel Administration, note"
   topic: checkpoint
@@ -195,6 +207,9 @@ forms:
       comment: { type: string, maxLength: 4000, description: When and how the Fostering Panel approved them }
 
 recorded:
+  - { fact: emergency_decided_on, from: decision, where: { outside_panel: true, history: false }, member: date }
+  - { fact: emergency_heard_on, from: follow_up, where: { code: ratify_urgent_decision }, since: emergency_decided_on, member: date }
+  - { fact: emergency_heard_on, from: decision, where: { outside_panel: false, postponed: true }, since: emergency_decided_on, member: date }
   - { fact: carers_approval_confirmed, from: form, where: { form: carers_approval }, member: approved_for_permanence }
   # The next match is with other carers.
   - fact: carers_approval_confirmed

@@ -12,6 +12,8 @@ codes:
     add_minutes_to_carer_file: Add the minutes to the carers' file
     present_carers_to_fostering_panel: Present the carers to the Fostering Panel
     refer_to_complex_cases_panel: Refer the child to the Complex Cases Panel
+  documents:
+    carers_approval: { label: Confirmation of the carers' approval, group: carers }
   roles:
     childrens_finance_manager: Children's finance manager
     deputy_director_children_and_families: Deputy Director for Children and Families
@@ -167,6 +169,8 @@ facts:
     type: { one_of: [date, boolean] }
     means: The day on which the panel heard the case, or whether it did.
   decided_outside_panel: { type: boolean, means: "Whether a decision was taken outside panel." }
+  emergency_decided_on: { type: date, means: "Day of the child's last emergency decision." }
+  emergency_heard_on: { type: date, means: "Day on which the panel settled that decision, or deferred the case." }
   urgent_decision_on: { type: date, means: "Day of the emergency decision that a booked item presents." }
   carers_approval_confirmed:
     scope: long_term_placement

@@ -14,7 +14,6 @@ steps:
 - panel_chair recordUrgentDecision: { <<: *move, decidedBy: strategic_manager_resources }
   refused: { SOM-URGENT-01: absence_not_recorded }
 - panel_chair recordUrgentDecision: { <<: *move, decidedBy: strategic_manager_resources, facts: { deputyDirectorAbsent: true } }
-  name: urgent
   clears: [SOM-URGENT-01]
   gives: { SOM-RETROSPECTIVE-01: { code: ratify_urgent_decision, dueOn: 2026-02-19, responsibleRole: panel_administrator } }
 - panel_administrator listRecords:
@@ -34,9 +33,7 @@ steps:
   clears: [SOM-RETROSPECTIVE-02]
   has: { findings: [] }
 - day: 2026-02-19
-- panel_chair ratifyUrgentDecision:
-    decisionId: $urgent
-    decision: { outcome: ratified, rationale: The move was right., timescale: 2026-03-31 }
+- panel_chair recordDecision: { outcome: ratified, rationale: The move was right., timescale: 2026-03-31 }
 - panel_administrator listActions:
   has: { items: [{ code: ratify_urgent_decision, completedOn: 2026-02-19 }] }
 
@@ -45,3 +42,12 @@ steps:
 - social_worker createBooking: { requestType: placement_move }
   finds: { SOM-PAPERWORK-01: paperwork_late }
   lacks: { findings: [{ code: retrospective_item_missing }] }
+
+# An emergency decision that no one books.
+- panel_chair recordUrgentDecision: { <<: *move, decidedBy: deputy_director_children_and_families, timescale: 2026-02-21 }
+- day: 2026-03-06
+- team_manager listExceptions:
+  finds: { SOM-RETROSPECTIVE-01: { code: retrospective_item_missing, dueOn: 2026-03-05 } }
+- panel_chair recordDecision: { outcome: ratified, rationale: The move was right., timescale: 2026-03-31 }
+- team_manager listExceptions:
+  clears: [SOM-RETROSPECTIVE-01]

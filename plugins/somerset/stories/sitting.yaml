@@ -41,8 +41,8 @@ steps:
   refused: { SOM-DECISION-04: deferral_details_missing }
 - panel_chair recordDecision: { outcome: return_for_review, rationale: *why }
   refused: { SOM-DECISION-05: linked_outcome_missing }
-- panel_chair recordDecision: { outcome: refused, rationale: *why }
-  refused: { SOM-DECISION-06: explanation_missing }
+- panel_chair recordDecision: { outcome: refused, rationale: ' ' }
+  refused: { SOM-DECISION-06: rationale_missing }
 - panel_chair recordDecision:
     outcome: deferred
     rationale: *why
@@ -53,7 +53,7 @@ steps:
 - panel_chair recordDecision: { outcome: alternative_course_set, rationale: *why, facts: { alternativeCourse: Respite care first. } }
   clears: [SOM-DECISION-03]
 - social_worker createBooking: { requestType: staying_put }
-- panel_chair recordDecision: { outcome: refused, rationale: *why, facts: { explanation: It is years too early. } }
+- panel_chair recordDecision: { outcome: refused, rationale: It is years too early. }
   clears: [SOM-DECISION-06]
 - social_worker createBooking: { requestType: connected_person_temporary_approval }
 - panel_chair recordDecision: { outcome: return_for_review, rationale: *why, facts: { linkedOutcome: [ratified] } }

@@ -29,7 +29,8 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
         && recorded(context).iter().any(|advice| advice.mode != Mode::NotRequired);
     let day = first_day(context, &["panel_date", "given_on", "legal_advice_given"]);
     let passed = day.is_none_or(|day| context.as_of() > day);
-    let open = given && passed && !confirmed(context);
+    let by_task = context.facts().date("advice_confirmed_by_task_on");
+    let open = given && passed && !confirmed(context) && by_task.is_none_or(|on| Some(on) < day);
     give(&mut answer, "legal_advice_unconfirmed", open);
     if open {
         let raised = raise(&mut answer, flag(context, rule, "legal_advice_unconfirmed"));
