@@ -16,6 +16,7 @@ pub enum Symptom {
     TaskOnNoList,
     TaskCannotBeCompleted,
     FindingStays,
+    OfferIsWrong,
     Leak,
     HoldIgnored,
     NotRestored,
@@ -32,7 +33,10 @@ impl Symptom {
             Self::OverdueNotListed | Self::CertainButWrong | Self::CertainBeyondData => 2,
             Self::RoutesDiffer => 3,
             Self::PastCounts => 4,
-            Self::TaskOnNoList | Self::TaskCannotBeCompleted | Self::FindingStays => 5,
+            Self::TaskOnNoList
+            | Self::TaskCannotBeCompleted
+            | Self::FindingStays
+            | Self::OfferIsWrong => 5,
             Self::Leak => 6,
             Self::HoldIgnored | Self::NotRestored | Self::AuditBroken | Self::Failed => 7,
         }

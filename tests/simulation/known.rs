@@ -50,16 +50,6 @@ pub const KNOWN: &[Known] = &[
             case.work.restricted_to.is_some() && !is_the_workers
         },
     },
-    // A closed case gets no new worker, so the tasks of one who has left are on no list.
-    Known {
-        name: "task-of-a-leaver",
-        council: "law",
-        steps: "SiblingsEnter; Remark(A); Life(A, GoesHome); WorkerLeaves(B)",
-        symptoms: &[TaskOnNoList],
-        cause: |world, case, fault| {
-            !world.workers.contains(&case.life.worker) && fault.detail.contains("`social_worker`")
-        },
-    },
     // What an import wrote while two children were merged stays with the wrong one, and changes their findings.
     Known {
         name: "import-during-merge",

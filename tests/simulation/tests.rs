@@ -122,6 +122,8 @@ const CORRECTED: &[(&str, &str)] = &[
     ("law", "Life(A, Enters); Wait(100)"),
     ("law", "Life(A, Enters); Life(A, Review); Wait(100)"),
     ("law", "Use(A, Files); Life(A, Enters); Use(A, Hand); Life(A, Review); Wait(100)"),
+    // A closed case gets no new worker, so the administrator has the tasks of one who has left.
+    ("law", "SiblingsEnter; Remark(A); Life(A, GoesHome); WorkerLeaves(B)"),
     // A plan, a decision for adoption and a match end with their span.
     (
         "law",
@@ -141,6 +143,18 @@ const CORRECTED: &[(&str, &str)] = &[
 fn corrected_faults_stay_corrected() {
     for (council, steps) in CORRECTED {
         assert_passes(&simulation(council), steps, &fitting(steps).unwrap(), Checks::AtTheEnd);
+    }
+}
+
+/// One item for two, whose sitting moves. Then one of them leaves, and nothing of theirs may stay with the other.
+const SIBLINGS: &str = "SiblingsEnter; Life(C, Enters); Book(A); Book(B); Book(C); MoveSitting(-7); UseOffers(C); Hear; DoTasks; \
+    Life(B, GoesHome); Dispose(B)";
+
+#[test]
+fn siblings_and_offers_pass_in_each_council() {
+    for council in COUNCILS.iter().filter(|council| council.panel.is_some()) {
+        let steps = fitting(SIBLINGS).unwrap();
+        assert_passes(&simulation(council.code), council.code, &steps, Checks::AtTheEnd);
     }
 }
 

@@ -14,6 +14,7 @@ mod records;
 mod script;
 mod stage;
 mod step;
+mod varied;
 
 use std::any::Any;
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,6 +30,7 @@ use permanence_store::migrations;
 use tempfile::TempDir;
 use tokio::signal::unix::{SignalKind, signal};
 
+use play::Run;
 use script::Story;
 use stage::Stage;
 
@@ -57,7 +59,7 @@ pub struct Outcome {
     pub story: String,
     /// The file, the line and the step at which it failed, and why.
     pub failure: Option<String>,
-    /// The same for a story that fails only if its children have had an earlier time in care.
+    /// The same for a story that fails only with an earlier time in care, or with a moved sitting and a sibling.
     pub warning: Option<String>,
     /// Every request with its response, if that was asked for.
     pub transcript: String,
@@ -116,14 +118,23 @@ pub fn run(books: &[Book], verbose: bool) -> Result<Vec<Report>, String> {
         let keeper: Box<dyn Any> = Box::new(folder);
         Ok((file.display().to_string(), keeper))
     };
-    run_on(books, verbose, &copy)
+    run_all(books, verbose, &copy, true)
 }
 
-/// Like [`run`], on the databases that `database` creates.
+/// Like [`run`], on the databases that `database` creates, and without moved sittings and siblings.
 pub fn run_on(
     books: &[Book],
     verbose: bool,
     database: &NewDatabase<'_>,
+) -> Result<Vec<Report>, String> {
+    run_all(books, verbose, database, false)
+}
+
+fn run_all(
+    books: &[Book],
+    verbose: bool,
+    database: &NewDatabase<'_>,
+    varies: bool,
 ) -> Result<Vec<Report>, String> {
     let mut jobs: Vec<(usize, &Book, Story)> = Vec::new();
     for (index, book) in books.iter().enumerate() {
@@ -138,7 +149,7 @@ pub fn run_on(
             if stopped.load(Ordering::Relaxed) {
                 break;
             }
-            let outcome = tell_twice(book, story, database, now, verbose);
+            let outcome = tell_all(book, story, database, now, verbose, varies);
             done.push((*index, outcome.inspect_err(|_| stopped.store(true, Ordering::Relaxed))?));
         }
         Ok(done)
@@ -160,33 +171,46 @@ pub fn run_on(
     Ok(reports.collect())
 }
 
-/// Runs a story, and again with an earlier time in care if its clauses are about a plan or a placement.
-fn tell_twice(
+/// Runs a story, again with an earlier time in care if its clauses are about a plan or a placement, and again with a moved
+/// sitting and a sibling if it has a booking.
+fn tell_all(
     book: &Book,
     story: &Story,
     database: &NewDatabase<'_>,
     now: &'static AtomicI64,
     verbose: bool,
+    varies: bool,
 ) -> Result<Outcome, String> {
-    let mut outcome = tell(book, story, database, now, verbose, &[])?;
+    let mut outcome = tell(book, story, database, now, verbose, Run::Plain)?;
     let clauses: Vec<ClauseId> =
         outcome.claims.finds.union(&outcome.claims.gives).cloned().collect();
     let policy = book.council.policy().editions().last().filter(|_| outcome.failure.is_none());
     if policy.is_some_and(|policy| clauses.iter().any(|id| earlier::can_matter(policy, id))) {
-        let failure = tell(book, story, database, now, false, &clauses)?.failure;
+        let failure = tell(book, story, database, now, false, Run::Earlier(&clauses))?.failure;
         outcome.warning = failure.map(|it| format!("after an earlier time in care, {it}"));
+    }
+    if varies && outcome.failure.is_none() && story.steps.as_deref().is_ok_and(varied::has_booking)
+    {
+        let run = tell(book, story, database, now, verbose, Run::Varied)?;
+        if let Some(failure) = run.failure {
+            let warning = format!("with a moved sitting and a sibling, {failure}");
+            let all: Vec<String> = outcome.warning.into_iter().chain([warning]).collect();
+            outcome.warning = Some(all.join("; "));
+            outcome.transcript.push_str(&run.transcript);
+            outcome.claims = Claims::default();
+        }
     }
     Ok(outcome)
 }
 
-/// Runs one story on a server of its own. If `earlier` has clauses, its children have been in care before.
+/// Runs one story on a server of its own.
 fn tell(
     book: &Book,
     story: &Story,
     database: &NewDatabase<'_>,
     now: &'static AtomicI64,
     verbose: bool,
-    earlier: &[ClauseId],
+    run: Run<'_>,
 ) -> Result<Outcome, String> {
     let mut outcome = Outcome { story: story.name.clone(), ..Outcome::default() };
     let steps = match &story.steps {
@@ -203,7 +227,7 @@ fn tell(
             .await
             .map_err(|cause| format!("the server for a story does not start: {cause}"))?;
         let ended = tokio::select! {
-            () = play::play(&stage, steps, verbose, earlier, &mut outcome) => true,
+            () = play::play(&stage, steps, verbose, run, &mut outcome) => true,
             _ = interrupt.recv() => false,
             _ = terminate.recv() => false,
         };

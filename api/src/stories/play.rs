@@ -15,18 +15,31 @@ use super::records::{FOLLOW_UP, Records};
 use super::script::{Act, Step};
 use super::stage::{Response, Stage};
 use super::step::{Call, TEAM, several};
+use super::varied::{BOOK, Siblings, move_sitting};
 use super::{Outcome, fair};
 
 /// Sent if the person cannot read the version of a record; the server then says what is wrong.
 const UNKNOWN_VERSION: &str = "\"unknown\"";
+
+/// How a story is played.
+#[derive(Clone, Copy)]
+pub(super) enum Run<'a> {
+    Plain,
+    /// Its children have been in care before, with the facts of these clauses.
+    Earlier(&'a [ClauseId]),
+    /// Each booking has a sitting that was moved, and a sibling.
+    Varied,
+}
 
 struct Player<'a> {
     stage: &'a Stage,
     records: Records,
     judge: Judge,
     transcript: Option<String>,
-    /// The clauses whose facts an earlier time in care gets, and the children who have an episode.
-    earlier: (&'a [ClauseId], BTreeSet<String>),
+    run: Run<'a>,
+    /// The children who have an episode.
+    in_care: BTreeSet<String>,
+    siblings: Siblings,
 }
 
 /// Plays the steps until one fails.
@@ -34,7 +47,7 @@ pub(super) async fn play(
     stage: &Stage,
     steps: &[Step],
     verbose: bool,
-    earlier: &[ClauseId],
+    run: Run<'_>,
     outcome: &mut Outcome,
 ) {
     let mut player = Player {
@@ -42,7 +55,9 @@ pub(super) async fn play(
         records: Records::default(),
         judge: Judge::default(),
         transcript: verbose.then(String::new),
-        earlier: (earlier, BTreeSet::new()),
+        run,
+        in_care: BTreeSet::new(),
+        siblings: Siblings::default(),
     };
     for step in steps {
         if let Err(cause) = player.step(step).await {
@@ -108,21 +123,32 @@ impl Player<'_> {
         if let Some(version) = self.version(call, &members).await? {
             request = request.header(IF_MATCH, version);
         }
-        let response = Response::to(request).await?;
+        let mut response = Response::to(request).await?;
         if let Some(transcript) = &mut self.transcript {
             let (label, status, text) = (&call.label, response.status, &response.text);
             transcript.push_str(&format!("{place}: {label} {query}{sent}\n  {status} {text}\n"));
         }
+        if matches!(self.run, Run::Varied) && response.is_success() {
+            self.siblings.repeat(self.stage, call, &members, &response).await?;
+            if operation.id == BOOK {
+                move_sitting(self.stage, &response).await?;
+            }
+            self.siblings.hide_in(&mut response.json);
+        }
         self.records.learn(operation, &response, call.name.as_deref());
         let mut ids = members.values().filter_map(Value::as_str);
         let child = ids.find_map(|id| self.records.child_of(id)).map(str::to_owned);
-        let (clauses, in_care) = &mut self.earlier;
-        if let Some(id) = child.as_ref().filter(|_| !clauses.is_empty() && response.status == 201)
+        if let Run::Earlier(clauses) = self.run
+            && let Some(id) = child.as_ref().filter(|_| response.status == 201)
             && members.get("kind").is_some_and(|kind| kind == "episode")
-            && in_care.insert(id.clone())
+            && self.in_care.insert(id.clone())
         {
             let born = self.records.member(id, "dateOfBirth").and_then(|day| day.parse().ok());
             super::earlier::add(self.stage, &call.person, &members, born, clauses).await?;
+        }
+        // A report counts the siblings too.
+        if matches!(self.run, Run::Varied) && operation.id == "getReport" {
+            return Ok(());
         }
         let exchange = Exchange::new(call, path, query, child, response);
         self.judge.check(call, &exchange, &self.records, self.stage.is_in_latest_edition())
@@ -164,8 +190,9 @@ impl Player<'_> {
         for list in lists {
             let mut url = self.stage.url(&list.path, &Map::new());
             widen(&mut url, list);
-            let response =
+            let mut response =
                 Response::to(self.stage.request(&call.person, Method::GET, url)?).await?;
+            self.siblings.hide_in(&mut response.json);
             self.records.learn(list, &response, None);
         }
         Ok(())
@@ -193,7 +220,7 @@ impl Player<'_> {
 }
 
 /// Asks for the largest page of a list.
-fn widen(url: &mut Url, operation: &Operation) {
+pub(super) fn widen(url: &mut Url, operation: &Operation) {
     if let Some(limit) = operation.max_limit {
         url.query_pairs_mut().append_pair("limit", &limit.to_string());
     }

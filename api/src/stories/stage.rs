@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
 
 use actix_web::dev::ServerHandle;
-use chrono::{DateTime, Utc};
+use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::rulebook::Policy;
 use permanence_host::plugins::{Council, Councils};
 use permanence_http::app::AppState;
@@ -88,9 +88,13 @@ impl Stage {
         self.now.store(moment.timestamp(), Ordering::SeqCst);
     }
 
+    pub fn today(&self) -> NaiveDate {
+        Clock::Moved(self.now).today()
+    }
+
     /// The edition that applies today.
     pub fn policy(&self) -> Option<&Policy> {
-        self.council.policy().on(Clock::Moved(self.now).today())
+        self.council.policy().on(self.today())
     }
 
     pub fn is_in_latest_edition(&self) -> bool {

@@ -3,6 +3,7 @@
 mod backups;
 mod casework;
 mod mailbox;
+mod offers;
 mod panel;
 pub mod routes;
 pub mod server;
@@ -97,6 +98,7 @@ impl Driver {
             Step::Remark(child) => self.remark(child).await?,
             Step::DoTasks => tasks::complete_all(self).await?,
             Step::Book(child) => self.book(child).await?,
+            Step::UseOffers(child) => self.use_offers(child).await?,
             Step::MoveSitting(_) => self.move_sitting().await?,
             Step::Hear => self.hear().await?,
             Step::Restrict(child) | Step::Unrestrict(child) => self.restrict(child).await?,

@@ -8,9 +8,9 @@ use super::Driver;
 use super::server::{items, text};
 use crate::fault::Outcome;
 use crate::model::staff::Person::{Administrator, Chair};
-use crate::model::step::Child;
+use crate::model::step::{CHILDREN, Child};
 
-/// The statuses with which a policy may refuse to book or to decide.
+/// The statuses with which a policy may refuse to book or to approve.
 const REFUSALS: &[u16] = &[409, 422];
 
 impl Driver {
@@ -23,7 +23,11 @@ impl Driver {
             self.records.bookings.clear();
             self.records.documents.push(self.sitting() + "/agenda/page");
         }
+        let sibling =
+            self.records.bookings.iter().find(|(other, _)| ![child, **other].contains(&Child::C));
+        let sibling = sibling.filter(|(other, _)| self.world.may_see(self.keeper(child), **other));
         let booking = json!({
+            "withBookingId": sibling.and_then(|(_, path)| path.rsplit('/').next()),
             "caseId": self.records.cases[&child], "sittingId": self.records.sitting,
             "requestType": panel.request, "requestedBy": "social_worker",
         });
@@ -43,7 +47,7 @@ impl Driver {
         let (keeper, path) =
             (self.keeper(child), format!("{}/papers", self.records.bookings[&child]));
         let mut booking = Value::Null;
-        for entry in checklist {
+        for entry in checklist.iter().filter(|entry| entry["keptAs"].is_null()) {
             let paper = json!({ "document": text(&entry["document"]).split('|').next(), "reference": child.marker() });
             booking = self.server.post(keeper, &path, paper).send().await?;
         }
@@ -77,13 +81,13 @@ impl Driver {
         let attendance = json!({ "chair": panel.members[0], "present": present });
         let request = self.server.put(Administrator, &format!("{sitting}/attendance"), attendance);
         request.changing(&sitting).await?.send().await?;
-        for (child, booking) in &self.records.bookings {
+        for child in CHILDREN {
             // A decision would prevent the undo of a merge.
-            if self.world.may_see(Chair, *child) && !self.world.is_merged(*child) {
-                let rationale = format!("It is right for {}.", child.marker());
-                let decision = json!({ "outcome": panel.outcome, "rationale": rationale, "timescale": "A month" });
-                let request = self.server.post(Chair, &format!("{booking}/decision"), decision);
-                request.changing(booking).await?.allowing(REFUSALS).await?;
+            if self.world.may_see(Chair, child) && !self.world.is_merged(child) {
+                match child {
+                    Child::C => self.use_offers(child).await?,
+                    _ => self.call(child, self.decision(child)).await?,
+                }
             }
         }
         let drafted = self

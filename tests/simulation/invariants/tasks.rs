@@ -16,8 +16,19 @@ static OPERATIONS: LazyLock<BTreeMap<String, Operation>> = LazyLock::new(|| {
     Spec::of_this_build().operations().into_iter().map(|it| (it.id.clone(), it)).collect()
 });
 
+/// The operations of the tasks that need no other record.
+const COMPLETING: [&str; 6] = [
+    "completeTask",
+    "completeAction",
+    "completeRecord",
+    "completeNotice",
+    "completeDistribution",
+    "issueLetter",
+];
+
 struct Task {
     follow_up: Value,
+    schema: Value,
     operation: &'static Operation,
     listed_for: Vec<Person>,
     /// The first of them who has the permission of the operation.
@@ -38,6 +49,7 @@ async fn open_tasks(driver: &Driver) -> Outcome<Vec<Task>> {
     let task = |mut row: Value| Task {
         operation: &OPERATIONS[text(&row["operation"])],
         follow_up: row["followUp"].take(),
+        schema: row["schema"].take(),
         listed_for: Vec::new(),
         owner: None,
     };
@@ -50,10 +62,11 @@ async fn open_tasks(driver: &Driver) -> Outcome<Vec<Task>> {
         let own = driver.server.list(person, "/tasks?mine=true").await?;
         let me = driver.server.get(person, "/v1/me").send().await?;
         for task in &mut tasks {
-            if own.iter().any(|row| row["followUp"]["id"] == task.follow_up["id"]) {
-                let may = items(&me["permissions"])
-                    .iter()
-                    .any(|it| it["permission"].as_str() == task.operation.scope.as_deref());
+            if let Some(row) = own.iter().find(|row| row["followUp"]["id"] == task.follow_up["id"])
+            {
+                let needed = OPERATIONS[text(&row["operation"])].scope.as_deref();
+                let may =
+                    items(&me["permissions"]).iter().any(|it| it["permission"].as_str() == needed);
                 task.listed_for.push(person);
                 task.owner = task.owner.or(may.then_some(person));
             }
@@ -75,27 +88,20 @@ pub async fn complete_all(driver: &mut Driver) -> Outcome {
     let mut completed = Vec::new();
     for task in open_tasks(driver).await? {
         let Some(owner) = task.owner else { continue };
-        let body = match task.operation.id.as_str() {
-            "completeAction" | "completeRecord" | "completeNotice" => json!({}),
-            "completeDistribution" | "issueLetter" => {
-                json!({ "sentTo": task.follow_up["details"].get("recipients").unwrap_or(&json!(["social_worker"])) })
-            }
-            _ => continue,
-        };
-        let id = text(&task.follow_up["id"]);
-        let (kind, council) =
-            (format!("{}Id", text(&task.follow_up["kind"])), driver.server.council.code);
-        let path = task.operation.at(&[("council", council), (&kind, id)]);
-        let follow_up = format!("/follow-ups/{id}");
-        if task.operation.id == "issueLetter" {
-            let draft = json!({ "facts": { "addresseeNames": ["Robin Example"] } });
-            driver
-                .server
-                .put(owner, &format!("/letters/{id}/draft"), draft)
-                .changing(&follow_up)
-                .await?
-                .allowing(&[422])
-                .await?;
+        if !COMPLETING.contains(&task.operation.id.as_str()) {
+            continue;
+        }
+        let follow_up = format!("/follow-ups/{}", text(&task.follow_up["id"]));
+        // Another task can have completed this one.
+        if driver.server.get(owner, &follow_up).send().await?["completedOn"].is_string() {
+            continue;
+        }
+        let (path, mut body) = (format!("{follow_up}/completion"), json!({}));
+        for member in items(&task.schema["required"]).iter().map(text) {
+            body[member] = match member {
+                "sentTo" => json!(["social_worker"]),
+                _ => json!({ "addresseeNames": ["Robin Example"] }),
+            };
         }
         let request = driver.server.post(owner, &path, body).changing(&follow_up).await?;
         let response = request.allowing(&[403, 404, 409, 422]).await?;

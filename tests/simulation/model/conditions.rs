@@ -76,6 +76,7 @@ impl World {
             DoTasks => !self.stored.cases.is_empty(),
             BackUp => !self.stored.cases.is_empty() && self.stored.merge.is_none(),
             Book(child) => is_open(child) && !self.stored.agenda.contains(&child),
+            UseOffers(child) => is_plain(child) && self.stored.agenda.contains(&child),
             MoveSitting(days) => self
                 .stored
                 .sitting

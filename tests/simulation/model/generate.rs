@@ -100,7 +100,7 @@ fn weight(world: &World, step: Step) -> u32 {
         Use(_, Route::Files) => 2,
         UndoMerge => 200,
         Resume(_) | Hear => 70,
-        Restore | Redact(_) | EndPlan(_) | DoTasks | MoveSitting(_) => 20,
+        Restore | Redact(_) | EndPlan(_) | DoTasks | MoveSitting(_) | UseOffers(_) => 20,
         Book(_) | Use(..) | Dispose(_) | Unrestrict(_) | Release(_) => 10,
         _ => 5,
     }

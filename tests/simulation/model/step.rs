@@ -64,8 +64,10 @@ pub enum Step {
     /// Everybody completes the tasks that need no other record.
     DoTasks,
 
-    /// On the next sitting, with papers.
+    /// On the next sitting, with papers. A and B are one item.
     Book(Child),
+    /// Every operation on the child's booking is called. Those that it offers have to succeed, and no others.
+    UseOffers(Child),
     /// By so many days.
     MoveSitting(i8),
     /// Time passes until the sitting. The panel decides, and the chair approves the minutes.
@@ -96,7 +98,7 @@ impl Step {
         all.extend([MoveSitting(14), MoveSitting(-7)]);
         all.extend(ROUTES.into_iter().flat_map(|route| [Pause(route), Resume(route)]));
         let of_records = [Application, EndPlan, AddFiles, UndoImport, EnterTwice];
-        let of_work = [Reallocate, WorkerLeaves, CloseEarly, Remark, Book];
+        let of_work = [Reallocate, WorkerLeaves, CloseEarly, Remark, Book, UseOffers];
         let of_privacy = [Restrict, Unrestrict, Hold, Release, Redact, Dispose];
         let mistakes = [Turn::Review, Turn::GoesHome, Turn::Moves(Placement::Relative)];
         for child in CHILDREN {
@@ -118,9 +120,9 @@ impl Step {
             Wait(_) | Life(..) | SiblingsEnter | Application(_) | EndPlan(_) | Use(..)
             | AddFiles(_) | Resume(_) | Repeat | Mistake(..) | UndoImport(_) | Reallocate(_)
             | WorkerLeaves(_) | CloseEarly(_) | Hear | UndoMerge | Restore => true,
-            Pause(_) | EnterTwice(_) | Remark(_) | DoTasks | Book(_) | MoveSitting(_)
-            | Restrict(_) | Unrestrict(_) | Merge(..) | Hold(_) | Release(_) | Redact(_)
-            | Dispose(_) | BackUp => false,
+            Pause(_) | EnterTwice(_) | Remark(_) | DoTasks | Book(_) | UseOffers(_)
+            | MoveSitting(_) | Restrict(_) | Unrestrict(_) | Merge(..) | Hold(_) | Release(_)
+            | Redact(_) | Dispose(_) | BackUp => false,
         }
     }
 }

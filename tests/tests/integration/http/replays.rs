@@ -37,7 +37,9 @@ impl Twice<'_> {
             }
         };
         let first = send(body).await.expect(status);
-        for _ in 0..2 {
+        let reordered: Value =
+            body.as_object().expect("a body").clone().into_iter().rev().collect();
+        for body in [body, &reordered] {
             let again = send(body).await.expect(status);
             assert_eq!(again.text, first.text, "{operation}");
             assert_eq!(again.header("location"), first.header("location"), "{operation}");

@@ -219,4 +219,22 @@ on_both_databases!(
         assert_eq!(decided["judgedBy"]["edition"], "2026");
         assert_eq!(read(&after).await["judgedBy"], judged_by);
     }
+
+    async fn a_new_edition_does_not_move_the_deadline_of_a_booking(database: &TestDatabase) {
+        let mut new = edition("2026", json!({ "effective_from": "2026-03-01" }), "4 weeks", false);
+        new["panels"][0]["papers"]["on"] = json!("-14 calendar_days");
+        let library = library(vec![edition("2024", json!({}), "4 weeks", false), new]);
+        let app = server(database, &library, "2026-02-20T09:30:00Z").await;
+        let clerk = app.client("anytown", Role::PanelAdministrator);
+        let (case, sitting) =
+            (clerk.case("CH-1").id().await, clerk.sitting("2026-03-10").id().await);
+        let booking = clerk.booking(&case, &sitting, "permanent_fostering_match").id().await;
+        drop(app);
+
+        let app = server(database, &library, "2026-03-02T09:30:00Z").await;
+        let booking = head(&app).get(&format!("/bookings/{booking}")).ok().await;
+        let sitting = head(&app).get(&format!("/sittings/{sitting}")).ok().await;
+        assert_eq!(booking["dates"][0]["on"], "2026-03-03", "{booking}");
+        assert_eq!(sitting["sitting"]["dates"][0]["on"], "2026-03-03", "{sitting}");
+    }
 );

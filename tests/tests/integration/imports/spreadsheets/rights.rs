@@ -45,4 +45,21 @@ on_both_servers!(
         system.import(body).await;
         assert_eq!(sender.cases().await, ["001001 tm-1 -", "1002 - north", "1003 - south"]);
     }
+
+    async fn a_table_names_the_people_of_a_case_but_not_its_sender(app: &TestApp) {
+        User::analyst(app).await;
+        let staff =
+            "userId,name,roles\nssw-1,Toni Brook,Supervising social worker\nsw-9,Jo Teasel,\n";
+        let system = User::of(app, Role::IntegrationClient);
+        system.import(json!({ "files": [text("staff.csv", staff)] })).await;
+        let people = User::of(app, Role::PanelAdministrator).list("/people", &["roles"]).await;
+        assert_eq!(people, [r#"["supervising_social_worker"]"#, "[]"]);
+
+        let sender = User::named(app, "sw-9", &[Role::DataAnalyst, Role::SocialWorker], &[]);
+        let table = "reference,supervisingSocialWorker\n1002,Toni Brook\n1003,Jo Teasel\n";
+        let done = sender.import(json!({ "files": [text("a.csv", table)] })).await;
+        assert_eq!(done.problems(), ["3 supervisingSocialWorker permission_missing"]);
+        let sees = async |user| User::named(app, user, &[Role::SocialWorker], &[]).cases().await;
+        assert_eq!((sees("ssw-1").await, sees("sw-9").await), (vec!["1002 - -".into()], vec![]));
+    }
 );

@@ -138,4 +138,18 @@ on_both_servers!(
             assert_eq!(head(app).get(&case_path(&result)).ok().await["socialWorker"], worker);
         }
     }
+
+    async fn the_people_of_a_case_follow_the_sync(app: &TestApp) {
+        let mut sent = child(1);
+        (sent["familyFinder"], sent["carers"]) = (json!("ff-1"), json!("Robin Heath;Sam Heath"));
+        let path = case_path(&sync(app, &sent).await);
+        let people = head(app).get(&path).ok().await["people"].take();
+        let names: Vec<&Value> = people.as_array().unwrap().iter().map(|it| &it["name"]).collect();
+        assert_eq!(json!(names), json!([null, null, "Robin Heath", "Sam Heath"]));
+        let finder = app.user("derby", "ff-1", Role::SocialWorker, &[]);
+        finder.get(&path).await.expect(200);
+        sent["familyFinder"] = json!("ff-2");
+        sync(app, &sent).await;
+        finder.get(&path).await.expect(404);
+    }
 );

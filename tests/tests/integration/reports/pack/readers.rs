@@ -144,4 +144,23 @@ with_poppler!(
             assert_eq!(reads.count(), 2 * readers, "{log:#}");
         }
     }
+
+    async fn a_form_is_printed_once_for_siblings(database: &TestDatabase) {
+        let app = TestApp::with(database.clone(), councils(), NOW, &[]).await;
+        let derby = Derby::of(&app);
+        let (sitting, clerk) = (derby.sitting("2026-03-25").await, derby.by(ADMINISTRATOR));
+        let wren = derby.child("Wren", &sitting).await;
+        let ash = clerk.case("CH-Ash").id().await;
+        let booking = clerk.booking(&ash, &sitting, "permanent_fostering_match");
+        booking.set("withBookingId", &wren.booking).create().await;
+        let content = json!({ "safeguardingIssues": "One allegation, unfounded." });
+        let form = json!({ "form": "agency_ssw_report", "content": content });
+        clerk.post(&format!("/cases/{ash}/forms"), form).created().await;
+        seat_member(&derby, &sitting).await;
+
+        let pages = pages(&derby.pdf(Role::PanelMember, &sitting).await);
+        let printed = page_with(&pages, "One allegation, unfounded.");
+        assert!(pages[printed].to_lowercase().contains("safeguarding"), "{}", pages[printed]);
+        assert!(page_with(&pages, "about the carers of all children") > printed);
+    }
 );
