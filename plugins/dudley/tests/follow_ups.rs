@@ -29,7 +29,7 @@ fn a_plan_for_permanent_fostering_has_its_three_actions() {
         created(facts),
         expected(&[
             "action agree_planning_meeting (DUD-ACTION-01)",
-            "action allocate_family_finder (DUD-ACTION-01)",
+            "action allocate_family_finder, team_manager (DUD-ACTION-01)",
             "action complete_initial_sections, social_worker, by 2025-10-07 (DUD-ACTION-01)",
         ])
     );

@@ -112,7 +112,7 @@ clauses:
       message: A refusal needs an explanation.
       rule:
         must_be_recorded:
-          requires: { any: [{ fact: explanation, known: true }, { fact: rationale, known: true }] }
+          requires: { any: [{ fact: rationale, known: true }, { fact: explanation, known: true }] }
           flag: explanation_missing
           effect: block
           returns: *verdict

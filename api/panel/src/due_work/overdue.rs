@@ -12,7 +12,7 @@ use serde_json::json;
 use crate::follow_ups::job_run::JobRun;
 use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpState, TASKS};
 use crate::follow_ups::service::{Origin, notice_about};
-use crate::follow_ups::shared::once;
+use crate::follow_ups::siblings::once;
 use crate::follow_ups::store::{
     follow_up_create_in_txn, follow_up_list, follow_up_list_of_booking, follow_up_list_to_remind,
 };

@@ -17,7 +17,7 @@ use super::distribution::{Disclosure, Sending};
 use super::judgement::{load, refuse_forbidden};
 use super::record::{FollowUp, FollowUpDetails, FollowUpKind, FollowUpState};
 use super::service::visible;
-use super::shared::{complete_twins_in_txn, was_done_with_sibling};
+use super::siblings::{complete_twins_in_txn, was_done_with_sibling};
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Completion {

@@ -12,7 +12,7 @@ use serde_json::Value;
 use super::judgement::add_decided;
 use super::record::{FollowUpDetails, FollowUpKind};
 use super::service::{Draft, notices};
-use super::shared::marked;
+use super::siblings::marked;
 use crate::decisions::service::NewAction;
 
 /// Asks the policy for the follow-ups of a decision: those that it requires with the decision but not without it, and

@@ -20,7 +20,7 @@ use super::completion::{Completion, change, change_in_txn, load_in_txn};
 use super::distribution::{joined, roles_in};
 use super::judgement::{Known, known, load, only_about};
 use super::record::{FollowUp, FollowUpDetails, FollowUpKind};
-use super::shared::{JOINT_DIGEST, complete_twin_in_txn};
+use super::siblings::{JOINT_DIGEST, complete_twin_in_txn};
 use crate::letters::people::People;
 use crate::letters::record::{ISSUED_DIGEST, IssuedLetter, digest_of};
 use crate::letters::store::issued_letter_create_in_txn;

@@ -19,7 +19,7 @@ pub mod routes_completion;
 pub mod routes_management;
 pub mod routes_notices;
 pub mod service;
-pub(crate) mod shared;
+pub(crate) mod siblings;
 pub mod store;
 pub(crate) mod store_job_runs;
 pub mod upgraded;

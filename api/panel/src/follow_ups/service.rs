@@ -11,7 +11,7 @@ use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId
 use serde_json::{Map, Value, json};
 
 use super::record::{FollowUp, FollowUpDetails, FollowUpFilter, FollowUpKind, FollowUpState};
-use super::shared::once;
+use super::siblings::once;
 use super::store::{
     NO_DAY, follow_up_create_in_txn, follow_up_get, follow_up_get_within, follow_up_list,
 };

@@ -16,7 +16,7 @@ use super::judgement::is_approved;
 use super::management::is_cancellable;
 use super::own::IMPORTED_ROW;
 use super::record::{FollowUp, FollowUpKind, FollowUpState};
-use super::shared::{ABOUT_CARERS, JOINT_DIGEST};
+use super::siblings::{ABOUT_CARERS, JOINT_DIGEST};
 use crate::letters::record::ISSUED_DIGEST;
 use crate::people::names::Names;
 use crate::posts::record::OnBehalf;

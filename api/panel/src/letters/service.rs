@@ -17,7 +17,7 @@ use super::text;
 use crate::decisions::store::decision_get;
 use crate::follow_ups::judgement::load;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
-use crate::follow_ups::shared::{JOINT_DIGEST, was_done_with_sibling};
+use crate::follow_ups::siblings::{JOINT_DIGEST, was_done_with_sibling};
 use crate::sittings::page::date_text;
 
 /// Lists the council's own templates, and the default for each other letter of its policy, sorted by code.

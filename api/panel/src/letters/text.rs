@@ -19,7 +19,7 @@ use crate::bookings::store::booking_get;
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_get;
 use crate::follow_ups::record::{FollowUp, FollowUpState};
-use crate::follow_ups::shared::{JOINT_DIGEST, Twin, twins};
+use crate::follow_ups::siblings::{JOINT_DIGEST, Twin, twins};
 use crate::sittings::page::in_words;
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_get;

@@ -50,10 +50,10 @@ pub struct TaskCompletion {
     #[schema(example = json!(null))]
     pub sent_to: Option<Vec<String>>,
     /// For a distribution: whether legal advice was taken on a recipient outside the panel.
-    #[schema(example = json!(null))]
+    #[schema(example = false)]
     pub legal_advice_taken: Option<bool>,
     /// For a distribution: whether the chair consented to a recipient outside the panel.
-    #[schema(example = json!(null))]
+    #[schema(example = false)]
     pub chair_consent: Option<bool>,
     /// For a letter: the facts that it states. With `text` they replace its draft.
     #[schema(value_type = Option<Object>, example = json!(null))]

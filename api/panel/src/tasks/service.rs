@@ -17,7 +17,7 @@ use serde_json::Value;
 use super::owner::Owner;
 use crate::due_work::{About, Extent, catch_up};
 use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
-use crate::follow_ups::shared::once;
+use crate::follow_ups::siblings::once;
 use crate::follow_ups::store::{follow_up_list, follow_up_list_of_decision};
 
 /// Number of follow-ups read at a time, at least.

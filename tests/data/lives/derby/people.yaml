@@ -4,6 +4,7 @@ steps:
 - panel_administrator createPerson: { reference: ssw-1, name: Toni Brook, kind: staff, roles: [supervising_social_worker] }
 - panel_administrator createPerson: { reference: ssw-2, name: Sam Reed, kind: staff, roles: [supervising_social_worker] }
 - panel_administrator createPerson: { reference: carer-1, name: Robin Heath, kind: carer }
+- panel_administrator createPerson: { reference: panel_chair, name: Rowan Ashdown, kind: staff }
 - panel_administrator createSitting: { heldOn: 2026-03-25 }
 - { include: sibling, with: { name: Wren } }
 - social_worker/ssw-1 getCase:
@@ -24,6 +25,9 @@ steps:
 - panel_chair getBooking:
   has: { notOffered: [{ operation: recordDecision }] }
 - day: 2026-03-25T16:00
+- panel_administrator recordAttendance:
+    chair: head_of_service_specialist_services
+    present: [{ role: head_of_service_specialist_services, capacity: member, personRef: panel_chair }]
 - panel_chair recordDecision: { outcome: rejected, rationale: The carers are about to retire. }
 - panel_chair issueLetter: { sentTo: [foster_carer] }
   name: letter

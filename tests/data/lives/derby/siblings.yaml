@@ -1,6 +1,7 @@
 title: Siblings share attendance, the discussion, the carers' report, their letter and the tasks about them
 steps:
 - day: 2026-03-02
+- panel_administrator createPerson: { reference: panel_chair, name: Rowan Ashdown, kind: staff }
 - panel_administrator createSitting: { heldOn: 2026-03-25 }
 - { include: sibling, with: { name: Wren } }
 - social_worker createBooking: { requestType: permanent_fostering_match }
@@ -46,7 +47,7 @@ steps:
   says: [Dear Robin Heath, 25 March 2026, "Wren Example: Wren wants to stay.", "Ash Example: Ash has settled at school."]
 
 # Each file has only its own child's part.
-- social_worker updateCase: { caseId: $wren.booking.caseId, socialWorker: another }
+- head_of_service updateCase: { caseId: $wren.booking.caseId, socialWorker: another }
 - social_worker getLetterPage: { letterId: $letters.items.0.id }
   says: [Dear Robin Heath, Ash has settled at school.]
   omits: [Wren]

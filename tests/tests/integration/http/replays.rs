@@ -39,7 +39,8 @@ impl Twice<'_> {
         let first = send(body).await.expect(status);
         let reordered: Value =
             body.as_object().expect("a body").clone().into_iter().rev().collect();
-        for body in [body, &reordered] {
+        // An import is not read into memory, so it has to be the same bytes.
+        for body in [body, if operation == "createImport" { body } else { &reordered }] {
             let again = send(body).await.expect(status);
             assert_eq!(again.text, first.text, "{operation}");
             assert_eq!(again.header("location"), first.header("location"), "{operation}");

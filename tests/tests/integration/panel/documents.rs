@@ -113,7 +113,7 @@ on_both_databases!(
             day.by(Role::PanelAdministrator).request(verb, path).if_match(etag).json(body).await
         };
         act(reqwest::Method::PUT, &format!("{path}/draft"), "\"v1\"", &draft).await.expect(200);
-        let sent = json!({ "sentTo": ["social_worker"] });
+        let sent = json!({ "sentTo": ["foster_carer"] });
         act(reqwest::Method::POST, &format!("{path}/issue"), "\"v2\"", &sent).await.expect(200);
         let page_path = format!("{path}/page");
         let first = page(&day, Role::PanelChair, &page_path, "text/html").await.expect(200).text;

@@ -151,7 +151,14 @@ on_both_databases!(
         let it = listed(database, "derby").await;
         let day = Day::at(database, "derby", "2026-03-26T09:00:00Z").await;
         let made = decide(&day, &it, "approved").await;
-        let to_send = async || own(&day, Role::PanelChair, "send_decision_letter").await.len();
+        // The letter stands for the action to send it.
+        let to_send = async || {
+            assert!(own(&day, Role::PanelChair, "send_decision_letter").await.is_empty());
+            let open = day.get(ADMINISTRATOR, "/actions?code=send_decision_letter&status=open");
+            let letters = own(&day, Role::PanelChair, "decision_letter").await.len();
+            assert_eq!(open.items().await.len(), letters);
+            letters
+        };
         assert!(own(&day, ADMINISTRATOR, "reminder").await.is_empty(), "it comes too late");
         let letter = issue_letter(&day).await;
         let action = first(&day, "/actions?code=send_decision_letter").await;

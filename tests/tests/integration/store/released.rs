@@ -122,6 +122,15 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         r#""becameLookedAfterOn"/value: "2025-10-01" is now "2025-05-01""#,
         r#""secondStatutoryReviewOn"/value: null is now "2026-02-10""#,
         r#"is now [{"reviewOn":"2025-05-20","reviewNumber":1},{"reviewOn":"2026-02-10"}]"#,
+        // These were offered, and then refused: the sitting is ahead, or its minutes have a draft.
+        r#"/operations: "adjournBooking" is now null"#,
+        r#"/operations: "recordRecommendation" is now null"#,
+        r#"/operations: "recordDecision" is now null"#,
+        r#"/operations: "draftMinutes" is now null"#,
+        // A sibling's report on their carers counts.
+        r#"/checklist/3/status: "missing" is now "received""#,
+        r#"/checklist/3/receivedAt: null is now "2026-03-02T09:30:00Z""#,
+        r#""agency_ssw_report"] is now ["updated_single_assessment","child_chronology","last_statutory_review_minutes"]"#,
     ];
     found.retain(|line| !corrected.iter().any(|end| line.ends_with(end)));
     assert!(found.is_empty(), "{}", found.join("\n"));

@@ -9,7 +9,10 @@ use crate::support::Spec;
 
 /// The names in the lists of operations of a source file, each with its permission if the list states one.
 fn offered(text: &str) -> Vec<(&str, Option<&str>)> {
-    let lists = text.split("Operations::of([").skip(1).filter_map(|rest| rest.split("])").next());
+    let text = text.split("#[cfg(test)]").next().unwrap_or_default();
+    let lists =
+        ["Operations::of([", "Operations::checked(["].map(|start| text.split(start).skip(1));
+    let lists = lists.into_iter().flatten().filter_map(|rest| rest.split("])").next());
     let mut found = Vec::new();
     for list in lists {
         for entry in list.split('(').skip(1) {

@@ -13,7 +13,7 @@ use permanence_store::ids::BookingId;
 use super::file::{File, Shared};
 use crate::follow_ups::completion::complete_by_record;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
-use crate::follow_ups::shared::was_done_with_sibling;
+use crate::follow_ups::siblings::was_done_with_sibling;
 
 pub(super) fn follow_records(
     tasks: &mut [FollowUp],

@@ -27,7 +27,7 @@ use spans::Spans;
 use super::own_work;
 use super::store::case_ids;
 use crate::follow_ups::record::FollowUp;
-use crate::follow_ups::shared::complete_twins_in_txn;
+use crate::follow_ups::siblings::complete_twins_in_txn;
 use crate::follow_ups::store::{follow_up_create_in_txn, follow_up_list_of_cases};
 
 const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";

@@ -190,6 +190,7 @@ on_both_databases!(
         let booked = id(&head(&app).get("/cases?reference=K0001").ok().await["items"][0]);
         let requested = format!("/cases/{booked}/facts/formalRequestReceivedOn");
         head(&app).put(&requested, json!({ "value": "2026-01-05" })).await.expect(200);
+        sitting(&app, "2026-05-27").await;
         let sitting = sitting(&app, "2026-04-02").await;
         head(&app).booking(&booked, &sitting, "special_guardianship_support").create().await;
         now.fetch_add(10 * DAY, Ordering::SeqCst);

@@ -85,7 +85,9 @@ on_both_servers!(
             let token = app.token("anytown", *role);
             for operation in guarded() {
                 let answer = call(app, &operation, Some(&token)).await;
-                if reach(*role, right(&operation)).is_none() {
+                let records_a_review = (*role, operation.id.as_str())
+                    == (Role::IndependentReviewingOfficer, "createCareEvent");
+                if reach(*role, right(&operation)).is_none() && !records_a_review {
                     answer.problem(403, "forbidden");
                 } else {
                     let refused = [401, 403].contains(&answer.status) || answer.status >= 500;

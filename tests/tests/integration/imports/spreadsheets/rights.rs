@@ -22,8 +22,10 @@ on_both_servers!(
     async fn a_sender_gains_no_case_and_no_post(app: &TestApp) {
         User::analyst(app).await;
         let sender = User::named(app, "tm-1", &[Role::DataAnalyst, Role::TeamManager], &["north"]);
-        let staff =
-            text("staff.csv", "userId,name,team,roles\ntm-1,Jo Teasel,south,legal_adviser\n");
+        let staff = text(
+            "staff.csv",
+            "userId,name,team,roles\ntm-1,Jo Teasel,south,local_authority_lawyer\n",
+        );
         let table = text(
             "a.csv",
             "reference,socialWorker,team\n1001,Jo Teasel,\n1002,,north\n1003,,south\n",
@@ -33,6 +35,7 @@ on_both_servers!(
             sender.import(body.clone()).await.problems(),
             [
                 "2 team permission_missing",
+                "2 roles permission_missing",
                 "2 socialWorker permission_missing",
                 "3 team permission_missing"
             ]

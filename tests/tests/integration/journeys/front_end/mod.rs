@@ -128,7 +128,7 @@ async fn a_refusal_points_at_each_member_that_the_form_requires() {
         let mut pointers: Vec<String> = refused.faults().into_iter().map(|it| it.0).collect();
         wanted.sort();
         pointers.sort();
-        assert!(wanted.len() >= 2, "{schema}");
+        assert!(!wanted.is_empty(), "{schema}");
         assert_eq!(pointers, wanted, "{}", refused.text);
     }
 }

@@ -92,6 +92,7 @@ fn refused(answer: Answered, status: u16, pointer: &str, code: &str) {
 /// A case without its time of change.
 fn content(mut case: Value) -> Value {
     case["updatedAt"].take();
+    case["etag"].take();
     case
 }
 

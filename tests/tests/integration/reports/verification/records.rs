@@ -45,7 +45,7 @@ async fn lived_in(home: &Path, database: &TestDatabase) -> Process {
     for letter in get(head, "/letters?limit=200").await["items"].as_array().unwrap() {
         let path = format!("/letters/{}/issue", letter["id"].as_str().unwrap());
         let issue = server.ask(Role::PanelAdministrator, Method::POST, &path);
-        issue.if_match("*").json(&json!({ "sentTo": ["social_worker"] })).send().await;
+        issue.if_match("*").json(&json!({ "sentTo": ["foster_carer"] })).send().await;
     }
     assert!(!database.lines("SELECT council AS line FROM issued_letters").await.is_empty());
     let children = json!({ "cases": [synced_child(1), synced_child(2)] });
