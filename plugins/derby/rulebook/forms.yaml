@@ -433,11 +433,13 @@ forms:
           maxLength: 4000
           description: Any outstanding recommendations of that panel
         statutoryChecksUpToDate:
+          title: Health, DBS and other statutory checks are up to date
           type: [boolean, string]
           maxLength: 4000
           description: "Whether health, DBS and other statutory checks are up to date: yes, no or a text"
         mandatoryTrainingUpToDate: { type: boolean, description: Whether mandatory training is complete }
         mandatoryTrainingOutstanding:
+          title: Training that is not complete
           type: string
           maxLength: 4000
           description: "If training is not complete: the details, as one text"
@@ -450,6 +452,7 @@ forms:
           maxLength: 4000
           description: "What training or support the carers still need, and how they get it"
         abilityToMeetNeeds:
+          title: How well the carers can meet this child's needs overall
           type: string
           maxLength: 4000
           description: "How well the carers can meet this child's needs and plan overall; the next five rows give the details"
@@ -473,10 +476,6 @@ forms:
           type: string
           maxLength: 4000
           description: What the supervising social worker thinks of long-term fostering here
-        signed: { type: [boolean, string], maxLength: 200, description: "The signature, or that it was given" }
-        signatoryName: { type: string, maxLength: 200, description: Who signed }
-        signatoryRole: { type: string, maxLength: 200, description: The role of the person who signed }
-        signedOn: { type: string, format: date, description: The day of the signature }
         annualReview: { type: string, maxLength: 4000, description: "The carers' annual review" }
         safeguardingIssues: { type: string, maxLength: 4000, description: Safeguarding }
         training: { type: string, maxLength: 4000, description: "The carers' training as a whole" }
@@ -487,6 +486,10 @@ forms:
           type: string
           maxLength: 4000
           description: "Other children placed in the home, and what they mean for this child"
+        signed: { title: Signed, type: [boolean, string], maxLength: 200, description: "The signature, or that it was given" }
+        signatoryName: { type: string, maxLength: 200, description: Who signed }
+        signatoryRole: { type: string, maxLength: 200, description: The role of the person who signed }
+        signedOn: { type: string, format: date, description: The day of the signature }
 
 rules:
   # Every row is required. "None" and "no" count as answers, except for the signature.

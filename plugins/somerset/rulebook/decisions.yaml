@@ -165,10 +165,13 @@ clauses:
       rule:
         target_sitting: { earliest: { after: decided_on }, flag: retrospective_item_missing, flag_after_target: true }
 
-    # The same for a stored decision.
+    # The same for a stored decision. Neither a hearing of something else nor ticking off the task is enough.
     - also: [checkpoints, exceptions]
       concerns: &of_the_child { all: [{ fact: emergency_decided_on, known: true }, { fact: request_type, absent: true }] }
-      when: { all: [*of_the_child, { not: { fact: emergency_heard_on, known: true } }] }
+      when:
+        all:
+          - *of_the_child
+          - not: { all: [{ fact: emergency_heard_on, known: true }, { fact: emergency_settled_on, known: true }] }
       responsible: panel_administrator
       step: once
       message: The first panel after this emergency decision has passed without hearing it.
@@ -208,8 +211,9 @@ forms:
 
 recorded:
   - { fact: emergency_decided_on, from: decision, where: { outside_panel: true, history: false }, member: date }
-  - { fact: emergency_heard_on, from: follow_up, where: { code: ratify_urgent_decision }, since: emergency_decided_on, member: date }
-  - { fact: emergency_heard_on, from: decision, where: { outside_panel: false, postponed: true }, since: emergency_decided_on, member: date }
+  - { fact: emergency_heard_on, from: decision, where: { outside_panel: false }, since: emergency_decided_on, member: date }
+  - { fact: emergency_settled_on, from: follow_up, where: { code: ratify_urgent_decision }, since: emergency_decided_on, member: date }
+  - { fact: emergency_settled_on, from: decision, where: { outside_panel: false, postponed: true }, since: emergency_decided_on, member: date }
   - { fact: carers_approval_confirmed, from: form, where: { form: carers_approval }, member: approved_for_permanence }
   # The next match is with other carers.
   - fact: carers_approval_confirmed

@@ -170,7 +170,8 @@ facts:
     means: The day on which the panel heard the case, or whether it did.
   decided_outside_panel: { type: boolean, means: "Whether a decision was taken outside panel." }
   emergency_decided_on: { type: date, means: "Day of the child's last emergency decision." }
-  emergency_heard_on: { type: date, means: "Day on which the panel settled that decision, or deferred the case." }
+  emergency_heard_on: { type: date, means: "Day on which the panel last heard the child's case since then." }
+  emergency_settled_on: { type: date, means: "Day on which the task to ratify it was completed, or the case was deferred." }
   urgent_decision_on: { type: date, means: "Day of the emergency decision that a booked item presents." }
   carers_approval_confirmed:
     scope: long_term_placement

@@ -46,6 +46,7 @@ steps:
 # An emergency decision that no one books.
 - panel_chair recordUrgentDecision: { <<: *move, decidedBy: deputy_director_children_and_families, timescale: 2026-02-21 }
 - day: 2026-03-06
+- panel_administrator completeTask: { followUpId: $ratify_urgent_decision }
 - team_manager listExceptions:
   finds: { SOM-RETROSPECTIVE-01: { code: retrospective_item_missing, dueOn: 2026-03-05 } }
 - panel_chair recordDecision: { outcome: ratified, rationale: The move was right., timescale: 2026-03-31 }

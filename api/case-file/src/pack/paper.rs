@@ -24,6 +24,18 @@ use super::service::Reader;
 /// Maximum number of a child's forms of one kind, and of their exception reports.
 const MAX_RECORDS: u16 = 200;
 
+/// A record has a new id whenever it is counted as a paper.
+pub(super) fn is_same(one: &Paper, other: &Paper) -> bool {
+    one.id == other.id
+        || (one.record().is_some()
+            && (&one.document, one.updated_at) == (&other.document, other.updated_at))
+}
+
+/// Whether a paper belongs to a booking of the same item as `entry`.
+pub(super) fn is_on_item(entry: &AgendaItem, paper: &Paper, entries: &[AgendaItem]) -> bool {
+    entries.iter().any(|it| it.number == entry.number && it.listed.booking.id == paper.booking_id)
+}
+
 /// `entries` are those that the reader sees on the agenda.
 pub(super) async fn content(
     reader: &Reader,
@@ -32,16 +44,11 @@ pub(super) async fn content(
     paper: &Paper,
 ) -> Result<Result<(PaperFile, String), Gap>, ServiceError> {
     let context = &reader.panel;
-    let is_same = |it: &Paper| {
-        it.id == paper.id
-            || (it.record().is_some()
-                && (&it.document, it.updated_at) == (&paper.document, paper.updated_at))
-    };
     let is_together = |it: &&AgendaItem| {
         it.listed.booking.id == booking.id || it.listed.booking.is_heard_with(booking)
     };
     let together: Vec<&AgendaItem> = entries.iter().filter(is_together).collect();
-    let first = together.iter().find(|it| it.received.iter().any(is_same));
+    let first = together.iter().find(|it| it.received.iter().any(|it| is_same(it, paper)));
     if let Some(first) = first.filter(|it| it.listed.booking.id != booking.id) {
         return Ok(Err(Gap::shared(&first.case.full_name())));
     }
@@ -58,7 +65,7 @@ pub(super) async fn content(
     let mut page = Document::default();
     if paper.record() == Some(RecordKind::ExceptionReport) {
         report(context, paper).await?.iter().for_each(|it| add_report(&mut page, policy, it));
-    } else if paper.link().is_none() {
+    } else if paper.record().is_some() {
         let cases = together.iter().map(|it| it.case.id).collect();
         form(context, paper, cases).await?.iter().for_each(|it| add_answers(&mut page, policy, it));
     }
@@ -74,7 +81,7 @@ async fn visible(context: &CouncilContext, id: CaseId) -> Result<bool, ServiceEr
     Ok(!found.await?.is_empty())
 }
 
-/// The form that counts as a paper. For a paper that was submitted without a file it is the child's latest of that name.
+/// The form that counts as a paper.
 async fn form(
     context: &CouncilContext,
     paper: &Paper,
@@ -86,11 +93,10 @@ async fn form(
             forms::list(context, Some(id), FormFilter::default(), None, MAX_RECORDS).await?.0,
         );
     }
-    let is_it = |it: &FormSubmission| match paper.record() {
-        Some(_) => it.updated_at == paper.updated_at,
-        None => it.form == paper.document && it.case_id == Some(paper.case_id),
-    };
-    Ok(all.into_iter().filter(is_it).max_by_key(|it| (it.form == paper.document, it.updated_at)))
+    all.retain(|it| it.updated_at == paper.updated_at);
+    Ok(all
+        .into_iter()
+        .max_by_key(|it| (it.form == paper.document, it.case_id == Some(paper.case_id))))
 }
 
 /// A report that an item is about is one of its papers, so whoever reads these reads it.

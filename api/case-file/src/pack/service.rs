@@ -10,6 +10,7 @@ use permanence_panel::bookings::lists::{self, AgendaItem};
 use permanence_panel::bookings::service::{self as bookings, Judged};
 use permanence_panel::decisions::record::{Decision, DecisionFilter};
 use permanence_panel::decisions::service as decisions;
+use permanence_panel::papers::record::Paper;
 use permanence_panel::people::names::Names;
 use permanence_panel::posts::privilege::Privilege;
 use permanence_panel::sittings::page::{agenda, date_text, opened};
@@ -18,7 +19,7 @@ use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{CaseId, SittingId};
 
-use super::paper::content;
+use super::paper::{content, is_on_item, is_same};
 use super::record::{Contents, Gap, PackItem, PackPaper};
 use super::summary::Summary;
 
@@ -37,8 +38,9 @@ pub(super) async fn contents(reader: &Reader, id: SittingId) -> Result<Contents,
     let context = &reader.panel;
     let (sitting, entries) = lists::agenda(context, id).await?;
     let policy = context.policy(sitting.held_on)?;
-    let mut items = Vec::new();
+    let (mut items, mut printed) = (Vec::new(), Vec::new());
     for entry in &entries {
+        printed.retain(|it: &Paper| is_on_item(entry, it, &entries));
         let case = &entry.case;
         let judged = bookings::get(context, entry.listed.booking.id, None).await?;
         let mut findings = judged.judgement.findings.clone();
@@ -53,7 +55,7 @@ pub(super) async fn contents(reader: &Reader, id: SittingId) -> Result<Contents,
             case_id: case.id,
             summary: summary.page(policy, &title, entry),
             title,
-            papers: papers(reader, policy, &judged, &entries).await?,
+            papers: papers(reader, policy, &judged, (&entries, &mut printed)).await?,
         });
     }
     Ok(Contents {
@@ -113,15 +115,20 @@ async fn earlier_decisions(
     Ok(found)
 }
 
-/// The papers of a booking in the order in which they were recorded, and then those that are missing.
+/// The papers of a booking in the order in which they were recorded, the forms that go with them, and then those that are missing.
+/// `printed` are the forms of that kind that the item has so far.
 async fn papers(
     reader: &Reader,
     policy: &Policy,
     judged: &Judged,
-    entries: &[AgendaItem],
+    (entries, printed): (&[AgendaItem], &mut Vec<Paper>),
 ) -> Result<Vec<PackPaper>, ServiceError> {
+    let mut beside =
+        judged.item.records_beside_papers(&reader.panel, judged.judgement.as_of).await?;
+    beside.retain(|record| !printed.iter().any(|it| is_same(it, record)));
+    printed.extend(beside.iter().cloned());
     let mut papers = Vec::new();
-    for paper in judged.judgement.papers() {
+    for paper in judged.judgement.papers().iter().chain(&beside) {
         let file = content(reader, policy, (&judged.item.booking, entries), paper).await?;
         papers.push(PackPaper { title: label(policy, paper.document.as_str()), file });
     }

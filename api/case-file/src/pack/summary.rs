@@ -6,13 +6,15 @@ use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_core::care::{CodedValue as _, LegalStatus, Placement};
 use permanence_core::care::{Plan, Teller};
+use permanence_core::contract::record::day;
 use permanence_core::rulebook::Policy;
 use permanence_core::{ClauseId, Finding};
 use permanence_drift::weekly::picture::picture;
 use permanence_pages::{Block, Document, Text};
 use permanence_panel::bookings::lists::AgendaItem;
-use permanence_panel::decisions::record::Decision;
+use permanence_panel::decisions::record::{Decision, DecisionKind};
 use permanence_panel::sittings::page::date_text;
+use permanence_service::case_people::in_role;
 use permanence_service::codes::{label, words};
 use serde_json::Value;
 
@@ -47,6 +49,7 @@ impl Summary<'_> {
             ("Request", Some(label(policy, item.listed.booking.request_type.as_str()))),
             ("Date of birth", item.case.date_of_birth.map(date_text)),
             ("Social worker", item.social_worker_name.clone()),
+            ("Carers", self.care.as_ref().and_then(carers)),
         ];
         page.heading(1, title).paragraph(lines(about));
         match &self.care {
@@ -73,6 +76,15 @@ impl Summary<'_> {
         }
         page
     }
+}
+
+/// The carers whom the case names, unless the child has moved since.
+fn carers(facts: &Sheet<'_>) -> Option<String> {
+    let placed_on: Option<NaiveDate> = facts.value("placement_started_on").and_then(day);
+    let named = in_role(&facts.child.case, "foster_carer", facts.as_of).into_iter();
+    let names: Vec<String> =
+        named.filter(|it| it.from >= placed_on).filter_map(|it| it.name).collect();
+    (!names.is_empty()).then(|| names.join(", "))
 }
 
 /// A line for each value that is known.
@@ -170,9 +182,16 @@ fn decision(policy: &Policy, decision: &Decision, care: Option<&Sheet<'_>>) -> V
     let about = [("Request", request), ("Plan", chosen.and_then(|it| it.option.as_deref()))];
     let more =
         lines(about.map(|(name, code)| (name, code.map(|code| label(policy, code))))) + &more;
+    let mut outcome = label(policy, decision.outcome.as_str());
+    if decision.kind == DecisionKind::Urgent {
+        let ratified =
+            decision.ratified_on.map(|on| format!("\nRatified by the panel on {}", date_text(on)));
+        let by = label(policy, &decision.decided_by);
+        outcome = format!("Outside panel, by {by}: {outcome}{}", ratified.unwrap_or_default());
+    }
     vec![
         date_text(decision.decided_on).into(),
-        label(policy, decision.outcome.as_str()).into(),
+        outcome.into(),
         format!("{}\n{more}", decision.rationale).into(),
     ]
 }

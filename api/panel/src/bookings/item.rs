@@ -19,7 +19,7 @@ use super::lists::decisions_of;
 use super::record::{Booking, BookingStatus};
 use super::retrospective::URGENT_DECISION_ON;
 use super::store::{booking_get, booking_list_of_sitting};
-use crate::attendance::record::Attendance;
+use crate::attendance::record::{Attendance, Capacity};
 use crate::attendance::store::attendance_list_of_sitting;
 use crate::follow_ups::record::{FollowUp, FollowUpKind};
 use crate::follow_ups::store::follow_up_list_of_booking;
@@ -153,6 +153,14 @@ impl Item {
         self.chaired_by().or_else(|| self.chair_role().cloned())
     }
 
+    /// An entry for the facts that a decision stores. Who came for a sibling is not for this child's file, but a member counts by name.
+    pub(crate) fn for_file(&self, entry: &Attendance) -> Attendance {
+        let is_own = entry.booking_id.is_none_or(|id| id == self.booking.id);
+        let person_ref =
+            entry.person_ref.clone().filter(|_| is_own || entry.capacity == Capacity::Member);
+        Attendance { person_ref, ..entry.clone() }
+    }
+
     /// The people who attended for the item.
     pub fn attended(&self) -> impl Iterator<Item = &Attendance> {
         Attendance::of_item(&self.attendance, &self.booking.item_among(&self.others)).into_iter()
@@ -188,7 +196,8 @@ impl Item {
             sheet.set(fact::CONTENTS, Some(code_list(&contents)));
         }
         if !self.attendance.is_empty() {
-            let present = FactValue::List(self.attended().map(present).collect());
+            let present =
+                FactValue::List(self.attended().map(|it| present(&self.for_file(it))).collect());
             sheet.set(fact::PRESENT, Some(present.clone())).set(fact::ATTENDED, Some(present));
             sheet.code(fact::CHAIR, self.chaired_by().as_ref());
         }

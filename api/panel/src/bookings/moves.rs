@@ -14,7 +14,7 @@ use permanence_core::{Answer, Capability};
 use permanence_service::records::RecordIds;
 use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::StoreError;
-use permanence_store::ids::{BookingId, ItemId};
+use permanence_store::ids::{BookingId, ItemId, SittingId};
 
 use super::additions::unchanged_in_txn;
 use super::continuation::Carried;
@@ -157,7 +157,7 @@ async fn move_once(
     context: &CouncilContext,
     id: BookingId,
     admits: &Admits,
-    to: Place,
+    mut to: Place,
     reason: String,
 ) -> Result<Judged, ServiceError> {
     let item = load(context, id).await?;
@@ -165,6 +165,12 @@ async fn move_once(
         return Err(ServiceError::Stale);
     }
     let status = item.booking.after(BookingMove::Relocate)?;
+    let siblings = item.sibling_ids(context).await?;
+    let is_anywhere =
+        to.session.is_none() && to.slot_starts_at.is_none() && to.slot_ends_at.is_none();
+    if is_anywhere && to.with.is_none() && to.sitting_id != item.sitting.id {
+        to.with = listed_on(context, to.sitting_id, &siblings).await?;
+    }
     let (child, sitting, mut others) = places(context, item.booking.case_id, &to).await?;
     let with = to.with;
     others.retain(|other| other.id != id);
@@ -192,7 +198,7 @@ async fn move_once(
     if before.sitting_id != sitting.id {
         kept = terms::keep_deadline(policy, &mut moved, (&item.sitting, &sitting), today);
     }
-    note_parting(&mut moved, &item);
+    note_parting(&mut moved, &siblings);
     let carried = Carried { papers: item.papers, advice: item.advice };
     let admitted = admit(context, moved, (child, sitting, others), carried).await?;
     let asked = asked_for(policy, &admitted.judgement.booking);
@@ -219,6 +225,22 @@ async fn move_once(
     })
     .await?;
     judged(context, load(context, id).await?, None).await
+}
+
+/// The first of these bookings that is on the list of a sitting, and that the caller sees.
+async fn listed_on(
+    context: &CouncilContext,
+    sitting: SittingId,
+    ids: &[BookingId],
+) -> Result<Option<BookingId>, ServiceError> {
+    for id in ids {
+        match load(context, *id).await {
+            Ok(it) if it.sitting.id == sitting && it.booking.is_listed() => return Ok(Some(*id)),
+            Ok(_) | Err(ServiceError::NotFound) => {}
+            Err(error) => return Err(error),
+        }
+    }
+    Ok(None)
 }
 
 /// Changes a booking, records the audit event, and returns the updated item.

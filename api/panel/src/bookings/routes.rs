@@ -134,7 +134,7 @@ pub struct Relocation {
     #[schema(example = "10:30")]
     pub slot_end_time: Option<String>,
     /// Id of the booking of a brother or sister on that sitting with whom the case is to be heard as one item. Without it a
-    /// case leaves the item of its siblings.
+    /// case leaves its item; without a session or a slot as well, it joins a sibling from that item who is on the sitting.
     #[schema(example = json!(null))]
     pub with_booking_id: Option<Uuid>,
     /// Reason, recorded in the history.

@@ -6,7 +6,7 @@ use permanence_cases::record::Case;
 use permanence_core::contract::code::is_about_carers;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::rulebook::Policy;
-use permanence_service::case_people::in_role;
+use permanence_service::case_people::{CasePerson, in_role};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::BookingId;
 use permanence_store::{CaseScope, Conn, StoreError};
@@ -25,46 +25,57 @@ fn left(booking: &Booking) -> Vec<BookingId> {
 }
 
 /// Notes in a booking that is moved with whom it was heard.
-pub(super) fn note_parting(moved: &mut Booking, before: &Item) {
-    let mut ids = left(moved);
-    ids.extend(before.booking.item_among(&before.others).into_iter().skip(1));
-    ids.sort_unstable();
-    ids.dedup();
-    if let (Value::Object(details), false) = (&mut moved.details, ids.is_empty()) {
-        details.insert(LEFT.to_owned(), json!(ids));
+pub(super) fn note_parting(moved: &mut Booking, siblings: &[BookingId]) {
+    if let (Value::Object(details), false) = (&mut moved.details, siblings.is_empty()) {
+        details.insert(LEFT.to_owned(), json!(siblings));
     }
 }
 
 /// Whether two children have the same carers, as far as their cases say.
 pub(crate) fn share_carers(one: &Case, other: &Case) -> bool {
-    ["foster_carer", "supervising_social_worker"].into_iter().all(|role| {
-        let [own, theirs] = [one, other].map(|case| in_role(case, role, NaiveDate::MAX));
-        let is_both = |it| own.iter().any(|own| (&own.person, &own.name) == it);
-        own.is_empty()
-            || theirs.is_empty()
-            || theirs.iter().map(|it| (&it.person, &it.name)).any(is_both)
-    })
+    let [own, theirs] = [one, other].map(|case| in_role(case, "foster_carer", NaiveDate::MAX));
+    let is_both =
+        |it: &CasePerson| own.iter().any(|own| (&own.person, &own.name) == (&it.person, &it.name));
+    own.is_empty() || theirs.is_empty() || theirs.iter().any(is_both)
 }
 
 impl Item {
+    /// The bookings that are on its item, or were until one of the two was moved.
+    pub(super) async fn sibling_ids(
+        &self,
+        context: &CouncilContext,
+    ) -> Result<Vec<BookingId>, ServiceError> {
+        let (booking, council) = (&self.booking, &context.caller.council);
+        let mut ids = left(booking);
+        if booking.item_id.is_some() {
+            ids.extend(booking.item_among(&self.others).into_iter().skip(1));
+            let read = async |conn: &mut Conn| {
+                booking_list_moved_from(conn, council, booking.sitting_id).await
+            };
+            let gone = context.services.store.read(read).await?;
+            ids.extend(gone.iter().filter(|it| left(it).contains(&booking.id)).map(|it| it.id));
+        }
+        ids.sort_unstable();
+        ids.dedup();
+        Ok(ids)
+    }
+
     /// The item with what its siblings have on their carers, unless it has its own. `None` if it never had a sibling.
     pub(crate) async fn with_siblings(
         &self,
         context: &CouncilContext,
         policy: &Policy,
     ) -> Result<Option<Self>, ServiceError> {
-        let (booking, council) = (&self.booking, &context.caller.council);
-        let mut ids = left(booking);
-        if booking.item_id.is_none() && ids.is_empty() {
+        let ids = self.sibling_ids(context).await?;
+        if ids.is_empty() {
             return Ok(None);
         }
-        ids.extend(booking.item_among(&self.others).into_iter().skip(1));
         let read = async |conn: &mut Conn| {
-            let gone = booking_list_moved_from(conn, council, booking.sitting_id).await?;
-            let gone = gone.iter().filter(|it| left(it).contains(&booking.id)).map(|it| it.id);
             let mut siblings = Vec::new();
-            for id in ids.iter().copied().chain(gone) {
-                siblings.extend(item_load(conn, council, &CaseScope::all(), id).await?);
+            for id in &ids {
+                siblings.extend(
+                    item_load(conn, &context.caller.council, &CaseScope::all(), *id).await?,
+                );
             }
             Ok::<_, StoreError>(siblings)
         };

@@ -168,6 +168,8 @@ pub(super) async fn quorum(
 ) -> Result<Judged, ServiceError> {
     let in_office = InOffice::of(context, &item.sitting, &item.attendance).await?;
     let there = in_office.hearing(&item.booking.item_among(&item.others));
+    let there: Vec<_> = there.into_iter().map(|entry| item.for_file(entry)).collect();
+    let there: Vec<_> = there.iter().collect();
     let mut facts = in_office.facts(
         context.policy(as_of)?,
         &item.sitting,

@@ -101,7 +101,7 @@ async fn plan(
     let (ratification, action) = ratification.unzip();
     let mut drafts = arising(context, decided_on, without.into_facts(), with, actions).await?;
     // No panel sat, so there are no minutes.
-    drafts.retain(|draft| draft.code != *MINUTES);
+    drafts.retain(|draft| !draft.code.as_str().split('_').any(|word| word == MINUTES));
     drafts.extend(action);
     let by_role = new.decided_by.to_string();
     let mut decided = decision(

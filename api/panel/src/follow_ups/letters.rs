@@ -91,11 +91,16 @@ pub(crate) async fn issue_as(
     id: FollowUpId,
     admits: Admits,
     (mut done, sent_to): (Completion, Vec<Code>),
-    draft: Option<LetterDraft>,
+    mut draft: Option<LetterDraft>,
 ) -> Result<FollowUp, ServiceError> {
     let mut letter = load(context, (FollowUpKind::Letter, id)).await?;
     done.sent_to(context, &sent_to)?;
     let mut done = done.for_post(context, &letter).await?;
+    if draft.is_none() && letter.details().draft.is_none() {
+        let siblings = text::siblings(context, &letter).await?;
+        let theirs = siblings.iter().find_map(|it| it.follow_up.details().draft);
+        draft = theirs.map(|DraftedLetter { facts, text, .. }| LetterDraft { facts, text });
+    }
     if let Some(draft) = draft {
         let kept = drafted(context, &letter, draft).await?;
         done.details.extend(FollowUpDetails::members(|details| details.draft = Some(kept)));

@@ -2,7 +2,7 @@
 
 use permanence_core::Code;
 use permanence_core::rulebook::Policy;
-use permanence_pages::{Document, Text};
+use permanence_pages::{Block, Document, Text};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{Admits, CouncilContext, ServiceError, audited};
 use permanence_store::ids::{CaseId, FollowUpId, TemplateId};
@@ -161,7 +161,12 @@ async fn as_written(
     {
         return Ok((all, joint));
     }
-    Ok((own, issued.content))
+    let mut page = issued.content;
+    if letter.details.get(JOINT_DIGEST).is_some() {
+        let note = "Extract for this child's file. The letter that was sent was about a brother or sister too.";
+        page.blocks.insert(0, Block::Paragraph(Text::bold(note)));
+    }
+    Ok((own, page))
 }
 
 audited!(LetterTemplate as LETTER_TEMPLATE);

@@ -54,16 +54,14 @@ impl About {
             others.chain([(case.clone(), decision.clone())]).collect();
         all.sort_by_key(|(_, decision)| decision.booking_id);
         let each = |part: fn(&Decision) -> Vec<String>| -> Vec<String> {
-            if all.iter().all(|(_, it)| part(it) == part(decision)) {
-                return part(decision);
+            let mut common = part(decision);
+            common.retain(|text| all.iter().all(|(_, it)| part(it).contains(text)));
+            let mut texts = common.clone();
+            for (case, it) in &all {
+                let own = part(it).into_iter().filter(|text| !common.contains(text));
+                texts.extend(own.map(|text| format!("{}: {text}", case.full_name())));
             }
-            let own = |(case, it): &(Case, Decision)| {
-                part(it)
-                    .iter()
-                    .map(|text| format!("{}: {text}", case.full_name()))
-                    .collect::<Vec<_>>()
-            };
-            all.iter().flat_map(own).collect()
+            texts
         };
         let (reasons, conditions) =
             (each(|it| vec![it.rationale.clone()]), each(|it| it.conditions.clone()));

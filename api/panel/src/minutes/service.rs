@@ -181,6 +181,11 @@ pub(super) async fn shown(
         if !may_read {
             item.privileged = None;
         }
+        let source =
+            minutes.content.items.iter().find(|it| Some(it.booking_id) == item.discussed_with);
+        if source.is_some_and(|it| caller.scope.hidden.contains(&it.case_id)) {
+            item.discussion = None;
+        }
         if case.restricted {
             restricted.insert(case.id);
         }

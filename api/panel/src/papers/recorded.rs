@@ -40,6 +40,20 @@ impl Item {
         Ok(item)
     }
 
+    /// The records that would count as a paper, if that had not been submitted as well.
+    pub async fn records_beside_papers(
+        &self,
+        context: &CouncilContext,
+        as_of: NaiveDate,
+    ) -> Result<Vec<Paper>, ServiceError> {
+        let policy = self.edition(context)?;
+        let mut item = self.with_siblings(context, policy).await?.unwrap_or_else(|| self.clone());
+        let submitted = std::mem::take(&mut item.papers);
+        let mut records = item.offered(policy, as_of)?;
+        records.retain(|record| submitted.iter().any(|paper| paper.document == record.document));
+        Ok(records)
+    }
+
     /// The latest record for each paper that was not submitted. An earlier hearing of the same request has used up the
     /// records before it, and those of a span that has ended are about something else.
     fn offered(&self, policy: &Policy, as_of: NaiveDate) -> Result<Vec<Paper>, ServiceError> {

@@ -12,7 +12,13 @@ steps:
 - social_worker createBooking: { requestType: permanent_fostering_match, withBookingId: $wren }
   name: ash
 - include: own_papers
-- day: 2026-03-25T16:00
+# They stay together when both are moved.
+- panel_administrator createSitting: { heldOn: 2026-03-26, reason: The room is needed. }
+- panel_administrator moveBooking: { bookingId: $wren, reason: The room is needed. }
+- panel_administrator moveBooking: { bookingId: $ash, reason: The room is needed. }
+- panel_administrator getAgenda:
+  has: { entries: [{ number: 1, reference: Wren }, { number: 1, reference: Ash }] }
+- day: 2026-03-26T16:00
 - panel_administrator recordAttendance:
     chair: head_of_service_specialist_services
     present:
@@ -37,17 +43,17 @@ steps:
   name: letter
   has: { completedOn: null, details: { missingRecipients: [foster_carer] } }
 - panel_chair completeTask: { followUpId: $letter }
-  has: { completedOn: 2026-03-25 }
+  has: { completedOn: 2026-03-26 }
 - panel_administrator listTasks: {}
   omits: [decision_letter]
 - day: 2026-03-27
 - panel_administrator listLetters: { decisionId: $of_ash }
   name: letters
 - panel_chair getLetterPage: { letterId: $letters.items.0.id }
-  says: [Dear Robin Heath, 25 March 2026, "Wren Example: Wren wants to stay.", "Ash Example: Ash has settled at school."]
+  says: [Dear Robin Heath, 26 March 2026, "Wren Example: Wren wants to stay.", "Ash Example: Ash has settled at school."]
 
 # Each file has only its own child's part.
 - head_of_service updateCase: { caseId: $wren.booking.caseId, socialWorker: another }
 - social_worker getLetterPage: { letterId: $letters.items.0.id }
-  says: [Dear Robin Heath, Ash has settled at school.]
+  says: [Extract for this child, Dear Robin Heath, Ash has settled at school.]
   omits: [Wren]

@@ -11,9 +11,15 @@ on_both_databases!(
     async fn open_work_of_all_kinds_is_one_list(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let child = case(&day, "T-1").await;
-        let body = json!({ "caseId": child, "requestType": "permanent_fostering_match", "decidedBy": "head_of_service",
+        let body = json!({ "caseId": child, "requestType": "special_guardianship_support", "decidedBy": "head_of_service",
             "outcome": "approved", "rationale": "The carers cannot wait for the panel.", "reason": "The carers move this week." });
         day.post(Role::HeadOfService, "/urgent-decisions", &body).await.expect(201);
+        let (sitting, worker) = (
+            day.by(Role::PanelAdministrator).sitting("2026-03-25").id().await,
+            day.by(Role::HeadOfService),
+        );
+        worker.booking(&child, &sitting, "permanent_fostering_match").create().await;
+        let day = Day::at(database, "derby", "2026-03-11T09:30:00Z").await;
         let list = async |role, query: &str| {
             let page = day.get(role, &format!("/tasks?limit=200{query}")).ok().await;
             page["items"].as_array().unwrap().clone()
@@ -21,7 +27,7 @@ on_both_databases!(
         let all = list(Role::HeadOfService, "").await;
         let kinds: std::collections::BTreeSet<&str> =
             all.iter().filter_map(|it| it["followUp"]["kind"].as_str()).collect();
-        assert!(kinds.contains("action") && kinds.contains("letter"), "{kinds:?}");
+        assert!(kinds.contains("action") && kinds.contains("notice"), "{kinds:?}");
         assert!(all.iter().all(|it| it["followUp"]["code"] != "minutes"), "no panel sat");
         let due: Vec<Option<&str>> =
             all.iter().map(|it| it["followUp"]["dueOn"].as_str()).collect();

@@ -22,9 +22,16 @@ async fn work_with(children: usize) -> Vec<(String, usize, usize)> {
     let earlier = TestApp::with(database.clone(), councils(), "2026-02-20T09:30:00Z", &[]).await;
     import(&earlier, "2026-02-19", children).await;
     let cases = head(&earlier).all("/cases?sort=reference&limit=200").await;
-    for (case, week) in cases.iter().skip(1).step_by(30).zip(1..) {
-        let sitting = sitting(&earlier, &format!("2026-06-{week:02}")).await;
-        head(&earlier).booking(&id(case), &sitting, "special_guardianship_support").create().await;
+    // Rules get the whole calendar, so both councils have the same.
+    let mut booked = cases.iter().skip(1).step_by(30);
+    for day in 1..=10 {
+        let sitting = sitting(&earlier, &format!("2026-06-{day:02}")).await;
+        if let Some(case) = booked.next() {
+            head(&earlier)
+                .booking(&id(case), &sitting, "special_guardianship_support")
+                .create()
+                .await;
+        }
     }
     drop(earlier);
     let meter = Meter::before(&database).await;

@@ -155,12 +155,18 @@ with_poppler!(
         booking.set("withBookingId", &wren.booking).create().await;
         let content = json!({ "safeguardingIssues": "One allegation, unfounded." });
         let form = json!({ "form": "agency_ssw_report", "content": content });
-        clerk.post(&format!("/cases/{ash}/forms"), form).created().await;
+        clerk.post(&format!("/cases/{ash}/form-submissions"), form).created().await;
         seat_member(&derby, &sitting).await;
 
         let pages = pages(&derby.pdf(Role::PanelMember, &sitting).await);
         let printed = page_with(&pages, "One allegation, unfounded.");
         assert!(pages[printed].to_lowercase().contains("safeguarding"), "{}", pages[printed]);
         assert!(page_with(&pages, "about the carers of all children") > printed);
+
+        derby.upload(&wren, "agency_ssw_report", &paper("The signed last page", "")).await;
+        let with_file =
+            crate::reports::pack::pdf::pages(&derby.pdf(Role::PanelMember, &sitting).await);
+        let file = page_with(&with_file, "The signed last page");
+        assert!(page_with(&with_file, "One allegation, unfounded.") > file);
     }
 );

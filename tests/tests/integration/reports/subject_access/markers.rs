@@ -64,11 +64,6 @@ fn faults(world: &World, child: char, query: &str, format: &str, text: &str) -> 
     let pattern = Regex::new("Mark[RST][0-9]+").expect("a pattern");
     let found: BTreeSet<&str> = pattern.find_iter(text).map(|word| word.as_str()).collect();
     let fault = |(word, marker): (&String, &Marker)| {
-        // R and S are heard as one item, so whoever attended for one did so for both.
-        let is_attendee = marker.origin.starts_with("`personRef` from recordAttendance");
-        if is_attendee && matches!((child, marker.child), ('R', 'S') | ('S', 'R')) {
-            return None;
-        }
         let expected = marker.child == child && is_expected(marker, query, format)?;
         let fault = if expected { "lacks" } else { "shows" };
         (found.contains(word.as_str()) != expected)

@@ -80,7 +80,7 @@ async fn a_booking_does_not_read_the_others_of_a_sitting_without_a_limit() {
     for _ in 0..10 {
         let (status, work) = council.book(&sitting).await;
         assert_eq!(status, "listed");
-        assert_work(&work, 11, 7);
+        assert_work(&work, 12, 8);
         council.grow(200).await;
     }
 }
@@ -89,13 +89,13 @@ async fn a_booking_does_not_read_the_others_of_a_sitting_without_a_limit() {
 #[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_booking_reads_the_places_of_a_full_sitting_and_not_its_waiting_list() {
     // Derby removes bookings whose papers are late, so its due work also looks at the list.
-    for (council, statements, times) in [(BRADFORD, 13, 2), (DERBY, 14, 3)] {
+    for (council, statements, times) in [(BRADFORD, 14, 2), (DERBY, 15, 3)] {
         let council = Council::new(council).await;
         let sitting = council.sitting(Some(2)).await;
         for before in 0..10 {
             let (status, work) = council.book(&sitting).await;
             assert_eq!(status, if before < 2 { "listed" } else { "deferred" });
-            assert_work(&work, statements, 7 + times * before.min(2));
+            assert_work(&work, statements, 8 + times * before.min(2));
         }
     }
 }
@@ -139,7 +139,7 @@ async fn a_write_after_that_of_another_server_finds_the_new_head_of_the_audit_lo
 #[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_seat_is_looked_up_only_if_it_widens_the_scope() {
     let mut council = Council::new(BRADFORD).await;
-    for (other, statements) in [(Role::HeadOfService, 2), (Role::SocialWorker, 3)] {
+    for (other, statements) in [(Role::HeadOfService, 2), (Role::SocialWorker, 4)] {
         let roles = [Role::PanelChair, other];
         let token = council.app.mint("chair", &["bradford"], &roles, &[], 3600);
         council.client = council.app.client_with("bradford", &token);
