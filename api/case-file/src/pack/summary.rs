@@ -174,7 +174,8 @@ fn finding(finding: &Finding) -> Text {
 
 fn decision(policy: &Policy, decision: &Decision, care: Option<&Sheet<'_>>) -> Vec<Text> {
     let conditions = decision.conditions.iter().map(|text| ("Condition", Some(text.clone())));
-    let more = lines(conditions.chain([("Timescale", decision.timescale.clone())]));
+    let urgency = ("Why it could not wait", decision.details().reason.flatten());
+    let more = lines(conditions.chain([("Timescale", decision.timescale.clone()), urgency]));
     let request = decision.facts.get("requestType").and_then(Value::as_str);
     let times = care.iter().flat_map(|sheet| sheet.timeline.times_in_care());
     let mut entries = times.flat_map(|time| &time.plans).flat_map(|plan| &plan.entries);
