@@ -65,7 +65,7 @@ static class Changes
         var old = JObject.FromObject(before);
         var changed =
             from value in JObject.FromObject(after).Descendants().OfType<JValue>()
-            where value.Path != "updatedAt" && !JToken.DeepEquals(value, old.SelectToken(value.Path))
+            where value.Path is not ("updatedAt" or "etag") && !JToken.DeepEquals(value, old.SelectToken(value.Path))
             select value.Path;
         var found = string.Join(", ", changed);
         if (found == member)
