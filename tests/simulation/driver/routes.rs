@@ -276,10 +276,15 @@ impl Facts {
                     json!({ "reason": "It has ended." }),
                 ),
             };
-            match self.by_path.insert(path.clone(), *value).flatten() {
-                earlier if earlier == *value => {}
-                Some(_) => _ = request.changing(&path).await?.allowing(&[]).await?,
-                None => _ = request.send().await?,
+            if self.by_path.insert(path.clone(), *value).flatten() == *value {
+                continue;
+            }
+            // A fact ends with its placement, and then needs no withdrawal.
+            let shown = server.get(person, &path).allowing(&[404]).await?;
+            match (shown.status, value) {
+                (200, _) => _ = request.version(shown.etag()).allowing(&[]).await?,
+                (_, Some(_)) => _ = request.send().await?,
+                (_, None) => {}
             }
         }
         Ok(())
