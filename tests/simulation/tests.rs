@@ -113,6 +113,7 @@ const CORRECTED: &[(&str, &str)] = &[
     ("law", "Use(A, Sync); Life(A, Enters); Pause(Sync); Wait(100)"),
     ("law", "Use(A, Sync); Life(A, Enters); AddFiles(A); Pause(Sync); Reallocate(A)"),
     ("law", "Use(A, Files); Life(A, Enters); Use(A, Sync); Wait(40)"),
+    ("law", "Use(C, Files); Life(C, Enters); Use(C, Sync); Wait(200)"),
     // The day of a sync survives a merge and its undo.
     (
         "law",
@@ -125,6 +126,10 @@ const CORRECTED: &[(&str, &str)] = &[
     // A closed case gets no new worker, so the administrator has the tasks of one who has left.
     ("law", "SiblingsEnter; Remark(A); Life(A, GoesHome); WorkerLeaves(B)"),
     // A plan, a decision for adoption and a match end with their span.
+    (
+        "somerset",
+        "SiblingsEnter; Life(B, Plan(Adoption)); Life(B, PlacementOrder); Life(B, PlacedForAdoption); Life(B, Breakdown)",
+    ),
     (
         "law",
         "Life(A, Enters); Life(A, Plan(Home)); Life(A, GoesHome); Life(A, Enters); Life(A, Review); Life(A, Review); Wait(14)",

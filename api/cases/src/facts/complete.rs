@@ -114,9 +114,14 @@ impl Completeness {
 impl Sheet<'_> {
     /// Adds what follows from complete records: a review or a plan that they lack does not exist.
     pub(super) fn conclude_from_silence(&mut self) {
-        let has_plan = [fact::HAS_PERMANENCE_PLAN, fact::PERMANENCE_PLAN_ON]
-            .iter()
-            .any(|it| self.settled.contains_key(*it));
+        // An old list that had no plan says less than newer records without one.
+        let is_outdated = |it: &Settled| {
+            it.by == Teller::AnnexA
+                && it.told.value == false
+                && Some(it.told.known_on) < self.complete.plans
+        };
+        let has_plan = self.settled.contains_key(fact::PERMANENCE_PLAN_ON)
+            || self.settled.get(fact::HAS_PERMANENCE_PLAN).is_some_and(|it| !is_outdated(it));
         // A plan that was due before staff took an imported child over may be in the other system.
         let taken_over_on = self.complete.imported_to.filter(|_| self.complete.is_kept_here);
         let is_due_here = self.timeline.in_care().is_some_and(|time| {
