@@ -48,6 +48,12 @@ impl CasePerson {
         is_about_carers(&Vocabulary::shared(), self.role.as_str())
     }
 
+    /// Whether this is a carer who was named before the child's last move.
+    #[must_use]
+    pub fn is_former_carer(&self, placed_on: Option<NaiveDate>) -> bool {
+        self.is_carer() && self.from < placed_on
+    }
+
     /// The reference, unless the role is a carer's.
     #[must_use]
     pub fn staff(&self) -> Option<&String> {

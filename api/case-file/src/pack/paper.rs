@@ -99,7 +99,7 @@ async fn form(
         .max_by_key(|it| (it.form == paper.document, it.case_id == Some(paper.case_id))))
 }
 
-/// A report that an item is about is one of its papers, so whoever reads these reads it.
+/// A report that an item is about is one of its papers, so it needs only the permission to read these.
 async fn report(
     context: &CouncilContext,
     paper: &Paper,

@@ -83,7 +83,7 @@ fn carers(facts: &Sheet<'_>) -> Option<String> {
     let placed_on: Option<NaiveDate> = facts.value("placement_started_on").and_then(day);
     let named = in_role(&facts.child.case, "foster_carer", facts.as_of).into_iter();
     let names: Vec<String> =
-        named.filter(|it| it.from >= placed_on).filter_map(|it| it.name).collect();
+        named.filter(|it| !it.is_former_carer(placed_on)).filter_map(|it| it.name).collect();
     (!names.is_empty()).then(|| names.join(", "))
 }
 

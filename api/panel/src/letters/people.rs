@@ -84,8 +84,7 @@ impl People {
             [Output::Addressees, Output::Copies].into_iter().flat_map(|it| roles_in(details, it))
         {
             let mut named = case_people::in_role(&case, role.as_str(), today);
-            // Carers who were named before the child's last move must not get the letter.
-            named.retain(|one| !one.is_carer() || one.from >= placed_on);
+            named.retain(|one| !one.is_former_carer(placed_on));
             let name = |one: CasePerson| {
                 one.name.or_else(|| Some(known.by_reference(&one.person?)?.to_owned()))
             };

@@ -142,7 +142,7 @@ fn of_follow_up<'a>(state: &'a State<'_>, one: &'a FollowUp) -> Option<Vec<News<
         let task = state.records.follow_ups.iter().find(|task| task.id == id)?;
         // Assignment can change after the notice was created.
         let assignee = if one.code == *OVERDUE || one.code == *REMINDER { task } else { one };
-        // Whoever the case does not name in such a post could not open the task.
+        // A holder of such a post whom the case does not name could not open the task.
         if roles_of(one).iter().any(|role| needs_naming(role) && !state.names(place, role)) {
             people.clear();
         }

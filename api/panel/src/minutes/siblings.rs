@@ -13,7 +13,7 @@ impl MinutesItem {
 }
 
 impl MinutesContent {
-    /// Those present for some of its cases. Whoever attended for a sibling did so for these too.
+    /// Those present for some of its cases. A person who attended for a sibling did so for these too.
     pub(super) fn present_for(&self, cases: &[MinutesItem]) -> Vec<MinutesPerson> {
         let mut present: Vec<MinutesPerson> = Vec::new();
         for person in &self.present {
@@ -36,7 +36,7 @@ impl MinutesContent {
     }
 
     /// Sets the discussion of a case, and of the siblings who have none of their own. Each has a copy, so that it stays in one
-    /// child's file whatever happens to the other's.
+    /// child's file if the other's is removed.
     pub(super) fn discuss(
         &mut self,
         id: BookingId,

@@ -160,7 +160,7 @@ async fn permitted(
         child = Some(case(&context.services, &context.caller, id).await?);
     }
     if !Owner::of(&context).await?.has(&task, child.as_ref()) {
-        let detail = "This task is not yours, and completing another person's needs the permission actions.write.";
+        let detail = "This task belongs to another person, so completing it needs the permission actions.write.";
         return Err(Problem::new(ProblemCode::Forbidden, detail));
     }
     Ok((context, task))
