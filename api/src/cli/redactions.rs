@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
 use permanence_case_file::redactions::log::{self, Applied, Entry};
+use permanence_case_file::redactions::overwrite::overwrite;
 use permanence_case_file::redactions::record::RedactionStatus;
 use permanence_service::config::Config;
 use permanence_store::audit::audit_councils;
@@ -74,7 +75,7 @@ pub(crate) fn run(options: &Options, config: &Config, out: &mut impl Write) -> R
             }
         }
         for council in &councils {
-            if !log::overwrite(&store, council, true, now()).await? {
+            if !overwrite(&store, council, true, now()).await? {
                 writeln!(out, "{council}: the database is in use; the daily work will overwrite the last traces")?;
             }
         }

@@ -65,6 +65,8 @@ pub async fn run(
         let done = catch_up(&context, About::Council, Extent::AllAsOf(as_of)).await?;
         content::tidy(&services.store, council.code()).await?;
         redactions::log::tidy(services, council.code()).await?;
+        redactions::overwrite::overwrite(&services.store, council.code(), true, services.now())
+            .await?;
         let papers_sent = done.notices.iter().filter(|code| **code == *PAPERS_TO_CHAIR).count();
         reports.push(Report {
             council: council.code().to_string(),

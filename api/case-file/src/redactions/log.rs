@@ -17,17 +17,12 @@ use serde::{Deserialize, Serialize};
 
 use super::apply;
 use super::gather::gather;
+use super::overwrite;
 use super::record::{Redaction, RedactionFilter, RedactionStatus, Target};
 use super::service::{carry_out, with_duplicates};
-use super::store::{
-    redaction_get, redaction_list, redaction_list_not_overwritten,
-    redaction_note_overwritten_in_txn,
-};
+use super::store::{redaction_get, redaction_list};
 
 const LOG_TARGET: &str = "permanence_api::redactions";
-
-/// A larger SQLite file is rebuilt by the daily work, because writers would wait for more than seconds.
-const REBUILT_AT_ONCE: u64 = 256 << 20;
 
 /// A line of the log.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -124,29 +119,6 @@ async fn cases_of(unit: &mut Unit<'_>, of: &Redaction) -> Result<Vec<CaseId>, Se
     Ok(named)
 }
 
-/// Removes the last traces of approved redactions from the files of the database. Returns whether none is left.
-///
-/// With `at_any_size` it also rebuilds a large SQLite file.
-pub async fn overwrite(
-    store: &Store,
-    council: &CouncilCode,
-    at_any_size: bool,
-    now: DateTime<Utc>,
-) -> Result<bool, StoreError> {
-    let read = async |conn: &mut Conn| redaction_list_not_overwritten(conn, council).await;
-    let (waiting, council) = (store.read(read).await?, council.clone());
-    if waiting.is_empty() {
-        return Ok(true);
-    }
-    if !store.overwrite_deleted(if at_any_size { u64::MAX } else { REBUILT_AT_ONCE }).await? {
-        return Ok(false);
-    }
-    let note = async move |tx: &mut Tx| {
-        redaction_note_overwritten_in_txn(tx, &council, &waiting, now).await.map(|()| true)
-    };
-    store.write(note).await
-}
-
 /// Adds the entries that the file of the log in this folder lacks. After a restore it has more than the database, and keeps them.
 pub async fn keep(store: &Store, council: &CouncilCode, folder: &Path) -> Result<(), StoreError> {
     let path = folder.join(format!("{council}.destruction.jsonl"));
@@ -178,7 +150,7 @@ pub async fn tidy(services: &Services, council: &CouncilCode) -> Result<(), Stor
     if let Some(folder) = &services.checkpoints {
         keep(&services.store, council, folder).await?;
     }
-    overwrite(&services.store, council, true, services.now()).await.map(drop)
+    Ok(())
 }
 
 /// Follows an approval. The redaction is committed, so a failure here is only logged.
@@ -190,12 +162,11 @@ pub(super) async fn finish(services: &Services, council: &CouncilCode) {
         }
         write_checkpoint(services, council).await
     };
-    let kept = kept.await;
-    let overwritten = overwrite(store, council, false, services.now()).await;
-    for fault in [kept.err(), overwritten.err().map(ServiceError::from)].iter().flatten() {
+    if let Err(fault) = kept.await {
         tracing::error!(
-            target: LOG_TARGET, %council, error = fault as &dyn std::error::Error,
+            target: LOG_TARGET, %council, error = &fault as &dyn std::error::Error,
             "the work after a redaction failed; the daily work will repeat it"
         );
     }
+    overwrite::after_approval(services, council).await;
 }

@@ -7,6 +7,7 @@ mod apply;
 mod earlier;
 mod gather;
 pub mod log;
+pub mod overwrite;
 mod piece;
 mod plan;
 mod preview;
