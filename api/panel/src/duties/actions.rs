@@ -27,7 +27,7 @@ const PERIOD_TO: &str = "periodTo";
 /// Periods that ended longer ago get no action: nobody can make up for them.
 const LOOK_BACK: Months = Months::new(12);
 
-/// The most periods of one duty that get an action at once, such as after an upgrade.
+/// The most periods of one duty that get an action at once, such as after a long pause.
 const MAX_AT_ONCE: usize = 4;
 
 #[derive(Debug, Clone)]
@@ -102,9 +102,14 @@ fn changes(
         None => Some(start),
     };
     let Some(start) = start.filter(|start| *start <= as_of) else { return changes };
+    // An upgrade or a reload can add a duty, which no one could record before.
+    let known = actions.iter().filter_map(|it| it.details.get(PERIOD_FROM).and_then(day));
+    let known = evidence.activated_on.map_or(start, |on| known.fold(on, Ord::min).max(start));
     let periods = match (duty.from_last, is_open) {
-        (false, _) => of_calendar(duty, start.max(since), as_of),
-        (true, false) => after_last(policy, duty, start, &days, &actions).into_iter().collect(),
+        (false, _) => of_calendar(duty, known.max(since), as_of),
+        (true, false) => {
+            after_last(policy, duty, (start, known), &days, &actions).into_iter().collect()
+        }
         (true, true) => Vec::new(),
     };
     for period in periods {
@@ -130,17 +135,17 @@ fn of_calendar(duty: &Duty, first: NaiveDate, last: NaiveDate) -> Vec<Period> {
 fn after_last(
     policy: &Policy,
     duty: &Duty,
-    start: NaiveDate,
+    (start, known): (NaiveDate, NaiveDate),
     days: &[NaiveDate],
     closed: &[&FollowUp],
 ) -> Option<Period> {
     let done =
         closed.iter().filter(|it| shows_done(policy, duty, it)).filter_map(|it| it.completed_on);
-    let mut from = match days.iter().copied().chain(done).max() {
-        Some(last) if last >= start => last.succ_opt()?,
-        _ => start,
+    let (mut from, counted_from) = match days.iter().copied().chain(done).max() {
+        Some(last) if last >= start => (last.succ_opt()?, last),
+        _ => (known, known),
     };
-    let mut to = duty.every.from(from.pred_opt()?.max(start))?;
+    let mut to = duty.every.from(counted_from)?;
     // An action that was cancelled, or done on its first day, must not end the series.
     while closed.iter().any(|action| action.due_key == to) {
         let was_cancelled =

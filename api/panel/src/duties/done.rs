@@ -10,7 +10,7 @@ use permanence_service::{CouncilContext, JOBS_ACTOR, ServiceError};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value, json};
 
-use super::store::{duty_action_list, first_record_day};
+use super::store::{activation_day, duty_action_list, first_record_day};
 use crate::follow_ups::record::{FollowUp, FollowUpState};
 use crate::forms::record::{FormFilter, FormSubmission, FormsAbout};
 use crate::forms::store::form_submission_list;
@@ -28,6 +28,8 @@ const MAX_SITTINGS: i64 = 50_000;
 pub(super) struct Evidence {
     /// The day of the council's first record.
     pub(super) began_on: Option<NaiveDate>,
+    /// The day on which its present rules came into service.
+    pub(super) activated_on: Option<NaiveDate>,
     pub(super) actions: Vec<FollowUp>,
     sittings: Vec<Sitting>,
     records: Vec<Record>,
@@ -121,8 +123,16 @@ impl Evidence {
                 records.extend(forms.into_iter().map(form_record));
             }
             let began_on = first_record_day(conn, council).await?;
+            let activated_on = activation_day(conn, council).await?;
             let actions = duty_action_list(conn, council, &codes, since).await?;
-            Ok::<_, StoreError>(Evidence { began_on, actions, sittings, records, today })
+            Ok::<_, StoreError>(Evidence {
+                began_on,
+                activated_on,
+                actions,
+                sittings,
+                records,
+                today,
+            })
         })
         .await
     }

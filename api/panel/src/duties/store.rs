@@ -59,3 +59,16 @@ pub(super) async fn first_record_day(
     )?;
     Ok(rows.into_iter().next().map(|at| local_day(at.utc())))
 }
+
+/// The day on which the council's present rules came into service.
+pub(super) async fn activation_day(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Option<NaiveDate>, StoreError> {
+    let last = audit_events::table
+        .filter(audit_events::council.eq(council.as_str()))
+        .filter(audit_events::operation.eq("activateRulebook"))
+        .order(audit_events::seq.desc());
+    let rows: Vec<Moment> = on!(conn, load(last.limit(1).select(audit_events::occurred_at)))?;
+    Ok(rows.into_iter().next().map(|at| local_day(at.utc())))
+}

@@ -21,6 +21,7 @@ on_both_databases!(
         assert_eq!(due(&day).await, [""; 0], "the council has no records yet");
         case(&day, "CH-1").await;
         drop(day);
+        run_jobs(database, "dudley", "2026-03-04T09:30:00Z", "2026-03-04").await;
         let now = "2026-03-17T09:30:00Z";
         tokio::join!(
             run_jobs(database, "dudley", now, "2026-03-17"),
@@ -31,5 +32,14 @@ on_both_databases!(
         drop(day);
         let a_year_later = Day::at(database, "dudley", "2027-03-17T09:30:00Z").await;
         assert_eq!(due(&a_year_later).await.len(), 3 + 4, "only the last four weeks are added");
+    }
+
+    async fn weeks_before_an_upgrade_have_no_action(database: &TestDatabase) {
+        case(&Day::at(database, "dudley", "2026-01-07T09:30:00Z").await, "CH-1").await;
+        // The program then finds no rulebook of its own in the database.
+        database.run("DELETE FROM rulebooks").await;
+        let now = "2026-03-17T09:30:00Z";
+        run_jobs(database, "dudley", now, "2026-03-17").await;
+        assert_eq!(due(&Day::at(database, "dudley", now).await).await, ["2026-03-22"]);
     }
 );
