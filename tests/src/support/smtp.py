@@ -23,12 +23,15 @@ USER, PASSWORD, TOKEN = "panels@anytown.example", "a s3cret&word", "an-access-to
 class Handler:
     hangs = False
     is_busy = True
+    refusal = None
 
     async def auth_XOAUTH2(self, server, args):
         wanted = f"user={USER}\1auth=Bearer {TOKEN}\1\1".encode()
         return AuthResult(success=base64.b64decode(args[1]) == wanted, handled=False)
 
     async def handle_RCPT(self, server, session, envelope, address, options):
+        if self.refusal and not address.startswith("manager"):
+            return self.refusal
         if address.startswith("refused"):
             return f"550 5.1.1 <{address}> is not known"
         if address.startswith("busy") and self.is_busy:
@@ -111,6 +114,9 @@ async def main():
             handler.hangs = True
         elif command == "recover":
             handler.hangs = handler.is_busy = False
+            handler.refusal = None
+        else:
+            handler.refusal = command
         print("done", flush=True)
 
 

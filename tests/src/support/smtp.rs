@@ -106,6 +106,11 @@ impl MailServer {
         self.command("restart");
     }
 
+    /// Gives this reply to each recipient but `manager`, until [`Self::recover`].
+    pub fn refuse(&mut self, reply: &str) {
+        self.command(reply);
+    }
+
     /// Keeps each message but never answers, until [`Self::recover`].
     pub fn hang(&mut self) {
         self.command("hang");

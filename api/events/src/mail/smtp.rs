@@ -1,6 +1,6 @@
 //! One conversation with the mail server. It blocks its thread.
 //!
-//! The step at which it fails shows whether the fault is the server's, the address's or the message's.
+//! The step at which it fails and the code of the reply show whether the fault is the server's, the address's or the message's.
 
 use std::error::Error as _;
 use std::io::ErrorKind;
@@ -35,6 +35,8 @@ pub(super) struct Failure {
 pub(super) enum Blame {
     /// No message can be sent now.
     Server,
+    /// The server refuses this message for a reason of its own. It may accept others, such as those within the council.
+    Relay,
     /// This message may be accepted later.
     Message,
     Address,
@@ -53,7 +55,7 @@ pub(super) struct Server {
 pub(super) type SignIn = (&'static [Mechanism], Credentials);
 
 impl Server {
-    /// Sends a message. Without one it only checks that the server accepts the sender.
+    /// Sends a message. Without one it only checks that the server accepts the sender, and mail to that address.
     pub(super) fn send(
         &self,
         sign_in: Option<&SignIn>,
@@ -72,6 +74,12 @@ impl Server {
                 .map_err(|error| of_message(&error, true))?;
             let accepted = connection.command(Data).and_then(|_| connection.message(&content));
             accepted.map_err(|error| of_message(&error, false))?;
+        } else if let Err(error) = connection.command(Rcpt::new(self.from.clone(), Vec::new())) {
+            let failure = of_message(&error, true);
+            // The sender need not have a mailbox.
+            if failure.blame == Blame::Server || failure.detail.contains(" 5.7.") {
+                return Err(failure);
+            }
         }
         connection.abort();
         Ok(())
@@ -107,17 +115,25 @@ fn of_server(error: &Error, step: &'static str) -> Failure {
     Failure { blame: Blame::Server, problem, status: status(error), detail: detail(error) }
 }
 
-/// Only a permanent reply to the recipient blames the address. One to the content is usually about the sender's rights or quota.
+/// Only a reply to the recipient with the code x.1.y or x.2.y is about the address, but x.1.7 and x.1.8 are about the sender's
+/// (RFC 3463). A reply to the content is usually about the sender's rights or quota.
 fn of_message(error: &Error, is_recipient: bool) -> Failure {
-    let status = status(error);
+    let (status, detail) = (status(error), detail(error));
+    let is_address = match detail.split('.').collect::<Vec<_>>().as_slice() {
+        [_, "1", "7" | "8"] => false,
+        [_, "1" | "2", _] => is_recipient,
+        _ => false,
+    };
     let (blame, problem) = match status {
         Some(code) if ABOUT_THE_SERVER.contains(&code) => (Blame::Server, "not_reached:sender"),
-        Some(500..) if is_recipient => (Blame::Address, "refused"),
+        Some(_) if !is_address => (Blame::Relay, "refused"),
+        Some(500..) => (Blame::Address, "refused"),
         Some(_) => (Blame::Message, "refused"),
+        None if is_recipient => (Blame::Relay, of_server(error, "not_reached:no_response").problem),
         None if is_timeout(error) => (Blame::Message, "timeout"),
         None => (Blame::Message, "not_reached:no_response"),
     };
-    Failure { blame, problem, status, detail: detail(error) }
+    Failure { blame, problem, status, detail }
 }
 
 fn status(error: &Error) -> Option<u16> {

@@ -136,7 +136,7 @@ impl Round {
 
     async fn send_all(&self, mailer: &mut Mailer) -> Result<Sent, ServiceError> {
         let due = mail::due(&self.context, &mailer.sender()).await?;
-        let mut sent = Sent::default();
+        let (mut sent, mut is_down) = (Sent::default(), false);
         // The due work can take longer than a claim lasts.
         if self.claim().await?.is_none() {
             return Ok(sent);
@@ -144,13 +144,15 @@ impl Round {
         for (message, delivery) in due.iter().zip(self.queue(&due).await?) {
             let is_early = delivery.next_at.is_some_and(|next| next > Clock::System.now());
             let status = match delivery.status {
-                DeliveryStatus::Retrying if !is_early && sent.outage.is_none() => {
+                DeliveryStatus::Retrying if !is_early && !is_down => {
                     if self.claim().await?.is_none() {
                         break;
                     }
                     let failure = self.hand_over(mailer, message).await.err();
-                    let outage = failure.as_ref().filter(|it| it.blame == Blame::Server);
-                    sent.outage = outage.map(|failure| failure.problem);
+                    if let Some(it @ Failure { blame: Blame::Server | Blame::Relay, .. }) = &failure
+                    {
+                        (sent.outage, is_down) = (Some(it.problem), it.blame == Blame::Server);
+                    }
                     self.keep(delivery, failure).await?
                 }
                 // `Delivered`: a server ended before it had completed the notice.
@@ -168,6 +170,7 @@ impl Round {
                 DeliveryStatus::Retrying => sent.waiting += 1,
             }
         }
+        mail::outage::settle(&self.context, sent.outage.is_some(), sent.accepted).await?;
         Ok(sent)
     }
 
@@ -249,7 +252,7 @@ impl Round {
                     Blame::Address => attempted(delivery, &outcome, &[], now),
                     Blame::Message => attempted(delivery, &outcome, schedule, now),
                     // An outage uses up no attempt, however long it lasts.
-                    Blame::Server => Delivery {
+                    Blame::Server | Blame::Relay => Delivery {
                         response_status: status.map(i64::from),
                         problem: Some(problem.to_owned()),
                         updated_at: now,

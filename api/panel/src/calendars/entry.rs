@@ -53,14 +53,18 @@ impl Entry {
         }
     }
 
-    /// Writes the entry. It has no `CLASS`, because some programs show a private entry only as "Busy".
-    pub(super) fn event(&self) -> Event {
-        // Some programs ignore the status, so the title says it too.
+    /// The title with the status, which some programs ignore otherwise.
+    pub(crate) fn summary(&self) -> String {
         let prefix = match self.status {
             EventStatus::Cancelled => "Cancelled: ",
             EventStatus::Tentative => "Not confirmed: ",
             EventStatus::Confirmed => "",
         };
+        format!("{prefix}{}", self.title)
+    }
+
+    /// Writes the entry. It has no `CLASS`, because some programs show a private entry only as "Busy".
+    pub(super) fn event(&self) -> Event {
         let mut event = Event::new();
         event
             .uid(&format!("{}@permanence", self.id))
@@ -68,7 +72,7 @@ impl Entry {
             .timestamp(self.changed_at)
             .last_modified(self.changed_at)
             .status(self.status)
-            .summary(&escapable(&format!("{prefix}{}", self.title)));
+            .summary(&escapable(&self.summary()));
         if let Some(note) = &self.note {
             event.description(&escapable(note));
         }
@@ -109,6 +113,10 @@ pub(crate) fn invitation(entry: &Entry, method: &str, organiser: &str, attendee:
     let mut attendee = Property::new("ATTENDEE", uri(attendee));
     attendee.add_parameter("ROLE", "REQ-PARTICIPANT").add_parameter("RSVP", "FALSE");
     let mut event = entry.event();
+    // A cancellation for one person has no status: that would be about the whole event (3.2.5).
+    if method == "CANCEL" && entry.status != EventStatus::Cancelled {
+        event.remove_status();
+    }
     event.add_property("ORGANIZER", uri(organiser)).append_multi_property(attendee);
     let mut calendar = with_method(method);
     calendar.push(event);

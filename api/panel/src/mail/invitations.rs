@@ -1,7 +1,8 @@
 //! Keeps each person's calendar in step with a sitting: it compares where they are expected with what they were sent last.
+//!
+//! The entry and the list of their items are remembered apart, because a change of each can have its own message.
 
 use chrono::{Days, NaiveDate, NaiveTime};
-use icalendar::EventStatus;
 use permanence_core::contract::code::{SOCIAL_WORKER, TEAM_MANAGER};
 use permanence_core::panel::Hours;
 use permanence_core::rulebook::Part;
@@ -25,6 +26,8 @@ const NOTICE_FOR_MEMBERS: Days = Days::new(28);
 /// An action to invite people is not about a sitting that is further from it than this.
 const INVITED_FOR: Days = Days::new(60);
 
+const ENTRY: &str = "invitation:";
+
 /// When and where a person is expected.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Seat {
@@ -36,7 +39,14 @@ pub(super) struct Seat {
     bookings: Vec<BookingId>,
 }
 
-/// One version of a person's calendar entry.
+impl Seat {
+    fn has_entry_of(&self, other: &Self) -> bool {
+        (self.day, self.starts, self.ends, &self.place)
+            == (other.day, other.starts, other.ends, &other.place)
+    }
+}
+
+/// One version of a person's calendar entry, or of the list of their items.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Offer {
     pub(super) sequence: i64,
@@ -44,41 +54,56 @@ pub(super) struct Offer {
     pub(super) cancelled: bool,
 }
 
-pub(super) fn about(day: &Day) -> String {
-    format!("invitation:{}", day.sitting.id)
+/// The names of the news about a person's calendar entry, and about their items.
+pub(super) fn abouts(day: &Day) -> [String; 2] {
+    [ENTRY, "items:"].map(|name| format!("{name}{}", day.sitting.id))
 }
 
-/// The invitations, updates and cancellations that are due.
+pub(super) fn changes_entry(news: &News<'_>) -> bool {
+    news.about.starts_with(ENTRY)
+}
+
+/// The invitations, updates and cancellations that are due, and the news about each person's items.
 pub(super) fn changes<'a>(state: &'a State<'_>, memory: &Memory) -> Vec<News<'a>> {
     let mut all = Vec::new();
     for day in state.upcoming() {
-        let (about, members, guests) = (about(day), state.members(day), guests(state, day));
+        let ([entry, items], members, guests) =
+            (abouts(day), state.members(day), guests(state, day));
         let from = day.sitting.held_on.checked_sub_days(NOTICE_FOR_MEMBERS);
         for to in &state.records.people {
-            let last = to.id.and_then(|id| memory.last_offer(&about, id));
-            let sent = last.filter(|last| !last.cancelled).map(|last| &last.seat);
-            let is_member = members.contains(&to) && (last.is_some() || from <= Some(state.today));
-            let had = |id: &BookingId| sent.is_some_and(|seat| seat.bookings.contains(id));
-            let own = guests.iter().filter(|it| it.to == to && (it.is_due || had(&it.booking.id)));
+            let last = |about: &str| to.id.and_then(|id| memory.last_offer(about, id));
+            let sent = last(&entry).filter(|last| !last.cancelled).map(|last| &last.seat);
+            // Earlier versions remembered the items only with the entry.
+            let known = last(&items).or(last(&entry)).filter(|last| !last.cancelled);
+            let before = known.map(|last| last.seat.bookings.clone()).unwrap_or_default();
+            let is_member =
+                members.contains(&to) && (last(&entry).is_some() || from <= Some(state.today));
+            let own = guests.iter().filter(|it| it.to == to);
+            let own = own.filter(|it| it.is_due || before.contains(&it.booking.id));
             let own: Vec<&Booking> = own.map(|guest| guest.booking).collect();
             let is_expected = day.takes_place() && (is_member || !own.is_empty());
             let wanted = is_expected.then(|| seat(day, &own, is_member));
-            // A new address has not had the invitation.
-            let sent =
-                sent.filter(|_| wanted.as_ref() != sent || !memory.went_elsewhere(&about, to));
-            let Some(seat) = wanted.as_ref().or(sent).filter(|_| wanted.as_ref() != sent) else {
+            let Some(seat) = wanted.as_ref().or(last(&entry).map(|last| &last.seat)) else {
                 continue;
             };
-            let offer = Offer {
-                sequence: last.map_or(0, |last| last.sequence + 1).max(day.sitting.version),
-                seat: seat.clone(),
-                cancelled: !is_expected,
+            // A new address has not had the invitation.
+            let sent = sent.filter(|_| !is_expected || !memory.went_elsewhere(&entry, to));
+            let news = |about: &str, topic: Topic, seat: Seat| {
+                let next = last(about).map_or(0, |last| last.sequence + 1);
+                let sequence = next.max(day.sitting.version);
+                let mut news = News::new(to, about, topic, Some(day));
+                news.offer = Some(Offer { sequence, seat, cancelled: !is_expected });
+                news
             };
-            for topic in topics(state, (day, to), sent, wanted.as_ref()) {
-                let mut news = News::new(to, &about, topic, Some(day));
-                news.offer = Some(offer.clone());
-                all.push(news);
+            let change = entry_topic(state, (day, to), &before, sent, wanted.as_ref());
+            let mut topics = item_topics(state, (day, to), &before, &own);
+            if topics.is_empty() {
+                // The items are then remembered with the message about the entry.
+                topics.extend(change.clone());
             }
+            all.extend(topics.into_iter().map(|topic| news(&items, topic, seat.clone())));
+            let seat = Seat { bookings: before, ..seat.clone() };
+            all.extend(change.map(|topic| news(&entry, topic, seat)));
         }
     }
     all
@@ -175,45 +200,55 @@ fn seat(day: &Day, own: &[&Booking], is_member: bool) -> Seat {
     Seat { day: sitting.held_on, starts, ends, place: sitting.location.clone(), bookings }
 }
 
-/// What has changed for a person. Without any topic there is no message.
-fn topics(
+/// Why a person's calendar entry changes, if it does.
+fn entry_topic(
     state: &State<'_>,
     (day, to): (&Day, &Recipient),
+    before: &[BookingId],
     sent: Option<&Seat>,
     wanted: Option<&Seat>,
+) -> Option<Topic> {
+    let is_hidden =
+        |id: &BookingId| !state.may_know(to, day.booking(Some(*id)).map(|it| it.case_id));
+    Some(match (sent, wanted) {
+        (Some(_), None) if !day.takes_place() => Topic::Cancelled,
+        (Some(_), None) if before.iter().any(is_hidden) => Topic::Withdrawn,
+        (Some(_), None) => Topic::NotExpected,
+        (None, Some(new)) if new.bookings.is_empty() => Topic::SittingToAttend,
+        (None, Some(_)) => new_item(state),
+        (Some(old), Some(new)) if old.day != new.day => Topic::MovedFrom(old.day),
+        (Some(old), Some(new)) if !old.has_entry_of(new) => Topic::Changed,
+        _ => return None,
+    })
+}
+
+/// A reminder does not say that the social worker has to attend.
+fn new_item(state: &State<'_>) -> Topic {
+    let only_reminds = is_prescribed(state) && !state.prescribes(BOOKING_EMAIL);
+    if only_reminds { Topic::CaseListed } else { Topic::CaseToAttend }
+}
+
+/// Which items a person has gained or lost.
+fn item_topics(
+    state: &State<'_>,
+    (day, to): (&Day, &Recipient),
+    before: &[BookingId],
+    after: &[&Booking],
 ) -> Vec<Topic> {
-    if !day.takes_place() {
-        return vec![Topic::Cancelled];
-    }
-    let items = |seat: Option<&Seat>| seat.map(|seat| seat.bookings.clone()).unwrap_or_default();
-    let (before, after) = (items(sent), items(wanted));
     let mut topics = Vec::new();
-    if after.iter().any(|id| !before.contains(id)) {
-        // A reminder does not say that the social worker has to attend.
-        let only_reminds = is_prescribed(state) && !state.prescribes(BOOKING_EMAIL);
-        topics.push(if only_reminds { Topic::CaseListed } else { Topic::CaseToAttend });
+    if !day.takes_place() {
+        return topics;
     }
-    for id in before.iter().filter(|id| !after.contains(id)) {
+    if after.iter().any(|it| !before.contains(&it.id)) {
+        topics.push(new_item(state));
+    }
+    for id in before.iter().filter(|id| after.iter().all(|it| it.id != **id)) {
         topics.extend(match day.booking(Some(*id)) {
             Some(it) if it.is_listed() || !state.may_know(to, Some(it.case_id)) => None,
             Some(it) if it.status == BookingStatus::RemovedFromList => Some(Topic::Removed(it.id)),
             _ => Some(Topic::TakenOff),
         });
     }
-    let is_hidden =
-        |id: &BookingId| !state.may_know(to, day.booking(Some(*id)).map(|it| it.case_id));
-    topics.extend(match (sent, wanted) {
-        (Some(_), None) if before.iter().any(is_hidden) => Some(Topic::Withdrawn),
-        (Some(_), None) => Some(Topic::NotExpected),
-        (None, _) if after.is_empty() => Some(Topic::SittingToAttend),
-        (Some(old), Some(new)) if old.day != new.day => Some(Topic::MovedFrom(old.day)),
-        (Some(old), Some(new))
-            if (old.starts, old.ends, &old.place) != (new.starts, new.ends, &new.place) =>
-        {
-            Some(Topic::Changed)
-        }
-        _ => None,
-    });
     topics
 }
 
@@ -224,11 +259,9 @@ pub(super) fn write(
     group: &[News<'_>],
     attendee: &str,
 ) -> Option<Invitation> {
-    let (day, offer) = group.iter().find_map(|one| one.day.zip(one.offer.as_ref()))?;
-    let (method, status) = match offer.cancelled {
-        true => ("CANCEL", EventStatus::Cancelled),
-        false => ("REQUEST", EventStatus::Confirmed),
-    };
+    let news = group.iter().find(|one| changes_entry(one))?;
+    let (day, offer) = news.day.zip(news.offer.as_ref())?;
+    let method = if offer.cancelled { "CANCEL" } else { "REQUEST" };
     let entry = Entry {
         sequence: offer.sequence,
         changed_at: context.services.now(),
@@ -237,8 +270,8 @@ pub(super) fn write(
         day: offer.seat.day,
         starts: offer.seat.starts,
         ends: offer.seat.ends,
-        status,
         ..of_sitting(context, &day.sitting)
     };
-    Some(Invitation { method, text: invitation(&entry, method, &sender.address, attendee) })
+    let text = invitation(&entry, method, &sender.address, attendee);
+    Some(Invitation { method, title: entry.summary(), text })
 }

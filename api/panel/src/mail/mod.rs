@@ -6,6 +6,7 @@
 mod addresses;
 mod invitations;
 mod news;
+pub mod outage;
 mod recipients;
 mod sent;
 mod state;
@@ -61,6 +62,8 @@ pub struct Message {
 pub struct Invitation {
     /// `REQUEST` or `CANCEL`.
     pub method: &'static str,
+    /// The title of the entry. Exchange takes it from the subject of the message.
+    title: String,
     /// The whole calendar.
     pub text: String,
 }
@@ -81,7 +84,7 @@ pub async fn due(context: &CouncilContext, sender: &Sender) -> Result<Vec<Messag
     let summary = format!("summary:{}", state.today);
     let mut all = news::of(&state);
     let abouts = all.iter().map(|one| one.about.clone()).chain([summary.clone()]);
-    let abouts = abouts.chain(state.upcoming().map(invitations::about));
+    let abouts = abouts.chain(state.upcoming().flat_map(invitations::abouts));
     let memory = Memory::load(context, abouts.collect()).await?;
     let reaches = Reach::all(&all);
     sent::complete_reached(context, &reaches, &memory).await?;
@@ -95,7 +98,7 @@ pub async fn due(context: &CouncilContext, sender: &Sender) -> Result<Vec<Messag
     tasks.settle(context, &state, unreachable.iter().map(|one| one.to)).await?;
 
     let mut messages = Vec::new();
-    for ((id, sitting), mut group) in grouped(all) {
+    for ((id, sitting, _), mut group) in grouped(all) {
         group.sort_by(|one, other| one.topic.cmp(&other.topic));
         let Some(to) = group.first().map(|one| one.to) else { continue };
         let is_summary = to.daily_summary && sitting.is_none();
@@ -109,13 +112,14 @@ pub async fn due(context: &CouncilContext, sender: &Sender) -> Result<Vec<Messag
         let is_in = |reach: &&Reach| receipts.iter().any(|one| one.about == reach.about);
         let address = to.email.as_deref().unwrap_or_default().trim().to_owned();
         let written = text::write(context, sender, &group, is_summary);
+        let invitation = invitations::write(context, sender, &group, &address);
         messages.push(Message {
             key: key(id, &receipts),
             code: written.code.to_owned(),
             person_id: id,
-            invitation: invitations::write(context, sender, &group, &address),
             address,
-            subject: written.subject,
+            subject: invitation.as_ref().map_or(written.subject, |it| it.title.clone()),
+            invitation,
             text: written.text,
             to: to.clone(),
             reaches: reaches.iter().filter(is_in).cloned().collect(),
@@ -125,18 +129,24 @@ pub async fn due(context: &CouncilContext, sender: &Sender) -> Result<Vec<Messag
     Ok(messages)
 }
 
-type Groups<'a> = BTreeMap<(PersonId, Option<SittingId>), Vec<News<'a>>>;
+type Groups<'a> = BTreeMap<(PersonId, Option<SittingId>, bool), Vec<News<'a>>>;
 
 /// A person gets one message about each sitting, and one about all else. With a daily summary, a sitting has its own message
-/// only if its calendar entry changes.
+/// only if their calendar entry or their items change.
+///
+/// A change of the entry is a further message with no other topic, because Exchange treats it as a meeting and not as mail.
 fn grouped(all: Vec<News<'_>>) -> Groups<'_> {
     let place = |one: &News<'_>| (one.to.id, one.day.map(|day| day.sitting.id));
     let offers: Vec<_> = all.iter().filter(|one| one.offer.is_some()).map(place).collect();
+    let topic = |one: &News<'_>| (place(one), one.topic.clone());
+    let entries: Vec<_> =
+        all.iter().filter(|it| invitations::changes_entry(it)).map(topic).collect();
     let mut groups = Groups::new();
     for one in all {
         let (Some(id), sitting) = place(&one) else { continue };
         let is_apart = !one.to.daily_summary || offers.contains(&(Some(id), sitting));
-        groups.entry((id, sitting.filter(|_| is_apart))).or_default().push(one);
+        let is_entry = entries.contains(&topic(&one));
+        groups.entry((id, sitting.filter(|_| is_apart), is_entry)).or_default().push(one);
     }
     groups
 }

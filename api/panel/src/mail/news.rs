@@ -79,7 +79,7 @@ pub(super) struct News<'a> {
     pub(super) day: Option<&'a Day>,
     /// The follow-up that is complete once all its recipients have this.
     pub(super) completes: Option<&'a FollowUp>,
-    /// The change to the person's calendar.
+    /// The change to the person's calendar entry, or to their items.
     pub(super) offer: Option<Offer>,
     /// It asks for the papers of this booking.
     if_papers_missing: Option<BookingId>,

@@ -3,7 +3,7 @@
 use diesel::{ExpressionMethods as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 use permanence_store::schema::{case_access, job_runs};
-use permanence_store::{Conn, Document, StoreError, on};
+use permanence_store::{Conn, Document, StoreError, Tx, on};
 use serde_json::Value;
 
 /// Number of jobs in one query.
@@ -29,6 +29,16 @@ pub(super) async fn job_run_details(
         all.extend(rows.into_iter().map(|(job, details)| (job, details.0)));
     }
     Ok(all)
+}
+
+pub(super) async fn job_runs_delete_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    job: &str,
+) -> Result<(), StoreError> {
+    let runs = job_runs::table.filter(job_runs::council.eq(council.as_str()));
+    on!(tx, execute(diesel::delete(runs.filter(job_runs::job.eq(job)))))?;
+    Ok(())
 }
 
 /// The people who have access to a restricted case, or are excluded from a case.

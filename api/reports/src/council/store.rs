@@ -70,6 +70,7 @@ pub async fn report_action_list(
                 .filter(follow_ups::code.ne_all(permanence_core::contract::code::task::CHASING))
                 .filter(follow_ups::code.ne(permanence_panel::mail::CORRECT_ADDRESS))
                 .filter(follow_ups::code.ne(permanence_panel::mail::CASE_HIDDEN))
+                .filter(follow_ups::code.ne(permanence_panel::mail::outage::RESTORE_MAIL))
                 .filter(follow_ups::due_key.ge(period.from))
                 .filter(follow_ups::due_key.le(period.to))
                 .order(follow_ups::id.asc())

@@ -2,6 +2,7 @@
 
 mod month;
 mod people;
+mod relay;
 
 use std::sync::atomic::{AtomicI64, Ordering};
 
@@ -155,10 +156,18 @@ fn property(message: &Received, name: &str) -> Option<String> {
     Some(line.split_once(':')?.1.to_owned())
 }
 
-/// Each message as `alex: Subject [REQUEST]`, in the order of the alphabet.
+/// Each message as `alex: Subject`, or with the day of its entry as `alex: Subject, 2 April [REQUEST]`, in the order of the alphabet.
 fn headings(messages: &[Received]) -> Vec<String> {
     let heading = |message: &Received| {
-        let method = property(message, "METHOD").map(|it| format!(" [{it}]")).unwrap_or_default();
+        let entry = property(message, "METHOD").map(|method| {
+            assert_eq!(property(message, "SUMMARY").as_ref(), Some(&message.subject));
+            let is_released = method == "CANCEL" && !message.subject.starts_with("Cancelled");
+            assert_eq!(property(message, "STATUS").is_none(), is_released);
+            let start = property(message, "DTSTART").unwrap();
+            let day = chrono::NaiveDate::parse_from_str(&start[..8], "%Y%m%d").unwrap();
+            format!(", {} [{method}]", day.format("%-d %B"))
+        });
+        let method = entry.unwrap_or_default();
         let to = message.to.join(", ").replace("@anytown.example", "");
         format!("{to}: {}{method}", message.subject)
     };

@@ -4,13 +4,13 @@ use super::*;
 
 const MATCH: &str = "permanent_fostering_match";
 const NONE: [&str; 0] = [];
-const INVITED: [&str; 2] = [
-    "alex: Invitation: Permanence panel, 19 March [REQUEST]",
-    "manager: Invitation: Permanence panel, 19 March [REQUEST]",
-];
+const INVITED: [&str; 2] =
+    ["alex: Permanence panel, 19 March [REQUEST]", "manager: Permanence panel, 19 March [REQUEST]"];
+const FIRST: [&str; 3] =
+    ["alex: Papers needed: Permanence panel, 19 March", INVITED[0], INVITED[1]];
 
 /// Somerset on the day of the booking email for one case of Alex's. Returns the ids of the staff, the case and the sitting.
-async fn booked(database: &TestDatabase) -> (Office, [String; 4], String, String) {
+pub(super) async fn booked(database: &TestDatabase) -> (Office, [String; 4], String, String) {
     let office = Office::open(database, "somerset", 1).await;
     let (staff, sitting) = (office.staff().await, office.sitting("2026-03-19").await);
     let case = office.child(ALEX, "CH-1", "2025-06-02").await;
@@ -31,7 +31,7 @@ async fn a_missing_or_refused_address_is_one_task_until_it_is_corrected() {
     change(&office, &alex, json!({ "email": null })).await;
     change(&office, &manager, json!({ "email": "refused@anytown.example" })).await;
     office.person("second", "team_manager", "north").await;
-    let second = ["second: Invitation: Permanence panel, 19 March [REQUEST]"];
+    let second = ["second: Permanence panel, 19 March [REQUEST]"];
     assert_eq!(headings(&office.deliver().await), second);
     assert_eq!(headings(&office.deliver().await), NONE);
     let tasks = office.list(ADMINISTRATOR, TASKS).await;
@@ -45,7 +45,7 @@ async fn a_missing_or_refused_address_is_one_task_until_it_is_corrected() {
     office.on(11);
     change(&office, &alex, json!({ "email": "alex@anytown.example" })).await;
     change(&office, &manager, json!({ "email": "manager@anytown.example" })).await;
-    assert_eq!(headings(&office.deliver().await), INVITED);
+    assert_eq!(headings(&office.deliver().await), FIRST);
     assert!(office.list(ADMINISTRATOR, TASKS).await.is_empty());
     assert!(office.list(ADMINISTRATOR, "/notices?code=booking_email&status=open").await.is_empty());
 }
@@ -60,7 +60,7 @@ async fn the_invitation_follows_the_case_to_those_who_may_know_of_it() {
     office
         .call(("head", Role::HeadOfService), &format!("POST /cases/{case}/access"), exclusion)
         .await;
-    assert_eq!(headings(&office.deliver().await), INVITED[..1]);
+    assert_eq!(headings(&office.deliver().await), FIRST[..2]);
     // No manager has the notice, so the administrator still has to send it.
     let tasks = office.list(ADMINISTRATOR, "/tasks?mine=true&role=team_manager").await;
     assert!(tasks.iter().any(|task| task["followUp"]["code"] == "booking_email"), "{tasks:#?}");
@@ -68,8 +68,9 @@ async fn the_invitation_follows_the_case_to_those_who_may_know_of_it() {
     let handover = format!("PATCH /cases/{case}");
     office.call(("head", Role::HeadOfService), &handover, json!({ "socialWorker": "bo" })).await;
     let expected = [
-        "alex: No need to attend: Permanence panel, 19 March [CANCEL]",
-        "bo: Invitation: Permanence panel, 19 March [REQUEST]",
+        "alex: Permanence panel, 19 March [CANCEL]",
+        "bo: Papers needed: Permanence panel, 19 March",
+        "bo: Permanence panel, 19 March [REQUEST]",
     ];
     assert_eq!(headings(&office.deliver().await), expected);
 }
@@ -79,7 +80,7 @@ async fn the_invitation_follows_the_case_to_those_who_may_know_of_it() {
 async fn what_stopped_mattering_is_not_sent() {
     let (mut office, _, _, sitting) = booked(&TestDatabase::sqlite()).await;
     office.smtp.stop();
-    assert_eq!(office.servers[0].send_mail("somerset").await.waiting, 2);
+    assert_eq!(office.servers[0].send_mail("somerset").await.waiting, 3);
     let cancelled = json!({ "status": "cancelled", "reason": "Flooded." });
     office.call(ADMINISTRATOR, &format!("PATCH /sittings/{sitting}"), cancelled).await;
     office.smtp.restart();
@@ -124,7 +125,7 @@ async fn people_choose_one_message_a_day_for_themselves() {
         .await
         .problem(403, "forbidden");
     assert_eq!(office.call(ALEX, &own, summary).await["dailySummary"], true);
-    assert_eq!(headings(&office.deliver().await), INVITED);
+    assert_eq!(headings(&office.deliver().await), FIRST);
 
     let action = json!({ "caseId": case, "description": "Visit Wren.", "dueOn": "2026-03-10" });
     let mut for_bo = action.clone();
@@ -155,9 +156,9 @@ async fn people_choose_one_message_a_day_for_themselves() {
 #[ignore = "needs aiosmtpd: run ./test --all"]
 async fn a_corrected_address_gets_the_invitation_again() {
     let (mut office, [alex, ..], ..) = booked(&TestDatabase::sqlite()).await;
-    assert_eq!(headings(&office.deliver().await), INVITED);
+    assert_eq!(headings(&office.deliver().await), FIRST);
     change(&office, &alex, json!({ "email": "right@anytown.example" })).await;
-    let again = ["right: Invitation: Permanence panel, 19 March [REQUEST]"];
+    let again = ["right: Permanence panel, 19 March [REQUEST]"];
     assert_eq!(headings(&office.deliver().await), again);
     assert_eq!(headings(&office.deliver().await), NONE);
 
@@ -179,11 +180,11 @@ async fn a_listed_case_that_is_hidden_from_its_worker_is_a_task() {
     const TASKS: &str = "/actions?code=case_hidden_from_recipient&status=open";
     let (mut office, _, case, _) = booked(&TestDatabase::sqlite()).await;
     office.person("head", "head_of_service", "north").await;
-    assert_eq!(headings(&office.deliver().await), INVITED);
+    assert_eq!(headings(&office.deliver().await), FIRST);
     let restriction = json!({ "restricted": true, "people": ["head"], "reason": "A relative." });
     office.call(HEAD, &format!("PUT /cases/{case}/restriction"), restriction).await;
-    let withdrawn = ["alex", "manager"]
-        .map(|to| format!("{to}: Invitation withdrawn: Permanence panel, 19 March [CANCEL]"));
+    let withdrawn =
+        ["alex", "manager"].map(|to| format!("{to}: Permanence panel, 19 March [CANCEL]"));
     assert_eq!(headings(&office.deliver().await), withdrawn);
     assert_eq!(headings(&office.deliver().await), NONE);
     assert!(office.list(ADMINISTRATOR, TASKS).await.is_empty());
@@ -221,10 +222,12 @@ async fn messages_follow_removals_and_returns() {
     }
     office.on(11);
     let reminders = [
-        "alex: Reminder: Permanence panel, 25 March [REQUEST]",
-        "bo: Papers needed: Permanence panel, 25 March [REQUEST]",
+        "alex: Permanence panel, 25 March [REQUEST]",
+        "alex: Reminder: Permanence panel, 25 March",
+        "bo: Papers needed: Permanence panel, 25 March",
+        "bo: Permanence panel, 25 March [REQUEST]",
     ];
-    assert_eq!(headings(&office.deliver().await)[..2], reminders);
+    assert_eq!(headings(&office.deliver().await)[..4], reminders);
 
     office.on(19);
     let arrived = office.deliver().await;
@@ -237,10 +240,33 @@ async fn messages_follow_removals_and_returns() {
         office.call(ADMINISTRATOR, &format!("POST /bookings/{}/papers", bookings[1]), body).await;
     }
     let expected = [
-        "bo: Case on the list: Permanence panel, 25 March [REQUEST]",
+        "bo: Permanence panel, 25 March [REQUEST]",
         "chair: Papers ready: Permanence panel, 25 March",
         "manager: Case back on the list: Permanence panel, 25 March",
     ];
     assert_eq!(headings(&office.deliver().await), expected);
+    assert_eq!(headings(&office.deliver().await), NONE);
+}
+
+#[tokio::test]
+#[ignore = "needs aiosmtpd: run ./test --all"]
+async fn news_that_changes_no_time_is_plain_mail() {
+    let (mut office, _, _, sitting) = booked(&TestDatabase::sqlite()).await;
+    let mut bookings = Vec::new();
+    for reference in ["CH-2", "CH-3"] {
+        let case = office.child(ALEX, reference, "2025-06-02").await;
+        bookings.push(office.book(ALEX, &case, &sitting, MATCH).await);
+    }
+    office.deliver().await;
+    let withdrawal = format!("POST /bookings/{}/withdrawal", bookings[0]);
+    office.call(ALEX, &withdrawal, json!({ "reason": "Not ready." })).await;
+    let expected = ["alex", "manager"]
+        .map(|to| format!("{to}: Case taken off the list: Permanence panel, 19 March"));
+    assert_eq!(headings(&office.deliver().await), expected);
+
+    office
+        .call(ADMINISTRATOR, &format!("PATCH /sittings/{sitting}"), json!({ "location": "Room 3" }))
+        .await;
+    assert_eq!(headings(&office.deliver().await), INVITED);
     assert_eq!(headings(&office.deliver().await), NONE);
 }
