@@ -117,9 +117,10 @@ impl ReadJournal {
     /// Checks that reads can be recorded.
     pub fn check(&self) -> Result<(), StoreError> {
         crate::private::create_folder(&self.folder)?;
-        let file = self.folder.join(format!("{}.check", std::process::id()));
-        std::fs::write(&file, "written")?;
-        Ok(std::fs::remove_file(&file)?)
+        // Several checks can run at once.
+        let file = self.folder.join(format!("{}.check", crate::ids::AnyId::generate()));
+        let written = std::fs::write(&file, "written");
+        Ok(written.and(std::fs::remove_file(&file))?)
     }
 
     /// Records a read. The response must not be sent before this succeeds.
