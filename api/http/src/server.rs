@@ -153,7 +153,12 @@ fn serve_metrics(
 
 async fn render_metrics(metrics: Data<Metrics>, services: Data<Services>) -> HttpResponse {
     let Services { councils, last_success, reloads, .. } = services.latest();
-    let text =
+    let mut text =
         metrics.render() + &councils.render_health() + &last_success.render() + &reloads.render();
+    if let Ok(count) = services.store.not_overwritten().await {
+        let name = "permanence_redactions_not_overwritten";
+        let about = "Approved redactions whose traces may still be in the SQLite file.";
+        text = format!("{text}# HELP {name} {about}\n# TYPE {name} gauge\n{name} {count}\n");
+    }
     HttpResponse::Ok().content_type("text/plain; version=0.0.4").body(text)
 }

@@ -43,7 +43,7 @@ pub enum ServiceError {
     /// The council's plugin failed. No default answer is substituted.
     #[error("the council's plugin failed: {0}")]
     PluginFailed(String),
-    #[error("the database is not available")]
+    #[error("{}", if matches!(.0, StoreError::Io(_)) { "file system error" } else { "the database is not available" })]
     Unavailable(#[source] StoreError),
     #[error("database error")]
     Internal(#[source] StoreError),

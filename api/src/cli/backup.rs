@@ -169,10 +169,12 @@ pub fn restore(
     }
     private::create_folder(&reads)?;
     for (name, mut journal) in journals(&backup.join(READS))? {
-        let mut file = private::create_file(&reads.join(name))?;
+        let mut file = private::create_file(&reads.join(&name))?;
+        private::give_to_owner_of(&database, &reads.join(name))?;
         std::io::copy(&mut journal, &mut file)?;
         file.sync_all()?;
     }
+    private::give_to_owner_of(&database, &reads)?;
     writeln!(out, "Restored {} from {}.", database.display(), given.display())?;
     writeln!(out, "If data was removed after the backup, run `permanence redactions apply` now.")?;
     verify::restored(backup, config, out)

@@ -1,6 +1,8 @@
 //! `permanence config`: checks the configuration before the server uses it.
 
+use std::fs::File;
 use std::io::Write;
+use std::path::Path;
 
 use clap::{Args, Subcommand};
 use permanence_events::mail::Mailer;
@@ -10,6 +12,7 @@ use permanence_service::config::{Config, Mode};
 use permanence_service::rules;
 use permanence_store::Store;
 use permanence_store::audit::read_journal::ReadJournal;
+use permanence_store::causes::with_causes;
 
 use super::{Failure, backup, rulebooks, secrets};
 
@@ -50,12 +53,14 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
     let secrets = secrets::checked(config, has_database).map(|outcome| ("secrets", outcome));
     let backups = backup::encryption(config, &[], &[]).transpose();
     let backups = backups.map(|found| ("backups", found.map(|_| "encrypted with age".to_owned())));
-    for (part, outcome) in parts.into_iter().chain(mail).chain(secrets).chain(backups) {
+    let folder = config.database.checkpoints_folder().map(|it| ("checkpoints", writable(&it)));
+    for (part, outcome) in parts.into_iter().chain(folder).chain(mail).chain(secrets).chain(backups)
+    {
         match outcome {
             Ok(found) => writeln!(out, "ok      {part}: {found}")?,
             Err(cause) => {
                 failed += 1;
-                writeln!(out, "failed  {part}: {cause}")?;
+                writeln!(out, "failed  {part}: {}", with_causes(cause.as_ref()))?;
             }
         }
     }
@@ -78,6 +83,7 @@ fn providers(config: &Config) -> Result<String, Failure> {
 }
 
 fn mail(config: &Config) -> Result<String, Failure> {
+    config.mail.check(config.is_development())?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     runtime.block_on(Mailer::new(&config.mail)?.check())?;
     Ok(format!("{} accepts the sender", config.mail.url))
@@ -100,10 +106,17 @@ fn database(
     councils: Option<&Councils>,
     warnings: &mut Vec<String>,
 ) -> Result<String, Failure> {
+    crate::jobs::background::rebuild_hour()?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     runtime.block_on(async {
         let store = Store::connect(&config.database.url).await?;
         store.check().await?;
+        if let Err(cause) = store.check_room() {
+            warnings.push(backup::explain("traces of redactions cannot be overwritten", &cause));
+        }
+        if let count @ 1.. = store.not_overwritten().await? {
+            warnings.push(format!("the traces of {count} redaction(s) are not overwritten yet"));
+        }
         if let Some(councils) = councils {
             let today = config.clock()?.today();
             for (code, what) in rules::dropped_since_last(&store, today, councils).await? {
@@ -116,6 +129,28 @@ fn database(
 
 fn reads(config: &Config) -> Result<String, Failure> {
     let folder = config.database.reads_folder();
-    ReadJournal::open(&folder).and_then(|journal| journal.check())?;
+    ReadJournal::open(&folder)
+        .and_then(|journal| journal.check())
+        .map_err(|cause| backup::explain(&folder.display().to_string(), &cause))?;
+    Ok(folder.display().to_string())
+}
+
+/// Checks a folder and its files. A missing one is not created, because this command may run as another user than the service.
+fn writable(folder: &Path) -> Result<String, Failure> {
+    let refused = |path: &Path, cause| {
+        format!(
+            "{} cannot be written: {cause}; check its owner, and `ReadWritePaths` of the service",
+            path.display()
+        )
+    };
+    let existing =
+        folder.ancestors().find(|it| it.symlink_metadata().is_ok()).unwrap_or(Path::new("."));
+    let written = tempfile::tempfile_in(existing).and_then(|mut file| file.write_all(b"test"));
+    written.map_err(|cause| refused(folder, cause))?;
+    for file in folder.read_dir().into_iter().flatten().flatten().map(|entry| entry.path()) {
+        if file.extension().is_some_and(|end| end == "checkpoints" || end == "jsonl") {
+            File::options().append(true).open(&file).map_err(|cause| refused(&file, cause))?;
+        }
+    }
     Ok(folder.display().to_string())
 }

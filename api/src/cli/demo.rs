@@ -178,6 +178,7 @@ fn configuration(options: &Options, file: Option<&Path>, folder: &Path) -> Resul
             "https://panels.anytown.example".clone_into(&mut config.mail.front_end);
         }
     }
+    config.mail.check(true)?;
     Mailer::new(&config.mail)?;
     Ok(options.rulebooks.apply(config))
 }

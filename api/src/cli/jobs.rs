@@ -7,9 +7,11 @@ use clap::{Args, Subcommand};
 use permanence_core::CouncilCode;
 use permanence_events::mail::Mailer;
 use permanence_http::app::AppState;
+use permanence_service::Services;
 use permanence_service::config::Config;
 
 use super::Failure;
+use super::backup::explain;
 use super::rulebooks::compile;
 use crate::jobs;
 
@@ -33,58 +35,59 @@ enum Command {
     },
 }
 
-/// Runs the jobs and prints one line for each council.
+/// Runs the jobs and prints their results for each council. A failure stops no other work.
 pub(crate) fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<(), Failure> {
     let Command::Run { as_of, council } = &options.command;
-    if config.mail.is_on() {
-        Mailer::new(&config.mail)?;
-    }
-    let (reports, mail, skipped, missing) = actix_web::rt::System::new().block_on(async {
+    actix_web::rt::System::new().block_on(async {
         let state = AppState::open_with(config, Some(compile)).await?;
+        let as_of = as_of.unwrap_or_else(|| state.services.today());
+        let wanted = |code: &&CouncilCode| council.as_ref().is_none_or(|only| only == *code);
+        let codes: Vec<_> = state.councils.iter().map(|it| it.code()).filter(wanted).collect();
+        let mut failures = Vec::new();
+        for code in &codes {
+            let done = work(&state.services, code, as_of, out).await;
+            failures.extend(done.err().map(|cause| explain(code.as_str(), cause.as_ref())));
+        }
+        for code in codes.iter().filter(|_| state.config.mail.is_on()) {
+            let sent = mail(&state, code, out).await;
+            failures.extend(sent.err().map(|cause| explain(code.as_str(), cause.as_ref())));
+        }
+        for code in state.councils.not_loaded().filter(wanted) {
+            writeln!(out, "{code}: skipped, because its plugin could not be loaded")?;
+        }
         let missing: Vec<String> =
             state.councils.missing().iter().map(ToString::to_string).collect();
-        let wanted = |code: &&CouncilCode| council.as_ref().is_none_or(|only| only == *code);
-        let skipped: Vec<CouncilCode> =
-            state.councils.not_loaded().filter(wanted).cloned().collect();
-        let as_of = as_of.unwrap_or_else(|| state.services.today());
-        let reports = jobs::run(&state.services, as_of, council.as_ref()).await?;
-        let mut mail = Vec::new();
-        let codes = state.councils.iter().map(|council| council.code());
-        for code in codes.filter(|code| state.config.mail.is_on() && wanted(code)) {
-            mail.push((code.clone(), jobs::send_mail(&state.services, code).await?));
+        if !missing.is_empty() {
+            failures.push(format!("councils were left out: {}", missing.join("; ")));
+        } else if codes.is_empty() {
+            failures.push("no council with this code is loaded".to_owned());
         }
-        Ok::<_, Failure>((reports, mail, skipped, missing))
-    })?;
-    if reports.is_empty() && missing.is_empty() {
-        return Err("no council with this code is loaded".into());
-    }
-    for report in reports {
-        writeln!(
-            out,
-            "{}: {} notices, {} removed from the list, {} sent to the chair, {} overdue, {} left for the next run, {} expired keys deleted",
-            report.council,
-            report.notices,
-            report.removals,
-            report.papers_sent,
-            report.overdue,
-            report.left,
-            report.forgotten
-        )?;
-    }
-    for (council, jobs::Sent { accepted, refused, waiting, .. }) in &mail {
-        writeln!(out, "{council}: {accepted} e-mails sent, {refused} refused, {waiting} waiting")?;
-    }
-    for council in skipped {
-        writeln!(out, "{council}: skipped, because its plugin could not be loaded")?;
-    }
-    if let Some(problem) = mail.iter().find_map(|(_, sent)| sent.outage) {
-        return Err(format!(
-            "the mail server cannot be used ({problem}); `permanence config check` gives the cause"
-        )
-        .into());
-    }
-    match missing.is_empty() {
-        true => Ok(()),
-        false => Err(format!("councils were left out: {}", missing.join("; ")).into()),
-    }
+        if failures.is_empty() { Ok(()) } else { Err(failures.join("\n").into()) }
+    })
+}
+
+async fn work(
+    services: &Services,
+    code: &CouncilCode,
+    as_of: NaiveDate,
+    out: &mut impl Write,
+) -> Result<(), Failure> {
+    let jobs::Report { notices, removals, papers_sent, overdue, left, forgotten, .. } =
+        jobs::run_for(services, code, as_of).await?;
+    Ok(writeln!(
+        out,
+        "{code}: {notices} notices, {removals} removed from the list, {papers_sent} sent to the chair, {overdue} overdue, \
+        {left} left for the next run, {forgotten} expired keys deleted"
+    )?)
+}
+
+async fn mail(state: &AppState, code: &CouncilCode, out: &mut impl Write) -> Result<(), Failure> {
+    state.config.mail.check(state.config.is_development())?;
+    Mailer::new(&state.config.mail)?;
+    let jobs::Sent { accepted, refused, waiting, outage } =
+        jobs::send_mail(&state.services, code).await?;
+    writeln!(out, "{code}: {accepted} e-mails sent, {refused} refused, {waiting} waiting")?;
+    let Some(problem) = outage else { return Ok(()) };
+    let hint = "`permanence config check` or the list of deliveries gives the cause";
+    Err(format!("the mail server cannot be used ({problem}); {hint}").into())
 }

@@ -29,6 +29,7 @@ use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
 use permanence_service::config::{Config, ConfigError};
+use permanence_store::causes::with_causes;
 
 use self::rulebooks::Rulebooks;
 
@@ -113,7 +114,7 @@ pub fn main() -> ExitCode {
         Ok(()) => ExitCode::SUCCESS,
         Err(failure) => {
             // Ignore errors here: there is no other place to report them.
-            let _ = writeln!(stderr(), "permanence: {failure}");
+            let _ = writeln!(stderr(), "permanence: {}", with_causes(failure.as_ref()));
             match failure.downcast_ref::<import::Incomplete>() {
                 Some(_) => ExitCode::from(import::INCOMPLETE),
                 None => ExitCode::FAILURE,

@@ -26,6 +26,7 @@ pub(super) fn run_with(
 ) -> Result<(), Failure> {
     log(&config)?;
     config.check_serving()?;
+    crate::jobs::background::rebuild_hour()?;
     if config.mail.is_on() {
         Mailer::new(&config.mail)?;
     }

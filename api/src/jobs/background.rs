@@ -3,6 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use chrono::Timelike as _;
+use permanence_case_file::redactions::overwrite;
+use permanence_core::calendar::london;
 use permanence_drift::exceptions::service::count_exceptions;
 use permanence_events::mail::send_forever;
 use permanence_events::webhooks::worker::deliver_forever;
@@ -26,6 +29,12 @@ const LOOK_FOR_IMPORTS_EVERY: Duration = Duration::from_secs(3);
 const CHECKPOINT_EVERY: Duration = Duration::from_secs(24 * 3600);
 const CHECKPOINT_AGAIN_AFTER: Duration = Duration::from_secs(3600);
 
+/// The variable with the hour in which large tables of SQLite are rebuilt, and its default.
+const REBUILD_HOUR: (&str, u32) = ("PERMANENCE_REBUILD_HOUR", 2);
+
+/// Interval between two attempts in that hour.
+const REBUILD_AGAIN_AFTER: Duration = Duration::from_secs(600);
+
 /// Starts the work; it stops with this runtime.
 pub(crate) fn start(config: &Config, services: &Services) -> std::io::Result<()> {
     let Services { reads, store, last_success, .. } = services.clone();
@@ -38,6 +47,7 @@ pub(crate) fn start(config: &Config, services: &Services) -> std::io::Result<()>
         actix_web::rt::spawn(run_jobs(services.clone(), every));
     }
     actix_web::rt::spawn(write_checkpoints(services.clone()));
+    actix_web::rt::spawn(rebuild_at(rebuild_hour()?, services.clone()));
     actix_web::rt::spawn(deliver_forever(services.clone()));
     if config.mail.is_on() {
         actix_web::rt::spawn(send_forever(services.clone()));
@@ -54,6 +64,25 @@ pub(crate) fn start(config: &Config, services: &Services) -> std::io::Result<()>
         std::future::pending::<()>().await;
     });
     Ok(())
+}
+
+pub(crate) fn rebuild_hour() -> std::io::Result<u32> {
+    let (name, default) = REBUILD_HOUR;
+    let Ok(text) = std::env::var(name) else { return Ok(default) };
+    let hour = text.parse().ok().filter(|hour| *hour < 24);
+    hour.ok_or_else(|| std::io::Error::other(format!("{name} must be an hour from 0 to 23")))
+}
+
+/// Completes the redactions for which writers have to wait longer.
+async fn rebuild_at(hour: u32, services: Services) {
+    loop {
+        if london::local(services.now()).hour() == hour {
+            for council in services.latest().councils.iter() {
+                overwrite::attempt(&services, council.code(), true).await;
+            }
+        }
+        tokio::time::sleep(REBUILD_AGAIN_AFTER).await;
+    }
 }
 
 /// Writes a checkpoint of each council at the start, and then once a day.

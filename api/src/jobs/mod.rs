@@ -10,6 +10,7 @@ pub(crate) mod background;
 
 use chrono::{NaiveDate, TimeDelta};
 use permanence_case_file::redactions;
+use permanence_case_file::redactions::overwrite::overwrite;
 use permanence_core::CouncilCode;
 use permanence_events::webhooks::store_deliveries::delivery_forget_in_txn;
 use permanence_panel::due_work::{About, Extent, catch_up};
@@ -50,7 +51,7 @@ pub struct Report {
 ///
 /// # Errors
 ///
-/// If a council's policy returns no answer or the database fails. Tasks completed before the error stay completed.
+/// If a council's policy returns no answer or the database fails. All other work is still done, and the first error is returned.
 pub async fn run(
     services: &Services,
     as_of: NaiveDate,
@@ -61,24 +62,34 @@ pub async fn run(
         if only.is_some_and(|only| only != council.code()) {
             continue;
         }
-        let context = services.context(Caller::of_jobs(council.code()))?;
-        let done = catch_up(&context, About::Council, Extent::AllAsOf(as_of)).await?;
-        content::tidy(&services.store, council.code()).await?;
-        redactions::log::tidy(services, council.code()).await?;
-        redactions::overwrite::overwrite(&services.store, council.code(), true, services.now())
-            .await?;
-        let papers_sent = done.notices.iter().filter(|code| **code == *PAPERS_TO_CHAIR).count();
-        reports.push(Report {
-            council: council.code().to_string(),
-            notices: done.notices.len() - papers_sent,
-            removals: done.removals,
-            papers_sent,
-            overdue: done.overdue,
-            left: done.left,
-            forgotten: forget_keys(&context).await?,
-        });
+        reports.push(run_for(services, council.code(), as_of).await);
     }
-    Ok(reports)
+    reports.into_iter().collect()
+}
+
+pub(crate) async fn run_for(
+    services: &Services,
+    council: &CouncilCode,
+    as_of: NaiveDate,
+) -> Result<Report, ServiceError> {
+    let context = services.context(Caller::of_jobs(council))?;
+    let done = catch_up(&context, About::Council, Extent::AllAsOf(as_of)).await;
+    let forgotten = forget_keys(&context).await;
+    let uploads = content::tidy(&services.store, council).await;
+    let overwritten = overwrite(&services.store, council, false, services.now()).await;
+    redactions::log::tidy(services, council).await?;
+    uploads.and(overwritten)?;
+    let done = done?;
+    let papers_sent = done.notices.iter().filter(|code| **code == *PAPERS_TO_CHAIR).count();
+    Ok(Report {
+        council: council.to_string(),
+        notices: done.notices.len() - papers_sent,
+        removals: done.removals,
+        papers_sent,
+        overdue: done.overdue,
+        left: done.left,
+        forgotten: forgotten?,
+    })
 }
 
 /// Deletes expired idempotency keys, and old deliveries of webhooks. Their expiry depends on the clock and not on the date of the

@@ -10,6 +10,7 @@ use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::Text;
 use diesel::{Connection as _, RunQueryDsl as _, SqliteConnection};
 
+use super::migrations::folder_of;
 use super::sqlite::{self, RESTORED, SqliteConn};
 use super::{StoreError, private};
 
@@ -71,6 +72,7 @@ pub fn put_back(copy: &Path, database: &Path, aside: &Path) -> Result<Option<Pat
     drop(Unfinished(fresh.clone()));
     std::io::copy(&mut File::open(copy)?, &mut private::create_file(&fresh)?)?;
     finish(&fresh)?;
+    private::give_to_owner_of(folder_of(database), &fresh)?;
     let former = match database.exists() {
         true => {
             close(database)?;
@@ -87,8 +89,7 @@ pub fn put_back(copy: &Path, database: &Path, aside: &Path) -> Result<Option<Pat
         }
     }
     rename(&fresh, database)?;
-    let folder = database.parent().filter(|folder| !folder.as_os_str().is_empty());
-    File::open(folder.unwrap_or(Path::new(".")))?.sync_all()?;
+    File::open(folder_of(database))?.sync_all()?;
     Ok(former)
 }
 

@@ -47,6 +47,13 @@ impl StoreError {
         Self::Document(Arc::new(serde::de::Error::custom(format!("{table} {key:?}: {cause}"))))
     }
 
+    /// Names the file or folder of a file system error.
+    #[must_use]
+    pub fn in_path(self, path: &std::path::Path) -> Self {
+        let Self::Io(cause) = self else { return self };
+        std::io::Error::new(cause.kind(), format!("{}: {cause}", path.display())).into()
+    }
+
     /// An error because of other work in the database: the same request succeeds later.
     pub fn busy(cause: impl Into<Box<dyn Error + Send + Sync>>) -> Self {
         Self::Busy(cause.into().into())

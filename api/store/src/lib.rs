@@ -21,6 +21,7 @@ pub mod copies;
 pub mod coverage;
 pub mod cursor_keys;
 pub mod error;
+pub mod files;
 pub mod idempotency;
 pub mod ids;
 pub mod keyed;
@@ -82,7 +83,13 @@ impl Store {
                 pool.check().await?;
                 Backend::Pg(Arc::new(pool))
             }
-            Location::Sqlite(path) if !path.exists() => return Err(migrations::behind(&[])),
+            Location::Sqlite(path) if !path.exists() => {
+                return Err(StoreError::SchemaBehind(format!(
+                    "the database {} does not exist. If the service uses another one, give this command its settings \
+                    (`permanence-admin` in the package); otherwise run `permanence migrate`",
+                    path.display()
+                )));
+            }
             Location::Sqlite(path) => Backend::Sqlite(Arc::new(SqlitePool::open(&path)?)),
         };
         let store = Self { backend };
@@ -140,19 +147,36 @@ impl Store {
         }
     }
 
-    /// Empties SQLite's log, and first rebuilds its file if that has at most this many bytes. Writers wait meanwhile.
+    /// Empties SQLite's log, and first rebuilds its tables of records if they have at most this many bytes. Writers wait meanwhile.
     ///
-    /// Returns whether no trace of deleted data is left in the files: not if the file is larger, or a long read holds the log.
+    /// Returns whether no trace of deleted data is left in the files: not if they are larger, or a long read holds the log.
     /// PostgreSQL reuses the space by itself, so there is nothing to do.
     ///
     /// # Errors
     ///
-    /// Database errors, such as a disk without room for a second copy of the file.
+    /// Database errors, such as a disk without room for the rebuild. The space that it took is free again.
     pub async fn overwrite_deleted(&self, rebuild_up_to: u64) -> Result<bool, StoreError> {
         match &self.backend {
             Backend::Pg(_) => Ok(true),
             Backend::Sqlite(pool) => pool.overwrite_deleted(rebuild_up_to).await,
         }
+    }
+
+    /// Checks that the disk has room for [`Store::overwrite_deleted`]. It reads all records, and blocks.
+    pub fn check_room(&self) -> Result<(), StoreError> {
+        match &self.backend {
+            Backend::Pg(_) => Ok(()),
+            Backend::Sqlite(pool) => pool.check_room(),
+        }
+    }
+
+    /// The number of redactions of all councils that wait for [`Store::overwrite_deleted`].
+    pub async fn not_overwritten(&self) -> Result<i64, StoreError> {
+        use diesel::{ExpressionMethods as _, QueryDsl as _};
+        use schema::redactions::{overwritten_at, status, table};
+        let Backend::Sqlite(_) = self.backend else { return Ok(0) };
+        let waiting = table.filter(status.eq("approved")).filter(overwritten_at.is_null()).count();
+        self.read(async |conn: &mut Conn| Ok(conn::on!(conn, get_result(waiting))?)).await
     }
 
     /// Empties SQLite's log, which has earlier versions of changed pages. Writers wait only briefly.

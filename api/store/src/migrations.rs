@@ -24,9 +24,9 @@ const POSTGRES: EmbeddedMigrations = embed_migrations!("../../migrations/postgre
 const SQLITE: EmbeddedMigrations = embed_migrations!("../../migrations/sqlite");
 
 /// Marks an SQLite file that has no traces of data that was deleted without being overwritten. Copies keep the mark.
-const CLEAN: &str = "PRAGMA application_id = 1346720333";
+pub(crate) const CLEAN: &str = "PRAGMA application_id = 1346720333";
 /// Finds it.
-const IS_CLEAN: &str = "(SELECT application_id = 1346720333 FROM pragma_application_id)";
+pub(crate) const IS_CLEAN: &str = "(SELECT application_id = 1346720333 FROM pragma_application_id)";
 
 mod applied_versions {
     diesel::table! {
@@ -53,6 +53,10 @@ pub fn run(url: &str) -> Result<Vec<String>, StoreError> {
             // SQLite gives its log and its index the mode of this file. If it cannot be created, SQLite reports why.
             let mut new = private::file();
             let is_new = new.write(true).create_new(true).open(copies::target(&path)).is_ok();
+            if is_new {
+                let file = copies::target(&path);
+                private::give_to_owner_of(folder_of(&file), &file)?;
+            }
             let mut conn = sqlite::connect(&path)?;
             if is_new {
                 conn.batch_execute(CLEAN)?;
@@ -91,7 +95,7 @@ pub fn remove_old_traces(url: &str) -> Result<bool, StoreError> {
     Ok(true)
 }
 
-fn folder_of(file: &Path) -> &Path {
+pub(crate) fn folder_of(file: &Path) -> &Path {
     file.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."))
 }
 
@@ -179,7 +183,7 @@ pub(crate) fn check(applied: &[String]) -> Result<(), StoreError> {
     Err(behind(applied))
 }
 
-pub(crate) fn behind(applied: &[String]) -> StoreError {
+fn behind(applied: &[String]) -> StoreError {
     let missing = known().map_or(0, |known| known.len().saturating_sub(applied.len()));
     StoreError::SchemaBehind(format!(
         "the database has {missing} pending migration(s); run `permanence migrate` and start again"

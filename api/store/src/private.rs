@@ -2,7 +2,7 @@
 
 use std::fs::{DirBuilder, File, OpenOptions};
 use std::io;
-use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
+use std::os::unix::fs::{DirBuilderExt as _, MetadataExt as _, OpenOptionsExt as _, lchown};
 use std::path::Path;
 
 /// Creates a folder and those above it, as far as they are missing.
@@ -21,4 +21,13 @@ pub fn file() -> OpenOptions {
 /// Like [`File::create`].
 pub fn create_file(path: &Path) -> io::Result<File> {
     file().write(true).create(true).truncate(true).open(path)
+}
+
+/// Gives a file or folder that root has created to the owner of another one, so that the service can open it.
+pub fn give_to_owner_of(other: &Path, new: &Path) -> io::Result<()> {
+    let other = other.metadata()?;
+    match new.symlink_metadata()?.uid() == 0 && other.uid() != 0 {
+        true => lchown(new, Some(other.uid()), Some(other.gid())),
+        false => Ok(()),
+    }
 }

@@ -9,13 +9,14 @@ use permanence_service::{ServiceError, Subject, Unit};
 use permanence_store::StoreError;
 use permanence_store::audit::record::Event;
 use permanence_store::audit::redaction::{Changes, REDACTION, audit_redact_in_txn};
+use permanence_store::files::files_remove_in_txn;
 use permanence_store::ids::{AnyId, CaseId};
 use serde_json::{Value, json};
 
 use super::gather::Gathered;
 use super::piece::{Ids, Piece, Place, State, id_at};
 use super::record::{Redaction, Removed};
-use super::store::{files_delete_in_txn, links_delete_in_txn, response_delete_in_txn};
+use super::store::{links_delete_in_txn, response_delete_in_txn};
 use crate::tables::Table;
 use crate::tables::store::typed;
 
@@ -32,7 +33,7 @@ pub(super) async fn records(
         all.cases.iter().copied().filter(|id| deleted().any(|it| it.id == id.untyped())).collect();
     let ids: Vec<AnyId> = deleted().map(|it| it.id).collect();
     links_delete_in_txn(unit.tx, unit.council, &ids, &cases).await?;
-    files_delete_in_txn(unit.tx, unit.council, &all.unused_files()).await?;
+    files_remove_in_txn(unit.tx, unit.council, &all.unused_files()).await?;
 
     let mut removed = Removed::default();
     for piece in &changed {

@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use permanence_core::CouncilCode;
+use permanence_panel::papers::content;
 use permanence_service::Services;
 use permanence_store::{Conn, Store, StoreError, Tx};
 
@@ -9,12 +10,12 @@ use super::store::{redaction_list_not_overwritten, redaction_note_overwritten_in
 
 const LOG_TARGET: &str = "permanence_api::redactions";
 
-/// A larger SQLite file is rebuilt by the daily work, because writers would wait for more than seconds.
-const REBUILT_AT_ONCE: u64 = 256 << 20;
+/// More bytes of records in SQLite are rebuilt at night, because writers would wait for more than seconds.
+const REBUILT_AT_ONCE: u64 = 64 << 20;
 
 /// Removes the last traces of approved redactions from the files of the database. Returns whether none is left.
 ///
-/// With `at_any_size` it also rebuilds a large SQLite file.
+/// With `at_any_size` it also rebuilds large tables of SQLite.
 pub async fn overwrite(
     store: &Store,
     council: &CouncilCode,
@@ -26,6 +27,7 @@ pub async fn overwrite(
     if waiting.is_empty() {
         return Ok(true);
     }
+    content::tidy(store, &council).await?;
     if !store.overwrite_deleted(if at_any_size { u64::MAX } else { REBUILT_AT_ONCE }).await? {
         return Ok(false);
     }
@@ -37,10 +39,15 @@ pub async fn overwrite(
 
 /// Follows an approval. The redaction is committed, so a failure here is only logged.
 pub(super) async fn after_approval(services: &Services, council: &CouncilCode) {
-    if let Err(fault) = overwrite(&services.store, council, false, services.now()).await {
+    attempt(services, council, false).await;
+}
+
+/// Like [`overwrite`], and logs a failure.
+pub async fn attempt(services: &Services, council: &CouncilCode, at_any_size: bool) {
+    if let Err(fault) = overwrite(&services.store, council, at_any_size, services.now()).await {
         tracing::error!(
             target: LOG_TARGET, %council, error = &fault as &dyn std::error::Error,
-            "the work after a redaction failed; the daily work will repeat it"
+            "the last traces of a redaction were not overwritten; check the free space beside the database and in SQLITE_TMPDIR"
         );
     }
 }

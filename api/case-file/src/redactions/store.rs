@@ -5,8 +5,7 @@ use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::{AnyId, CaseId, RedactionId, SittingId};
 use permanence_store::schema::{
-    audit_events, external_refs, file_chunks, idempotency_keys, import_chunks, import_issues,
-    redactions,
+    audit_events, external_refs, idempotency_keys, import_chunks, import_issues, redactions,
 };
 use permanence_store::{Conn, Moment, StoreError, Tx, code_fields, on, page_by_id, row};
 
@@ -184,18 +183,6 @@ pub(super) async fn links_delete_in_txn(
         .filter(redactions::council.eq(council))
         .filter(redactions::case_id.eq_any(cases));
     on!(tx, execute(diesel::update(earlier).set(redactions::fingerprint.eq(None::<String>))))?;
-    Ok(())
-}
-
-pub(super) async fn files_delete_in_txn(
-    tx: &mut Tx,
-    council: &CouncilCode,
-    files: &[AnyId],
-) -> Result<(), StoreError> {
-    let chunks = file_chunks::table
-        .filter(file_chunks::council.eq(council.as_str()))
-        .filter(file_chunks::file_id.eq_any(files));
-    on!(tx, execute(diesel::delete(chunks)))?;
     Ok(())
 }
 

@@ -9,12 +9,13 @@ use futures_util::{Stream, TryStreamExt as _, stream};
 use permanence_core::CouncilCode;
 use permanence_service::{ServiceError, Services};
 use permanence_store::clock::Clock;
-use permanence_store::ids::FileId;
+use permanence_store::ids::{FileId, PaperworkId};
 use permanence_store::{Conn, Store, StoreError, Tx};
 use sha2::{Digest as _, Sha256};
 
 use super::file_type::FileType;
 use super::record::PaperFile;
+use super::store::paper_get;
 use super::store_files::{
     file_chunk_add_in_txn, file_chunk_get, file_upload_begin_in_txn, file_upload_list,
     file_upload_remove_in_txn,
@@ -53,15 +54,15 @@ impl Arrived {
         store: &Store,
         council: &CouncilCode,
         id: FileId,
+        paper: PaperworkId,
     ) -> Result<(), StoreError> {
         self.file.rewind()?;
         let mut seq = 0;
         while let Some(piece) = next_piece(&self.file)? {
             let council = council.clone();
             let write = async move |tx: &mut Tx| {
-                if seq == 0 {
-                    file_upload_begin_in_txn(tx, &council, id).await?;
-                }
+                // With each piece, because the upload is removed if its paper is.
+                file_upload_begin_in_txn(tx, &council, id, Some(paper)).await?;
                 file_chunk_add_in_txn(tx, &council, (id, seq), &piece).await
             };
             store.write_once(write).await?;
@@ -97,12 +98,16 @@ pub(super) async fn discard(
     }
 }
 
-/// Removes the files that a server was storing when it stopped.
+/// Removes the files that a server was storing when it stopped: after a day, or once their paper is removed.
 pub async fn tidy(store: &Store, council: &CouncilCode) -> Result<(), StoreError> {
     let before = Clock::System.now() - GIVEN_UP_AFTER;
     let read = async |conn: &mut Conn| file_upload_list(conn, council).await;
-    for id in store.read(read).await? {
-        if id.made_at().is_none_or(|at| at < before) {
+    for (id, paper) in store.read(read).await? {
+        let has_paper = async |conn: &mut Conn| match paper {
+            Some(paper) => paper_get(conn, council, paper).await.map(|found| found.is_some()),
+            None => Ok(false),
+        };
+        if id.made_at().is_none_or(|at| at < before) || !store.read(has_paper).await? {
             discard(store, council, id).await?;
         }
     }

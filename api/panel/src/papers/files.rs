@@ -70,7 +70,7 @@ pub(super) async fn upload(
         uploaded_at: context.services.now(),
     };
     let (store, council, file_id) = (&context.services.store, &context.caller.council, file.id);
-    let attached = match arrived.store(store, council, file_id).await {
+    let attached = match arrived.store(store, council, file_id, id).await {
         Ok(()) => attach(context, (id, booking), admits, file).await,
         Err(fault) => Err(fault.into()),
     };

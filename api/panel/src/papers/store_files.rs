@@ -5,20 +5,30 @@
 
 use diesel::{ExpressionMethods as _, OptionalExtension as _, QueryDsl as _};
 use permanence_core::CouncilCode;
-use permanence_store::ids::FileId;
+use permanence_store::files::file_chunks_remove_in_txn;
+use permanence_store::ids::{FileId, PaperworkId};
 use permanence_store::schema::{file_chunks, file_uploads};
 use permanence_store::{Conn, Prepared, StoreError, Tx, on};
 
 /// Number of pieces that one transaction removes.
 const REMOVED_AT_ONCE: i64 = 8;
 
+/// Opens an upload, unless it is open.
 pub(super) async fn file_upload_begin_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
     id: FileId,
+    paper: Option<PaperworkId>,
 ) -> Result<(), StoreError> {
-    let row = (file_uploads::council.eq(council.as_str()), file_uploads::file_id.eq(id));
-    on!(tx, execute(diesel::insert_into(file_uploads::table).values(row)))?;
+    let row = (
+        file_uploads::council.eq(council.as_str()),
+        file_uploads::file_id.eq(id),
+        file_uploads::paper_id.eq(paper),
+    );
+    on!(
+        tx,
+        execute(diesel::insert_into(file_uploads::table).values(row).on_conflict_do_nothing())
+    )?;
     Ok(())
 }
 
@@ -34,9 +44,9 @@ pub(super) async fn file_upload_end_in_txn(
 pub(super) async fn file_upload_list(
     conn: &mut Conn,
     council: &CouncilCode,
-) -> Result<Vec<FileId>, StoreError> {
+) -> Result<Vec<(FileId, Option<PaperworkId>)>, StoreError> {
     let open = file_uploads::table.filter(file_uploads::council.eq(council.as_str()));
-    Ok(on!(conn, load(open.select(file_uploads::file_id)))?)
+    Ok(on!(conn, load(open.select((file_uploads::file_id, file_uploads::paper_id))))?)
 }
 
 /// Removes some pieces of an open upload, or the upload if it has none. Returns whether more is left to remove.
@@ -52,12 +62,11 @@ pub(super) async fn file_upload_remove_in_txn(
     let of_file = file_chunks::table
         .filter(file_chunks::council.eq(council.as_str()))
         .filter(file_chunks::file_id.eq(id));
-    let some: Vec<i64> = on!(tx, load(of_file.select(file_chunks::seq).limit(REMOVED_AT_ONCE)))?;
-    for seq in &some {
-        on!(tx, execute(diesel::delete(file_chunks::table.find((council.as_str(), id, seq)))))?;
-    }
-    if !some.is_empty() {
-        file_upload_begin_in_txn(tx, council, id).await?;
+    let first = of_file.select(file_chunks::seq).order(file_chunks::seq).limit(REMOVED_AT_ONCE);
+    let some: Vec<i64> = on!(tx, load(first))?;
+    if let Some(last) = some.last() {
+        file_chunks_remove_in_txn(tx, council, &[id.untyped()], *last).await?;
+        file_upload_begin_in_txn(tx, council, id, None).await?;
     }
     Ok(!some.is_empty())
 }

@@ -153,7 +153,9 @@ pub async fn write_checkpoint(
     let Some(folder) = &services.checkpoints else { return Ok(()) };
     let made = DirBuilder::new().recursive(true).mode(0o700).create(folder);
     let file = folder.join(format!("{council}.checkpoints"));
-    Ok(made.and_then(|()| checkpoint.append_to(&file)).map_err(StoreError::from)?)
+    Ok(made
+        .and_then(|()| checkpoint.append_to(&file))
+        .map_err(|fault| StoreError::from(fault).in_path(&file))?)
 }
 
 /// Bytes in hexadecimal.

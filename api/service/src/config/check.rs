@@ -28,7 +28,6 @@ impl Config {
         let seconds = self.imports.look_every_seconds;
         require(seconds > 0, "imports.look_every_seconds", "must be at least 1")?;
         self.webhooks.check()?;
-        self.mail.check(self.is_development())?;
         if !is_published_path(self.server.published_path()) {
             return Err(bad(
                 "server.path_prefix",

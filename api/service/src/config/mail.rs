@@ -103,7 +103,8 @@ impl Mail {
         Ok(MailRoute::Server { host, port: url.port().unwrap_or(usual_port), tls })
     }
 
-    pub(super) fn check(&self, is_development: bool) -> Result<(), ConfigError> {
+    /// Only commands that send check these settings, so that a backup does not need the password.
+    pub fn check(&self, is_development: bool) -> Result<(), ConfigError> {
         require(self.timeout_seconds > 0, "mail.timeout_seconds", "must be at least 1")?;
         require(self.look_every_seconds > 0, "mail.look_every_seconds", "must be at least 1")?;
         if !self.is_on() {
@@ -157,7 +158,8 @@ mod tests {
         let variables = keys
             .into_iter()
             .map(|(key, value)| (format!("PERMANENCE__MAIL__{key}"), value.to_owned()));
-        Config::load(None, variables).map_err(|error| error.to_string())
+        let checked = |config: Config| config.mail.check(false).map(|()| config);
+        Config::load(None, variables).and_then(checked).map_err(|error| error.to_string())
     }
 
     #[test]

@@ -3,12 +3,13 @@
 use super::{Config, ConfigError, bad};
 
 impl Config {
-    /// Checks that a production server has councils, and an identity provider for its callers.
+    /// Checks the settings for mail, and that a production server has councils, and an identity provider for its callers.
     ///
     /// # Errors
     ///
     /// The key that must be set.
     pub fn check_serving(&self) -> Result<(), ConfigError> {
+        self.mail.check(self.is_development())?;
         if self.is_development() {
             return Ok(());
         }

@@ -316,5 +316,6 @@ diesel::table! {
     file_uploads (council, file_id) {
         council -> Text,
         file_id -> Uid,
+        paper_id -> Nullable<Uid>,
     }
 }

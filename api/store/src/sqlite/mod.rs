@@ -2,6 +2,7 @@
 
 mod connection;
 mod overwrite;
+mod rebuild;
 mod writer;
 
 use std::os::unix::fs::MetadataExt as _;
@@ -20,6 +21,7 @@ use super::work::{Movable, Outcome, Work, typed};
 use connection::Fault;
 pub use connection::SqliteConn;
 pub(crate) use connection::connect;
+pub(crate) use overwrite::require_room;
 use writer::{IN_USE, Queue};
 
 const LOG_TARGET: &str = "permanence_api::store::sqlite";
@@ -46,6 +48,7 @@ pub(crate) struct SqlitePool {
     /// Whether the file is known not to be a backup whose restore has still to be recorded.
     is_in_use: AtomicBool,
     is_damaged: AtomicBool,
+    is_rebuilding: AtomicBool,
 }
 
 /// Identity of a file: its device and inode.
@@ -71,6 +74,7 @@ impl SqlitePool {
             witness: Mutex::default(),
             last_write: Mutex::default(),
             is_in_use: AtomicBool::new(false),
+            is_rebuilding: AtomicBool::new(false),
             is_damaged: AtomicBool::new(false),
         })
     }
@@ -96,6 +100,14 @@ impl SqlitePool {
     pub(crate) async fn check(self: &Arc<Self>) -> Result<(), StoreError> {
         if self.is_damaged.load(Ordering::Relaxed) {
             return Err(StoreError::unavailable(DAMAGED));
+        }
+        // Reads go on meanwhile, and writes only wait.
+        if self.is_rebuilding.load(Ordering::Relaxed) {
+            return Ok(());
+        }
+        // After a write has filled the disk, the log can still have room for the one page below.
+        if self.witness.lock().unwrap_or_else(PoisonError::into_inner).is_some() {
+            require_room(&self.path, 0)?;
         }
         let last = *self.last_write.lock().unwrap_or_else(PoisonError::into_inner);
         if last.is_some_and(|last| last.elapsed() < WRITE_CHECK_EVERY) {

@@ -1,16 +1,24 @@
 //! Removes the traces of deleted data from the files of an SQLite database.
 //!
 //! `secure_delete` overwrites a deleted row in its page. Earlier versions of the page stay in the log until it is emptied. A copy
-//! of the row can also stay in the unused part of a page from which it once moved, until the file is rebuilt.
+//! of the row can also stay in the unused part of a page from which it once moved, until its table is rebuilt.
 
+use std::io;
+use std::path::Path;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 use diesel::RunQueryDsl as _;
 use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::Integer;
 
-use super::SqlitePool;
+use super::{SqliteConn, SqlitePool, rebuild};
 use crate::StoreError;
+
+const MIB: u64 = 1 << 20;
+
+/// The free space that is left for other work.
+const RESERVE: u64 = 2 * MIB;
 
 #[derive(diesel::QueryableByName)]
 struct Checkpoint {
@@ -24,21 +32,37 @@ impl SqlitePool {
         self: &Arc<Self>,
         rebuild_up_to: u64,
     ) -> Result<bool, StoreError> {
-        // The writers of this process wait here, where they have no time limit.
-        let alone = Arc::clone(&self.writer).lock_owned().await;
         let pool = Arc::clone(self);
         let work = tokio::task::spawn_blocking(move || {
-            let _alone = alone;
             let mut conn = pool.connect()?;
-            let is_rebuilt = std::fs::metadata(&pool.path)?.len() <= rebuild_up_to;
-            if is_rebuilt {
-                conn.batch_execute("VACUUM")?;
+            let size = rebuild::size(&mut conn, rebuild_up_to)?;
+            // The writers of this process wait here, where they have no time limit.
+            let _alone = pool.writer.blocking_lock();
+            // If the log has no commit, it can be emptied after a failure even on a full disk.
+            if !truncate_log(&mut conn)? || size > rebuild_up_to {
+                return Ok(false);
             }
-            let log: Checkpoint =
-                diesel::sql_query("PRAGMA wal_checkpoint(TRUNCATE)").get_result(&mut *conn)?;
-            Ok(is_rebuilt && log.busy == 0)
+            pool.require_room_to_rebuild(size)?;
+            let mut own = pool.connect()?;
+            pool.is_rebuilding.store(true, Ordering::Relaxed);
+            let rebuilt = rebuild::run(&mut own);
+            drop(own);
+            let emptied = truncate_log(&mut conn);
+            pool.is_rebuilding.store(false, Ordering::Relaxed);
+            rebuilt?;
+            emptied
         });
         work.await.unwrap_or(Err(StoreError::Abandoned))
+    }
+
+    /// See [`Store::check_room`](crate::Store::check_room).
+    pub(crate) fn check_room(&self) -> Result<(), StoreError> {
+        self.require_room_to_rebuild(rebuild::size(&mut *self.connect()?, u64::MAX)?)
+    }
+
+    /// For the log and the temporary copy, which is usually on the same disk. Their pages can be less full than the old ones.
+    fn require_room_to_rebuild(&self, size: u64) -> Result<(), StoreError> {
+        require_room(&self.path, size * 5 / 2)
     }
 
     /// See [`Store::empty_log`](crate::Store::empty_log).
@@ -49,10 +73,26 @@ impl SqlitePool {
             // This does most of the work while writers go on.
             conn.batch_execute("PRAGMA busy_timeout = 100; PRAGMA wal_checkpoint(PASSIVE)")?;
             let _alone = pool.writer.blocking_lock();
-            let log: Checkpoint =
-                diesel::sql_query("PRAGMA wal_checkpoint(TRUNCATE)").get_result(&mut *conn)?;
-            Ok(log.busy == 0)
+            truncate_log(&mut conn)
         });
         work.await.unwrap_or(Err(StoreError::Abandoned))
     }
+}
+
+/// Fails unless the disk of a file has this many free bytes, and a reserve.
+pub(crate) fn require_room(file: &Path, bytes: u64) -> Result<(), StoreError> {
+    let disk = rustix::fs::statvfs(file).map_err(io::Error::from)?;
+    let (free, needed) = (disk.f_bavail.saturating_mul(disk.f_frsize), bytes + RESERVE);
+    if free >= needed {
+        return Ok(());
+    }
+    let (free, needed) = (free / MIB, needed.div_ceil(MIB));
+    let cause = format!("its disk has {free} MiB free, and {needed} MiB are needed");
+    Err(StoreError::from(io::Error::new(io::ErrorKind::StorageFull, cause)).in_path(file))
+}
+
+/// Returns false if a read still needs the log.
+fn truncate_log(conn: &mut SqliteConn) -> Result<bool, StoreError> {
+    let query = diesel::sql_query("PRAGMA wal_checkpoint(TRUNCATE)");
+    Ok(query.get_result::<Checkpoint>(&mut **conn)?.busy == 0)
 }

@@ -192,7 +192,7 @@ async fn an_outage_delays_only_what_still_matters(database: &TestDatabase) {
     office.deliveries(2, "status", "delivered").await;
     let received = smtp.received();
     assert_eq!(mailboxes(&received), ["a", "b"]);
-    assert!(received.iter().all(|one| one.subject.contains("25 March")), "{received:#?}");
+    assert!(received.iter().all(|one| one.body.contains("25 March")), "{received:#?}");
 }
 
 async fn a_bad_address_holds_up_no_other(database: &TestDatabase) {
@@ -269,6 +269,22 @@ async fn the_check_names_what_is_wrong() {
     let (is_ok, text) = run(&["serve"], &usual, &[("PERMANENCE__MAIL__FROM", "Panels")]);
     assert!(!is_ok && text.contains("`mail.from`"), "{text}");
     assert!(smtp.received().is_empty());
+
+    let no_password = [("PERMANENCE__MAIL__PASSWORD", "")];
+    for (command, works) in [
+        (&["backup", "copy"][..], true),
+        (&["verify"], true),
+        (&["serve"], false),
+        (&["jobs", "run"], false),
+    ] {
+        let (is_ok, text) = run(command, &usual, &no_password);
+        assert!(is_ok == works && text.contains("`mail.password`") != works, "{text}");
+    }
+
+    let mut smtp = smtp;
+    smtp.refuse("550 5.7.64 Relay Access Denied");
+    let (is_ok, text) = run(&["config", "check"], &settings(&database, &smtp), &[]);
+    assert!(!is_ok && text.contains("refused (550 5.7.64)"), "{text}");
 }
 
 #[tokio::test]

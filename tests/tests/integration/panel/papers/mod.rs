@@ -125,7 +125,11 @@ impl Panel {
     /// The number of stored pieces, and of open uploads.
     async fn stored(&self) -> (usize, usize) {
         let count = async |table: &str| {
-            self.app.database().lines(&format!("SELECT council AS line FROM {table}")).await.len()
+            self.app
+                .database()
+                .lines(&format!("SELECT council AS line FROM {table} WHERE council <> ''"))
+                .await
+                .len()
         };
         (count("file_chunks").await, count("file_uploads").await)
     }

@@ -77,13 +77,16 @@ async fn the_largest_file_is_streamed_and_restored_from_a_backup() {
 on_both_databases!(
     async fn the_jobs_remove_what_a_stopped_server_has_left(database: &TestDatabase) {
         let (panel, sittings) = Panel::on(database).await;
-        let paper = panel.paper(&panel.booked("CH-1", &sittings[0]).await.1, "care_plan").await;
+        let (case, booking) = panel.booked("CH-1", &sittings[0]).await;
+        let paper = panel.paper(&booking, "care_plan").await;
         panel.upload(&paper, b"A plan").await.expect(200);
         // An upload of long ago with 11 pieces, and one in progress.
         let old = uuid::Uuid::parse_str("01900000-0000-7000-8000-000000000000").unwrap();
         for (id, pieces) in [(old, 11), (uuid::Uuid::now_v7(), 1)] {
             let id = format!("{}'{}'", if database.is_postgres() { "" } else { "x" }, id.simple());
-            database.run(&format!("INSERT INTO file_uploads VALUES ('derby', {id})")).await;
+            database
+                .run(&format!("INSERT INTO file_uploads SELECT council, {id}, id FROM paperwork"))
+                .await;
             for seq in 0..pieces {
                 let row = format!("SELECT council, {id}, {seq}, content FROM file_chunks LIMIT 1");
                 database.run(&format!("INSERT INTO file_chunks {row}")).await;
@@ -100,5 +103,9 @@ on_both_databases!(
         run(home.path(), &["jobs", "run"], &settings);
         assert_eq!(panel.stored().await, (2, 1));
         assert_eq!(panel.file(&paper).await, b"A plan");
+
+        let removal = json!({ "caseId": case, "scope": "record", "recordId": paper, "reason": "wrong_child" });
+        crate::reports::redactions::redact(&panel.app, "derby", &removal).await;
+        assert_eq!(panel.stored().await, (0, 0));
     }
 );

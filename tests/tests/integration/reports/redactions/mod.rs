@@ -2,6 +2,7 @@
 
 mod crashes;
 mod imported;
+mod overwriting;
 mod records;
 mod refusals;
 mod released;

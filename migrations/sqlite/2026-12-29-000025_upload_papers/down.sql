@@ -1,0 +1,1 @@
+ALTER TABLE file_uploads DROP COLUMN paper_id;
