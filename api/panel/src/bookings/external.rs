@@ -41,7 +41,7 @@ async fn put_once(
     admits: Option<Admits>,
     mut new: NewBooking,
 ) -> Result<Judged, ServiceError> {
-    let Some(id) = known(context, key).await? else {
+    let Some(booking) = visible(context, key).await? else {
         if admits.is_some_and(|admits| !admits(ABSENT)) {
             return Err(ServiceError::Stale);
         }
@@ -51,7 +51,7 @@ async fn put_once(
             Creation::Again(_) => Err(ServiceError::StillRunning),
         };
     };
-    let booking = load_as_stored(context, id).await?.booking;
+    let id = booking.id;
     for (pointer, is_same) in [
         ("/caseId", booking.case_id == new.case_id),
         ("/requestType", booking.request_type == new.request_type),
@@ -75,6 +75,18 @@ async fn put_once(
     }
     let reason = format!("Changed in {}.", key.system);
     move_to(context, id, admits.unwrap_or_else(|| Arc::new(|_| true)), new.place, reason).await
+}
+
+/// A hidden booking counts as unknown, so that both get the same response.
+async fn visible(
+    context: &CouncilContext,
+    key: &ExternalRef,
+) -> Result<Option<Booking>, ServiceError> {
+    let Some(id) = known(context, key).await? else { return Ok(None) };
+    match load_as_stored(context, id).await {
+        Err(ServiceError::NotFound) => Ok(None),
+        loaded => Ok(Some(loaded?.booking)),
+    }
 }
 
 async fn known(

@@ -147,7 +147,9 @@ impl Search<'_> {
             let positions =
                 rows_with_case(conn, self.council, case_id, between, newest_first, batch).await?;
             let Some(last) = positions.last() else { return Ok(rows) };
-            rows.extend(self.load(conn, &self.filter.operations, Some(&positions)).await?);
+            let found = self.load(conn, &self.filter.operations, Some(&positions)).await?;
+            // For a case of another council, SQLite returns positions of that council's chain.
+            rows.extend(found.into_iter().filter(|row| row.read_count().is_some()));
             if is_below(positions.len(), batch) || !is_below(rows.len(), self.limit) {
                 return Ok(rows);
             }

@@ -15,6 +15,7 @@ mod mail;
 mod sitting;
 pub mod story;
 mod sweep;
+mod unknown_ids;
 
 use std::collections::BTreeSet;
 
