@@ -69,7 +69,7 @@ pub struct EventData {
     /// The case to which the record belongs.
     pub case_id: Option<Uuid>,
     /// True if this change restricted the case, false if it ended the restriction, otherwise absent. Clients without access to a
-    /// restricted case get no other event about it: hide your copy unless you can still read the case.
+    /// restricted case get only its removals after this: hide your copy unless you can still read the case.
     pub restricted: Option<bool>,
     /// Only in `permanence.recovery.created`: the last position that the database still had. The changes of events between that
     /// one and this one are lost.

@@ -176,7 +176,10 @@ pub fn restore(
     }
     private::give_to_owner_of(&database, &reads)?;
     writeln!(out, "Restored {} from {}.", database.display(), given.display())?;
-    writeln!(out, "If data was removed after the backup, run `permanence redactions apply` now.")?;
+    writeln!(
+        out,
+        "If data was removed, restricted or put on hold after the backup, run `permanence redactions apply` now."
+    )?;
     verify::restored(backup, config, out)
 }
 

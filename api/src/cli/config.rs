@@ -14,7 +14,7 @@ use permanence_store::Store;
 use permanence_store::audit::read_journal::ReadJournal;
 use permanence_store::causes::with_causes;
 
-use super::{Failure, backup, rulebooks, secrets};
+use super::{Failure, backup, redactions, rulebooks, secrets};
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -123,6 +123,7 @@ fn database(
                 warnings.push(format!("the rulebook of {code} drops {what}; a reload refuses it"));
             }
         }
+        redactions::compare(config, &store, warnings).await?;
         Ok("it can be read and written".to_owned())
     })
 }

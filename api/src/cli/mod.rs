@@ -79,7 +79,13 @@ enum Command {
     /// Work on the secrets that `secrets.key_file` protects
     Secrets(secrets::Options),
     /// Start the server; SIGHUP reloads the councils' rules
-    Serve(Rulebooks),
+    Serve {
+        #[command(flatten)]
+        rulebooks: Rulebooks,
+        /// Start although entries of the destruction log cannot be applied, to correct the records that they need
+        #[arg(long)]
+        repair: bool,
+    },
     /// Perform scheduled tasks
     Jobs(jobs::Options),
     /// Update the database schema to this version
@@ -141,14 +147,14 @@ fn run(cli: &Cli) -> Result<(), Failure> {
         Command::Restore(options) => backup::restore(options, &config()?, &mut stdout()),
         Command::Rulebook(options) => rulebook::run(options, config()?, &mut stdout()),
         Command::Secrets(options) => secrets::run(options, &config()?, &mut stdout()),
-        Command::Serve(rulebooks) => {
+        Command::Serve { rulebooks, repair } => {
             let config = config()?;
             if !rulebooks.files.is_empty() && !config.is_development() {
                 return Err(rulebooks::ONLY_IN_DEVELOPMENT.into());
             }
             let (file, again) = (cli.config.clone(), rulebooks.clone());
             let read = move || Ok(again.apply(Config::load(file.as_deref(), std::env::vars())?));
-            serve::run_with(rulebooks.apply(config), read)
+            serve::run_with(rulebooks.apply(config), *repair, read)
         }
         Command::Jobs(options) => jobs::run(options, config()?, &mut stdout()),
         Command::Migrate => {

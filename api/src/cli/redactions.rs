@@ -1,19 +1,25 @@
-//! `permanence redactions`: writes the destruction log, and applies it again after a restore.
+//! `permanence redactions`: writes the destruction log, and applies it again after a restore. Other commands check it here.
 
+use std::collections::BTreeSet;
 use std::io::Write;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
-use permanence_case_file::redactions::log::{self, Applied, Entry};
+use permanence_case_file::redactions::log::{self, Line};
 use permanence_case_file::redactions::overwrite::overwrite;
-use permanence_case_file::redactions::record::RedactionStatus;
+use permanence_case_file::redactions::restore::{Log, Outcome};
+use permanence_service::Services;
 use permanence_service::config::Config;
 use permanence_store::audit::audit_councils;
 use permanence_store::causes::with_causes;
 use permanence_store::clock::Clock;
+use permanence_store::ids::RedactionId;
 use permanence_store::{Conn, Moment, Store};
 
 use super::Failure;
+use super::backup::explain;
+
+const NO_LOG: &str = "`database.checkpoints` is not set, so a restore would bring removed data back and lift later restrictions and holds";
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -24,13 +30,16 @@ pub(crate) struct Options {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Write the approved redactions of every council, one line of JSON for each
+    /// Write the approved redactions, the restrictions and the holds of every council, one line of JSON for each
     Export,
-    /// Remove again what these logs say was removed; run it after a restore
+    /// Repeat the redactions, restrictions and holds of these logs that the database lacks; run it after a restore
     Apply {
         /// Output of `export`, or a file `COUNCIL.destruction.jsonl` from the folder of checkpoints
         #[arg(required = true, value_name = "FILE")]
         files: Vec<PathBuf>,
+        /// Count this redaction as applied although its data is not found; can be repeated
+        #[arg(long, value_name = "ID")]
+        accept_missing: Vec<RedactionId>,
     },
 }
 
@@ -38,42 +47,36 @@ pub(crate) fn run(options: &Options, config: &Config, out: &mut impl Write) -> R
     actix_web::rt::System::new().block_on(async {
         let store = Store::connect(&config.database.url).await?;
         let councils = store.read(async |conn: &mut Conn| audit_councils(conn).await).await?;
-        let Command::Apply { files } = &options.command else {
+        let Command::Apply { files, accept_missing } = &options.command else {
             for council in &councils {
-                for entry in log::entries(&store, council).await? {
+                for entry in log::export(&store, council).await? {
                     writeln!(out, "{}", serde_json::to_string(&entry)?)?;
                 }
             }
             return Ok(());
         };
-        let (mut entries, mut failed) = (Vec::new(), 0);
+        let (mut lines, mut outcomes) = (Vec::new(), Vec::new());
+        let failure = |name: String, why: &str| (name, Outcome::Failed(why.to_owned()));
         for file in files {
-            for entry in read(file)? {
-                match entry {
-                    Ok(entry) => entries.push(entry),
-                    Err(why) => {
-                        failed += 1;
-                        writeln!(out, "{why}")?;
-                    }
-                }
-            }
+            let bytes = std::fs::read(file).map_err(|fault| format!("{}: {fault}", file.display()))?;
+            let (read, damaged) = log::parse(file, &String::from_utf8_lossy(&bytes));
+            lines.extend(read);
+            let why = "it is not an entry of a destruction log";
+            outcomes.extend(damaged.into_iter().map(|place| failure(place, why)));
         }
-        entries.sort_by_key(|entry| entry.redaction.decided_at);
         let now = || Moment::new(Clock::System.now()).utc();
-        for entry in entries {
-            let name = format!("{} {} of case {}", entry.council, entry.redaction.id, entry.redaction.case_id);
-            let applied = match councils.contains(&entry.council) {
-                true => log::apply_again(&store, entry, now()).await.map_err(|it| with_causes(&it)),
+        for council in lines.iter().map(Line::council).collect::<BTreeSet<_>>() {
+            let log = Log::new(council, &lines);
+            let applied = match councils.contains(council) {
+                true => log.apply(&store, now(), accept_missing).await.map_err(|it| with_causes(&it)),
                 false => Err("the database has no records of this council".to_owned()),
             };
-            failed += usize::from(applied.is_err());
-            match applied {
-                Ok(Applied::Before) => writeln!(out, "{name}: already applied")?,
-                Ok(Applied::Now) => writeln!(out, "{name}: applied")?,
-                Ok(Applied::NothingFound) => writeln!(out, "{name}: nothing to remove")?,
-                Err(why) => writeln!(out, "{name}: NOT APPLIED: {why}")?,
-            }
+            outcomes.extend(applied.unwrap_or_else(|why| vec![failure(council.to_string(), &why)]));
         }
+        for (name, outcome) in &outcomes {
+            writeln!(out, "{name}: {outcome}")?;
+        }
+        let failed = outcomes.iter().filter(|(_, it)| matches!(it, Outcome::Failed(_))).count();
         for council in &councils {
             if !overwrite(&store, council, true, now()).await? {
                 writeln!(out, "{council}: the database is in use; the daily work will overwrite the last traces")?;
@@ -86,16 +89,55 @@ pub(crate) fn run(options: &Options, config: &Config, out: &mut impl Write) -> R
     })
 }
 
-/// The entries of a file. A damaged line does not keep the others from being applied.
-fn read(file: &Path) -> Result<Vec<Result<Entry, String>>, Failure> {
-    let name = file.display();
-    let text = std::fs::read_to_string(file).map_err(|fault| format!("{name}: {fault}"))?;
-    let lines = (1..).zip(text.trim_start_matches('\u{feff}').lines());
-    let entries = lines.filter(|(_, line)| !line.trim().is_empty()).map(|(number, line)| {
-        let entry = serde_json::from_str::<Entry>(line).ok();
-        entry.filter(|entry| entry.redaction.status == RedactionStatus::Approved).ok_or_else(|| {
-            format!("{name}, line {number}: NOT APPLIED: it is not an entry of a destruction log")
-        })
-    });
-    Ok(entries.collect())
+/// Applies the server's own log before the first request. With `repair`, an entry that fails does not stop the start.
+pub(super) async fn before_serving(
+    config: &Config,
+    services: &Services,
+    repair: bool,
+) -> Result<(), Failure> {
+    if services.checkpoints.is_none() && !config.is_development() {
+        tracing::warn!("{NO_LOG}");
+    }
+    for council in services.store.read(async |conn: &mut Conn| audit_councils(conn).await).await? {
+        let what = "the destruction log is not applied, so removed data may be back";
+        match log::apply_own(services, &council).await.map_err(|cause| explain(what, &cause)) {
+            Ok(warnings) => warnings.iter().for_each(|warning| tracing::warn!("{warning}")),
+            Err(why) if repair => tracing::error!("{why}"),
+            Err(why) => return Err(format!("{why}\nTo correct the records, start with `permanence serve --repair`; see docs/redaction.md.").into()),
+        }
+        if let Err(cause) = log::keep(services, &council).await {
+            tracing::error!("{}", explain("the destruction log could not be written", &cause));
+        }
+    }
+    Ok(())
+}
+
+/// Compares the database with the server's own log, and changes nothing.
+///
+/// # Errors
+/// If the database lacks entries, or the log cannot be read.
+pub(super) async fn compare(
+    config: &Config,
+    store: &Store,
+    warnings: &mut Vec<String>,
+) -> Result<(), Failure> {
+    let Some(folder) = config.database.checkpoints_folder() else {
+        warnings.extend((!config.is_development()).then(|| NO_LOG.to_owned()));
+        return Ok(());
+    };
+    let mut missing = Vec::new();
+    for council in store.read(async |conn: &mut Conn| audit_councils(conn).await).await? {
+        let log = Log::read(&folder, &council).map_err(|it| explain("the destruction log", &it))?;
+        warnings.extend_from_slice(&log.damaged);
+        if log.is_ahead(store).await? {
+            warnings
+                .push(format!("the audit trail of {council} has lost events, as after a restore"));
+        }
+        missing.extend(log.missing(store).await?);
+    }
+    if missing.is_empty() {
+        return Ok(());
+    }
+    let (folder, missing) = (folder.display(), missing.join("\n"));
+    Err(format!("the database lacks these entries of the destruction log; run `permanence redactions apply {folder}/*.destruction.jsonl`:\n{missing}").into())
 }

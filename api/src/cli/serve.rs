@@ -10,18 +10,19 @@ use tokio::signal::unix::{SignalKind, signal};
 use tracing_subscriber::EnvFilter;
 
 use super::rulebooks::compile;
-use super::{Failure, reload, secrets};
+use super::{Failure, redactions, reload, secrets};
 use crate::server::build_server;
 
 /// Serves requests until SIGTERM or SIGINT, then lets open requests finish and moves their reads to the audit trail.
 pub fn run(config: Config) -> Result<(), Failure> {
     let same = config.clone();
-    run_with(config, move || Ok(same.clone()))
+    run_with(config, false, move || Ok(same.clone()))
 }
 
 /// The same; at SIGHUP it loads the councils of the configuration that `read` returns.
 pub(super) fn run_with(
     config: Config,
+    repair: bool,
     read: impl Fn() -> Result<Config, ConfigError> + 'static,
 ) -> Result<(), Failure> {
     log(&config)?;
@@ -43,6 +44,7 @@ pub(super) fn run_with(
             );
         }
         let services = state.services.clone();
+        redactions::before_serving(&state.config, &services, repair).await?;
         secrets::protect(&state.config, &services).await?;
         actix_web::rt::spawn(reload::on_signal(hangup, services.clone(), state.config.clone(), read));
         let server = build_server(state, listener)?;

@@ -15,8 +15,8 @@ use permanence_store::audit::{audit_councils, audit_head};
 use permanence_store::clock::Clock;
 use permanence_store::{Conn, Location, Store, StoreError, contents};
 
-use super::Failure;
 use super::backup::explain;
+use super::{Failure, redactions};
 
 /// The file in a backup with the checkpoints of that moment.
 const CHECKPOINTS: &str = "checkpoints.txt";
@@ -49,7 +49,14 @@ pub fn verify(config: &Config, out: &mut impl Write) -> Result<(), Failure> {
 /// The same with checkpoints.
 pub(super) fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     let faults = check(options, config, out)?;
-    broken(faults.councils)
+    let mut warnings = Vec::new();
+    let compared =
+        with_store(config, async |store| redactions::compare(config, store, &mut warnings).await);
+    // Only `config check` and the start warn that there is no log.
+    for warning in warnings.iter().filter(|_| config.database.checkpoints_folder().is_some()) {
+        writeln!(out, "Warning: {warning}.")?;
+    }
+    compared.and(broken(faults.councils))
 }
 
 /// Verifies the database that was just restored from a folder. Only a broken chain is an error: the backup may be the best there is.

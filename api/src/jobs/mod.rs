@@ -73,11 +73,13 @@ pub(crate) async fn run_for(
     as_of: NaiveDate,
 ) -> Result<Report, ServiceError> {
     let context = services.context(Caller::of_jobs(council))?;
+    // First, so that no work is done on records that a restore has brought back.
+    let logged = redactions::log::tidy(services, council).await;
     let done = catch_up(&context, About::Council, Extent::AllAsOf(as_of)).await;
     let forgotten = forget_keys(&context).await;
     let uploads = content::tidy(&services.store, council).await;
     let overwritten = overwrite(&services.store, council, false, services.now()).await;
-    redactions::log::tidy(services, council).await?;
+    logged?;
     uploads.and(overwritten)?;
     let done = done?;
     let papers_sent = done.notices.iter().filter(|code| **code == *PAPERS_TO_CHAIR).count();

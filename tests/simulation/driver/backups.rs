@@ -40,6 +40,9 @@ impl Driver {
     pub(super) async fn restore(&mut self) -> Outcome {
         let Backup { copy, records, snapshot } = self.backup.take().expect("a backup");
         let log = self.command(self.server.app.database(), &["redactions", "export"])?;
+        // The model takes restrictions and holds back with the other records, so only the redactions are applied.
+        let log: String =
+            log.split_inclusive('\n').filter(|it| it.contains("\"target\"")).collect();
         let (database, argument) = match copy {
             Saved::Folder(name) => (TestDatabase::empty_sqlite(), name),
             Saved::Database(database) => (database, "--record-only".to_owned()),

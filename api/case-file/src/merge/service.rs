@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_cases::merged::{Duplicate, duplicates, merged_into};
+use permanence_cases::protections::service::logged;
 use permanence_cases::record::Case;
 use permanence_cases::service::case_of;
 use permanence_cases::store::{case_get, case_is_visible, case_lock_in_txn, case_remaining};
@@ -88,7 +89,7 @@ pub async fn merge(
         }
         merge_in_txn(unit, case, duplicate, new.reason, today).await
     });
-    let merged = merged.await;
+    let merged = logged(services, &caller.council, merged).await;
     // The router records a refused attempt for the ids of this service only.
     if matches!(merged, Err(ServiceError::Invalid(_))) && !caller.scope.is_whole_council() {
         let external = names.into_iter().filter_map(|name| match name {
@@ -188,7 +189,7 @@ pub async fn undo(
         store(unit, [case, duplicate], reason).await?;
         Ok(Outcome { case_id: into, duplicate_id: id, merge: Merge { moved: back, ..merge } })
     });
-    undone.await
+    logged(services, &caller.council, undone).await
 }
 
 impl Name {

@@ -136,9 +136,12 @@ impl Gathered {
         self.pieces.iter().find(|it| it.is_record() && it.about == About::Child && it.id == id)
     }
 
-    /// A secret of the database that every backup with this case has too: the hash of its first event.
-    pub(super) fn key(&self, case: CaseId) -> Vec<u8> {
-        let mut events = self.rows.iter().flat_map(|row| &row.events);
-        events.find(|it| it.case_id == Some(case)).map(|it| it.hash.clone()).unwrap_or_default()
+    /// Secrets of the database: the hash of the first event of each case, oldest first. Every backup with one of these cases has
+    /// the first, so a new fingerprint uses that.
+    pub(super) fn keys(&self) -> Vec<Vec<u8>> {
+        let mut left: BTreeSet<CaseId> = self.cases.iter().copied().collect();
+        let events = self.rows.iter().flat_map(|row| &row.events);
+        let first = events.filter(|it| it.case_id.is_some_and(|case| left.remove(&case)));
+        first.map(|it| it.hash.clone()).collect()
     }
 }

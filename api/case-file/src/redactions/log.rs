@@ -1,51 +1,87 @@
-//! The destruction log: the approved redactions as lines of JSON, to keep outside the database and to apply again after a restore.
+//! The destruction log: approved redactions, restrictions and holds as lines of JSON, kept outside the database.
 
-use std::io::Write as _;
+use std::collections::BTreeSet;
 use std::path::Path;
 
-use chrono::{DateTime, Utc};
-use permanence_cases::merged::merged_into;
-use permanence_cases::store::case_get;
+use permanence_cases::protections::record::Protections;
+use permanence_cases::protections::service as protections;
 use permanence_core::CouncilCode;
 use permanence_service::audit::checkpoint::write_checkpoint;
-use permanence_service::{Caller, ServiceError, Services, Unit};
-use permanence_store::audit::redaction::{REDACTED_BY, audit_lock_in_txn};
-use permanence_store::ids::CaseId;
-use permanence_store::keyed::{Create as _, Update as _};
-use permanence_store::{CaseScope, Conn, Store, StoreError, Tx, private};
+use permanence_service::destruction_log::LogFile;
+use permanence_service::{ServiceError, Services};
+use permanence_store::{Conn, Store, StoreError};
 use serde::{Deserialize, Serialize};
 
-use super::apply;
-use super::gather::gather;
 use super::overwrite;
-use super::record::{Redaction, RedactionFilter, RedactionStatus, Target};
-use super::service::{carry_out, with_duplicates};
-use super::store::{redaction_get, redaction_list};
+use super::record::{Redaction, RedactionFilter, RedactionStatus};
+use super::restore::{Log, Outcome};
+use super::store::redaction_list;
 
 const LOG_TARGET: &str = "permanence_api::redactions";
 
-/// A line of the log.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(untagged)]
+pub enum Line {
+    Redaction(Box<Entry>),
+    Protections(Protections),
+}
+
+/// An approved redaction.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
     pub council: CouncilCode,
     #[serde(flatten)]
     pub redaction: Redaction,
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    fingerprint: Option<String>,
+    pub(super) fingerprint: Option<String>,
 }
 
-/// What applying an entry did.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Applied {
-    /// The database already has this redaction.
-    Before,
-    Now,
-    /// The database does not have the data, for example because it is older.
-    NothingFound,
+impl Line {
+    #[must_use]
+    pub fn council(&self) -> &CouncilCode {
+        match self {
+            Self::Redaction(entry) => &entry.council,
+            Self::Protections(line) => &line.council,
+        }
+    }
 }
 
-/// The log of a council, in the order of the approvals.
-pub async fn entries(store: &Store, council: &CouncilCode) -> Result<Vec<Entry>, StoreError> {
+impl Entry {
+    pub(super) fn name(&self) -> String {
+        format!("{} {} of case {}", self.council, self.redaction.id, self.redaction.case_id)
+    }
+}
+
+/// The lines of a file, and the places of the damaged ones.
+#[must_use]
+pub fn parse(file: &Path, text: &str) -> (Vec<Line>, Vec<String>) {
+    let (mut lines, mut damaged) = (Vec::new(), Vec::new());
+    let is_valid = |line: &Line| match line {
+        Line::Redaction(entry) => entry.redaction.status == RedactionStatus::Approved,
+        Line::Protections(_) => true,
+    };
+    for (line, number) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
+        match serde_json::from_str(line).ok().filter(is_valid) {
+            Some(line) => lines.push(line),
+            None if line.trim().is_empty() => {}
+            None => damaged.push(format!("{}, line {number}", file.display())),
+        }
+    }
+    (lines, damaged)
+}
+
+/// The whole log of a council, as the database has it.
+pub async fn export(store: &Store, council: &CouncilCode) -> Result<Vec<Line>, StoreError> {
+    let redactions = entries(store, council).await?.into_iter().map(Box::new).map(Line::Redaction);
+    let protections = protections::newer_than(store, council, Vec::new()).await?;
+    Ok(redactions.chain(protections.into_iter().map(Line::Protections)).collect())
+}
+
+/// The redactions of a council, in the order of the approvals.
+pub(super) async fn entries(
+    store: &Store,
+    council: &CouncilCode,
+) -> Result<Vec<Entry>, StoreError> {
     let (of, status) = (council.clone(), Some(RedactionStatus::Approved));
     let filter = RedactionFilter { status, ..RedactionFilter::default() };
     let read =
@@ -60,106 +96,50 @@ pub async fn entries(store: &Store, council: &CouncilCode) -> Result<Vec<Entry>,
     Ok(approved.into_iter().map(entry).collect())
 }
 
-/// Carries out an approved redaction again. Holds and periods of retention do not stop it: the data was already destroyed.
+/// Applies the entries of the server's own log that the database lacks. Returns the warnings that every later run would repeat.
 ///
 /// # Errors
-/// [`ServiceError::ConflictAt`] if the records must be corrected first, as they were before the redaction.
-pub async fn apply_again(
-    store: &Store,
-    entry: Entry,
-    now: DateTime<Utc>,
-) -> Result<Applied, ServiceError> {
-    let Entry { council, redaction, fingerprint } = entry;
-    let mut caller = Caller { operation: REDACTED_BY, ..Caller::of_jobs(&council) };
-    "system:destruction-log".clone_into(&mut caller.actor.id);
-    let write = async move |tx: &mut Tx| {
-        let unit = &mut Unit::new(tx, &caller, now);
-        audit_lock_in_txn(unit.tx, unit.council).await?;
-        let known = redaction_get(unit.tx, unit.council, redaction.id).await?;
-        if known.as_ref().is_some_and(|known| known.status == RedactionStatus::Approved) {
-            return Ok(Applied::Before);
+/// [`ServiceError::Conflict`] with the entries that cannot be applied.
+pub async fn apply_own(
+    services: &Services,
+    council: &CouncilCode,
+) -> Result<Vec<String>, ServiceError> {
+    let Some(folder) = &services.checkpoints else { return Ok(Vec::new()) };
+    let (log, mut failed) = (Log::read(folder, council)?, Vec::new());
+    let mut warnings = log.damaged.clone();
+    for (name, outcome) in log.apply(&services.store, services.now(), &[]).await? {
+        match outcome {
+            Outcome::Before => {}
+            Outcome::Failed(_) => failed.push(format!("{name}: {outcome}")),
+            Outcome::NoCase => warnings.push(format!("{name}: {outcome}")),
+            _ => tracing::warn!(target: LOG_TARGET, "lost in a restore: {name}: {outcome}"),
         }
-        let mut redaction = Redaction { fingerprint, ..redaction };
-        let cases = cases_of(unit, &redaction).await?;
-        let mut all = gather(unit.tx, unit.council, cases).await?;
-        let key = all.key(redaction.case_id);
-        let text = redaction.fingerprint.as_ref().and_then(|it| all.text_with(&key, it));
-        if redaction.target != Target::Text || text.is_some() {
-            all.plan(redaction.target, text.as_deref().unwrap_or_default())?;
-        }
-        let applied = if all.affected().is_empty() { Applied::NothingFound } else { Applied::Now };
-        let rows = carry_out(unit, &mut redaction, all).await?;
-        if let Some(known) = known {
-            redaction.version = known.version;
-            redaction =
-                redaction.update(unit.tx, unit.council, now).await?.ok_or(ServiceError::Stale)?;
-        } else {
-            redaction.create(unit.tx, unit.council).await?;
-        }
-        apply::log(unit, &redaction, &rows).await?;
-        Ok(applied)
-    };
-    store.write(write).await
+    }
+    if failed.is_empty() { Ok(warnings) } else { Err(ServiceError::Conflict(failed.join("\n"))) }
 }
 
-/// The cases that an entry covered.
-async fn cases_of(unit: &mut Unit<'_>, of: &Redaction) -> Result<Vec<CaseId>, ServiceError> {
-    let named: Vec<CaseId> =
-        [of.case_id].into_iter().chain(of.removed.duplicate_ids.clone()).collect();
-    for id in &named {
-        let Some(case) = case_get(unit.tx, unit.council, &CaseScope::all(), *id).await? else {
-            continue;
-        };
-        let is_foreign = |id: &CaseId| !named.contains(id);
-        if merged_into(&case).iter().chain(&with_duplicates(&case)).any(is_foreign) {
-            let message = "The case is merged with another one here. Undo that merge first.";
-            return Err(ServiceError::conflict_at("", "case_merged", message));
-        }
-    }
-    Ok(named)
+/// Adds the lines that the server's own log lacks.
+pub async fn keep(services: &Services, council: &CouncilCode) -> Result<(), StoreError> {
+    let Some(folder) = &services.checkpoints else { return Ok(()) };
+    let file = LogFile::read(folder, council)?;
+    let known: BTreeSet<_> = file.lines().map(|entry: Entry| entry.redaction.id).collect();
+    let mut new = entries(&services.store, council).await?;
+    new.retain(|entry| !known.contains(&entry.redaction.id));
+    file.append(&new)?;
+    protections::keep(services, council).await
 }
 
-/// Adds the entries that the file of the log in this folder lacks. After a restore it has more than the database, and keeps them.
-pub async fn keep(store: &Store, council: &CouncilCode, folder: &Path) -> Result<(), StoreError> {
-    let path = folder.join(format!("{council}.destruction.jsonl"));
-    let kept = match std::fs::read_to_string(&path) {
-        Err(missing) if missing.kind() == std::io::ErrorKind::NotFound => String::new(),
-        read => read?,
-    };
-    let known = kept.lines().filter_map(|line| serde_json::from_str::<Entry>(line).ok());
-    let known: std::collections::BTreeSet<_> = known.map(|entry| entry.redaction.id).collect();
-    let mut lines = String::new();
-    for entry in
-        entries(store, council).await?.iter().filter(|it| !known.contains(&it.redaction.id))
-    {
-        lines += &(serde_json::to_string(entry)? + "\n");
-    }
-    if lines.is_empty() {
-        return Ok(());
-    }
-    // A power failure can have cut the last line.
-    let start = if kept.is_empty() || kept.ends_with('\n') { "" } else { "\n" };
-    private::create_folder(folder)?;
-    let mut file = private::file().create(true).append(true).open(&path)?;
-    file.write_all((start.to_owned() + &lines).as_bytes())?;
-    Ok(file.sync_all()?)
-}
-
-/// What the daily work does for redactions. It completes [`finish`] after a failure or a crash.
-pub async fn tidy(services: &Services, council: &CouncilCode) -> Result<(), StoreError> {
-    if let Some(folder) = &services.checkpoints {
-        keep(&services.store, council, folder).await?;
-    }
-    Ok(())
+/// What the daily work does for the log: a crash can leave the file behind, and a failover the database.
+pub async fn tidy(services: &Services, council: &CouncilCode) -> Result<(), ServiceError> {
+    let applied = apply_own(services, council).await;
+    keep(services, council).await?;
+    applied.map(drop)
 }
 
 /// Follows an approval. The redaction is committed, so a failure here is only logged.
 pub(super) async fn finish(services: &Services, council: &CouncilCode) {
-    let store = &services.store;
     let kept = async {
-        if let Some(folder) = &services.checkpoints {
-            keep(store, council, folder).await?;
-        }
+        keep(services, council).await?;
         write_checkpoint(services, council).await
     };
     if let Err(fault) = kept.await {

@@ -3,6 +3,7 @@
 //! Every place that can have data of a child becomes a [`piece::Piece`] of JSON. A [`plan`] edits the pieces in memory, so the
 //! preview and the removal are the same code. [`apply`] stores them in one transaction.
 
+mod again;
 mod apply;
 mod earlier;
 mod gather;
@@ -12,9 +13,11 @@ mod piece;
 mod plan;
 mod preview;
 pub mod record;
+pub mod restore;
 pub mod routes;
 pub mod service;
 mod store;
 mod store_records;
 mod text;
+mod unseen;
 mod views;

@@ -53,7 +53,7 @@ pub struct Redaction {
     /// The text to remove, until the request is decided.
     #[serde(skip)]
     pub text: Option<String>,
-    /// Finds that text again in a restored database.
+    /// Finds that text again in a restored database, or a disposed child in an import.
     #[serde(skip)]
     pub fingerprint: Option<String>,
     pub reason: RedactionReason,
@@ -68,6 +68,26 @@ pub struct Redaction {
     pub version: i64,
     pub created_at: DateTime<Utc>,
     pub updated_at: DateTime<Utc>,
+}
+
+impl Redaction {
+    /// Returns the text, which a decided request no longer has.
+    pub(super) fn decide(
+        &mut self,
+        status: RedactionStatus,
+        by: &str,
+        at: DateTime<Utc>,
+    ) -> Option<String> {
+        self.status = status;
+        self.decided_by = Some(by.to_owned());
+        self.decided_at = Some(at);
+        self.text.take()
+    }
+
+    /// The cases that an approved redaction covered.
+    pub(super) fn cases(&self) -> Vec<CaseId> {
+        [self.case_id].into_iter().chain(self.removed.duplicate_ids.clone()).collect()
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -107,6 +127,9 @@ pub struct Removed {
     pub duplicate_ids: Vec<CaseId>,
     pub deleted_records: usize,
     pub edited_records: usize,
+    /// The position of the oldest event that had the data. A backup without that event does not have it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub first_position: Option<i64>,
 }
 
 /// Filters for redactions; an empty one matches all.

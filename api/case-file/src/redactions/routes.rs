@@ -144,7 +144,8 @@ async fn get_redaction(
 ///
 /// An approval removes the data from the records, their history and every copy, in one transaction, and cannot be undone. No
 /// hash of the audit log changes. It must come from another person than the request, or the 409 has the code `same_person`.
-/// The checks of `createRedaction` apply again. Anyone with the permission can reject. Repeating a decision changes nothing.
+/// The checks of `createRedaction` apply again, and `preview_changed` means that it would remove more than the preview of the
+/// request had. Anyone with the permission can reject. Repeating a decision changes nothing.
 #[op(
     post "/v1/councils/{council}/redactions/{redactionId}/decision",
     tag = "Audit",

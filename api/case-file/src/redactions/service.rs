@@ -1,9 +1,9 @@
 //! Asks for a redaction, shows what it would do, and lets a second person decide.
 
-use permanence_cases::merged::{duplicates, merged_into};
+use permanence_cases::disposed;
+use permanence_cases::merged::{merged_into, with_duplicates};
 use permanence_cases::retention::{hold_in_force, kept_until};
 use permanence_cases::service::case_of;
-use permanence_cases::store::case_lock_in_txn;
 use permanence_core::FactName;
 use permanence_core::case::CaseStatus;
 use permanence_service::pages::{one_more, page};
@@ -22,7 +22,7 @@ use super::record::{
 };
 use super::store::{import_is_running, redaction_get, redaction_list};
 use super::text::fingerprint;
-use super::{apply, log};
+use super::{apply, log, unseen};
 use crate::tables::Table;
 
 /// What a request asks to remove.
@@ -52,7 +52,8 @@ pub async fn create(
 ) -> Result<Creation<Previewed>, ServiceError> {
     let (work, services) = (services.work(caller), services.clone());
     work.create(once, async move |unit| {
-        case_lock_in_txn(unit.tx, unit.council, case_id).await?;
+        // No change may come between the preview and the event of the request.
+        audit_lock_in_txn(unit.tx, unit.council).await?;
         let case = case_of(unit.tx, unit.caller, case_id).await?;
         let all = gather(unit.tx, unit.council, with_duplicates(&case)).await?;
         let (target, text) = match wanted {
@@ -140,10 +141,7 @@ pub async fn decide(
             decided if decided == status => return Ok(()),
             _ => return Err(conflict("already_decided", "The redaction is already decided.")),
         }
-        redaction.status = status;
-        redaction.decided_by = Some(unit.caller.actor.id.clone());
-        redaction.decided_at = Some(unit.now);
-        let text = redaction.text.take();
+        let text = redaction.decide(status, &unit.caller.actor.id, unit.now);
         if !approve {
             return unit.update(redaction, None).await.map(drop);
         }
@@ -153,9 +151,14 @@ pub async fn decide(
         let case = case_of(unit.tx, unit.caller, redaction.case_id).await?;
         refuse(unit.tx, &within, unit.caller, &case, &redaction).await?;
         let mut all = gather(unit.tx, unit.council, with_duplicates(&case)).await?;
-        redaction.fingerprint = text.as_ref().map(|text| fingerprint(&all.key(case.id), text));
+        let key = all.keys().into_iter().next().unwrap_or_default();
+        redaction.fingerprint = match redaction.target {
+            Target::Case => Some(disposed::fingerprint(unit.tx, unit.council, &case).await?),
+            _ => text.as_ref().map(|text| fingerprint(&key, text)),
+        };
         all.plan(redaction.target, text.as_deref().unwrap_or_default())?;
         all.refuse_empty(redaction.target)?;
+        unseen::refuse(unit, id, &all).await?;
         let rows = carry_out(unit, &mut redaction, all).await?;
         let stored = redaction.update(unit.tx, unit.council, unit.now).await?;
         apply::log(unit, &stored.ok_or(ServiceError::Stale)?, &rows).await
@@ -175,12 +178,10 @@ pub(super) async fn carry_out(
 ) -> Result<Vec<Changes>, ServiceError> {
     let (removed, rows) = apply::records(unit, &mut all).await?;
     let duplicate_ids = all.cases.into_iter().filter(|id| *id != redaction.case_id).collect();
-    redaction.removed = Removed { duplicate_ids, ..removed };
+    let oldest = rows.iter().flat_map(|row| &row.events).map(|event| event.seq).min();
+    let first_position = redaction.removed.first_position.or(oldest);
+    redaction.removed = Removed { duplicate_ids, first_position, ..removed };
     Ok(rows)
-}
-
-pub(super) fn with_duplicates(case: &Case) -> Vec<CaseId> {
-    [case.id].into_iter().chain(duplicates(case).into_iter().map(|it| it.id)).collect()
 }
 
 /// Every role with the permission covers the whole council, so only hidden cases are outside its scope.

@@ -12,6 +12,7 @@ use permanence_store::ids::{CaseAccessId, CaseId};
 use super::record::{AccessFilter, CaseAccess};
 use super::store::{case_access_get, case_access_list};
 use crate::merged::unmerged_in_txn;
+use crate::protections::service::logged;
 use crate::record::Case;
 use crate::service::case_of;
 
@@ -99,7 +100,7 @@ pub async fn set(
         }
         Ok(Restriction { case, access })
     });
-    changed.await
+    logged(services, &caller.council, changed).await
 }
 
 /// Gives a person access to a case, or excludes them from it.
@@ -129,7 +130,7 @@ pub async fn grant(
         unit.create(&access, None).await?;
         Ok(access)
     });
-    granted.await
+    logged(services, &caller.council, granted).await
 }
 
 /// Ends a person's access to a case, or their exclusion.
@@ -153,7 +154,7 @@ pub async fn revoke(
         access.revoked_at = Some(unit.now);
         unit.update(access, Some(reason)).await
     });
-    revoked.await
+    logged(services, &caller.council, revoked).await
 }
 
 /// Lists accesses, also those that ended. Also returns the cursor of the next page, if there is one.

@@ -9,6 +9,7 @@ use permanence_store::{Conn, StoreError};
 use super::record::{Hold, HoldFilter};
 use super::store::{hold_get, hold_list};
 use crate::merged::{unmerged_in_txn, with_duplicates};
+use crate::protections::service::logged;
 use crate::store::{case_get, case_remaining};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -53,7 +54,7 @@ pub async fn place(
         unit.create(&hold, None).await?;
         Ok(hold)
     });
-    placed.await
+    logged(services, &caller.council, placed).await
 }
 
 /// Ends a hold.
@@ -79,7 +80,7 @@ pub async fn release(
         hold.released_at = Some(unit.now);
         unit.update(hold, Some(reason)).await
     });
-    released.await
+    logged(services, &caller.council, released).await
 }
 
 /// Lists holds; for a case, all that cover it. Also returns the cursor of the next page, if there is one.

@@ -12,6 +12,7 @@ use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::store::{
     care_event_create_in_txn, care_event_update_all_in_txn,
 };
+use permanence_cases::disposed::Disposed;
 use permanence_cases::facts::record::ListedFacts;
 use permanence_cases::facts::store_sources::source_facts_replace_in_txn;
 use permanence_cases::imported::{IMPORT_UNDONE, IN_CARE, STATUS, details_of, is_imported};
@@ -31,6 +32,7 @@ use permanence_store::ids::{CareEventId, CaseId, ImportId};
 use permanence_store::{StoreError, Tx};
 use serde::{Deserialize, Serialize};
 
+use super::disposed;
 use super::matching::Matched;
 use super::particulars::deleted_involvement;
 use super::standing::{is_in_care, known_to};
@@ -50,6 +52,7 @@ pub(crate) struct Context {
     pub(crate) today: NaiveDate,
     pub(crate) refresh: Refresh,
     pub(crate) dry_run: bool,
+    pub(crate) disposed: Disposed,
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -146,6 +149,7 @@ impl Changes {
     ) -> Result<(), ServiceError> {
         let is_new = case.is_none();
         let before = case.clone().unwrap_or_else(|| new_case(context, child));
+        let (counts, lines) = (self.counts, self.lines.len());
         let mut update = Update {
             context,
             child,
@@ -157,6 +161,16 @@ impl Changes {
         };
         compare(&mut update)?;
         let Update { mut case, mut records, .. } = update;
+        if is_new && let Some((line, is_left_out)) = disposed::check(context, &case) {
+            self.lines.insert(lines, line);
+            if is_left_out {
+                self.counts = counts;
+                self.lines.truncate(lines + 1);
+                self.new_events.retain(|event| event.case_id != case.id);
+                self.listed.retain(|facts| facts.case_id != case.id);
+                return Ok(());
+            }
+        }
         // The history shows a new case as open before it is closed.
         let before = match is_new {
             true => Case {

@@ -8,6 +8,7 @@ mod absence;
 pub mod changes;
 mod children;
 pub(crate) mod corrections;
+mod disposed;
 mod ended;
 mod matching;
 pub(crate) mod outcome;
@@ -26,6 +27,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use futures_util::future::join;
+use permanence_cases::disposed::Disposed;
 use permanence_cases::record::CaseStatus;
 use permanence_core::CouncilCode;
 use permanence_core::care::Coverage;
@@ -148,6 +150,7 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
         today: writer.services.today(),
         refresh: reader.refresh(&earlier, confirmed),
         dry_run: writer.import.dry_run,
+        disposed: Disposed::load(&writer.services.store, &writer.council).await?,
     };
     let done = writer.progress.checkpoint.clone();
     let mut children = Children::new(matcher, context.clone(), reader, done);

@@ -4,6 +4,7 @@ use permanence_core::CouncilCode;
 use permanence_store::audit::bounds::audit_row_before;
 use permanence_store::audit::read_journal::ReadKind;
 use permanence_store::audit::record::{AuditEvent, AuditHead};
+use permanence_store::audit::redaction::{REDACTED_BY, REDACTION};
 use permanence_store::audit::{AuditFilter, audit_check, audit_head, audit_list};
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, Store, StoreError};
@@ -82,17 +83,19 @@ pub async fn changes(
     Ok((events, next))
 }
 
-/// Whether a caller from whom these cases are hidden may know of a change. The restriction of a case is shown to all, so that
-/// they can hide their copies.
+/// Whether a caller from whom these cases are hidden may know of a change. A restriction and a removal are shown to all, so that
+/// they can hide or delete their copies.
 #[must_use]
 pub fn is_shown(event: &AuditEvent, hidden: &[CaseId]) -> bool {
     let is_open = event.case_id.is_none_or(|id| !hidden.contains(&id));
     // A sync that changes no case has nothing to announce.
     let is_sync = event.operation == "syncCases" && event.case_id.is_none();
+    let is_removal =
+        event.operation == REDACTED_BY && (event.subject_kind == REDACTION || event.is_removed());
     event.subject_kind != ACCESS
         && !is_sync
         && !event.is_idle_redaction()
-        && (is_open || event.restriction() == Some(true))
+        && (is_open || is_removal || event.restriction() == Some(true))
 }
 
 /// Verifies the chain of the caller's council from its first to its last event.

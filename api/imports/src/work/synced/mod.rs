@@ -7,6 +7,7 @@ mod members;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use permanence_cases::disposed::Disposed;
 use permanence_cases::imported::{CLOSED_ON, STATUS, SYNCED, Synced, details_of};
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::service::note_change;
@@ -68,6 +69,10 @@ pub(crate) async fn compare(
         today: services.today(),
         refresh: Refresh::without_files(sent.confirm),
         dry_run: false,
+        disposed: match found.iter().any(|child| child.matched.case.is_none()) {
+            true => Disposed::load(&services.store, &caller.council).await?,
+            false => Disposed::default(),
+        },
     };
     let sent = Arc::clone(sent);
     let compared = tokio::task::spawn_blocking(move || {
@@ -110,13 +115,15 @@ fn child(
         syncing.case(&before, &last, history)
     })?;
     issues.extend(given.held.iter().copied().map(SyncIssue::from));
+    issues.extend(changes.lines.drain(..).map(SyncIssue::from));
+    let case_id = changes.case_of.values().next().copied();
     let status = match () {
+        () if case_id.is_none() => SyncStatus::Refused,
         () if !given.held.is_empty() => SyncStatus::HeldBack,
         () if matched.case.is_none() => SyncStatus::Created,
         () if changes.history.is_empty() => SyncStatus::Unchanged,
         () => SyncStatus::Changed,
     };
-    let case_id = changes.case_of.values().next().copied();
     let result = ChildResult { status, case_id, counts: changes.counts, issues };
     let is_current =
         !given.is_in_doubt() && given.held.iter().all(|loss| matches!(loss, Loss::Member(_)));

@@ -1,12 +1,15 @@
 //! Redaction and disposal. `service/access/disposal.rs` tries them on every text and record of the API.
 
 mod crashes;
+mod disposed;
 mod imported;
+mod later_changes;
 mod overwriting;
 mod records;
 mod refusals;
 mod released;
 mod restores;
+mod snapshots;
 
 use std::collections::BTreeMap;
 
@@ -43,9 +46,34 @@ trait Server {
         let case =
             self.by(ADMINISTRATOR).request(Method::POST, "/cases").key(reference).json(&case);
         let case = id(&case.send().await.expect(201));
-        let event = json!({ "kind": "planning_meeting", "startedOn": "2025-02-03", "details": { "note": NOTE } });
+        let event = self.note(&case, NOTE).await;
+        (case, event)
+    }
+
+    async fn note(&self, case: &str, note: &str) -> String {
+        let event = json!({ "kind": "planning_meeting", "startedOn": "2025-02-03", "details": { "note": note } });
         let event = self.by(ADMINISTRATOR).post(&format!("/cases/{case}/care-events"), event).await;
-        (case, id(&event.expect(201)))
+        id(&event.expect(201))
+    }
+
+    async fn merge(&self, case: &str, duplicate: &str) {
+        let merge = json!({ "caseId": case, "duplicateId": duplicate, "reason": "One child." });
+        self.by(ADMINISTRATOR).post("/case-merges", merge).success().await;
+    }
+
+    async fn restrict(&self, case: &str, people: &[&str]) -> Value {
+        let body = json!({ "restricted": true, "people": people, "reason": "Known to staff." });
+        self.by(HEAD).put(&format!("/cases/{case}/restriction"), body).if_match("*").ok().await
+    }
+
+    async fn hold(&self, case: Option<&str>) -> String {
+        let hold = json!({ "caseId": case, "reason": "The Quibble inquiry." });
+        id(&self.by(OFFICER).post("/holds", hold).await.expect(201))
+    }
+
+    async fn release(&self, hold: &str) {
+        let (path, body) = (format!("/holds/{hold}/release"), json!({ "reason": "It has ended." }));
+        self.by(OFFICER).post(&path, body).if_match("*").ok().await;
     }
 
     async fn request(&self, body: &Value) -> Answered {

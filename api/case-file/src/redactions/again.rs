@@ -1,0 +1,109 @@
+//! Carries out an entry of the destruction log in a restored database.
+
+use permanence_cases::merged::{merged_into, with_duplicates};
+use permanence_cases::store::case_get;
+use permanence_service::{ServiceError, Unit};
+use permanence_store::CaseScope;
+use permanence_store::audit::redaction::audit_lock_in_txn;
+use permanence_store::audit::{AuditFilter, audit_list};
+use permanence_store::ids::CaseId;
+use permanence_store::keyed::{Create as _, Update as _};
+
+use super::apply;
+use super::gather::gather;
+use super::log::Entry;
+use super::record::{Redaction, RedactionFilter, RedactionStatus, Target};
+use super::restore::Outcome;
+use super::service::carry_out;
+use super::store::{redaction_get, redaction_list};
+
+/// Holds and periods of retention do not stop it: the data was already destroyed.
+///
+/// # Errors
+/// [`ServiceError::ConflictAt`] if the records must be corrected first, as they were before the redaction; or if the data should
+/// be there and is not found, unless it `may_be_missing`.
+pub(super) async fn redact(
+    unit: &mut Unit<'_>,
+    entry: Entry,
+    may_be_missing: bool,
+) -> Result<Outcome, ServiceError> {
+    let mut redaction = Redaction { fingerprint: entry.fingerprint, ..entry.redaction };
+    audit_lock_in_txn(unit.tx, unit.council).await?;
+    let known = redaction_get(unit.tx, unit.council, redaction.id).await?;
+    if known.as_ref().is_some_and(|known| known.status == RedactionStatus::Approved) {
+        return Ok(Outcome::Before);
+    }
+    let (cases, has_case) = cases_of(unit, &redaction).await?;
+    let mut all = gather(unit.tx, unit.council, cases.clone()).await?;
+    let mut text = None;
+    if let (Target::Text, Some(fingerprint)) = (redaction.target, &redaction.fingerprint) {
+        text = all.keys().iter().find_map(|key| all.text_with(key, fingerprint));
+    }
+    if redaction.target != Target::Text || text.is_some() {
+        all.plan(redaction.target, text.as_deref().unwrap_or_default())?;
+    }
+    let is_found = !all.affected().is_empty();
+    if !is_found && has_case && !may_be_missing && !is_newer(unit, &redaction).await? {
+        let message = format!(
+            "The case exists, but the data was not found. Have the case checked, and then run `permanence redactions apply` with `--accept-missing {}`.",
+            redaction.id
+        );
+        return Err(ServiceError::conflict_at("", "not_found", message));
+    }
+    if has_case {
+        reject_others(unit, &redaction, cases).await?;
+    }
+    let rows = carry_out(unit, &mut redaction, all).await?;
+    if let Some(known) = known {
+        redaction.version = known.version;
+        let stored = redaction.update(unit.tx, unit.council, unit.now).await?;
+        redaction = stored.ok_or(ServiceError::Stale)?;
+    } else {
+        redaction.create(unit.tx, unit.council).await?;
+    }
+    apply::log(unit, &redaction, &rows).await?;
+    Ok(if is_found { Outcome::Now } else { Outcome::NothingFound })
+}
+
+/// The cases that an entry covered, and whether the database has any of them.
+async fn cases_of(
+    unit: &mut Unit<'_>,
+    of: &Redaction,
+) -> Result<(Vec<CaseId>, bool), ServiceError> {
+    let (named, mut has_case) = (of.cases(), false);
+    for id in &named {
+        let Some(case) = case_get(unit.tx, unit.council, &CaseScope::all(), *id).await? else {
+            continue;
+        };
+        let is_foreign = |id: &CaseId| !named.contains(id);
+        if merged_into(&case).iter().chain(&with_duplicates(&case)).any(is_foreign) {
+            let message = "The case is merged with another one here. Undo that merge first.";
+            return Err(ServiceError::conflict_at("", "case_merged", message));
+        }
+        has_case = true;
+    }
+    Ok((named, has_case))
+}
+
+/// Whether the data is known to have been entered after the backup.
+async fn is_newer(unit: &mut Unit<'_>, redaction: &Redaction) -> Result<bool, ServiceError> {
+    let Some(first) = redaction.removed.first_position else { return Ok(false) };
+    let (all, before) = (AuditFilter::default(), Some(first.saturating_sub(1)));
+    let next = audit_list(unit.tx, unit.council, &all, before, false, 1).await?;
+    Ok(next.first().is_none_or(|event| event.seq != first))
+}
+
+/// No other request was pending at the approval, so the restore has lost its rejection. It has a copy of its text.
+async fn reject_others(
+    unit: &mut Unit<'_>,
+    approved: &Redaction,
+    cases: Vec<CaseId>,
+) -> Result<(), ServiceError> {
+    let pending = RedactionFilter { status: Some(RedactionStatus::Pending), cases, hidden: vec![] };
+    let pending = redaction_list(unit.tx, unit.council, &pending, None, i64::MAX).await?;
+    for mut other in pending.into_iter().filter(|other| other.id != approved.id) {
+        other.decide(RedactionStatus::Rejected, &unit.caller.actor.id, unit.now);
+        unit.update(other, None).await?;
+    }
+    Ok(())
+}

@@ -1,0 +1,85 @@
+//! Recognises a child whose case was disposed of, by a keyed digest of each reference in the fingerprint of that disposal.
+
+mod store;
+
+use std::collections::HashMap;
+
+use chrono::NaiveDate;
+use permanence_core::CouncilCode;
+use permanence_returns::reference_key;
+use permanence_service::audit::checkpoint::hex;
+use permanence_store::audit::{AuditFilter, audit_list};
+use permanence_store::{Conn, Store, StoreError};
+use sha2::{Digest as _, Sha256};
+
+use self::store::redaction_fingerprints;
+use crate::imported::details_of;
+use crate::record::Case;
+
+/// The disposed children of a council.
+#[derive(Debug, Clone, Default)]
+pub struct Disposed {
+    key: Vec<u8>,
+    /// The marks of the dates of birth, by the digest of the reference.
+    births: HashMap<String, Vec<String>>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Likeness {
+    SameChild,
+    /// The dates of birth differ.
+    SameReference,
+}
+
+impl Disposed {
+    pub async fn load(store: &Store, council: &CouncilCode) -> Result<Self, StoreError> {
+        let read = async |conn: &mut Conn| redaction_fingerprints(conn, council).await;
+        let (fingerprints, mut all) = (store.read(read).await?, Self::default());
+        let words = fingerprints.iter().flat_map(|it| it.split(' '));
+        for (reference, birth) in words.filter_map(|word| word.split_once('/')) {
+            all.births.entry(reference.to_owned()).or_default().push(birth.to_owned());
+        }
+        if !all.births.is_empty() {
+            all.key = store.read(async |conn: &mut Conn| key(conn, council).await).await?;
+        }
+        Ok(all)
+    }
+
+    #[must_use]
+    pub fn likeness(&self, reference: &str, born_on: Option<NaiveDate>) -> Option<Likeness> {
+        let (reference, birth) = digests(&self.key, reference, born_on);
+        let agrees = |known: &String| known.is_empty() || birth.is_empty() || *known == birth;
+        let is_same = self.births.get(&reference)?.iter().any(agrees);
+        Some(if is_same { Likeness::SameChild } else { Likeness::SameReference })
+    }
+}
+
+/// The fingerprint for the disposal of a case. Its former references include those of its duplicates.
+pub async fn fingerprint(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    case: &Case,
+) -> Result<String, StoreError> {
+    let (key, imported) = (key(conn, council).await?, details_of(case)?.imported);
+    let others = imported.former_references.iter().chain(&imported.other_reference);
+    let words = others.chain([&case.reference]).map(|reference| {
+        let (reference, birth) = digests(&key, reference, case.date_of_birth);
+        format!("{reference}/{birth}")
+    });
+    Ok(words.collect::<Vec<_>>().join(" "))
+}
+
+/// A secret that every backup has, and the destruction log has not: the council's first event.
+async fn key(conn: &mut Conn, council: &CouncilCode) -> Result<Vec<u8>, StoreError> {
+    let first = audit_list(conn, council, &AuditFilter::default(), None, false, 1).await?.pop();
+    Ok(first
+        .map(|it| [it.id.as_uuid().as_bytes().as_slice(), &it.hash].concat())
+        .unwrap_or_default())
+}
+
+/// The mark of a date of birth is one byte: enough to tell children apart, and too little to find the date.
+fn digests(key: &[u8], reference: &str, born_on: Option<NaiveDate>) -> (String, String) {
+    let digest = Sha256::new().chain_update(key).chain_update(reference_key(reference));
+    let birth = born_on.map(|day| hex(&digest.clone().chain_update(day.to_string()).finalize()));
+    (hex(&digest.finalize()), birth.unwrap_or_default().chars().take(2).collect())
+}

@@ -1,0 +1,117 @@
+//! Finds the protections that are newer in the destruction log than in the database, and brings them back.
+
+use std::collections::BTreeMap;
+
+use permanence_core::CouncilCode;
+use permanence_service::{Caller, ServiceError, Unit};
+use permanence_store::ids::{CaseAccessId, CaseId, HoldId};
+use permanence_store::{Conn, StoreError};
+
+use super::record::{Protected, Protections, latest};
+use super::service::stored;
+use super::store::protection_positions;
+use crate::access::record::CaseAccess;
+use crate::access::service::RESTRICT;
+use crate::access::store::case_access_get;
+use crate::holds::record::Hold;
+use crate::holds::store::hold_get;
+use crate::record::Case;
+use crate::service::case_of;
+
+const REASON: &str = "Brought back after a restore, which lost the reason.";
+
+#[derive(Default)]
+pub struct Lost {
+    pub changes: BTreeMap<Protected, Change>,
+    /// Protected cases that the database does not have.
+    pub cases: Vec<CaseId>,
+}
+
+/// What the database has, and what it should have.
+pub struct Change {
+    stored: Protections,
+    restricted: bool,
+    holds: BTreeMap<HoldId, Hold>,
+    access: BTreeMap<CaseAccessId, CaseAccess>,
+}
+
+pub async fn find(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    lines: &[Protections],
+) -> Result<Lost, StoreError> {
+    let positions = protection_positions(conn, council).await?;
+    let (latest, mut lost) = (latest(lines), Lost::default());
+    for (of, line) in latest.iter().filter(|(of, it)| positions.get(*of) < Some(&it.position)) {
+        let Some(stored) = stored(conn, council, &positions, *of).await? else {
+            lost.cases.extend(of.filter(|_| !line.is_empty()));
+            continue;
+        };
+        if stored.position >= line.position {
+            continue;
+        }
+        // If the undo of a merge was lost, one case has the records of two children, and needs the protections of both.
+        let lines: Vec<_> = stored.protects.iter().filter_map(|it| latest.get(it)).collect();
+        let change = Change {
+            restricted: lines.iter().any(|it| it.restricted),
+            holds: lines.iter().flat_map(|it| &it.holds).map(|it| (it.id, it.clone())).collect(),
+            access: lines.iter().flat_map(|it| &it.access).map(|it| (it.id, it.clone())).collect(),
+            stored,
+        };
+        if !change.is_empty() {
+            lost.changes.insert(change.stored.case_id(), change);
+        }
+    }
+    Ok(lost)
+}
+
+impl Change {
+    fn is_empty(&self) -> bool {
+        self.restricted == self.stored.restricted
+            && self.holds.keys().eq(self.stored.holds.iter().map(|it| &it.id))
+            && self.access.keys().eq(self.stored.access.iter().map(|it| &it.id))
+    }
+
+    /// A record keeps its id. If a merge was lost, the other case gets a copy.
+    pub async fn apply(mut self, unit: &mut Unit<'_>) -> Result<(), ServiceError> {
+        let (case_id, now) = (self.stored.case_id(), unit.now);
+        let why = || Some(REASON.to_owned());
+        for hold in self.stored.holds {
+            if self.holds.remove(&hold.id).is_none() {
+                let released_by = Some(unit.caller.actor.id.clone());
+                unit.update(Hold { released_by, released_at: Some(now), ..hold }, why()).await?;
+            }
+        }
+        for mut hold in self.holds.into_values() {
+            if !self.stored.protects.contains(&hold.case_id)
+                || hold_get(unit.tx, unit.council, hold.id).await?.is_some()
+            {
+                (hold.id, hold.case_id) = (HoldId::generate(), case_id);
+            }
+            unit.create(&Hold { reason: REASON.to_owned(), version: 1, ..hold }, None).await?;
+        }
+        let Some(case_id) = case_id else { return Ok(()) };
+        for access in self.stored.access {
+            if self.access.remove(&access.id).is_none() {
+                unit.update(CaseAccess { revoked_at: Some(now), ..access }, why()).await?;
+            }
+        }
+        for mut access in self.access.into_values() {
+            if access.case_id != case_id
+                || case_access_get(unit.tx, unit.council, access.id).await?.is_some()
+            {
+                (access.id, access.case_id) = (CaseAccessId::generate(), case_id);
+            }
+            let access = CaseAccess { reason: REASON.to_owned(), version: 1, ..access };
+            unit.create(&access, None).await?;
+        }
+        if self.restricted != self.stored.restricted {
+            // Followers learn of a restriction by this operation.
+            let caller = Caller { operation: RESTRICT, ..unit.caller.clone() };
+            let case = case_of(unit.tx, &caller, case_id).await?;
+            let case = Case { restricted: self.restricted, ..case };
+            Unit::new(unit.tx, &caller, now).update(case, why()).await?;
+        }
+        Ok(())
+    }
+}

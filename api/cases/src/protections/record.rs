@@ -1,0 +1,47 @@
+//! A line of the destruction log with the protections of one child.
+
+use std::collections::BTreeMap;
+
+use permanence_core::CouncilCode;
+use permanence_store::ids::CaseId;
+use serde::{Deserialize, Serialize};
+
+use crate::access::record::CaseAccess;
+use crate::holds::record::Hold;
+
+/// A case, or `None` for the whole council.
+pub type Protected = Option<CaseId>;
+
+/// The position of the last event that can have changed the protections of each.
+pub(super) type Positions = BTreeMap<Protected, i64>;
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Protections {
+    pub council: CouncilCode,
+    /// A case and then its merged duplicates, or the council.
+    pub protects: Vec<Protected>,
+    pub position: i64,
+    pub restricted: bool,
+    /// Those that are not released.
+    pub holds: Vec<Hold>,
+    /// Access and exclusions that are not revoked.
+    pub access: Vec<CaseAccess>,
+}
+
+impl Protections {
+    pub(super) fn case_id(&self) -> Option<CaseId> {
+        self.protects.first().copied().flatten()
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        !self.restricted && self.holds.is_empty() && self.access.is_empty()
+    }
+}
+
+/// The newest line for each case.
+pub(super) fn latest(lines: &[Protections]) -> BTreeMap<Protected, &Protections> {
+    let mut lines: Vec<&Protections> = lines.iter().collect();
+    lines.sort_by_key(|line| line.position);
+    lines.into_iter().flat_map(|line| line.protects.iter().map(move |it| (*it, line))).collect()
+}

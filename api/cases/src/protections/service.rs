@@ -1,0 +1,100 @@
+//! Reads the protections of the database, and adds them to the destruction log.
+
+use std::collections::BTreeMap;
+
+use permanence_core::CouncilCode;
+use permanence_service::Services;
+use permanence_service::destruction_log::LogFile;
+use permanence_store::{CaseScope, Conn, Store, StoreError};
+
+use super::record::{Positions, Protected, Protections, latest};
+use super::store::protection_positions;
+use crate::access::record::AccessFilter;
+use crate::access::store::case_access_list;
+use crate::holds::record::HoldFilter;
+use crate::holds::store::hold_list;
+use crate::merged::with_duplicates;
+use crate::store::{case_get, case_remaining};
+
+const LOG_TARGET: &str = "permanence_api::redactions";
+
+/// Awaits a change of protections, and logs it before the caller gets the response. It is committed by then, so a failure of
+/// the log does not fail the request.
+pub async fn logged<T, E>(
+    services: &Services,
+    council: &CouncilCode,
+    change: impl Future<Output = Result<T, E>>,
+) -> Result<T, E> {
+    let done = change.await?;
+    if let Err(fault) = keep(services, council).await {
+        tracing::error!(
+            target: LOG_TARGET, %council, error = &fault as &dyn std::error::Error,
+            "the destruction log could not be written; the daily work will try again"
+        );
+    }
+    Ok(done)
+}
+
+/// Adds the changes that the file of the log lacks.
+pub async fn keep(services: &Services, council: &CouncilCode) -> Result<(), StoreError> {
+    let Some(folder) = &services.checkpoints else { return Ok(()) };
+    let file = LogFile::read(folder, council)?;
+    let lines = newer_than(&services.store, council, file.lines().collect()).await?;
+    file.append(&lines)
+}
+
+/// The lines that follow these. They have no reasons, because no redaction could reach a text in the log.
+pub async fn newer_than(
+    store: &Store,
+    council: &CouncilCode,
+    known: Vec<Protections>,
+) -> Result<Vec<Protections>, StoreError> {
+    let council = council.clone();
+    let read = async move |conn: &mut Conn| {
+        let positions = protection_positions(conn, &council).await?;
+        let (known, mut lines) = (latest(&known), BTreeMap::new());
+        for (of, position) in &positions {
+            if known.get(of).is_none_or(|line| line.position < *position)
+                && let Some(mut line) = stored(conn, &council, &positions, *of).await?
+            {
+                line.holds.iter_mut().for_each(|hold| hold.reason.clear());
+                line.access.iter_mut().for_each(|access| access.reason.clear());
+                lines.insert(line.position, line);
+            }
+        }
+        Ok(lines.into_values().collect())
+    };
+    store.list(read).await
+}
+
+/// The protections that apply now; `None` if the case does not exist.
+pub(super) async fn stored(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    positions: &Positions,
+    of: Protected,
+) -> Result<Option<Protections>, StoreError> {
+    let (mut protects, mut restricted, mut access) = (vec![None], false, Vec::new());
+    if let Some(id) = of {
+        let named = case_get(conn, council, &CaseScope::all(), id).await?;
+        let Some(case) = case_remaining(conn, council, named).await? else { return Ok(None) };
+        let filter = AccessFilter { case_id: Some(case.id), ..AccessFilter::default() };
+        access = case_access_list(conn, council, &filter, None, i64::MAX).await?;
+        access.retain(|it| it.revoked_at.is_none());
+        protects = with_duplicates(&case).into_iter().map(Some).collect();
+        restricted = case.restricted;
+    }
+    let cases = Some(protects.iter().flatten().copied().collect());
+    let filter = HoldFilter { cases, in_force_on: None };
+    let mut holds = hold_list(conn, council, &[], &filter, None, i64::MAX).await?;
+    holds.retain(|it| it.released_at.is_none() && protects.contains(&it.case_id));
+    let position = protects.iter().filter_map(|it| positions.get(it)).copied().max().unwrap_or(0);
+    Ok(Some(Protections {
+        council: council.clone(),
+        protects,
+        position,
+        restricted,
+        holds,
+        access,
+    }))
+}
