@@ -3,7 +3,7 @@
 use actix_web::http::header::{HeaderValue, LOCATION};
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
-use permanence_http::auth::{Authz, DeferredAuthz, scope};
+use permanence_http::auth::{Authz, scope};
 use permanence_http::clearing::{Members, cleared};
 use permanence_http::outcome::{admits, created, once};
 use permanence_http::problem::Problem;
@@ -246,10 +246,12 @@ async fn list_cases(
     if wanted != RetentionFilter::default() {
         let (cases, next) =
             retention::list(who.services(), &who.caller(), question, wanted).await?;
-        return listing.page(cases.iter().map(|(case, it)| CaseView::new(case, it)), next);
+        return listing
+            .complete(who.sees_all())
+            .page(cases.iter().map(|(case, it)| CaseView::new(case, it)), next);
     }
     let (cases, next) = service::list(who.services(), &who.caller(), question).await?;
-    listing.page(cases.iter().map(CaseView::from), next)
+    listing.complete(who.sees_all()).page(cases.iter().map(CaseView::from), next)
 }
 
 /// Create a case
@@ -283,16 +285,8 @@ async fn create_case(
 ///
 /// Returns the current state of the case and how long it must be kept. The `ETag` changes with either.
 #[op(get "/v1/councils/{council}/cases/{caseId}", tag = "Cases")]
-async fn get_case(
-    who: DeferredAuthz<scope::CasesRead>,
-    path: Path<CasePath>,
-) -> Reply<Tagged<CaseView>> {
-    let (caller, id) = (who.caller_without_limits(), path.case_id.into());
-    if let Some((case, kept)) = retention::get_plain_case(who.services(), &caller, id).await? {
-        return Ok(CaseView::tagged_with(&case, &kept));
-    }
-    let who = who.limited().await?;
-    let caller = who.caller();
+async fn get_case(who: Authz<scope::CasesRead>, path: Path<CasePath>) -> Reply<Tagged<CaseView>> {
+    let (caller, id) = (who.caller(), path.case_id.into());
     let case = service::get(who.services(), &caller, id).await?;
     CaseView::tagged(who.services(), &caller, &case).await
 }

@@ -80,7 +80,9 @@ async fn search_cases(
         limit: query.limit,
     };
     let (cases, next) = service::list(who.services(), &who.caller(), question).await?;
-    listing.page(cases.iter().map(CaseView::from), next.map(|next| (search, next)))
+    listing
+        .complete(who.sees_all())
+        .page(cases.iter().map(CaseView::from), next.map(|next| (search, next)))
 }
 
 /// Identifies a search without revealing the names in it.

@@ -47,7 +47,7 @@ pub(super) async fn audited(
 ) -> Result<HttpResponse, Error> {
     let Some(state) = request.app_data::<State>() else { return operation.await };
     let begun = state.services.now();
-    let answered = operation.await;
+    let answered = operation.await.and_then(|it| crate::sealed::filtered(request, it));
     let status = match &answered {
         Ok(response) => response.status().as_u16(),
         Err(error) => error.as_response_error().status_code().as_u16(),
@@ -149,7 +149,7 @@ fn reference_in(body: &Value) -> Option<String> {
     body.get("reference")?.as_str().map(str::to_owned)
 }
 
-fn ids_in(text: &str) -> impl Iterator<Item = AnyId> {
+pub(crate) fn ids_in(text: &str) -> impl Iterator<Item = AnyId> {
     let words = text.split(|one: char| !one.is_ascii_hexdigit() && one != '-');
     words.filter(|word| matches!(word.len(), 32 | 36)).filter_map(|word| word.parse().ok())
 }

@@ -21,8 +21,11 @@ use crate::openapi::{Answers, Sketch, Takes};
 use crate::printed::CSV;
 use crate::problem::Problem;
 use crate::request_checks::preferred;
+use crate::sealed::unsealed;
 use crate::table::Columns;
 use crate::{Matched, cursor};
+
+pub(crate) const COMPLETE: &str = "complete";
 
 const MAX_PAGE_SIZE: u16 = 200;
 
@@ -70,9 +73,16 @@ pub struct Listing {
     /// The fingerprint without the caller, which the cursors of earlier versions have.
     unbound: String,
     secret: Option<Arc<CursorKey>>,
+    is_complete: bool,
 }
 
 impl Listing {
+    /// For a list about several children: says whether none of them is hidden from the caller.
+    #[must_use]
+    pub fn complete(&self, is_complete: bool) -> Self {
+        Self { is_complete, ..self.clone() }
+    }
+
     /// The last key of the previous page; `None` for the first page.
     pub fn after<K: DeserializeOwned>(
         &self,
@@ -121,7 +131,8 @@ impl Listing {
     ) -> Result<Page<T>, Problem> {
         let encode = |key| cursor::encode(self.secret.as_deref(), &self.fingerprint, &key);
         let next_cursor = next.map(encode).transpose()?;
-        Ok(Page { items: items.into_iter().collect(), next_cursor, more: Map::new() })
+        let more = Map::from_iter((!self.is_complete).then(|| (COMPLETE.to_owned(), false.into())));
+        Ok(Page { items: items.into_iter().collect(), next_cursor, more })
     }
 }
 
@@ -147,7 +158,7 @@ impl FromRequest for Listing {
                 (Some(state), Some(council)) => Some(cursor_key(&state.services, &council).await?),
                 _ => None,
             };
-            Ok(Self { fingerprint, unbound, secret })
+            Ok(Self { fingerprint, unbound, secret, is_complete: true })
         })
     }
 }
@@ -183,9 +194,13 @@ impl<T: Serialize + ToSchema> Responder for Page<T> {
             let link = format!("<{}?{}>; rel=\"next\"", request.path(), query.finish());
             response.insert_header((LINK, link));
         }
+        if let Some(complete) = self.more.get(COMPLETE) {
+            response.insert_header(("Export-Complete", complete.to_string()));
+        }
         if wants_table(request) {
-            return match serde_json::to_value(&self.items) {
-                Ok(Value::Array(items)) => response
+            return match serde_json::to_value(&self.items).ok().and_then(|it| unsealed(request, it))
+            {
+                Some(Value::Array(items)) => response
                     .content_type("text/csv; charset=utf-8")
                     .insert_header((CONTENT_DISPOSITION, "attachment; filename=\"list.csv\""))
                     .body(Columns::of::<T>().table(&items, wants_fixed_columns(request))),

@@ -138,6 +138,17 @@ pub fn staff_in_role(case: &Case, role: &str, day: NaiveDate) -> Vec<String> {
     in_role(case, role, day).iter().filter_map(CasePerson::staff).cloned().collect()
 }
 
+/// The references of the staff whom the details of a case name on a day, without the social worker.
+pub(crate) fn other_staff(details: &Value, day: NaiveDate) -> Vec<String> {
+    let people = on_day(stored(details), day);
+    people
+        .iter()
+        .filter(|it| it.role != *SOCIAL_WORKER)
+        .filter_map(CasePerson::staff)
+        .cloned()
+        .collect()
+}
+
 /// The people in a role as a table or a sync names them.
 #[must_use]
 pub fn text_of(case: &Case, role: &str, day: NaiveDate) -> Option<String> {

@@ -35,6 +35,7 @@ pub mod rights;
 pub mod rules;
 pub mod schema_check;
 pub mod secrets;
+pub mod signs;
 pub mod small_numbers;
 pub mod store;
 mod unit;

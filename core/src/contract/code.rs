@@ -47,6 +47,8 @@ pub mod task {
     pub const ALLOCATE_WORKER: &str = "allocate_social_worker";
     /// A child was adopted, and their case is not restricted.
     pub const SEAL_CASE: &str = "seal_adopted_case";
+    /// A child or one of their tasks is hidden from everyone who is responsible. Reports do not count it.
+    pub const GIVE_ACCESS: &str = "give_case_access";
     /// A decision was withdrawn after its letter or another document was sent.
     pub const TELL_OF_WITHDRAWAL: &str = "tell_of_withdrawn_decision";
     /// A decision was withdrawn after some of its actions were carried out.

@@ -5,6 +5,7 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_cases::routes::CasePath;
 use permanence_http::auth::{Authz, Scope, scope};
+use permanence_http::problem::{Problem, ProblemCode};
 use permanence_http::{Json, Listing, Page, Path, Query, Reply, Routes};
 use serde_json::Value;
 use uuid::Uuid;
@@ -286,6 +287,10 @@ async fn get_case_timeline(
 
 /// What the caller's permissions cover of a case.
 pub(crate) async fn readable<S: Scope>(who: &Authz<S>, case_id: Uuid) -> Reply<Readable> {
+    if who.limits().sealed.iter().any(|it| it.case_id == case_id.into()) {
+        let detail = "This includes records that were sealed after an adoption. Ask for a grant of access to the case.";
+        return Err(Problem::new(ProblemCode::Forbidden, detail));
+    }
     let scope_of = |right| who.scope_of(right);
     Ok(Readable::of(who.services(), &who.caller(), case_id.into(), scope_of).await?)
 }

@@ -143,6 +143,7 @@ async fn merge_cases(
     who: Authz<scope::CasesWrite>,
     body: Json<CaseMergeCreate>,
 ) -> Reply<Json<CaseMergeView>> {
+    let who = who.without_sealed_cases();
     let body = body.0;
     let new = NewMerge {
         case: name("case", body.case_id, body.case_ref)?,
@@ -176,6 +177,7 @@ async fn undo_case_merge(
     path: Path<CasePath>,
     body: Json<CaseMergeUndo>,
 ) -> Reply<Json<CaseMergeView>> {
+    let who = who.without_sealed_cases();
     let (id, reason) = (path.case_id.into(), body.0.reason);
     Ok(Json(service::undo(who.services(), &who.caller(), id, reason).await?.into()))
 }

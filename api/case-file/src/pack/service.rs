@@ -15,6 +15,7 @@ use permanence_panel::people::names::Names;
 use permanence_panel::posts::privilege::Privilege;
 use permanence_panel::sittings::page::{agenda, date_text, opened};
 use permanence_panel::sittings::record::Sitting;
+use permanence_service::access::Limits;
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{CaseId, SittingId};
@@ -32,6 +33,7 @@ pub(super) struct Reader {
     pub cases: Option<CouncilContext>,
     pub drift: Option<CouncilContext>,
     pub privilege: Privilege,
+    pub limits: Limits,
 }
 
 pub(super) async fn contents(reader: &Reader, id: SittingId) -> Result<Contents, ServiceError> {
@@ -45,7 +47,8 @@ pub(super) async fn contents(reader: &Reader, id: SittingId) -> Result<Contents,
         let judged = bookings::get(context, entry.listed.booking.id, None).await?;
         let mut findings = judged.judgement.findings.clone();
         findings.extend(drift(reader, case.id).await?);
-        let decisions = earlier_decisions(context, &sitting, entry).await?;
+        let mut decisions = earlier_decisions(context, &sitting, entry).await?;
+        decisions.retain(|one| !reader.limits.sealed.iter().any(|it| it.covers(one.id.untyped())));
         let (child, today) = (care(reader, case.id).await?, context.services.today());
         let sheet =
             child.as_ref().map(|child| child.sheet(context.policy(today)?.dictionary(), today));
@@ -61,7 +64,7 @@ pub(super) async fn contents(reader: &Reader, id: SittingId) -> Result<Contents,
     Ok(Contents {
         name: format!("pack-{}", sitting.held_on),
         front: front(context, policy, &sitting).await?,
-        agenda: agenda(context, &sitting, &entries)?,
+        agenda: agenda(context, &sitting, &entries, lists::is_complete(context, id).await?)?,
         items,
     })
 }

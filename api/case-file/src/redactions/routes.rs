@@ -55,6 +55,7 @@ async fn create_redaction(
     key: Idempotency,
     body: Json<RedactionCreate>,
 ) -> Reply<Created<RedactionView>> {
+    let who = who.without_sealed_cases();
     let (caller, body) = (who.caller(), body.0);
     let request = (body.case_id.into(), wanted(&body)?, body.reason);
     let council = caller.council.clone();
@@ -134,6 +135,7 @@ async fn get_redaction(
     who: Authz<scope::RecordsRedact>,
     path: Path<RedactionPath>,
 ) -> Reply<Tagged<RedactionView>> {
+    let who = who.without_sealed_cases();
     let (redaction, preview) =
         service::get(who.services(), &who.caller(), path.redaction_id.into()).await?;
     let version = redaction.version;
@@ -157,6 +159,7 @@ async fn decide_redaction(
     path: Path<RedactionPath>,
     body: Json<RedactionDecision>,
 ) -> Reply<Json<RedactionView>> {
+    let who = who.without_sealed_cases();
     let (id, approve) = (path.redaction_id.into(), body.0.status == RedactionVerdict::Approved);
     let redaction = service::decide(who.services(), &who.caller(), id, approve).await?;
     Ok(Json(RedactionView::new(redaction, None)))

@@ -10,7 +10,7 @@ use permanence_store::ids::CaseId;
 use serde_json::json;
 
 use super::record::{AccessFilter, CaseAccess};
-use super::service::NewAccess;
+use super::service::{NewAccess, granted};
 use super::store::case_access_list;
 use crate::store::{case_find_by_reference, case_is_visible};
 
@@ -42,7 +42,7 @@ pub async fn take(
         }
         let (person, until_at) = (unit.caller.actor.id.clone(), Some(unit.now + DURATION));
         let new = NewAccess { person, reason, until_at, excluded: false };
-        let access = CaseAccess { emergency: true, ..CaseAccess::new(unit, case_id, new) };
+        let access = CaseAccess { emergency: true, ..granted(unit, case_id, new) };
         unit.create(&access, Some(access.reason.clone())).await?;
         if strict {
             // The notice to review it names no case, so the feed and webhooks have it.

@@ -55,7 +55,8 @@ pub struct ListCaseAccess {
 pub struct CaseRestrictionSet {
     /// Whether the case is hidden from everyone without access to it.
     pub restricted: bool,
-    /// People who get access, by the `sub` claim of their tokens. Default: the social worker of the case.
+    /// People who get access, by the `sub` claim of their tokens. Default: the staff whom the case names. Staff whom
+    /// it names later get access with their post.
     #[rule(items(0, 100))]
     #[schema(example = json!(["sw-104"]))]
     pub people: Option<Vec<String>>,
@@ -107,7 +108,7 @@ async fn get_case_restriction(
     path: Path<CasePath>,
 ) -> Reply<Tagged<CaseRestriction>> {
     let found = service::get(who.services(), &who.caller(), path.case_id.into()).await?;
-    Ok(shown(&found))
+    Ok(shown(&found, service::readers(who.services(), &who.caller(), &found.case).await?))
 }
 
 /// Restrict a case
@@ -124,8 +125,8 @@ async fn set_case_restriction(
 ) -> Reply<Tagged<CaseRestriction>> {
     let CaseRestrictionSet { restricted, people, reason } = body.0;
     let (caller, id, admits) = (who.caller(), path.case_id.into(), admits(version));
-    let set = service::set(who.services(), &caller, id, admits, restricted, people, reason);
-    Ok(shown(&set.await?))
+    let set = service::set(who.services(), &caller, id, admits, restricted, people, reason).await?;
+    Ok(shown(&set, service::readers(who.services(), &caller, &set.case).await?))
 }
 
 /// Give access to a restricted case
@@ -201,6 +202,7 @@ async fn take_emergency_access(
     key: Idempotency,
     body: Json<EmergencyAccess>,
 ) -> Reply<Created<CaseAccessView>> {
+    let who = who.without_sealed_cases();
     let caller = who.caller();
     let EmergencyAccess { reference, reason } = body.0;
     let answer = answer(&caller.council);

@@ -2,9 +2,12 @@
 
 use chrono::{DateTime, Utc};
 use permanence_core::CouncilCode;
+use permanence_service::access::readers::Guard;
+use permanence_service::access::record::WITH_POST;
+use permanence_service::access::store_readers::guards;
 use permanence_service::pages::{one_more, page};
 use permanence_service::{
-    Admits, Caller, Creation, Idempotent, ServiceError, Services, Unit, audited, current,
+    Admits, Caller, Creation, Idempotent, ServiceError, Services, Unit, current,
 };
 use permanence_store::Conn;
 use permanence_store::ids::{CaseAccessId, CaseId};
@@ -49,23 +52,40 @@ pub async fn get(
     let now = services.now();
     let found = services.work(caller).list(async move |conn, caller| {
         let case = case_of(conn, caller, case_id).await?;
-        let access = current_access(conn, &caller.council, case_id, now).await?;
+        let access =
+            guard_of(conn, &caller.council, case_id, now).await?.current().cloned().collect();
         Ok::<_, ServiceError>(Restriction { case, access })
     });
     found.await
 }
 
-/// The current access to a case; no case has more than a few hundred.
-async fn current_access(
+/// Who may see a case.
+async fn guard_of(
     conn: &mut Conn,
     council: &CouncilCode,
     case_id: CaseId,
     now: DateTime<Utc>,
-) -> Result<Vec<CaseAccess>, ServiceError> {
-    let filter = AccessFilter { case_id: Some(case_id), ..AccessFilter::default() };
-    let mut access = case_access_list(conn, council, &filter, None, 1_000).await?;
-    access.retain(|one| one.is_current(now));
-    Ok(access)
+) -> Result<Guard, ServiceError> {
+    Ok(guards(conn, council, &[case_id], now).await?.remove(&case_id).unwrap_or_default())
+}
+
+/// The people who have lasting access to a restricted case, by a post or a grant.
+pub(super) async fn readers(
+    services: &Services,
+    caller: &Caller,
+    case: &Case,
+) -> Result<Vec<String>, ServiceError> {
+    let read =
+        async |conn: &mut Conn| guard_of(conn, &caller.council, case.id, services.now()).await;
+    Ok(services
+        .store
+        .read(read)
+        .await?
+        .readers()
+        .into_iter()
+        .filter(|_| case.restricted)
+        .cloned()
+        .collect())
 }
 
 /// Restricts a case, or ends its restriction. People who already have access keep it.
@@ -80,22 +100,32 @@ pub async fn set(
 ) -> Result<Restriction, ServiceError> {
     let changed = services.work(caller).write(async move |unit| {
         let mut case = current(Some(unmerged_in_txn(unit, case_id).await?), &admits)?;
-        if case.restricted != restricted {
+        let is_change = case.restricted != restricted;
+        if is_change {
             case.restricted = restricted;
             case = unit.update(case, Some(reason.clone())).await?;
         }
-        let mut access = current_access(unit.tx, unit.council, case_id, unit.now).await?;
-        if restricted {
-            // Someone has to go on working with the child.
-            let worker = || case.social_worker.clone().into_iter().collect();
-            for person in people.unwrap_or_else(worker) {
-                if access.iter().all(|one| one.person != person) {
-                    let reason = reason.clone();
-                    let new = NewAccess { person, reason, until_at: None, excluded: false };
-                    let new = CaseAccess::new(unit, case_id, new);
-                    unit.create(&new, None).await?;
-                    access.push(new);
-                }
+        let guard = guard_of(unit.tx, unit.council, case_id, unit.now).await?;
+        let mut access: Vec<CaseAccess> = guard.current().cloned().collect();
+        let given = |person: &String| {
+            let (person, reason) = (person.clone(), reason.clone());
+            granted(unit, case_id, NewAccess { person, reason, until_at: None, excluded: false })
+        };
+        let mut wanted: Vec<CaseAccess> = people.iter().flatten().map(given).collect();
+        if let Some(people) = &people {
+            // A grant that has ended takes the place of a post.
+            let left_out = guard.named.iter().filter(|it| is_change && !people.contains(it));
+            wanted.extend(left_out.map(|it| CaseAccess { until_at: Some(unit.now), ..given(it) }));
+        } else if let Some(worker) =
+            case.social_worker.as_ref().filter(|it| guard.named.contains(*it))
+        {
+            let granted_by = format!("{WITH_POST}{}", unit.caller.actor.id);
+            wanted.push(CaseAccess { granted_by, ..given(worker) });
+        }
+        for new in wanted.into_iter().filter(|_| restricted) {
+            if access.iter().all(|one| one.person != new.person) {
+                unit.create(&new, None).await?;
+                access.extend(new.is_current(unit.now).then_some(new));
             }
         }
         Ok(Restriction { case, access })
@@ -121,12 +151,12 @@ pub async fn grant(
             let message = "The access must end in the future.";
             return Err(ServiceError::invalid("/untilAt", "in_the_past", message));
         }
-        let others = current_access(unit.tx, unit.council, case_id, unit.now).await?;
-        if !new.excluded && others.iter().any(|one| one.excluded && one.person == new.person) {
+        let others = guard_of(unit.tx, unit.council, case_id, unit.now).await?;
+        if !new.excluded && others.current().any(|one| one.excluded && one.person == new.person) {
             let message = "This person is excluded from the case. Revoke the exclusion first.";
             return Err(ServiceError::invalid("/person", "excluded", message));
         }
-        let access = CaseAccess::new(unit, case_id, new);
+        let access = granted(unit, case_id, new);
         unit.create(&access, None).await?;
         Ok(access)
     });
@@ -171,28 +201,19 @@ pub async fn list(
     Ok(page(found.await?, limit, |access| access.id))
 }
 
-impl CaseAccess {
-    pub(super) fn new(unit: &Unit<'_>, case_id: CaseId, new: NewAccess) -> Self {
-        Self {
-            id: CaseAccessId::generate(),
-            case_id,
-            person: new.person,
-            reason: new.reason,
-            emergency: false,
-            excluded: new.excluded,
-            granted_by: unit.caller.actor.id.clone(),
-            until_at: new.until_at,
-            revoked_at: None,
-            version: 1,
-            created_at: unit.now,
-            updated_at: unit.now,
-        }
-    }
-
-    #[must_use]
-    pub fn is_current(&self, now: DateTime<Utc>) -> bool {
-        self.revoked_at.is_none() && self.until_at.is_none_or(|until| until > now)
+pub(super) fn granted(unit: &Unit<'_>, case_id: CaseId, new: NewAccess) -> CaseAccess {
+    CaseAccess {
+        id: CaseAccessId::generate(),
+        case_id,
+        person: new.person,
+        reason: new.reason,
+        emergency: false,
+        excluded: new.excluded,
+        granted_by: unit.caller.actor.id.clone(),
+        until_at: new.until_at,
+        revoked_at: None,
+        version: 1,
+        created_at: unit.now,
+        updated_at: unit.now,
     }
 }
-
-audited!(CaseAccess as CASE_ACCESS, case_id);

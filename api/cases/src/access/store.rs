@@ -6,24 +6,14 @@ use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::CaseAccessId;
 use permanence_store::schema::case_access;
-use permanence_store::{Conn, StoreError, on, page_by_id, row};
+use permanence_store::{Conn, StoreError, on, page_by_id};
 
 use super::record::{AccessFilter, CaseAccess};
 
-pub use permanence_service::access::store::hidden_case_ids;
-
-row! {
-    CaseAccess in case_access {
-        key { id }
-        fields {
-            case_id, person, reason, emergency, excluded, granted_by, until_at, revoked_at, version,
-            created_at, updated_at,
-        }
-    }
-    create case_access_create_in_txn;
-    get case_access_get(CaseAccessId);
-    update case_access_update_in_txn;
-}
+pub use permanence_service::access::readers::hidden_case_ids;
+pub use permanence_service::access::store_readers::{
+    case_access_create_in_txn, case_access_get, case_access_update_in_txn,
+};
 
 /// Lists accesses, oldest first.
 pub async fn case_access_list(

@@ -3,6 +3,7 @@
 use chrono::{DateTime, Utc};
 use permanence_api_macros::dto;
 use permanence_http::{Operations, Tagged};
+use permanence_service::access::record::WITH_POST;
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
@@ -46,6 +47,8 @@ pub struct CaseAccessView {
     pub operations: Operations,
     /// Time of creation.
     pub created_at: DateTime<Utc>,
+    /// Whether it counts only while the case names the person.
+    pub ends_with_post: bool,
 }
 
 /// Whether a case is restricted, and who has access to it.
@@ -65,6 +68,10 @@ pub struct CaseRestriction {
     /// Current exclusions.
     #[rule(items(0, 1000))]
     pub exclusions: Vec<CaseAccessView>,
+    /// Everyone who has access to the restricted case by a post or a grant, without emergencies.
+    #[rule(items(0, 1000))]
+    #[schema(example = json!(["sw-104"]))]
+    pub readers: Vec<String>,
 }
 
 impl From<&CaseAccess> for CaseAccessView {
@@ -76,7 +83,8 @@ impl From<&CaseAccess> for CaseAccessView {
             reason: access.reason.clone(),
             emergency: access.emergency,
             excluded: access.excluded,
-            granted_by: access.granted_by.clone(),
+            granted_by: access.granted_by.trim_start_matches(WITH_POST).to_owned(),
+            ends_with_post: access.ends_with_post(),
             until_at: access.until_at,
             revoked_at: access.revoked_at,
             etag: permanence_http::ETag::version(access.version).as_str().to_owned(),
@@ -90,7 +98,7 @@ impl From<&CaseAccess> for CaseAccessView {
     }
 }
 
-pub(super) fn shown(restriction: &Restriction) -> Tagged<CaseRestriction> {
+pub(super) fn shown(restriction: &Restriction, readers: Vec<String>) -> Tagged<CaseRestriction> {
     let case = &restriction.case;
     let (exclusions, access) =
         restriction.access.iter().map(CaseAccessView::from).partition(|one| one.excluded);
@@ -100,6 +108,7 @@ pub(super) fn shown(restriction: &Restriction) -> Tagged<CaseRestriction> {
         restricted: case.restricted,
         access,
         exclusions,
+        readers,
     };
     Tagged::computed(view, case.version)
 }

@@ -7,6 +7,7 @@ use chrono::NaiveDate;
 use permanence_core::care::{
     Adoption, AdoptionDecision, CareHistory, Coverage, Episode, PreviousPermanence, Review, Stretch,
 };
+use permanence_service::signs;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
@@ -27,11 +28,11 @@ pub struct EventDraft {
     pub source_key: String,
 }
 
-pub const EPISODE: &str = "episode";
+pub const EPISODE: &str = signs::EPISODE;
 pub const REVIEW: &str = "review";
 /// The decision that a child should be placed for adoption.
 pub const PLACED_FOR_ADOPTION: &str = "placed_for_adoption";
-pub const ADOPTION: &str = "adoption";
+pub const ADOPTION: &str = signs::ADOPTION;
 /// Permanence achieved before this period of care.
 pub const PREVIOUS_PERMANENCE: &str = "previous_permanence";
 pub const MISSING: &str = "missing";

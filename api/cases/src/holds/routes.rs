@@ -143,7 +143,7 @@ async fn list_holds(
     let (case_id, day) = (query.case_id.map(Into::into), (!query.ended).then_some(today));
     let (found, next) =
         service::list(who.services(), &who.caller(), case_id, day, after, query.limit).await?;
-    listing.page(found.iter().map(|hold| HoldView::new(hold, today)), next)
+    listing.complete(who.sees_all()).page(found.iter().map(|hold| HoldView::new(hold, today)), next)
 }
 
 /// Release a hold

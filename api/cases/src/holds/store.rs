@@ -5,6 +5,7 @@
 use chrono::NaiveDate;
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
+use permanence_service::in_force;
 use permanence_store::ids::{CaseId, HoldId};
 use permanence_store::schema::holds;
 use permanence_store::{Conn, StoreError, on, page_by_id, row};
@@ -23,15 +24,6 @@ row! {
     get hold_get(HoldId);
     update hold_update_in_txn;
 }
-
-/// The condition that a hold is in force on a day.
-macro_rules! in_force {
-    ($day:expr) => {
-        holds::released_at.is_null().and(holds::until_on.is_null().or(holds::until_on.ge($day)))
-    };
-}
-
-pub(crate) use in_force;
 
 /// Lists holds, oldest first, without those on hidden cases.
 pub async fn hold_list(

@@ -2,21 +2,11 @@
 
 use chrono::NaiveDate;
 use permanence_core::care::EndReason;
-use permanence_core::code::camel;
-use permanence_core::contract::fact::ADOPTION_ORDER_ON;
 use permanence_core::retention::{Adopted, Life, Period, RetentionSettings};
-use serde::Deserialize;
-use serde_json::Value;
+use permanence_service::signs::{EPISODE, Sign};
 
-use crate::care_events::history::{ADOPTION, EPISODE};
 use crate::merged::duplicates;
 use crate::record::Case;
-
-/// The kinds of [`Sign`] that are not care events.
-pub(super) const FACT: &str = "fact";
-pub(super) const LIST: &str = "list";
-pub(super) const FORM: &str = "form";
-pub(super) const HOLD: &str = "hold";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Retention {
@@ -24,40 +14,6 @@ pub struct Retention {
     pub period: Period,
     /// Whether a hold on the case or on the council is in force.
     pub on_hold: bool,
-}
-
-/// A record that may show or contradict an adoption or a death, or a hold.
-#[derive(Debug, Clone)]
-pub(super) struct Sign {
-    pub(super) kind: String,
-    pub(super) started_on: Option<NaiveDate>,
-    pub(super) ended_on: Option<NaiveDate>,
-    pub(super) content: Value,
-}
-
-impl Sign {
-    fn end(&self) -> Option<EndReason> {
-        EndReason::deserialize(self.content.get("end").filter(|_| self.kind == EPISODE)?).ok()
-    }
-
-    fn adopted(&self) -> Option<Adopted> {
-        let day = match self.kind.as_str() {
-            // The date of this event is that of the council's decision.
-            ADOPTION => return Some(Adopted::Undated),
-            EPISODE if self.end()?.is_adoption() => {
-                return Some(self.ended_on.map_or(Adopted::Undated, Adopted::On));
-            }
-            FACT => &self.content,
-            FORM => self.content.get(camel(ADOPTION_ORDER_ON))?,
-            LIST => {
-                let is_order =
-                    |fact: &&Value| fact.get("name").is_some_and(|it| it == ADOPTION_ORDER_ON);
-                self.content.as_array()?.iter().find(is_order)?.get("value")?
-            }
-            _ => return None,
-        };
-        NaiveDate::deserialize(day).ok().map(Adopted::On)
-    }
 }
 
 /// The signs are those of the case and of its duplicates. If they disagree, the longest period counts.

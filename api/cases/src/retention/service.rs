@@ -6,17 +6,18 @@ use chrono::NaiveDate;
 use permanence_core::CouncilCode;
 use permanence_core::retention::{Life, RetentionSettings};
 use permanence_service::pages::page;
+use permanence_service::signs::store::signs_of_cases;
+use permanence_service::signs::{HOLD, Sign};
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 
-use super::record::{HOLD, Retention, Sign, is_closed_as_adopted, life};
-use super::store::{case_get_if_plain, signs_of_cases};
+use super::record::{Retention, is_closed_as_adopted, life};
 use crate::holds::store::hold_in_force;
 use crate::merged::{duplicates, merged_into, with_duplicates};
 use crate::record::{Case, CaseCursor, CasePage, CaseStatus};
 use crate::service::CaseQuestion;
-use crate::store::{case_find_by_reference, case_is_visible, case_list, case_remaining};
+use crate::store::{case_find_by_reference, case_list, case_remaining};
 
 /// Number of cases examined at a time.
 const PAGE: u16 = 500;
@@ -63,27 +64,6 @@ pub(super) async fn of_cases(
 /// Any care event of such a case can contradict the reason for closure, or a death on another case of the child.
 fn needs_all_events(case: &Case) -> bool {
     is_closed_as_adopted(case) || !duplicates(case).is_empty()
-}
-
-/// A case within the scope with its retention, in one statement. Returns `None` for the few that may be hidden from a person, or
-/// whose retention depends on other records; so the scope need not have its hidden cases.
-pub async fn get_plain_case(
-    services: &Services,
-    caller: &Caller,
-    id: CaseId,
-) -> Result<Option<(Case, Retention)>, ServiceError> {
-    let (council, settings) = (&caller.council, services.retention(&caller.council));
-    let read = async |conn: &mut Conn| {
-        let found = case_get_if_plain(conn, council, id).await?;
-        let Some(case) = found.filter(|it| merged_into(it).is_none() && !needs_all_events(it))
-        else {
-            return Ok(None);
-        };
-        let life = life(&case, &[], settings);
-        let retention = Retention { life, period: life.period(settings), on_hold: false };
-        Ok(case_is_visible(conn, council, &caller.scope, &case).await?.then_some((case, retention)))
-    };
-    services.store.read(read).await
 }
 
 /// A merged duplicate has the retention of the case that remains.

@@ -106,7 +106,9 @@ async fn list_exception_reports(
     let context = who.context()?;
     let (found, next) = service::list(&context, filter, after, query.limit).await?;
     let names = Names::load(&context, found.iter().map(|one| one.case_id), [], []).await?;
-    listing.page(found.iter().map(|one| ExceptionReportView::new(one, &names)), next)
+    listing
+        .complete(who.sees_all())
+        .page(found.iter().map(|one| ExceptionReportView::new(one, &names)), next)
 }
 
 /// Create an exception report

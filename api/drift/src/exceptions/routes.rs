@@ -224,7 +224,9 @@ async fn list_exceptions(
         limit: usize::from(query.limit),
     };
     let (found, next) = listing::exception_page(services, council, caller, question).await?;
-    listing.page(found.into_iter().map(|exception| view(exception, as_of)), next)
+    listing
+        .complete(who.sees_all())
+        .page(found.into_iter().map(|exception| view(exception, as_of)), next)
 }
 
 /// Count overdue children

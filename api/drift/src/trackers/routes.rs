@@ -226,7 +226,9 @@ async fn list_tracker_entries(
     named.check()?;
     let (found, next) = lists::list(&context, filter, after, query.limit).await?;
     let names = Names::load(&context, found.iter().map(|one| one.case_id), [], []).await?;
-    listing.page(found.iter().map(|one| TrackerEntryView::new(one, &names)), next)
+    listing
+        .complete(who.sees_all())
+        .page(found.iter().map(|one| TrackerEntryView::new(one, &names)), next)
 }
 
 /// Add a child to a tracker

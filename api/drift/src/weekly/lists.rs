@@ -54,6 +54,8 @@ pub struct Weekly {
     pub since: Option<NaiveDate>,
     /// The missing facts, the most frequent first.
     pub missing: Vec<MissingFact>,
+    /// Whether no open case in the scope is hidden from the caller.
+    pub is_complete: bool,
     parts: Vec<Arc<Lists>>,
 }
 
@@ -107,7 +109,7 @@ impl Weekly {
     ) -> Self {
         let missing =
             missing_facts(parts.iter().map(|it| &it.missing), dictionary, is_untracked_step);
-        Self { window, since, missing, parts }
+        Self { window, since, is_complete: true, missing, parts }
     }
 
     /// The rows of a list, in its order.

@@ -9,7 +9,7 @@ use permanence_http::{Listing, Query, Reply, Routes};
 use permanence_panel::people::names::Names;
 
 use super::lists::{ListKind, Row};
-use super::service::{WeeklyQuestion, weekly};
+use super::service::{WeeklyQuestion, has_open, weekly};
 use super::views::OverdueChild;
 use super::views_answer::WeeklyAnswer;
 use super::views_summary::OverduePage;
@@ -98,7 +98,8 @@ async fn list_overdue_children(
         social_worker: query.social_worker.clone(),
         team: query.team.clone(),
     };
-    let lists = weekly(&context, question).await?;
+    let mut lists = weekly(&context, question).await?;
+    lists.is_complete = !has_open(&context, who.limits().omitted.clone()).await?;
     if let Some(fact) = &query.fact
         && lists.missing.iter().all(|missing| missing.name != *fact)
         && context.policy(as_of)?.dictionary().by_wire_name(fact).is_none()
@@ -125,6 +126,6 @@ async fn list_overdue_children(
         shown.iter().filter_map(|row| row.child.case.social_worker.clone()).collect();
     let (names, policy) = (Names::load(&context, [], [], workers).await?, context.policy(as_of)?);
     let view = |row: &&Row<'_>| OverdueChild::new(row, list, &lists, policy, &names);
-    let page = listing.page(shown.iter().map(view), next)?;
+    let page = listing.complete(lists.is_complete).page(shown.iter().map(view), next)?;
     Ok(WeeklyAnswer::Page(OverduePage::new(page, &lists)))
 }

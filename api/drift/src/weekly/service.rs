@@ -1,10 +1,13 @@
 //! Computes the weekly list for a caller. Nothing is stored.
 
 use chrono::NaiveDate;
+use permanence_cases::record::CaseStatus;
+use permanence_cases::service::visible;
 use permanence_core::weekly::{Assessment, Outlook, Window};
 use permanence_core::{ClauseId, Code};
 use permanence_panel::due_work::{About, Extent, catch_up};
-use permanence_service::{CouncilContext, ServiceError};
+use permanence_service::{Caller, CouncilContext, ServiceError};
+use permanence_store::ids::CaseId;
 
 use super::lists::{Lists, Weekly};
 use crate::caseload::Selection;
@@ -53,6 +56,18 @@ pub async fn weekly(
             && policy.rules_of(clause).any(|rule| rule.step.is_some())
     };
     Ok(Weekly::new(window, since, parts, policy.dictionary(), is_untracked_step))
+}
+
+/// Whether one of these cases is open.
+pub(super) async fn has_open(
+    context: &CouncilContext,
+    ids: Vec<CaseId>,
+) -> Result<bool, ServiceError> {
+    let server = Caller::of_jobs(&context.caller.council);
+    Ok(visible(&context.services, &server, ids)
+        .await?
+        .iter()
+        .any(|it| it.status == CaseStatus::Open))
 }
 
 pub(crate) fn assess(outlook: &Outlook, window: Window, reports: &[ReportOn]) -> Assessment {

@@ -87,7 +87,13 @@ impl Weekly {
             let children = children(count);
             format!("No longer in the files, and in no figure: {children}. Check that they have left care.")
         });
-        stale.into_iter().chain(absent).collect()
+        let hidden =
+            "This list is incomplete: it leaves out children whose cases are hidden from you.";
+        stale
+            .into_iter()
+            .chain(absent)
+            .chain((!self.is_complete).then(|| hidden.to_owned()))
+            .collect()
     }
 
     /// One sentence on what no source can show.

@@ -12,6 +12,7 @@ use std::time::Duration;
 use chrono::TimeDelta;
 use permanence_core::CouncilCode;
 use permanence_service::access::hidden_cases;
+use permanence_service::access::readers::Ways;
 use permanence_service::audit::service::is_shown;
 use permanence_service::{Caller, ServiceError, Services, Unit};
 use permanence_store::audit::record::AuditEvent;
@@ -203,7 +204,8 @@ impl Worker {
             .await?;
         if let Some(delivery) = due {
             let event = self.changes_after(council, delivery.event_seq - 1, 1).await?.pop();
-            let hidden = hidden_cases(&self.services, council, &webhook.created_by).await?;
+            let hidden =
+                hidden_cases(&self.services, council, &webhook.created_by, Ways::OF_SYSTEM).await?;
             if event.as_ref().is_none_or(|event| is_shown(event, &hidden)) {
                 return Ok(event.map(|event| Next { event, delivery: Some(delivery) }));
             }
@@ -215,7 +217,8 @@ impl Worker {
             let is_last = i64::try_from(events.len()).is_ok_and(|count| count < STRIDE);
             let last = events.last().map(|event| event.seq);
             // Read after the events, so that it includes a restriction among them.
-            let hidden = hidden_cases(&self.services, council, &webhook.created_by).await?;
+            let hidden =
+                hidden_cases(&self.services, council, &webhook.created_by, Ways::OF_SYSTEM).await?;
             let wanted = |event: &AuditEvent| {
                 let kinds = &webhook.record_kinds;
                 is_shown(event, &hidden)

@@ -75,26 +75,29 @@ impl<S: Scope> Authz<S> {
     pub fn scope_of(&self, right: Right) -> CaseScope {
         let principal = &self.principal;
         let reach = if right == S::RIGHT { self.reach } else { principal.reach(right) };
-        let own = self.limits.named.iter().filter(|_| reach.own);
-        let named = |wanted: bool| wanted.then(|| principal.subject.clone());
-        let seated = self.limits.heard.iter().flatten().chain(&self.limits.appointed);
-        CaseScope {
-            all: reach.council,
-            worker: named(reach.own),
-            teams: match reach.teams {
-                true => principal.teams.iter().cloned().collect(),
-                false => Vec::new(),
-            },
-            person: named(reach.sittings && self.limits.heard.is_none()),
-            cases: seated.filter(|_| reach.sittings).chain(own).copied().collect(),
-            hidden: self.limits.hidden.clone(),
-        }
+        self.limits.scope(principal, reach)
     }
 }
 
 impl<S> Authz<S> {
     pub fn services(&self) -> &Services {
         &self.state.services
+    }
+
+    /// For a response from which sealed records cannot be removed: hides the cases that have any.
+    #[must_use]
+    pub fn without_sealed_cases(mut self) -> Self {
+        self.limits.hide_sealed(|_| true);
+        self
+    }
+
+    pub fn limits(&self) -> &Limits {
+        &self.limits
+    }
+
+    /// Whether a list of children has all whom the caller's roles cover. Filters do not count, or they would find a hidden child.
+    pub fn sees_all(&self) -> bool {
+        self.limits.omitted.is_empty()
     }
 
     /// The same caller with another permission, for operations that require it in part.
@@ -182,31 +185,14 @@ impl<S: Scope> FromRequest for Authz<S> {
     type Future = LocalBoxFuture<'static, Result<Self, Problem>>;
 
     fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
-        let (who, request) = (Self::without_limits(request), request.clone());
-        Box::pin(async move { who.await?.limited(&request).await })
-    }
-}
-
-impl<S: Scope> Authz<S> {
-    /// Reads the limits of the caller, and stores the caller with the request.
-    pub(super) async fn limited(mut self, request: &HttpRequest) -> Result<Self, Problem> {
-        self.limits = Limits::of(self.services(), &self.council, &self.principal, S::RIGHT).await?;
-        request.extensions_mut().insert(self.caller());
-        Ok(self)
-    }
-
-    /// Checks the token, the council and the permission. The scope has no hidden cases yet, and none through a seat.
-    pub(super) fn without_limits(
-        request: &HttpRequest,
-    ) -> impl Future<Output = Result<Self, Problem>> + use<S> {
         let extensions = request.extensions();
         let route = extensions.get::<Matched>();
         let council = route.and_then(|route| CouncilCode::new(route.variable("council")?).ok());
         let operation = route.and_then(|route| route.operation);
         let request_id = extensions.get::<RequestId>().map(|id| id.as_str().to_owned());
         let state = request.app_data::<State>().cloned();
-        let caller = authenticate(request);
-        async move {
+        let (caller, request) = (authenticate(request), request.clone());
+        Box::pin(async move {
             let principal = caller.await?;
             let operation = operation
                 .ok_or_else(|| Problem::internal("the route was not declared with #[op]"))?;
@@ -222,19 +208,14 @@ impl<S: Scope> Authz<S> {
             let state =
                 state.ok_or_else(|| Problem::internal("the application state is missing"))?;
             is_served(&state.councils, &council)?;
-            // With a list of the cases heard, a seat covers only those.
-            let limits = Limits { heard: Some(Vec::new()), ..Limits::default() };
-            Ok(Self {
-                council,
-                reach,
-                principal,
-                request_id,
-                operation,
-                limits,
-                state,
-                scope: PhantomData,
-            })
-        }
+            let mut limits = Limits::of(&state.services, &council, &principal, S::RIGHT).await?;
+            crate::sealed::guard(&request, &mut limits);
+            let scope = PhantomData;
+            let who =
+                Self { council, reach, principal, request_id, operation, limits, state, scope };
+            request.extensions_mut().insert(who.caller());
+            Ok(who)
+        })
     }
 }
 

@@ -4,7 +4,6 @@
 //! A permission also determines the caller's scope: every query is limited to the cases that it covers.
 
 mod claims;
-mod deferred;
 mod development;
 pub mod extract;
 mod issuer;
@@ -19,7 +18,6 @@ pub mod routes;
 mod token;
 mod token_cache;
 
-pub use deferred::DeferredAuthz;
 pub use development::{DevelopmentKey, Minted};
 pub use extract::{Authz, Permitted};
 pub use key_source::unreachable;

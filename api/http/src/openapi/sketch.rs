@@ -179,6 +179,9 @@ impl Sketch {
             .max_length(Some(1024))
             .examples([Value::from("eyJ2IjoxfQ")])
             .build();
+        let complete = ObjectBuilder::new()
+            .schema_type(Type::Boolean)
+            .description(Some("False if the list may omit a child who is hidden from the caller; otherwise absent. A table then has the header `Export-Complete: false`."));
         let page = ObjectBuilder::new()
             .schema_type(SchemaType::Type(Type::Object))
             .description(Some(format!("A page of a list of {item_name}.")))
@@ -190,6 +193,7 @@ impl Sketch {
                     .description(Some("Items on this page.")),
             )
             .property("nextCursor", cursor)
+            .property(crate::page::COMPLETE, complete)
             .required("items")
             .required("nextCursor")
             .build();

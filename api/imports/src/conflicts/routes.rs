@@ -58,6 +58,7 @@ async fn list_conflicts(
     query: Query<ListConflicts>,
     listing: Listing,
 ) -> Reply<Page<ConflictView>> {
+    let who = who.without_sealed_cases();
     let (after, only) = (listing.after(&query.0)?, query.case_id.map(Into::into));
     let (found, next) =
         service::list(who.services(), &who.caller(), only, after, query.limit).await?;

@@ -161,3 +161,13 @@ pub async fn decisions_of(
         .collect();
     decision_ids_of_bookings(conn, council, &decided).await
 }
+
+/// Whether no case on the agenda of a sitting is hidden from the caller.
+pub async fn is_complete(context: &CouncilContext, id: SittingId) -> Result<bool, ServiceError> {
+    let read = context
+        .work()
+        .list(async move |conn, caller| booking_list_of_sitting(conn, &caller.council, id).await);
+    let hidden = &context.caller.scope.hidden;
+    Ok(hidden.is_empty()
+        || !read.await?.iter().any(|it| it.holds_place() && hidden.contains(&it.case_id)))
+}

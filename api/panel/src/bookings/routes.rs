@@ -182,7 +182,7 @@ async fn list_bookings(
         let case = names.case(listed.booking.case_id);
         BookingSummary::new(listed, case, context.services.today())
     };
-    listing.page(found.iter().map(view), next)
+    listing.complete(who.sees_all()).page(found.iter().map(view), next)
 }
 
 /// Book a case on a sitting

@@ -6,6 +6,7 @@ use chrono::{Months, NaiveDate};
 use permanence_cases::store_list::case_list_by_ids;
 use permanence_core::{Code, CouncilCode};
 use permanence_service::access::hidden_cases;
+use permanence_service::access::readers::Ways;
 use permanence_service::case_people;
 use permanence_service::pages::cases_of;
 use permanence_service::{CouncilContext, ServiceError};
@@ -74,8 +75,10 @@ async fn of_person(
     let person = found.filter(|person| !person.has_left(today)).ok_or(ServiceError::NotFound)?;
     let reference = person.reference.clone().unwrap_or_default();
     // The creator of the calendar knows its address, so it has only what both may see.
-    let mut hidden = hidden_cases(&context.services, council, &reference).await?;
-    hidden.extend(hidden_cases(&context.services, council, &context.caller.actor.id).await?);
+    let mut hidden = hidden_cases(&context.services, council, &reference, Ways::ALL).await?;
+    hidden.extend(
+        hidden_cases(&context.services, council, &context.caller.actor.id, Ways::ALL).await?,
+    );
     let scope = CaseScope { all: true, hidden, ..CaseScope::default() };
     catch_up(context, About::Council, Extent::Status).await?;
     let (work, of) = (context.work(), person.clone());

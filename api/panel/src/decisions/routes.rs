@@ -217,7 +217,7 @@ async fn list_decisions(
     let (found, next) = service::list(&context, filter, descending, after, query.limit).await?;
     let names = Names::load(&context, found.iter().map(|one| one.case_id), [], []).await?;
     let view = |one: &Decision| DecisionSummary::new(one, names.case(one.case_id));
-    listing.page(found.iter().map(view), next)
+    listing.complete(who.sees_all()).page(found.iter().map(view), next)
 }
 
 /// Get a decision

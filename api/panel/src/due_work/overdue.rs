@@ -4,11 +4,13 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use permanence_core::Code;
+use permanence_core::contract::code::task::GIVE_ACCESS;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, FollowUpId};
 use permanence_store::{CaseScope, Conn};
 use serde_json::json;
 
+use crate::duties::actions::is_duty;
 use crate::follow_ups::job_run::JobRun;
 use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpState, TASKS};
 use crate::follow_ups::service::{Origin, notice_about};
@@ -62,8 +64,8 @@ pub(super) async fn notify(
             let claimed: BTreeSet<(String, NaiveDate)> = claimed.into_iter().collect();
             let all = super::own_work(context);
             let page = all.list(async move |conn, caller| once(conn, caller, page).await).await?;
-            // The action for the next period reminds of a duty.
-            for late in page.into_iter().filter(|late| !crate::duties::actions::is_duty(late)) {
+            // The action for the next period reminds of a duty. A notice about access would be hidden with its case.
+            for late in page.into_iter().filter(|it| !is_duty(it) && it.code != *GIVE_ACCESS) {
                 if !claimed.contains(&(subject(&late), late.due_key)) {
                     made += usize::from(one(context, late, OVERDUE, as_of).await?);
                 }

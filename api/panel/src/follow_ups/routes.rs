@@ -83,7 +83,7 @@ pub(super) async fn page(
     let (found, next) = service::list(&context, kind, filter, after, query.limit).await?;
     let names = names(&context, &found).await?;
     let view = |one: &FollowUp| FollowUpView::new(one, today).naming(one, &names);
-    listing.page(found.iter().map(view), next)
+    listing.complete(who.sees_all()).page(found.iter().map(view), next)
 }
 
 pub async fn names(context: &CouncilContext, found: &[FollowUp]) -> Reply<Names> {

@@ -175,7 +175,7 @@ async fn list_council_form_submissions(
     let filter = FormFilter { forms: named.forms("form", &query.form), booking_id: None };
     named.check()?;
     let (found, next) = service::list(&context, None, filter, after, query.limit).await?;
-    listing.page(found.iter().map(FormSubmissionView::from), next)
+    listing.complete(who.sees_all()).page(found.iter().map(FormSubmissionView::from), next)
 }
 
 /// Submit a form about the council

@@ -4,6 +4,7 @@ use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_core::Code;
 use permanence_core::contract::code::{SOCIAL_WORKER, TEAM_MANAGER};
+use permanence_service::access::readers::Ways;
 use permanence_service::case_people::{needs_naming, staff_in_role};
 use permanence_store::ids::{CaseId, PersonId};
 
@@ -87,10 +88,9 @@ impl<'a> Place<'a> {
 impl State<'_> {
     pub(super) fn may_know(&self, person: &Recipient, case: Option<CaseId>) -> bool {
         let Some(id) = case else { return true };
-        match self.records.hidden.get(&person.key) {
-            Some(hidden) => !hidden.contains(&id),
-            None => self.records.cases.get(&id).is_some_and(|case| !case.restricted),
-        }
+        let guard = self.records.guards.get(&id);
+        self.records.cases.contains_key(&id)
+            && guard.is_none_or(|it| it.admits(&person.key, Ways::ALL))
     }
 
     pub(super) fn person(&self, key: Option<&String>) -> Option<&Recipient> {

@@ -9,7 +9,8 @@ use permanence_core::calendar::london;
 use permanence_core::contract::code::MINUTES;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};
-use permanence_service::access::store::hidden_case_ids;
+use permanence_service::access::readers::Guards;
+use permanence_service::access::store_readers::guards;
 use permanence_service::case_people::{self, CasePerson};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, CaseId, SittingId};
@@ -17,7 +18,6 @@ use permanence_store::{CaseScope, Conn, StoreError};
 
 use super::news::INVITE_TO_PANEL;
 use super::recipients::Recipient;
-use super::store::case_access_people;
 use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
 use crate::bookings::record::Booking;
@@ -92,8 +92,7 @@ pub(super) struct Records {
     pub(super) terms: Vec<PanelMember>,
     /// Without those who have left.
     pub(super) people: Vec<Recipient>,
-    /// The hidden cases of each person with an access or an exclusion. From all others the restricted cases are hidden.
-    pub(super) hidden: HashMap<String, Vec<CaseId>>,
+    pub(super) guards: Guards,
 }
 
 impl<'a> State<'a> {
@@ -148,18 +147,14 @@ async fn read(
         let found = case_list_by_ids(conn, council, page).await?;
         cases.extend(found.into_iter().map(|case| (case.id, case)));
     }
-    let mut hidden = HashMap::new();
-    for person in case_access_people(conn, council).await? {
-        let ids = hidden_case_ids(conn, council, &person, now).await?;
-        hidden.insert(person, ids);
-    }
+    let guards = guards(conn, council, &distinct(cases.keys().copied()), now).await?;
     let terms = panel_member_list(conn, council, &MemberFilter::default(), None, ALL).await?;
     let known = person_list(conn, council, &PersonFilter::default(), None, ALL).await?;
     let attending = days.iter().flat_map(|day| &day.attendance).map(|it| &it.person_ref);
     let of_cases: Vec<CasePerson> = cases.values().flat_map(case_people::of).collect();
     let named = attending.flatten().chain(of_cases.iter().filter_map(CasePerson::staff));
     let people = Recipient::all(&known, &terms, named, local.date());
-    Ok(Records { days, to_send, follow_ups, cases, terms, people, hidden })
+    Ok(Records { days, to_send, follow_ups, cases, terms, people, guards })
 }
 
 /// The upcoming sittings, and the recent ones with minutes.

@@ -2,7 +2,7 @@
 
 use diesel::{ExpressionMethods as _, QueryDsl as _};
 use permanence_core::CouncilCode;
-use permanence_store::schema::{case_access, job_runs};
+use permanence_store::schema::job_runs;
 use permanence_store::{Conn, Document, StoreError, Tx, on};
 use serde_json::Value;
 
@@ -39,21 +39,4 @@ pub(super) async fn job_runs_delete_in_txn(
     let runs = job_runs::table.filter(job_runs::council.eq(council.as_str()));
     on!(tx, execute(diesel::delete(runs.filter(job_runs::job.eq(job)))))?;
     Ok(())
-}
-
-/// The people who have access to a restricted case, or are excluded from a case.
-pub(crate) async fn case_access_people(
-    conn: &mut Conn,
-    council: &CouncilCode,
-) -> Result<Vec<String>, StoreError> {
-    Ok(on!(
-        conn,
-        load(
-            case_access::table
-                .filter(case_access::council.eq(council.as_str()))
-                .filter(case_access::revoked_at.is_null())
-                .select(case_access::person)
-                .distinct()
-        )
-    )?)
 }

@@ -10,7 +10,7 @@ use super::record::{MinutesDecision, MinutesItem, MinutesPerson, MinutesStatus};
 use super::service::Shown;
 use crate::attendance::record::Capacity;
 use crate::decisions::record::DecisionKind;
-use crate::sittings::page::{date_text, day_text, in_words, opened};
+use crate::sittings::page::{INCOMPLETE, date_text, day_text, in_words, opened};
 use crate::sittings::record::Sitting;
 
 /// The main part of minutes, or the part with restricted cases and privileged text.
@@ -25,6 +25,9 @@ pub(crate) fn minutes(
     let kind = if restricted { "Restricted minutes" } else { "Minutes" };
     let mut document = opened(context, policy, sitting, kind);
     document.paragraph(standing(shown));
+    if !shown.is_complete && !is_extract {
+        document.paragraph(INCOMPLETE);
+    }
     if let Some(note) = &shown.minutes.details.on_behalf {
         document.paragraph(note.sentence(policy));
     }

@@ -40,6 +40,8 @@ pub struct Shown {
     pub unsent: Vec<FollowUp>,
     /// Whether a revision of them is a draft.
     pub(super) has_draft: bool,
+    /// Whether none of their cases is hidden from the caller.
+    pub(super) is_complete: bool,
 }
 
 /// Changes to a draft: `None` keeps a text, `Some(None)` removes it.
@@ -199,11 +201,13 @@ pub(super) async fn shown(
         );
     }
     minutes.content.present = minutes.content.present_for(&items);
+    let is_complete =
+        minutes.content.items.iter().all(|it| !caller.scope.hidden.contains(&it.case_id));
     minutes.content.items = items;
     super::withdrawn::mark(conn, caller, &mut minutes).await?;
     let unsent = unsent(conn, caller, &minutes).await?;
     let has_draft = !sittings_with_draft(conn, council, &[minutes.sitting_id]).await?.is_empty();
-    Ok(Shown { minutes, restricted, unsent, has_draft })
+    Ok(Shown { minutes, restricted, unsent, has_draft, is_complete })
 }
 
 pub async fn get(

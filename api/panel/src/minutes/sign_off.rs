@@ -199,8 +199,9 @@ async fn of_sitting(
     };
     let work = context.work();
     work.list(async move |conn, caller| {
-        let (all, page) = (CaseScope::all(), (None, MAX_FOLLOW_UPS));
-        follow_up_list(conn, &caller.council, &all, kind, &filter, page).await
+        // No one approves or sends an item that they cannot read.
+        follow_up_list(conn, &caller.council, &caller.scope, kind, &filter, (None, MAX_FOLLOW_UPS))
+            .await
     })
     .await
 }

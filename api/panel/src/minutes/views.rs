@@ -97,6 +97,9 @@ pub struct MinutesView {
     #[rule(items(0, 200))]
     #[schema(example = json!([]))]
     pub missing_recipients: Vec<MissingRecipient>,
+    /// False if they leave out a case that is hidden from the caller. The caller's approval or distribution leaves the tasks of that
+    /// case open.
+    pub complete: bool,
 }
 
 /// A required recipient who has not been sent the minutes.
@@ -225,6 +228,7 @@ impl From<&Shown> for MinutesView {
         Self {
             minutes: MinutesSummary::new(&shown.minutes, !missing.is_empty(), shown.has_draft),
             missing_recipients: missing,
+            complete: shown.is_complete,
             chair: content.chair.as_ref().map(Code::to_string),
             present: content.present.iter().map(MinutesPersonView::from).collect(),
             apologies: content.apologies.iter().map(MinutesPersonView::from).collect(),

@@ -14,6 +14,9 @@ use crate::bookings::lists::AgendaItem;
 use crate::papers::record::Paper;
 use crate::papers::unknown::is_known;
 
+pub(crate) const INCOMPLETE: &str =
+    "This copy is incomplete: it leaves out cases that are hidden from its reader.";
+
 /// A date as people write it, such as `Wednesday 25 March 2026`.
 #[must_use]
 pub fn day_text(day: NaiveDate) -> String {
@@ -71,9 +74,13 @@ pub fn agenda(
     context: &CouncilContext,
     sitting: &Sitting,
     entries: &[AgendaItem],
+    is_complete: bool,
 ) -> Result<Document, ServiceError> {
     let policy = context.policy(sitting.held_on)?;
     let mut document = opened(context, policy, sitting, "Agenda");
+    if !is_complete {
+        document.paragraph(INCOMPLETE);
+    }
     let chair = |document: &mut Document, session: Option<&Code>| {
         let post = chair_role(sitting, session).map(|chair| label(policy, chair.as_str()));
         // "Chair: Chair" says nothing.

@@ -279,6 +279,7 @@ async fn get_agenda(
         sitting: SittingView::among(&sitting, &drafts),
         entries: entries.iter().map(|item| AgendaEntry::new(item, today)).collect(),
         removed: removed.iter().map(summary).collect(),
+        complete: lists::is_complete(&context, sitting.id).await?,
     };
     Ok(Tagged::computed(agenda, sitting.version))
 }
@@ -294,9 +295,10 @@ async fn get_agenda_page(
 ) -> Reply<About<Printed>> {
     let context = who.context()?;
     let (sitting, entries) = lists::agenda(&context, path.sitting_id.into()).await?;
+    let is_complete = lists::is_complete(&context, sitting.id).await?;
     let name = format!("agenda-{}", sitting.held_on);
     Ok(About::cases(
         entries.iter().map(|item| item.case.id),
-        Printed::new(name, page::agenda(&context, &sitting, &entries)?),
+        Printed::new(name, page::agenda(&context, &sitting, &entries, is_complete)?),
     ))
 }

@@ -176,6 +176,8 @@ pub struct Agenda {
     /// Bookings that were removed from the list because papers were missing.
     #[rule(items(0, 200))]
     pub removed: Vec<BookingSummary>,
+    /// False if it leaves out a case that is hidden from the caller.
+    pub complete: bool,
 }
 
 /// A booking on the agenda.

@@ -1,57 +1,76 @@
 //! Whose a task is. The list of a caller's own tasks and the operation that completes one ask the same question.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_core::Code;
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, SOCIAL_WORKER};
-use permanence_service::access::store::hidden_case_ids;
+use permanence_service::access::readers::{Guards, Ways, all_guards};
 use permanence_service::case_people::staff_in_role;
 use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
-use permanence_store::ids::CaseId;
 
 use crate::follow_ups::own::is_own;
 use crate::follow_ups::record::{ABOUT_TASKS, FollowUp, FollowUpKind};
-use crate::mail::store::case_access_people;
 use crate::people::record::{Person, PersonFilter, PersonKind};
 use crate::people::store::person_list;
 use crate::posts::service::Posts;
 
-/// A caller with their posts, and the staff who can take a task off their list.
+/// The people who can take a task off another person's list.
+pub(crate) struct Staff {
+    people: Vec<Person>,
+    pub(crate) guards: Guards,
+}
+
+impl Staff {
+    /// Without guards it loads all of the council.
+    pub(crate) async fn load(
+        context: &CouncilContext,
+        guards: Option<Guards>,
+    ) -> Result<Self, ServiceError> {
+        let now = context.services.now();
+        let read = context.work().list(async move |conn, caller| {
+            let kind = vec![PersonKind::Staff, PersonKind::Other];
+            let filter = PersonFilter { kind, ..PersonFilter::default() };
+            let people = person_list(conn, &caller.council, &filter, None, i64::MAX).await?;
+            let guards = match guards {
+                Some(guards) => guards,
+                None => all_guards(conn, &caller.council, now).await?,
+            };
+            Ok::<_, StoreError>(Self { people, guards })
+        });
+        read.await
+    }
+
+    pub(crate) fn person(&self, reference: &str) -> Option<&Person> {
+        self.people.iter().find(|person| person.reference.as_deref() == Some(reference))
+    }
+}
+
+/// A caller with their posts.
 pub(crate) struct Owner<'a> {
     context: &'a CouncilContext,
-    posts: BTreeSet<String>,
-    staff: Vec<Person>,
-    /// The hidden cases of each person with an access or an exclusion. From all others the restricted cases are hidden.
-    hidden: HashMap<String, Vec<CaseId>>,
+    pub(crate) posts: BTreeSet<String>,
+    staff: Arc<Staff>,
 }
 
 impl<'a> Owner<'a> {
     pub(crate) async fn of(context: &'a CouncilContext) -> Result<Self, ServiceError> {
-        let (today, work) = (context.services.today(), context.work());
-        let posts = Posts::of(context, today).await?.all().into_iter().map(str::to_owned).collect();
-        let now = work.now;
-        let read = work.list(async move |conn, caller| {
-            let mut hidden = HashMap::new();
-            for person in case_access_people(conn, &caller.council).await? {
-                let ids = hidden_case_ids(conn, &caller.council, &person, now).await?;
-                hidden.insert(person, ids);
-            }
-            let kind = vec![PersonKind::Staff, PersonKind::Other];
-            let filter = PersonFilter { kind, ..PersonFilter::default() };
-            Ok::<_, StoreError>((
-                person_list(conn, &caller.council, &filter, None, i64::MAX).await?,
-                hidden,
-            ))
-        });
-        let (staff, hidden) = read.await?;
-        Ok(Self { context, posts, staff, hidden })
+        Self::among(context, Arc::new(Staff::load(context, None).await?)).await
+    }
+
+    pub(crate) async fn among(
+        context: &'a CouncilContext,
+        staff: Arc<Staff>,
+    ) -> Result<Self, ServiceError> {
+        let posts = Posts::of(context, context.services.today()).await?;
+        Ok(Self { context, posts: posts.all().into_iter().map(str::to_owned).collect(), staff })
     }
 
     pub(crate) fn has(&self, task: &FollowUp, case: Option<&Case>) -> bool {
-        let me = self.person(&self.context.caller.actor.id).map(|person| person.id);
+        let me = self.staff.person(&self.context.caller.actor.id).map(|person| person.id);
         if task.assignee_id.is_some() && task.assignee_id == me {
             return true;
         }
@@ -96,15 +115,11 @@ impl<'a> Owner<'a> {
 
     /// Whether a person is known to be at work and to see a case. A social worker needs no record.
     fn sees(&self, reference: &str, case: &Case) -> bool {
-        let is_at_work = match self.person(reference) {
+        let is_at_work = match self.staff.person(reference) {
             Some(it) => it.kind == PersonKind::Staff && !it.has_left(self.context.services.today()),
             None => case.social_worker.as_deref() == Some(reference),
         };
         is_at_work
-            && self.hidden.get(reference).map_or(!case.restricted, |ids| !ids.contains(&case.id))
-    }
-
-    fn person(&self, reference: &str) -> Option<&Person> {
-        self.staff.iter().find(|person| person.reference.as_deref() == Some(reference))
+            && self.staff.guards.get(&case.id).is_none_or(|it| it.admits(reference, Ways::LASTING))
     }
 }

@@ -6,7 +6,7 @@ use permanence_core::contract::code::RATIFY;
 use permanence_core::rulebook::Policy;
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::filters::Filters;
-use permanence_http::{Listing, Page, Query, Reply, Routes};
+use permanence_http::{Listing, Operations, Page, Query, Reply, Routes};
 use serde_json::Value;
 use uuid::Uuid;
 
@@ -80,7 +80,8 @@ pub struct TaskView {
 ///
 /// Returns the open actions, letters, records, distributions and notices within the caller's scope, earliest due date
 /// first. Each names its child and the operation that completes it. The server adds a task for whatever waits for a next
-/// step, such as an item that was not reached, and clears it when that step is taken.
+/// step, such as an item that was not reached, and clears it when that step is taken. Callers with `access.manage` also get
+/// the task `give_case_access` of a case that is hidden from them, with only its reference.
 #[op(get "/v1/councils/{council}/tasks", tag = "Panel")]
 async fn list_tasks(
     who: Authz<scope::PanelRead>,
@@ -106,9 +107,11 @@ async fn list_tasks(
         overdue_on: due_before.into_iter().chain(query.overdue.then_some(today)).min(),
         ..FollowUpFilter::default()
     };
+    let manager = who.if_permitted::<scope::AccessManage>().await?;
     let (found, next) = service::list_of(
         &context,
         owner.as_ref().filter(|_| query.mine),
+        manager.map(|it| it.scope_of(Right::AccessManage)),
         filter,
         after,
         query.limit,
@@ -125,9 +128,15 @@ async fn list_tasks(
             view.follow_up.operations.add(COMPLETE, Right::PanelRead);
             COMPLETE.clone_into(&mut view.operation);
         }
+        // Those who manage access learn only the reference of a hidden child.
+        if task.case.as_ref().is_some_and(|it| context.caller.scope.hidden.contains(&it.id)) {
+            (view.given_name, view.family_name) = (None, None);
+            view.follow_up = FollowUpView::new(&task.follow_up, today);
+            (view.follow_up.note, view.follow_up.operations) = (None, Operations::of([]));
+        }
         view
     };
-    listing.page(found.iter().map(view), next)
+    listing.complete(who.sees_all()).page(found.iter().map(view), next)
 }
 
 impl TaskView {

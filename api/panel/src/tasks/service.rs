@@ -6,10 +6,12 @@ use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_cases::store_list::case_list_by_ids;
 use permanence_core::Code;
+use permanence_core::contract::code::task::GIVE_ACCESS;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::rulebook::Recorded;
 use permanence_service::pages::{one_more, page};
 use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::CaseScope;
 use permanence_store::StoreError;
 use permanence_store::ids::{CaseId, FollowUpId};
 use serde_json::Value;
@@ -50,13 +52,14 @@ pub async fn list(
     after: Option<TaskCursor>,
     limit: u16,
 ) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
-    list_of(context, None, filter, after, limit).await
+    list_of(context, None, None, filter, after, limit).await
 }
 
-/// The same; with an owner, only their tasks.
+/// The same; with an owner, only their tasks. `managed` are the cases to which the caller can give access.
 pub(super) async fn list_of(
     context: &CouncilContext,
     owner: Option<&Owner<'_>>,
+    managed: Option<CaseScope>,
     filter: FollowUpFilter,
     mut after: Option<TaskCursor>,
     limit: u16,
@@ -65,7 +68,8 @@ pub(super) async fn list_of(
     catch_up(context, About::FollowUps(&filter), Extent::All).await?;
     let mut tasks: Vec<Task> = Vec::new();
     loop {
-        let (found, next) = some(context, filter.clone(), after, limit.max(MIN_READ)).await?;
+        let (found, next) =
+            some(context, managed.clone(), filter.clone(), after, limit.max(MIN_READ)).await?;
         let is_own =
             |it: &Task| owner.is_none_or(|owner| owner.has(&it.follow_up, it.case.as_ref()));
         tasks.extend(found.into_iter().filter(is_own));
@@ -79,6 +83,7 @@ pub(super) async fn list_of(
 /// The next open follow-ups. Each piece of work is there once.
 async fn some(
     context: &CouncilContext,
+    managed: Option<CaseScope>,
     filter: FollowUpFilter,
     after: Option<TaskCursor>,
     limit: u16,
@@ -93,7 +98,18 @@ async fn some(
             let rows = (after.as_ref(), one_more(limit));
             all.extend(follow_up_list(conn, council, scope, kind, &filter, rows).await?);
         }
+        if let Some(managed) = &managed {
+            let filter = FollowUpFilter {
+                code: Code::new(GIVE_ACCESS).into_iter().collect(),
+                ..filter.clone()
+            };
+            let rows = (after.as_ref(), one_more(limit));
+            all.extend(
+                follow_up_list(conn, council, managed, FollowUpKind::Action, &filter, rows).await?,
+            );
+        }
         all.sort_by_key(|one| (one.due_key, one.id));
+        all.dedup_by_key(|one| one.id);
         let (all, next) = page(all, limit, |one: &FollowUp| (one.due_key, one.id));
         let mut found = Vec::new();
         for one in if filter.is_of_one_child() { all } else { once(conn, caller, all).await? } {

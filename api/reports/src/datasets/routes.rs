@@ -126,6 +126,7 @@ impl Answers for Rows {
 /// `unsent` of `exportAdoptions` names those whose reference the table cannot hold.
 #[op(get "/v1/councils/{council}/exports/ssd-permanence", tag = "Integration")]
 async fn export_permanence_rows(who: Authz<scope::CasesRead>) -> Reply<About<Rows>> {
+    let who = who.without_sealed_cases();
     let steps = list(&who.context()?).await?;
     let rows = steps.iter().filter(|one| permanence::accepts(one)).map(permanence::row);
     let table = Spreadsheet::of("ssd_permanence", rows);
@@ -143,6 +144,7 @@ async fn export_permanence_rows(who: Authz<scope::CasesRead>) -> Reply<About<Row
 /// without valid ids is in `unsent`, with the cause and the remedy.
 #[op(get "/v1/councils/{council}/exports/csc-adoptions", tag = "Integration")]
 async fn export_adoptions(who: Authz<scope::CasesRead>) -> Reply<About<Json<AdoptionExport>>> {
+    let who = who.without_sealed_cases();
     let steps = with_withdrawn(&who.context()?).await?;
     let (mut children, mut unsent) = (Vec::new(), Vec::new());
     for (child, object) in adoptions::children(&steps) {

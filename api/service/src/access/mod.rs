@@ -1,16 +1,23 @@
 //! What narrows the scope of a caller's roles: restrictions, exclusions, and with strict access the items that they hear.
 
+pub mod readers;
+pub mod record;
+pub mod sealed;
 pub mod store;
+pub mod store_readers;
+mod store_sealed;
 
 use permanence_core::CouncilCode;
-use permanence_store::Conn;
 use permanence_store::ids::CaseId;
+use permanence_store::{CaseScope, Conn, StoreError};
 
+use self::readers::{Ways, withheld};
+use self::sealed::Sealed;
 use self::store::{
-    attendance_cases_heard, cases_naming, cases_of_appointments, excluded_case_ids,
-    hidden_case_ids, hidden_case_ids_with,
+    attendance_cases_heard, case_ids_within, cases_naming, cases_of_appointments,
+    excluded_case_ids, remaining_cases,
 };
-use crate::rights::{Principal, Right};
+use crate::rights::{Principal, Reach, Right};
 use crate::{ServiceError, Services};
 
 /// The limits of one caller in one operation.
@@ -24,6 +31,9 @@ pub struct Limits {
     pub appointed: Vec<CaseId>,
     /// The cases that name the caller among their people. They count as the caller's own.
     pub named: Vec<CaseId>,
+    pub sealed: Vec<Sealed>,
+    /// The hidden cases that the caller's roles would cover.
+    pub omitted: Vec<CaseId>,
 }
 
 impl Limits {
@@ -47,8 +57,9 @@ impl Limits {
         let has_seat = reaches.clone().any(|reach| reach.sittings && !reach.council);
         let has_own = reaches.clone().any(|reach| reach.own && !reach.council);
         let read = async |conn: &mut Conn| {
-            let with_emergency = !strict || right.is_for_emergencies();
-            let hidden = hidden_case_ids_with(conn, council, person, now, with_emergency).await?;
+            let post = principal.reach(Right::ImportsWrite).is_none();
+            let ways = Ways { post, emergency: !strict || right.is_for_emergencies() };
+            let (hidden, sealed) = withheld(conn, council, person, now, ways).await?;
             let heard = match strict && has_seat {
                 true => Some(attendance_cases_heard(conn, council, person).await?),
                 false => None,
@@ -63,9 +74,56 @@ impl Limits {
                 true => cases_naming(conn, council, person, services.today()).await?,
                 false => Vec::new(),
             };
-            Ok(Self { hidden, heard, appointed, named })
+            let mut limits =
+                Self { omitted: hidden.clone(), hidden, heard, appointed, named, sealed };
+            let scope = limits.scope(principal, principal.reach(right));
+            if !scope.all {
+                limits.narrow(conn, council, scope).await?;
+            }
+            Ok(limits)
         };
         services.store.read(read).await
+    }
+
+    /// The cases that a permission with this reach covers.
+    #[must_use]
+    pub fn scope(&self, principal: &Principal, reach: Reach) -> CaseScope {
+        let own = self.named.iter().filter(|_| reach.own);
+        let named = |wanted: bool| wanted.then(|| principal.subject.clone());
+        let seated = self.heard.iter().flatten().chain(&self.appointed);
+        CaseScope {
+            all: reach.council,
+            worker: named(reach.own),
+            teams: principal.teams.iter().filter(|_| reach.teams).cloned().collect(),
+            person: named(reach.sittings && self.heard.is_none()),
+            cases: seated.filter(|_| reach.sittings).chain(own).copied().collect(),
+            hidden: self.hidden.clone(),
+        }
+    }
+
+    /// Hides the whole case of these sealed records.
+    pub fn hide_sealed(&mut self, is_shown: impl Fn(&Sealed) -> bool) {
+        let ids = self.sealed.iter().filter(|it| is_shown(it)).map(|it| it.case_id);
+        self.hidden.extend(ids.clone());
+        self.omitted.extend(ids);
+    }
+
+    /// A duplicate keeps the people of the day of its merge, so it is hidden unless the scope has the remaining case.
+    async fn narrow(
+        &mut self,
+        conn: &mut Conn,
+        council: &CouncilCode,
+        mut scope: CaseScope,
+    ) -> Result<(), StoreError> {
+        let links = remaining_cases(conn, council).await?;
+        let ids: Vec<CaseId> = scope.hidden.drain(..).chain(links.values().copied()).collect();
+        if !ids.is_empty() {
+            let covered = case_ids_within(conn, council, &scope, &ids).await?;
+            self.omitted.retain(|id| covered.contains(id) && !links.contains_key(id));
+            self.hidden
+                .extend(links.iter().filter(|(_, it)| !covered.contains(it)).map(|(id, _)| id));
+        }
+        Ok(())
     }
 }
 
@@ -74,8 +132,9 @@ pub async fn hidden_cases(
     services: &Services,
     council: &CouncilCode,
     person: &str,
+    ways: Ways,
 ) -> Result<Vec<CaseId>, ServiceError> {
     let now = services.now();
-    let read = async |conn: &mut Conn| hidden_case_ids(conn, council, person, now).await;
-    Ok(services.store.read(read).await?)
+    let read = async |conn: &mut Conn| withheld(conn, council, person, now, ways).await;
+    Ok(services.store.read(read).await?.0)
 }

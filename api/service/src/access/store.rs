@@ -6,16 +6,14 @@ use chrono::{DateTime, NaiveDate, Utc};
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_core::case::CaseStatus;
-use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_core::panel::{BookingStatus, SittingStatus};
 use permanence_store::ids::{AnyId, BookingId, CaseId};
 use permanence_store::schema::{
     attendance, bookings, case_access, cases, external_refs, panel_members, people, sittings,
 };
-use permanence_store::{
-    CaseScope, Conn, Document, Moment, Row as _, StoreError, on, row, within_scope,
-};
+use permanence_store::{CaseScope, Conn, Document, Row as _, StoreError, on, row, within_scope};
 
+use super::record::CaseAccess;
 use crate::case_people;
 use crate::records::Attendance;
 
@@ -29,52 +27,6 @@ row! {
     }
 }
 
-/// The ids of the cases in a person's rows that apply at a time.
-macro_rules! current_of {
-    ($council:expr, $person:expr, $now:expr) => {
-        case_access::table
-            .filter(case_access::council.eq($council.as_str()))
-            .filter(case_access::person.eq($person))
-            .filter(case_access::revoked_at.is_null())
-            .filter(case_access::until_at.is_null().or(case_access::until_at.gt(Moment::new($now))))
-            .select(case_access::case_id)
-    };
-}
-
-/// Returns the restricted cases to which a person has no access at this time, and the cases from which they are excluded.
-pub async fn hidden_case_ids(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    person: &str,
-    now: DateTime<Utc>,
-) -> Result<Vec<CaseId>, StoreError> {
-    hidden_case_ids_with(conn, council, person, now, true).await
-}
-
-/// The same; access that was taken in an emergency counts only `with_emergency`.
-pub(crate) async fn hidden_case_ids_with(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    person: &str,
-    now: DateTime<Utc>,
-    with_emergency: bool,
-) -> Result<Vec<CaseId>, StoreError> {
-    let ids: Vec<CaseId> = on!(
-        conn,
-        load({
-            let counts =
-                case_access::emergency.eq(false).or(case_access::emergency.eq(with_emergency));
-            cases::table
-                .filter(cases::council.eq(council.as_str()))
-                .filter(cases::restricted)
-                .filter(cases::id.ne_all(current_of!(council, person, now).filter(counts)))
-                .select(cases::id)
-                .union_all(current_of!(council, person, now).filter(case_access::excluded))
-        })
-    )?;
-    with_duplicates(conn, council, ids).await
-}
-
 /// Returns the cases from which a person is excluded at this time.
 pub async fn excluded_case_ids(
     conn: &mut Conn,
@@ -82,8 +34,12 @@ pub async fn excluded_case_ids(
     person: &str,
     now: DateTime<Utc>,
 ) -> Result<Vec<CaseId>, StoreError> {
-    let ids: Vec<CaseId> =
-        on!(conn, load(current_of!(council, person, now).filter(case_access::excluded)))?;
+    let exclusions = case_access::table
+        .filter(case_access::council.eq(council.as_str()))
+        .filter(case_access::person.eq(person))
+        .filter(case_access::excluded);
+    let all: Vec<CaseAccess> = on!(conn, load(exclusions.select(CaseAccess::as_select())))?;
+    let ids = all.iter().filter(|it| it.is_current(now)).map(|it| it.case_id).collect();
     with_duplicates(conn, council, ids).await
 }
 
@@ -91,7 +47,7 @@ pub async fn excluded_case_ids(
 pub const MERGED_CASE: &str = "merged_case";
 
 /// A merged duplicate is hidden exactly when the remaining case is, because its history is about the same child.
-async fn with_duplicates(
+pub(super) async fn with_duplicates(
     conn: &mut Conn,
     council: &CouncilCode,
     mut hidden: Vec<CaseId>,
@@ -99,6 +55,19 @@ async fn with_duplicates(
     if hidden.is_empty() {
         return Ok(hidden);
     }
+    let links = remaining_cases(conn, council).await?;
+    hidden.retain(|id| !links.contains_key(id));
+    let duplicates = links.iter().filter(|(_, remaining)| hidden.contains(remaining));
+    let duplicates: Vec<CaseId> = duplicates.map(|(id, _)| *id).collect();
+    hidden.extend(duplicates);
+    Ok(hidden)
+}
+
+/// The case that remains of each merged duplicate.
+pub(super) async fn remaining_cases(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<HashMap<CaseId, CaseId>, StoreError> {
     let rows: Vec<(String, CaseId)> = on!(
         conn,
         load(
@@ -110,14 +79,11 @@ async fn with_duplicates(
     )?;
     let links = rows.into_iter().filter_map(|(id, into)| Some((id.parse().ok()?, into)));
     let links: HashMap<CaseId, CaseId> = links.collect();
-    hidden.retain(|id| !links.contains_key(id));
-    let is_hidden = |id: &CaseId| {
+    let with_last = |id: &CaseId| {
         let chain = std::iter::successors(Some(*id), |id| links.get(id).copied());
-        chain.take(links.len() + 1).any(|id| hidden.contains(&id))
+        Some((*id, chain.take(links.len() + 1).last()?))
     };
-    let duplicates: Vec<CaseId> = links.keys().copied().filter(is_hidden).collect();
-    hidden.extend(duplicates);
-    Ok(hidden)
+    Ok(links.keys().filter_map(with_last).collect())
 }
 
 /// The cases that name a person in a role today, other than as their social worker. Only staff who have not left count.
@@ -139,10 +105,7 @@ pub(crate) async fn cases_naming(
         .select((cases::id, cases::details));
     let rows: Vec<(CaseId, Document)> = on!(conn, load(naming))?;
     let names = |details: &Document| {
-        let people = case_people::on_day(case_people::stored(&details.0), today);
-        people
-            .iter()
-            .any(|it| it.role != *SOCIAL_WORKER && it.staff().is_some_and(|it| it == person))
+        case_people::other_staff(&details.0, today).iter().any(|it| it == person)
     };
     Ok(rows.into_iter().filter(|(_, details)| names(details)).map(|(id, _)| id).collect())
 }

@@ -27,6 +27,7 @@ diesel::table! {
         updated_at -> Stamp,
         restricted -> Bool,
         people_key -> Nullable<Text>,
+        worker_left_out -> Nullable<Text>,
     }
 }
 

@@ -100,8 +100,12 @@ pub(super) fn create(tasks: &mut Vec<FollowUp>, wanted: &[Wanted], now: DateTime
 }
 
 /// Cancels the open follow-ups of this sort that are not wanted any more.
-pub(super) fn cancel_others(tasks: &mut [FollowUp], wanted: &[Wanted], file: &File) {
-    for one in tasks.iter_mut().filter(|one| one.status == FollowUpState::Open) {
+pub(super) fn cancel_others<'a>(
+    tasks: impl Iterator<Item = &'a mut FollowUp>,
+    wanted: &[Wanted],
+    file: &File,
+) {
+    for one in tasks.filter(|one| one.status == FollowUpState::Open) {
         if one.details().occasion_on.is_some() && !wanted.iter().any(|it| it.is(one)) {
             let is_closure = !file.is_open() && one.code != *SEAL_CASE;
             cancel(one, if is_closure { CASE_CLOSED } else { NO_LONGER_NEEDED });

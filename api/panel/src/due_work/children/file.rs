@@ -8,6 +8,8 @@ use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::retention::sealing::{Unsealed, unsealed};
 use permanence_cases::store_list::case_list_by_ids;
 use permanence_core::Code;
+use permanence_service::access::readers::Guards;
+use permanence_service::access::store_readers::guards;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, PersonId, SittingId};
@@ -75,7 +77,7 @@ impl Shared {
 pub(super) async fn load(
     context: &CouncilContext,
     ids: Vec<CaseId>,
-) -> Result<(Vec<File>, Shared), ServiceError> {
+) -> Result<(Vec<File>, Shared, Guards), ServiceError> {
     let today = context.services.today();
     let policy = context.policy(today)?;
     let has_occasions = rules_with_occasion(policy).next().is_some();
@@ -83,7 +85,7 @@ pub(super) async fn load(
     let completed: Vec<Code> =
         policy.rulebook.recorded.iter().flat_map(|entry| entry.completes.clone()).collect();
     let settings = context.services.retention(&context.caller.council);
-    let work = context.work();
+    let (work, now) = (context.work(), context.services.now());
     work.list(async move |conn, caller| {
         let council = &caller.council;
         let bookings = booking_list_of_cases(conn, council, &ids).await?;
@@ -96,10 +98,11 @@ pub(super) async fn load(
             by_case(follow_ups.into_iter().filter_map(|it| Some((it.case_id?, it))));
         let mut cases = case_list_by_ids(conn, council, &ids).await?;
         let unsealed = unsealed(conn, council, &cases, settings, today).await?;
+        let guards = guards(conn, council, &ids, now).await?;
         let has_work = |id: &CaseId| {
             bookings.contains_key(id) || follow_ups.contains_key(id) || unsealed.contains_key(id)
         };
-        cases.retain(|case| has_occasions || has_work(&case.id));
+        cases.retain(|case| has_occasions || has_work(&case.id) || guards.contains_key(&case.id));
         let ids: Vec<CaseId> = cases.iter().map(|case| case.id).collect();
         let workers = distinct(cases.iter().filter_map(|case| case.social_worker.clone()));
         let shared = Shared {
@@ -135,7 +138,7 @@ pub(super) async fn load(
             unsealed: unsealed.get(&case.id).copied(),
             case,
         };
-        Ok::<_, StoreError>((cases.into_iter().map(file).collect::<Vec<File>>(), shared))
+        Ok::<_, StoreError>((cases.into_iter().map(file).collect::<Vec<File>>(), shared, guards))
     })
     .await
 }

@@ -3,6 +3,7 @@
 //! Each step looks at the records as they are, and not at what changed. So corrections, withdrawals and imports need no code
 //! of their own, and the result does not depend on the order of requests.
 
+mod access;
 mod assignment;
 mod caused;
 mod completion;
@@ -12,10 +13,13 @@ mod sealing;
 mod spans;
 mod waiting;
 
+use std::sync::Arc;
+
 use file::{File, Shared};
 use permanence_cases::retention::sealing::seal;
 use permanence_cases::store::case_lock_in_txn;
 use permanence_core::care::Timeline;
+use permanence_core::contract::code::task::GIVE_ACCESS;
 use permanence_core::contract::record::RecordKind;
 use permanence_service::audit::kinds::Cache;
 use permanence_service::store::changes_since;
@@ -29,6 +33,7 @@ use super::store::case_ids;
 use crate::follow_ups::record::FollowUp;
 use crate::follow_ups::siblings::complete_twins_in_txn;
 use crate::follow_ups::store::{follow_up_create_in_txn, follow_up_list_of_cases};
+use crate::tasks::owner::Staff;
 
 const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
 
@@ -89,7 +94,11 @@ async fn settle_page(
     context: &CouncilContext,
     ids: &[CaseId],
 ) -> Result<Vec<CaseId>, ServiceError> {
-    let (files, shared) = file::load(context, ids.to_vec()).await?;
+    let (files, shared, guards) = file::load(context, ids.to_vec()).await?;
+    let staff = match guards.is_empty() {
+        true => None,
+        false => Some(Arc::new(Staff::load(context, Some(guards)).await?)),
+    };
     let mut changed = Vec::new();
     for mut file in files {
         if file.unsealed.take_if(|it| it.is_automatic).is_some() {
@@ -102,13 +111,20 @@ async fn settle_page(
                 other => other?,
             }
         }
-        let tasks = match planned(context, &file, &shared).await {
+        let mut tasks = match planned(context, &file, &shared).await {
             Err(ServiceError::Invalid(_) | ServiceError::Refused(_)) => {
                 tracing::warn!(target: LOG_TARGET, council = %context.caller.council, "the tasks of a child were left out: their facts cannot be read");
-                continue;
+                file.follow_ups.clone()
             }
             other => other?,
         };
+        let access = access::wanted(context, &tasks, &file, staff.as_ref()).await?;
+        caused::create(&mut tasks, access.as_slice(), context.services.now());
+        caused::cancel_others(
+            tasks.iter_mut().filter(|it| it.code == *GIVE_ACCESS),
+            access.as_slice(),
+            &file,
+        );
         if tasks == file.follow_ups {
             continue;
         }
@@ -149,7 +165,7 @@ async fn planned(
     waiting.retain(|it| spans.lasts(it));
     caused::create(&mut tasks, &waiting, now);
     wanted.extend(waiting);
-    caused::cancel_others(&mut tasks, &wanted, file);
+    caused::cancel_others(tasks.iter_mut().filter(|it| it.code != *GIVE_ACCESS), &wanted, file);
     waiting::cancel_outdated_notices(&mut tasks, file, shared);
     Ok(tasks)
 }

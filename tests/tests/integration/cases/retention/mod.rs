@@ -2,6 +2,7 @@
 
 mod holds;
 mod periods;
+mod readers;
 mod sealing;
 
 use permanence_api::auth::Role;

@@ -1,0 +1,141 @@
+//! The one definition of whom a restriction or an exclusion lets see a case. Requests, tasks and mail all ask it.
+
+use std::collections::{BTreeSet, HashMap};
+
+use chrono::{DateTime, Utc};
+use permanence_core::CouncilCode;
+use permanence_store::ids::CaseId;
+use permanence_store::{Conn, StoreError};
+
+use super::record::CaseAccess;
+use super::sealed::Sealed;
+use super::store::with_duplicates;
+use super::store_readers::{all_guarded_case_ids, guarded_case_ids, guards};
+
+/// How much of a case a person may see, if their roles cover it.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub enum Access {
+    Hidden,
+    /// All but the records up to an adoption.
+    Without(Sealed),
+    #[default]
+    Whole,
+}
+
+/// The ways to a restricted case that count beside a grant.
+#[derive(Debug, Clone, Copy)]
+pub struct Ways {
+    pub post: bool,
+    pub emergency: bool,
+}
+
+impl Ways {
+    pub const ALL: Self = Self { post: true, emergency: true };
+    /// Those that last, so that a task can wait for the person.
+    pub const LASTING: Self = Self { post: true, emergency: false };
+    /// A system writes the people of cases, so it could give itself any post.
+    pub const OF_SYSTEM: Self = Self { post: false, emergency: true };
+}
+
+/// What decides who may see one case.
+#[derive(Debug, Clone, Default)]
+pub struct Guard {
+    pub(super) now: DateTime<Utc>,
+    pub(super) is_restricted: bool,
+    /// The staff whom the case names today, without those who have left.
+    pub named: BTreeSet<String>,
+    /// The social worker of a restriction from before posts gave access.
+    pub(super) left_out: Option<String>,
+    /// Also those that have ended.
+    pub(super) grants: Vec<CaseAccess>,
+    /// What a post gives.
+    pub(super) by_post: Access,
+}
+
+impl Guard {
+    #[must_use]
+    pub fn access(&self, person: &str, ways: Ways) -> &Access {
+        let mut current = self.current().filter(|it| it.person == person);
+        if current.clone().any(|it| it.excluded) {
+            &Access::Hidden
+        } else if !self.is_restricted || current.any(|it| ways.emergency || !it.emergency) {
+            &Access::Whole
+        } else if ways.post && self.follows_post(person) {
+            &self.by_post
+        } else {
+            &Access::Hidden
+        }
+    }
+
+    #[must_use]
+    pub fn admits(&self, person: &str, ways: Ways) -> bool {
+        *self.access(person, ways) != Access::Hidden
+    }
+
+    /// The grants and exclusions that apply now, oldest first.
+    pub fn current(&self) -> impl Iterator<Item = &CaseAccess> + Clone {
+        self.grants.iter().filter(|it| {
+            it.is_current(self.now) && (!it.ends_with_post() || self.named.contains(&it.person))
+        })
+    }
+
+    /// Those with lasting access by a post or a grant.
+    #[must_use]
+    pub fn readers(&self) -> BTreeSet<&String> {
+        let people = self.named.iter().chain(self.grants.iter().map(|it| &it.person));
+        people.filter(|it| self.admits(it, Ways::LASTING)).collect()
+    }
+
+    /// If a person has ever had a grant, their grants decide. So a post does not undo a revocation.
+    fn follows_post(&self, person: &str) -> bool {
+        self.named.contains(person)
+            && self.left_out.as_deref() != Some(person)
+            && !self.grants.iter().any(|it| it.person == person && !it.emergency && !it.excluded)
+    }
+}
+
+/// The guards of those cases that are restricted, or have had a grant or an exclusion.
+pub type Guards = HashMap<CaseId, Guard>;
+
+/// The guard of each case of a council that has one.
+pub async fn all_guards(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    now: DateTime<Utc>,
+) -> Result<Guards, StoreError> {
+    let ids = all_guarded_case_ids(conn, council).await?;
+    guards(conn, council, &ids, now).await
+}
+
+/// The cases that are hidden from a person, and the sealed records of the others.
+pub async fn withheld(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    person: &str,
+    now: DateTime<Utc>,
+    ways: Ways,
+) -> Result<(Vec<CaseId>, Vec<Sealed>), StoreError> {
+    let (mut hidden, naming) = guarded_case_ids(conn, council, person).await?;
+    let mut sealed = Vec::new();
+    for (id, guard) in guards(conn, council, &naming, now).await? {
+        match guard.access(person, ways) {
+            Access::Hidden => _ = hidden.insert(id),
+            Access::Without(records) => sealed.push(records.clone()),
+            Access::Whole => _ = hidden.remove(&id),
+        }
+    }
+    // The duplicates of a sealed case stay hidden.
+    let mut hidden = with_duplicates(conn, council, hidden.into_iter().collect()).await?;
+    hidden.retain(|id| sealed.iter().all(|it| it.case_id != *id));
+    Ok((hidden, sealed))
+}
+
+/// Returns the restricted cases to which a person has no access at this time, and the cases from which they are excluded.
+pub async fn hidden_case_ids(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    person: &str,
+    now: DateTime<Utc>,
+) -> Result<Vec<CaseId>, StoreError> {
+    Ok(withheld(conn, council, person, now, Ways::ALL).await?.0)
+}

@@ -1,0 +1,133 @@
+//! Loads what decides who may see a case.
+
+use std::collections::BTreeSet;
+
+use chrono::{DateTime, Utc};
+use diesel::prelude::*;
+use diesel::sql_types::Bool;
+use permanence_core::CouncilCode;
+use permanence_core::case::CaseStatus;
+use permanence_core::retention::Adopted;
+use permanence_store::ids::{CaseAccessId, CaseId};
+use permanence_store::of_cases::{CASES, by_case, distinct};
+use permanence_store::schema::{case_access, cases, people};
+use permanence_store::{Conn, Document, StoreError, among, of_cases, on, row};
+
+use super::readers::{Access, Guard, Guards};
+use super::record::CaseAccess;
+use super::store_sealed::sealed_records;
+use crate::case_people;
+use crate::fact_sheet::local_day;
+use crate::signs::Sign;
+use crate::signs::store::signs_of_cases;
+
+row! {
+    CaseAccess in case_access {
+        key { id }
+        fields {
+            case_id, person, reason, emergency, excluded, granted_by, until_at, revoked_at, version,
+            created_at, updated_at,
+        }
+    }
+    create case_access_create_in_txn;
+    get case_access_get(CaseAccessId);
+    update case_access_update_in_txn;
+}
+
+/// The restricted cases; and the cases whose guard may name a person, which are the only ones that need to be asked.
+pub(super) async fn guarded_case_ids(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    person: &str,
+) -> Result<(BTreeSet<CaseId>, Vec<CaseId>), StoreError> {
+    let key = format!("%{}%", case_people::key_of(person));
+    let rows: Vec<(CaseId, Option<bool>)> = on!(
+        conn,
+        load({
+            let names = cases::social_worker.eq(person).or(cases::people_key.like(&key));
+            let granted = case_access::table
+                .filter(case_access::council.eq(council.as_str()))
+                .filter(case_access::person.eq(person))
+                .select((case_access::case_id, true.into_sql::<Bool>().nullable()));
+            cases::table
+                .filter(cases::council.eq(council.as_str()))
+                .filter(cases::restricted)
+                .select((cases::id, names))
+                .union_all(granted)
+        })
+    )?;
+    let naming = distinct(rows.iter().filter(|(_, names)| *names == Some(true)).map(|(id, _)| *id));
+    Ok((rows.into_iter().map(|(id, _)| id).collect(), naming))
+}
+
+pub(super) async fn all_guarded_case_ids(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<CaseId>, StoreError> {
+    let restricted =
+        cases::table.filter(cases::council.eq(council.as_str())).filter(cases::restricted);
+    let granted = case_access::table.filter(case_access::council.eq(council.as_str()));
+    Ok(on!(conn, load(restricted.select(cases::id).union(granted.select(case_access::case_id))))?)
+}
+
+/// The guards of those of these cases that have one.
+pub async fn guards(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[CaseId],
+    now: DateTime<Utc>,
+) -> Result<Guards, StoreError> {
+    type Row = (CaseId, bool, String, Option<String>, Option<String>, Document);
+    let (today, mut found) = (local_day(now), Guards::new());
+    for ids in ids.chunks(CASES) {
+        let grants = case_access::table.order((case_access::case_id, case_access::id));
+        let grants: Vec<CaseAccess> =
+            of_cases!(conn, council, ids, case_access, grants.select(CaseAccess::as_select()));
+        let mut grants = by_case(grants.into_iter().map(|it| (it.case_id, it)));
+        let granted: Vec<CaseId> = grants.keys().copied().collect();
+        let columns = (
+            cases::id,
+            cases::restricted,
+            cases::status,
+            cases::social_worker,
+            cases::worker_left_out,
+            cases::details,
+        );
+        let guarded = cases::table
+            .filter(cases::council.eq(council.as_str()))
+            .filter(among!(cases::id, ids))
+            .filter(cases::restricted.or(cases::id.eq_any(&granted)));
+        let rows: Vec<Row> = on!(conn, load(guarded.select(columns)))?;
+        if rows.is_empty() {
+            continue;
+        }
+        let staff = |(.., worker, _, details): &Row| {
+            case_people::other_staff(&details.0, today).into_iter().chain(worker.clone())
+        };
+        let not_at_work = people::table
+            .filter(people::council.eq(council.as_str()))
+            .filter(people::reference.eq_any(distinct(rows.iter().flat_map(staff))))
+            .filter(people::kind.ne("staff").or(people::left_on.lt(today)));
+        let not_at_work: Vec<String> =
+            on!(conn, load(not_at_work.select(people::reference.assume_not_null())))?;
+        let restricted: Vec<CaseId> = rows.iter().filter(|row| row.1).map(|row| row.0).collect();
+        let signs = signs_of_cases(conn, council, &restricted, &[], today).await?;
+        for row in rows {
+            let named = staff(&row).filter(|it| !not_at_work.contains(it)).collect();
+            let (id, is_restricted, status, _, left_out, _) = row;
+            let order = signs.get(&Some(id)).into_iter().flatten().filter_map(Sign::adopted).max();
+            let by_post = match order {
+                None => Access::Whole,
+                Some(Adopted::On(day)) if day > today => Access::Whole,
+                Some(Adopted::On(day)) if status == CaseStatus::Open.as_str() => {
+                    Access::Without(sealed_records(conn, council, id, day).await?)
+                }
+                // The child has not returned, or nothing says which records are sealed.
+                Some(_) => Access::Hidden,
+            };
+            let grants = grants.remove(&id).unwrap_or_default();
+            found.insert(id, Guard { now, is_restricted, named, left_out, grants, by_post });
+        }
+    }
+    Ok(found)
+}

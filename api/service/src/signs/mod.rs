@@ -1,0 +1,55 @@
+//! The few records on which retention and sealing depend.
+
+pub mod store;
+
+use chrono::NaiveDate;
+use permanence_core::care::EndReason;
+use permanence_core::code::camel;
+use permanence_core::contract::fact::ADOPTION_ORDER_ON;
+use permanence_core::retention::Adopted;
+use serde::Deserialize;
+use serde_json::Value;
+
+/// The kinds of [`Sign`] that are care events.
+pub const EPISODE: &str = "episode";
+pub const ADOPTION: &str = "adoption";
+
+/// The kinds of [`Sign`] that are not care events.
+const FACT: &str = "fact";
+const LIST: &str = "list";
+const FORM: &str = "form";
+pub const HOLD: &str = "hold";
+
+/// A record that may show or contradict an adoption or a death, or a hold.
+#[derive(Debug, Clone)]
+pub struct Sign {
+    pub kind: String,
+    pub started_on: Option<NaiveDate>,
+    pub ended_on: Option<NaiveDate>,
+    pub content: Value,
+}
+
+impl Sign {
+    pub fn end(&self) -> Option<EndReason> {
+        EndReason::deserialize(self.content.get("end").filter(|_| self.kind == EPISODE)?).ok()
+    }
+
+    pub fn adopted(&self) -> Option<Adopted> {
+        let day = match self.kind.as_str() {
+            // The date of this event is that of the council's decision.
+            ADOPTION => return Some(Adopted::Undated),
+            EPISODE if self.end()?.is_adoption() => {
+                return Some(self.ended_on.map_or(Adopted::Undated, Adopted::On));
+            }
+            FACT => &self.content,
+            FORM => self.content.get(camel(ADOPTION_ORDER_ON))?,
+            LIST => {
+                let is_order =
+                    |fact: &&Value| fact.get("name").is_some_and(|it| it == ADOPTION_ORDER_ON);
+                self.content.as_array()?.iter().find(is_order)?.get("value")?
+            }
+            _ => return None,
+        };
+        NaiveDate::deserialize(day).ok().map(Adopted::On)
+    }
+}
