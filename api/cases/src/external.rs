@@ -9,6 +9,7 @@ use permanence_service::{Admits, Caller, Creation, Idempotent, ServiceError, Ser
 use permanence_store::Conn;
 use permanence_store::ids::CaseId;
 
+use crate::owners::sent_for;
 use crate::record::Case;
 use crate::service::{CaseChanges, NewCase, People, create_with, update_with, with_reference};
 use crate::store::{case_list_by_index_keys, index_key};
@@ -69,7 +70,9 @@ async fn put_once(
     if let Some(id) = known {
         let admits = admits.unwrap_or_else(|| Arc::new(|_| true));
         let changes = (changes(new, key, cleared), people);
-        return update_with(services, caller, id, admits, changes, None).await;
+        let case = super::service::get(services, caller, id).await?;
+        let why = sent_for(&case, |it| it.external_refs.contains(key));
+        return update_with(services, caller, id, admits, changes, why).await;
     }
     if admits.is_some_and(|admits| !admits(ABSENT)) {
         return Err(ServiceError::Stale);

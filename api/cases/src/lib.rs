@@ -14,6 +14,7 @@ pub mod facts;
 pub mod holds;
 pub mod imported;
 pub mod merged;
+pub mod owners;
 pub mod protections;
 pub mod record;
 mod released;

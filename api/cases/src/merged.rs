@@ -1,16 +1,11 @@
-//! What two cases note of their merge, for all who read or change them. The merge itself is in the reports, which reach every
+//! What two cases note of their merge, for all who read or change them. The merge itself is in `case-file`, which reaches every
 //! kind of record.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use chrono::{DateTime, NaiveDate, Utc};
-use permanence_core::CouncilCode;
 use permanence_service::external::record::ExternalRef;
 use permanence_service::{ServiceError, Unit};
-use permanence_store::audit::imports::audit_changes_of_cases;
-use permanence_store::audit::record::{AuditEvent, CaseEvent};
+use permanence_store::audit::record::AuditEvent;
 use permanence_store::ids::CaseId;
-use permanence_store::{Conn, StoreError};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -102,46 +97,4 @@ pub fn has_left(event: &AuditEvent) -> bool {
     let document = document.and_then(|text| serde_json::from_str::<Value>(text).ok());
     let owner = document.and_then(|it| CaseId::deserialize(it.get("caseId")?).ok());
     owner.is_some() && owner != event.case_id
-}
-
-/// Turns the log of one case into every change of the records that it has now, also while they belonged to another case.
-pub async fn changes_of_own_records(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    log: Vec<CaseEvent>,
-) -> Result<Vec<CaseEvent>, StoreError> {
-    if !log.iter().any(|change| is_by_merge(&change.event)) {
-        return Ok(log);
-    }
-    let is_own: BTreeMap<_, _> =
-        log.iter().map(|it| (it.event.subject_id, !has_left(&it.event))).collect();
-    let mut changes = with_merged_changes(conn, council, log).await?;
-    changes.retain(|change| is_own.get(&change.event.subject_id) == Some(&true));
-    Ok(changes)
-}
-
-/// Adds the changes of all cases with which a case was ever merged, oldest first.
-async fn with_merged_changes(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    mut changes: Vec<CaseEvent>,
-) -> Result<Vec<CaseEvent>, StoreError> {
-    let mut read: BTreeSet<CaseId> = changes.iter().filter_map(|it| it.event.case_id).collect();
-    loop {
-        let mut others = Vec::new();
-        for CaseEvent { event, .. } in &changes {
-            if let ("case", MERGE, Some(document)) =
-                (event.subject_kind.as_str(), event.operation.as_str(), &event.document)
-            {
-                let case: Case = serde_json::from_str(document)?;
-                others.extend(duplicates(&case).iter().map(|it| it.id).chain(merged_into(&case)));
-            }
-        }
-        others.retain(|id| read.insert(*id));
-        if others.is_empty() {
-            changes.sort_by_key(|change| change.event.seq);
-            return Ok(changes);
-        }
-        changes.extend(audit_changes_of_cases(conn, council, &others).await?);
-    }
 }

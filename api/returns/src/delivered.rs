@@ -126,6 +126,17 @@ impl Behind {
         self.0.get(table).copied().unwrap_or(latest)
     }
 
+    /// Notes that the imports between two states of the council did not reach the child.
+    pub fn note_missed(&mut self, then: &Coverage, now: &Coverage) {
+        for (name, delivery) in &now.tables {
+            let (table, year) = name.split_once(' ').unwrap_or((name, ""));
+            let Some(table) = Table::named(table) else { continue };
+            let piece = Piece { table, year: year.parse().ok() };
+            let day = self.last_day(piece, then).or_else(|| piece.year?.first_day().pred_opt());
+            self.0.extend(day.filter(|day| *day < delivery.to).map(|day| (piece.name(), day)));
+        }
+    }
+
     /// The child's last day in a table.
     pub(super) fn last_day(&self, piece: Piece, council: &Coverage) -> Option<NaiveDate> {
         self.0.get(&piece.name()).copied().or_else(|| piece.last_day(council))

@@ -151,6 +151,7 @@ async fn logs_of(
             AuditFilter { case_id: Some(*case_id), changes_only: true, ..AuditFilter::default() };
         for_each_event(conn, council, &filter, |event| events.push(event)).await?;
     }
+    events.retain(|event| readable.is_own(event));
     events.sort_by_key(|event| event.seq);
     let (mut logs, mut gone) = (Logs::new(), BTreeSet::new());
     for event in events {
@@ -286,7 +287,9 @@ async fn changes_of_minutes(
         let items = whole.pointer("/content/items").and_then(Value::as_array);
         for item in items.into_iter().flatten() {
             let log = logs.iter_mut().find(|(booking, _)| item.get("bookingId") == Some(booking));
-            if let Some((_, versions)) = log {
+            // While the child was merged with another, the item could have that child's name.
+            let is_own = readable.cases.iter().any(|id| item.get("caseId") == Some(&json!(id)));
+            if let Some((_, versions)) = log.filter(|_| is_own) {
                 // The reason for a revision is about the whole sitting.
                 let event = AuditEvent { why: None, document: None, ..event.clone() };
                 versions.push(Version { event, document: item.clone() });

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use permanence_cases::imported::BLANKED;
-use permanence_cases::merged::duplicates;
+use permanence_cases::merged::with_duplicates;
+use permanence_cases::owners::{Foreign, named_by_source};
 use permanence_cases::store::{case_get, case_is_visible};
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
@@ -23,6 +24,7 @@ pub struct Readable {
     pub case_id: CaseId,
     /// The case and its merged duplicates, whose logs have the earlier events of its records.
     pub(crate) cases: Vec<CaseId>,
+    pub(crate) foreign: Foreign,
     rights: BTreeSet<Right>,
     /// Whether the caller may read what is typed about whole sittings.
     sitting_texts: bool,
@@ -46,8 +48,8 @@ impl Readable {
                     rights.insert(right);
                 }
             }
-            let cases = [case_id].into_iter().chain(duplicates(&case).into_iter().map(|it| it.id));
-            Ok(Self { case_id, cases: cases.collect(), rights, sitting_texts })
+            let foreign = Foreign::of(conn, &caller.council, &case).await?;
+            Ok(Self { case_id, cases: with_duplicates(&case), foreign, rights, sitting_texts })
         };
         services.store.read(read).await
     }
@@ -72,10 +74,21 @@ impl Readable {
         self.rights.contains(&right)
     }
 
+    /// Whether an event in these logs has data of this child alone.
+    pub(crate) fn is_own(&self, event: &AuditEvent) -> bool {
+        !self.foreign.events.contains(&event.seq) && !self.foreign.mixed.contains(&event.seq)
+    }
+
     /// An event without the content that the caller may not read.
     pub(crate) fn shown(&self, mut event: AuditEvent) -> AuditEvent {
         if !kinds::of_cases().any(|(kind, right)| kind == event.subject_kind && self.has(right)) {
             (event.document, event.why) = (None, None);
+        }
+        if !self.is_own(&event) {
+            event.document = None;
+        }
+        if named_by_source(&event).is_some() {
+            event.why = None;
         }
         if event.operation == "setCaseRestriction" && !self.has(Right::AccessManage) {
             event.why = None;

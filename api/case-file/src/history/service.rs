@@ -99,17 +99,19 @@ async fn page_of_changes(
     readable: Option<Readable>,
 ) -> Result<(Vec<CaseChange>, Option<i64>), ServiceError> {
     work.list(async move |conn, caller| {
-        let rows = one_more(limit);
+        let foreign = readable.as_ref().map(|it| it.foreign.clone()).unwrap_or_default();
+        let rows = foreign.rows_for(one_more(limit));
         let mut events = Vec::new();
         for filter in &filters {
             events.extend(audit_list(conn, &caller.council, filter, before, true, rows).await?);
         }
+        events.retain(|event| !foreign.events.contains(&event.seq));
         events.sort_by_key(|event| std::cmp::Reverse(event.seq));
         let (mut events, next) = page(events, limit, |event| event.seq);
-        if let Some(readable) = readable {
+        if let Some(readable) = &readable {
             events = events.into_iter().map(|event| readable.shown(event)).collect();
         }
-        Ok::<_, ServiceError>((compared(conn, caller, events).await?, next))
+        Ok::<_, ServiceError>((compared(conn, caller, readable.as_ref(), events).await?, next))
     })
     .await
 }
@@ -138,19 +140,19 @@ pub(crate) async fn readable_as_of(
 ) -> Result<Vec<StandingRecord>, ServiceError> {
     let case_id = readable.case_id;
     catch_up(&services.context(caller.clone())?, About::Case(case_id), Extent::All).await?;
-    let (cases, until) = (readable.cases.clone(), Some(at + chrono::TimeDelta::microseconds(1)));
+    let (own, until) = (readable.clone(), Some(at + chrono::TimeDelta::microseconds(1)));
     let work = services.work(caller);
     let standing = work
         .list(async move |conn, caller| {
             let mut standing: HashMap<(String, AnyId), AuditEvent> = HashMap::new();
             let mut keep = |event: AuditEvent| {
-                let Some(id) = event.subject_id else { return };
+                let Some(id) = event.subject_id.filter(|_| own.is_own(&event)) else { return };
                 let key = (event.subject_kind.clone(), id);
                 if standing.get(&key).is_none_or(|known| known.seq < event.seq) {
                     standing.insert(key, event);
                 }
             };
-            for case_id in cases {
+            for case_id in own.cases.iter().copied() {
                 let filter = AuditFilter { until, ..changes_of(case_id) };
                 for_each_event(conn, &caller.council, &filter, &mut keep).await?;
             }
@@ -209,6 +211,7 @@ pub async fn timeline(
 async fn compared(
     conn: &mut Conn,
     caller: &Caller,
+    readable: Option<&Readable>,
     events: Vec<AuditEvent>,
 ) -> Result<Vec<CaseChange>, ServiceError> {
     let mut changes: Vec<CaseChange> = Vec::with_capacity(events.len());
@@ -234,11 +237,14 @@ async fn compared(
         // An import creates many records at once; skip the query for the first version, which has no previous state.
         let is_first = change.event.subject_version == Some(1)
             && ["case", "care_event"].contains(&kind.as_str());
-        let before = if is_first {
+        let mut before = if is_first {
             None
         } else {
             audit_state_before(conn, &caller.council, &change.event).await?
         };
+        while let Some(other) = before.take_if(|one| readable.is_some_and(|it| !it.is_own(one))) {
+            before = audit_state_before(conn, &caller.council, &other).await?;
+        }
         let before = before.as_ref().map(own_document).transpose()?.flatten();
         change.differences = differences(before, own_document(&change.event)?);
     }

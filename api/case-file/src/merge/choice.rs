@@ -18,7 +18,7 @@ use crate::tables::CaseFile;
 
 impl CaseFile {
     /// Its records without withdrawn facts, each with the records to which it belongs.
-    fn items(&self) -> Vec<(Item, Vec<AnyId>)> {
+    pub(super) fn items(&self) -> Vec<(Item, Vec<AnyId>)> {
         let facts = self.facts.iter().filter(|fact| fact.withdrawn_on.is_none());
         let lists = self.lists.iter().filter(|list| !list.is_undone());
         let alone = (facts.map(Item::of_fact).chain(lists.map(Item::of_list)))

@@ -3,6 +3,7 @@
 mod choice;
 mod details;
 mod moves;
+mod parting;
 mod protection;
 pub mod record;
 pub mod routes;

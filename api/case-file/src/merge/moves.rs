@@ -4,7 +4,9 @@
 
 use chrono::NaiveDate;
 use permanence_cases::facts::record::{CaseFact, ListedFacts};
-use permanence_service::external::record::ExternalRef;
+use permanence_cases::imported::details_of;
+use permanence_cases::merged::merged_into;
+use permanence_cases::record::Case;
 use permanence_service::{Audited, ServiceError, Subject, Unit};
 use permanence_store::ids::CaseId;
 use permanence_store::keyed::Update;
@@ -17,14 +19,14 @@ use crate::tables::CaseFile;
 pub(super) async fn records(
     unit: &mut Unit<'_>,
     from: &CaseFile,
-    to: CaseId,
+    to: &Case,
     chosen: &Items,
 ) -> Result<(), ServiceError> {
     macro_rules! give {
         ($($list:ident),+) => {$(
             for record in from.$list.iter().filter(|it| chosen.contains(&Item::of(*it))) {
                 let mut record = record.clone();
-                record.case_id = to.into();
+                record.case_id = to.id.into();
                 store(unit, record, from.case_id).await?;
             }
         )+};
@@ -38,9 +40,17 @@ pub(super) async fn records(
     }
     for before in minutes_of_case(unit.tx, unit.council, from.case_id).await? {
         let mut minutes = before.clone();
-        // Approved text does not change, so the reference and the name stay.
-        let items = minutes.content.items.iter_mut();
-        items.filter(|it| bookings.contains(&it.booking_id)).for_each(|it| it.case_id = to);
+        for item in minutes.content.items.iter_mut().filter(|it| bookings.contains(&it.booking_id))
+        {
+            item.case_id = to.id;
+            // Approved text does not change, unless it names the child with whom this one was merged.
+            if merged_into(to).is_some()
+                && item.reference != to.reference
+                && !details_of(to)?.imported.former_references.contains(&item.reference)
+            {
+                (item.reference, item.child_name) = (to.reference.clone(), to.full_name());
+            }
+        }
         if minutes != before {
             unit.update(minutes, None).await?;
         }
@@ -76,53 +86,6 @@ pub(super) async fn facts(
     for list in duplicate.lists.iter().filter(|it| chosen.contains(&Item::of_list(it))) {
         let version = own.lists.iter().find(|it| it.list == list.list).map_or(0, |it| it.version);
         unit.update(ListedFacts { case_id, version, ..list.clone() }, None).await?;
-    }
-    Ok(())
-}
-
-/// Gives the duplicate its facts back. A value that the remaining case has got since stays there.
-pub(super) async fn facts_back(
-    unit: &mut Unit<'_>,
-    own: &CaseFile,
-    duplicate: &CaseFile,
-    chosen: &Items,
-    today: NaiveDate,
-) -> Result<(), ServiceError> {
-    for fact in duplicate.facts.iter().filter(|it| chosen.contains(&Item::of_fact(it))) {
-        let given = CaseFact { withdrawn_on: None, ..fact.clone() };
-        let is_given = |it: &&CaseFact| {
-            CaseFact { case_id: given.case_id, version: given.version, ..(*it).clone() } == given
-        };
-        if let Some(copy) = own.facts.iter().find(is_given) {
-            unit.update(CaseFact { withdrawn_on: Some(today), ..copy.clone() }, None).await?;
-        }
-        unit.update(given, None).await?;
-    }
-    for list in duplicate.lists.iter().filter(|it| chosen.contains(&Item::of_list(it))) {
-        if let Some(copy) =
-            own.lists.iter().find(|it| it.list == list.list && it.facts == list.facts)
-        {
-            // As after the undo of an import.
-            let (known_on, facts) = (NaiveDate::default(), Vec::new());
-            unit.update(ListedFacts { known_on, facts, ..copy.clone() }, None).await?;
-        }
-    }
-    Ok(())
-}
-
-/// Withdraws the events that a sync has added under the duplicate's ids since the merge. The next one gives them to the duplicate.
-pub(super) async fn withdraw_synced(
-    unit: &mut Unit<'_>,
-    own: &CaseFile,
-    ids: &[ExternalRef],
-    today: NaiveDate,
-) -> Result<(), ServiceError> {
-    for event in own.events.iter().filter(|it| it.withdrawn_on.is_none()) {
-        if ids.iter().any(|id| event.is_synced_under(id)) {
-            let mut event = event.clone();
-            event.withdrawn_on = Some(today);
-            unit.update(event, None).await?;
-        }
     }
     Ok(())
 }

@@ -1,12 +1,16 @@
-//! Keeps a merge and its undo from lifting a restriction or an exclusion.
+//! Keeps a merge and its undo from lifting a restriction, an exclusion or a hold.
 
 use permanence_cases::access::record::CaseAccess;
+use permanence_cases::holds::record::Hold;
 use permanence_cases::record::Case;
 use permanence_service::{Caller, ServiceError, Unit};
-use permanence_store::ids::CaseAccessId;
+use permanence_store::ids::{CaseAccessId, CaseId, HoldId};
 
 use super::record::Before;
 use crate::tables::CaseFile;
+
+/// The reason of a copy. The original one may name the other child.
+const SHARED: &str = "It applied while this case was merged with another one.";
 
 /// Restricts a case because the other one is restricted.
 pub(super) async fn restrict(
@@ -49,6 +53,7 @@ pub(super) async fn share(
             let copy = CaseAccess {
                 id: CaseAccessId::generate(),
                 case_id: case.id,
+                reason: SHARED.to_owned(),
                 version: 1,
                 created_at: now,
                 updated_at: now,
@@ -58,4 +63,14 @@ pub(super) async fn share(
         }
     }
     Ok(())
+}
+
+/// Gives a duplicate its own hold, because one was placed on both children.
+pub(super) async fn hold(
+    unit: &mut Unit<'_>,
+    duplicate: CaseId,
+    on_both: &Hold,
+) -> Result<(), ServiceError> {
+    let (id, case_id, reason) = (HoldId::generate(), Some(duplicate), SHARED.to_owned());
+    unit.create(&Hold { id, case_id, reason, version: 1, ..on_both.clone() }, None).await
 }

@@ -16,6 +16,7 @@ use permanence_store::CaseScope;
 use permanence_store::ids::CaseId;
 
 use super::details::{join, merge_of, note_merged_id, part};
+use super::parting::Parting;
 use super::record::{Before, Merge, Outcome};
 use super::store::duplicate_link_in_txn;
 use super::{choice, moves, protection};
@@ -125,7 +126,7 @@ async fn merge_in_txn(
     }
     let mut case = protection::restrict(unit, case, &duplicate).await?;
     let mut duplicate = protection::restrict(unit, duplicate, &case).await?;
-    moves::records(unit, &other, case.id, &merge.moved).await?;
+    moves::records(unit, &other, &case, &merge.moved).await?;
     moves::facts(unit, &own, &other, &merge.moved, today).await?;
     moves::end_entries(unit, &other, &merge.left, Some(today)).await?;
     let has_imported =
@@ -154,7 +155,7 @@ pub async fn undo(
         let not_merged = || conflict("not_merged", "The case is not merged into another one.");
         let into = merged_into(&case_of(unit.tx, unit.caller, id).await?).ok_or_else(not_merged)?;
         lock(unit, [into, id]).await?;
-        let mut case = case_of(unit.tx, unit.caller, into).await?;
+        let case = case_of(unit.tx, unit.caller, into).await?;
         let duplicate = case_of(unit.tx, unit.caller, id).await?;
         if merged_into(&duplicate) != Some(into) {
             return Err(not_merged());
@@ -163,12 +164,18 @@ pub async fn undo(
         let message = "The remaining case was merged again since. Undo the later merge first.";
         let last = last.ok_or_else(|| conflict("later_merge", message))?;
         let merge = merge_of(&duplicate)?;
-        let own = CaseFile::load(unit.tx, unit.council, into).await?;
+        let mut own = CaseFile::load(unit.tx, unit.council, into).await?;
         let other = CaseFile::load(unit.tx, unit.council, id).await?;
-        let back = choice::for_undo(&own, &merge.moved)?;
+        let parting = Parting::of(unit, into, &duplicate, today).await?;
+        let back = choice::for_undo(&own, &(&merge.moved | &parting.created(&own)))?;
+        let restored = parting.events(&mut own, &other, &back)?;
+        let mut case = parting.case(&case)?;
         let mut duplicate = protection::restrict(unit, duplicate, &case).await?;
         let moved = async {
-            moves::records(unit, &own, id, &back).await?;
+            moves::records(unit, &own, &duplicate, &back).await?;
+            for event in restored {
+                unit.update(event, None).await?;
+            }
             moves::end_entries(unit, &other, &merge.left, None).await
         };
         moved.await.map_err(|error| match error {
@@ -178,13 +185,18 @@ pub async fn undo(
             ),
             other => other,
         })?;
-        moves::facts_back(unit, &own, &other, &back, today).await?;
+        parting.facts(unit, &own, &other, &back).await?;
         let own = CaseFile::load(unit.tx, unit.council, into).await?;
         let other = CaseFile::load(unit.tx, unit.council, id).await?;
-        moves::withdraw_synced(unit, &own, &last.external_refs, today).await?;
+        for hold in own.holds.iter().filter(|it| it.is_in_force(today) && parting.is_new(it.id.untyped())) {
+            protection::hold(unit, id, hold).await?;
+        }
         protection::share(unit, (&case, &merge.case), &own, &other).await?;
         protection::share(unit, (&duplicate, &merge.duplicate), &other, &own).await?;
         part(&mut case, &mut duplicate, &merge, last)?;
+        parting.keep_open(&mut case, &own);
+        parting.keep_open(&mut duplicate, &other);
+        parting.note_missed_imports(unit, [&mut case, &mut duplicate], merge.at).await?;
         duplicate_link_in_txn(unit.tx, unit.council, id, None).await?;
         store(unit, [case, duplicate], reason).await?;
         Ok(Outcome { case_id: into, duplicate_id: id, merge: Merge { moved: back, ..merge } })

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use permanence_cases::owners::Owners;
 use permanence_core::CouncilCode;
 use permanence_panel::bookings::store::booking_list_of_sitting;
 use permanence_store::audit::redaction::{Changes, audit_changes_to_redact};
@@ -20,6 +21,8 @@ pub(super) struct Gathered {
     /// The ids of these cases, and of every record that they have or had.
     pub(super) own: Ids,
     pub(super) pieces: Vec<Piece>,
+    /// Empty unless a merge was undone.
+    pub(super) owners: Owners,
     pub(super) rows: Vec<Changes>,
     pub(super) responses: Vec<StoredResponse>,
 }
@@ -30,7 +33,8 @@ pub(super) async fn gather(
     cases: Vec<CaseId>,
 ) -> Result<Gathered, StoreError> {
     let own = cases.iter().map(|id| id.untyped()).collect();
-    let mut all = Gathered { cases, own, pieces: vec![], rows: vec![], responses: vec![] };
+    let owners = Owners::after_undo(conn, council, &cases).await?;
+    let mut all = Gathered { cases, own, owners, pieces: vec![], rows: vec![], responses: vec![] };
     for case in &all.cases {
         all.pieces.extend(pieces_of_case(conn, council, *case, About::Child).await?);
     }
@@ -43,7 +47,8 @@ pub(super) async fn gather(
     for name in names(all.pieces.iter()) {
         sittings.extend(sittings_naming(conn, council, &name).await?);
     }
-    let mut related = all.merged_once();
+    let mut related: BTreeSet<CaseId> =
+        all.owners.versions.iter().filter_map(|it| it.event.case_id).collect();
     let (items, mut shared): (Ids, Vec<(&str, AnyId)>) = (all.ids_at("/itemId"), Vec::new());
     for sitting in &sittings {
         let id = SittingId::from(*sitting.as_uuid());
@@ -66,6 +71,7 @@ pub(super) async fn gather(
     }
     let changes = audit_changes_to_redact(conn, council, &related, &[]).await?;
     all.add(changes, About::Other)?;
+    all.claim_left_behind();
 
     let bookings = all.pieces.iter().filter(|it| it.place == Place::Record(Table::Bookings));
     let cases = all.cases.iter().map(|id| id.untyped());
@@ -125,10 +131,28 @@ impl Gathered {
         self.pieces.iter().filter_map(|piece| id_at(&piece.document, pointer)).collect()
     }
 
-    /// The cases with which these were ever merged. After an undo, their logs still have records of this child.
-    fn merged_once(&self) -> BTreeSet<CaseId> {
-        let ids = self.pieces.iter().flat_map(Piece::merged_with);
-        ids.map(|id| CaseId::from(*id.as_uuid())).collect()
+    /// Counts what an undone merge has left of this child with another as the child's own.
+    fn claim_left_behind(&mut self) {
+        for piece in self.pieces.iter_mut().filter(|it| matches!(it.about, About::Other(_))) {
+            let mut versions = self.owners.of_record(piece.id);
+            let Some(version) =
+                versions.rfind(|it| it.event.subject_version == Some(piece.version))
+            else {
+                continue;
+            };
+            if version.is_of(&self.cases) {
+                piece.about = About::Child;
+            } else if version.owners.iter().any(|id| self.cases.contains(id)) {
+                piece.about = About::Sitting;
+            }
+        }
+    }
+
+    /// Whether a record is another child's, and an undone merge has left its events in this child's log.
+    pub(super) fn is_left_behind(&self, id: AnyId) -> bool {
+        self.record(id).is_none()
+            && self.owners.of_record(id).next_back().is_some_and(|it| !it.is_of(&self.cases))
+            && self.pieces.iter().any(|it| it.id == id && it.about == About::Child)
     }
 
     /// The child's current record with this id.

@@ -26,7 +26,7 @@ pub(super) enum Place {
 pub(super) enum About {
     /// The child of the redaction.
     Child,
-    /// A whole sitting. It can have parts about single children.
+    /// A whole sitting, which can have parts about single children; or a case while it was merged with this one.
     Sitting,
     Other(Option<CaseId>),
 }

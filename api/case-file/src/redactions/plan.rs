@@ -35,6 +35,10 @@ impl Gathered {
         match target {
             Target::Text => self.remove_text(text),
             Target::Case => Ok(self.remove_case()),
+            Target::Record { record_id } if self.is_left_behind(record_id) => {
+                self.mark(|it| it.id == record_id && it.about == About::Child);
+                Ok(Texts::new())
+            }
             Target::Record { record_id } => {
                 let ids = self.with_dependants(record_id);
                 self.refuse_counting(&ids)?;
@@ -92,6 +96,15 @@ impl Gathered {
             id = paper.id;
         }
         let mut ids = Ids::from([id]);
+        // A merge copies a fact to the other case, where it has another id.
+        let name = |it: &Piece| it.document.get("name").filter(|_| it.kind == "case_fact").cloned();
+        if let Some(fact) = self.record(id).and_then(name) {
+            let same = self
+                .pieces
+                .iter()
+                .filter(|it| it.about == About::Child && name(it).as_ref() == Some(&fact));
+            ids.extend(same.map(|it| it.id));
+        }
         loop {
             let belongs = |it: &&Piece| {
                 let mut parents = PARENTS.iter().filter_map(|parent| id_at(&it.document, parent));
@@ -141,7 +154,7 @@ impl Gathered {
         self.remove_responses(ids);
         self.mark(|piece| match piece.place {
             Place::Record(Table::Attendance) => belongs_to(&piece.document, ids),
-            _ => ids.contains(&piece.id),
+            _ => ids.contains(&piece.id) && !matches!(piece.about, About::Other(_)),
         });
         let shared = self.pieces.iter_mut().filter(|it| it.about == About::Sitting);
         shared.for_each(|piece| piece.remove_parts(ids));

@@ -2,6 +2,7 @@
 
 use permanence_cases::disposed;
 use permanence_cases::merged::{merged_into, with_duplicates};
+use permanence_cases::owners::Owners;
 use permanence_cases::retention::{hold_in_force, kept_until};
 use permanence_cases::service::case_of;
 use permanence_core::FactName;
@@ -207,7 +208,8 @@ async fn refuse(
         let message = "The case was merged into another one. Ask for the redaction of that case, which covers this one.";
         return Err(conflict("case_merged", message));
     }
-    if let Some(hold) = hold_in_force(conn, council, &cases, today).await? {
+    let shared = Owners::after_undo(conn, council, &cases).await?.shared_hold(&cases, today);
+    if let Some(hold) = hold_in_force(conn, council, &cases, today).await?.or(shared) {
         return Err(conflict("on_hold", &format!("The hold {hold} forbids removing any data.")));
     }
     // A pending request has a copy of its text, which another redaction would miss.
@@ -260,6 +262,9 @@ fn conflict(code: &str, message: &str) -> ServiceError {
 impl Gathered {
     fn target(&self, named: &Named, earlier_versions: bool) -> Result<Target, ServiceError> {
         let (pointer, found) = match named {
+            Named::Id(id) if self.is_left_behind(*id) => {
+                return Ok(Target::Record { record_id: *id });
+            }
             Named::Id(id) => ("/recordId", self.record(*id)),
             Named::Fact(name) => {
                 let mut facts = self.pieces.iter().filter(|it| {

@@ -21,6 +21,7 @@ use super::store::{
 use crate::child::child_load;
 use crate::closure::refuse_after_closure;
 use crate::merged::unmerged_in_txn;
+use crate::owners::Foreign;
 pub use crate::service::case_of;
 use crate::store::case_lock_in_txn;
 
@@ -112,7 +113,7 @@ pub async fn get_event(
     id: CareEventId,
 ) -> Result<CareEvent, ServiceError> {
     let read = async |conn: &mut Conn| {
-        case_of(conn, caller, case_id).await?;
+        let case = case_of(conn, caller, case_id).await?;
         let event =
             care_event_find(conn, &caller.council, id).await?.ok_or(ServiceError::NotFound)?;
         if event.case_id != case_id {
@@ -127,6 +128,8 @@ pub async fn get_event(
                 return Err(ServiceError::NotFound);
             }
             case_of(conn, caller, event.case_id).await?;
+        } else if Foreign::of(conn, &caller.council, &case).await?.records.contains(&id.untyped()) {
+            return Err(ServiceError::NotFound);
         }
         Ok(event)
     };
@@ -144,9 +147,12 @@ pub async fn list_events(
 ) -> Result<(Vec<CareEvent>, Option<CareEventId>), ServiceError> {
     let kinds: Vec<String> = kinds.iter().map(|kind| kind.as_str().to_owned()).collect();
     let events = services.work(caller).list(async move |conn, caller| {
-        case_of(conn, caller, case_id).await?;
-        let rows = one_more(limit);
-        let found = care_event_list(conn, &caller.council, case_id, &kinds, after, rows).await?;
+        let case = case_of(conn, caller, case_id).await?;
+        let foreign = Foreign::of(conn, &caller.council, &case).await?;
+        let rows = foreign.rows_for(one_more(limit));
+        let mut found =
+            care_event_list(conn, &caller.council, case_id, &kinds, after, rows).await?;
+        found.retain(|it| !foreign.records.contains(&it.id.untyped()));
         Ok::<_, ServiceError>(found)
     });
     Ok(page(events.await?, limit, |event| event.id))

@@ -16,6 +16,7 @@ use permanence_cases::disposed::Disposed;
 use permanence_cases::facts::record::ListedFacts;
 use permanence_cases::facts::store_sources::source_facts_replace_in_txn;
 use permanence_cases::imported::{IMPORT_UNDONE, IN_CARE, STATUS, details_of, is_imported};
+use permanence_cases::owners::sent_for;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::store::{case_create_all_in_txn, case_update_all_in_txn};
 use permanence_core::CouncilCode;
@@ -23,7 +24,7 @@ use permanence_core::care::{Coverage, Teller};
 use permanence_core::case::Reopening;
 use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule};
-use permanence_returns::{Child, Refresh};
+use permanence_returns::{Child, Refresh, reference_key};
 use permanence_service::{Caller, ServiceError};
 use permanence_store::audit::audit_record_changes_in_txn;
 use permanence_store::audit::imports::IMPORTED;
@@ -129,7 +130,8 @@ impl Changes {
         context: &Context,
         matched: &Matched,
     ) -> Result<(), ServiceError> {
-        self.of_case(context, matched, |update| {
+        let why = matched.case.as_ref().and_then(|it| sent_under(it, &matched.child.reference));
+        self.of_case(context, matched, why, |update| {
             update.identify(matched.may_rename)?;
             update.compare()?;
             let is_first_import = context.refresh.earlier == Coverage::default();
@@ -145,6 +147,7 @@ impl Changes {
         &mut self,
         context: &Context,
         Matched { child, case, stored, .. }: &Matched,
+        why: Option<String>,
         compare: impl FnOnce(&mut Update<'_>) -> Result<(), ServiceError>,
     ) -> Result<(), ServiceError> {
         let is_new = case.is_none();
@@ -198,7 +201,7 @@ impl Changes {
             self.case_of.insert(child.reference.clone(), before.id);
         }
         if !records.is_empty() {
-            self.history.push(context.changes(before.id, records));
+            self.history.push(context.changes(before.id, why, records));
         }
         Ok(())
     }
@@ -315,6 +318,12 @@ impl Update<'_> {
     }
 }
 
+/// The note on a change in a merged case that files make under this reference.
+pub(super) fn sent_under(case: &Case, reference: &str) -> Option<String> {
+    let is_it = |other: &String| reference_key(other) == reference_key(reference);
+    sent_for(case, |it| reference != case.reference && it.references.iter().any(is_it))
+}
+
 /// Whether something changed that users see, other than the status.
 fn is_updated(old: &Case, new: &Case) -> bool {
     (&old.reference, old.date_of_birth, &old.sex, &old.team, &old.social_worker)
@@ -325,14 +334,19 @@ fn is_updated(old: &Case, new: &Case) -> bool {
 
 impl Context {
     /// The changes of the import in one case, for the history.
-    pub(super) fn changes(&self, case_id: CaseId, records: Vec<ChangedRecord>) -> CaseChanges {
+    pub(super) fn changes(
+        &self,
+        case_id: CaseId,
+        why: Option<String>,
+        records: Vec<ChangedRecord>,
+    ) -> CaseChanges {
         CaseChanges {
             council: self.caller.council.clone(),
             occurred_at: self.now,
             actor: self.caller.actor.clone(),
             operation: self.import.map_or(self.caller.operation, |_| IMPORTED).to_owned(),
             case_id,
-            why: None,
+            why,
             request_id: self.caller.request_id.clone(),
             import_id: self.import,
             records,

@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 use std::time::Duration;
 
 use permanence_cases::imported::IMPORT_UNDONE;
-use permanence_cases::merged::changes_of_own_records;
+use permanence_cases::owners::changes_of_own_records;
 use permanence_cases::record::Case;
 use permanence_cases::store_list::case_list_by_ids;
 use permanence_returns::format::Table;
@@ -20,7 +20,7 @@ use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 
 use super::TRIES;
-use super::changes::{Changes, Context, new_case};
+use super::changes::{Changes, Context, new_case, sent_under};
 use super::ended::Ended;
 use super::matching::Matcher;
 use super::writer::Writer;
@@ -283,7 +283,11 @@ impl Work<'_, '_> {
             logged.insert(0, record.audited()?);
             records.insert(0, record);
         }
-        changes.history.push(self.context.changes(case.id, logged));
+        // Rows under several references of a merged case are compared together, so their changes name none.
+        let named: BTreeSet<_> =
+            rows.iter().map(|row| sent_under(case, &row.clone().id(REFERENCE, 200)?)).collect();
+        let why = named.first().filter(|_| named.len() == 1).cloned().flatten();
+        changes.history.push(self.context.changes(case.id, why, logged));
         changes.plain.records.extend(records);
         Ok(rows)
     }

@@ -9,6 +9,8 @@ use std::sync::Arc;
 
 use permanence_cases::disposed::Disposed;
 use permanence_cases::imported::{CLOSED_ON, STATUS, SYNCED, Synced, details_of};
+use permanence_cases::merged::Duplicate;
+use permanence_cases::owners::sent_for;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::service::note_change;
 use permanence_core::care::{CareHistory, Teller};
@@ -107,7 +109,11 @@ fn child(
     }
     let pairs = events::pair(&ids, given, &mut matched.stored, context.today);
     note_closure(&mut matched, &last);
-    changes.of_case(context, &matched, |update| {
+    let is_named = |it: &Duplicate| {
+        it.external_refs.contains(&ids.own) || it.references.contains(&given.reference)
+    };
+    let why = matched.case.as_ref().and_then(|case| sent_for(case, is_named));
+    changes.of_case(context, &matched, why, |update| {
         let before = update.case.clone();
         let mut syncing =
             Syncing { update, sent, given, ids: &ids, losses: &mut losses, issues: &mut issues };

@@ -2,6 +2,7 @@
 
 mod access;
 mod imports;
+mod owners;
 mod records;
 
 use permanence_api::auth::Role;
