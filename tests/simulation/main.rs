@@ -5,7 +5,6 @@ mod councils;
 mod driver;
 mod fault;
 mod invariants;
-mod known;
 mod model;
 mod run;
 #[cfg(test)]
@@ -17,7 +16,6 @@ use std::time::{Instant, UNIX_EPOCH};
 use clap::Parser;
 
 use crate::councils::{COUNCILS, Council};
-use crate::known::{KNOWN, Known};
 use crate::model::generate;
 use crate::model::step::{Step, parse};
 use crate::model::world::World;
@@ -44,9 +42,6 @@ struct Options {
     /// Plays these steps, such as 'Life(A, Enters); Wait(40)'.
     #[arg(long, value_parser = fitting, conflicts_with_all = ["seconds", "seed", "length"])]
     steps: Option<Box<[Step]>>,
-    /// Treats this known failure as a new one.
-    #[arg(long, value_name = "NAME", value_parser = Known::named)]
-    find: Option<&'static Known>,
     /// Goes on after a fault, and does not shorten its steps.
     #[arg(long)]
     keep_going: bool,
@@ -55,16 +50,11 @@ struct Options {
 impl Options {
     /// Plays steps and prints the result. Returns whether they have passed.
     fn play(&self, name: &str, council: &'static Council, steps: &[Step]) -> bool {
-        let known =
-            KNOWN.iter().filter(|it| self.find.is_none_or(|find| find.name != it.name)).collect();
         let simulation =
-            Simulation { council, on_postgres: self.postgres, known, keeps_going: self.keep_going };
+            Simulation { council, on_postgres: self.postgres, keeps_going: self.keep_going };
         let played = simulation.play(steps, Checks::EveryStep);
         let result = if played.faults.is_empty() { "ok" } else { "FAILED" };
-        println!(
-            "{name}, {}: {result} after {} steps; known failures: {:?}",
-            council.code, played.steps, played.known
-        );
+        println!("{name}, {}: {result} after {} steps", council.code, played.steps);
         played.faults.iter().for_each(|(step, fault)| println!("  step {step}: {fault}"));
         match played.faults.last() {
             Some((length, _)) if self.keep_going => {

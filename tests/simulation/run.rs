@@ -1,7 +1,5 @@
 //! Plays steps on a new server, and shortens those that fail.
 
-use std::collections::BTreeSet;
-
 use permanence_tests::databases::TestDatabase;
 
 use crate::councils::Council;
@@ -9,7 +7,6 @@ use crate::driver::Driver;
 use crate::fault::{Fault, Outcome};
 use crate::invariants::copies::Copies;
 use crate::invariants::{self, check_responses};
-use crate::known::Known;
 use crate::model::generate;
 use crate::model::step::{Step, print};
 
@@ -17,9 +14,7 @@ use crate::model::step::{Step, print};
 pub struct Simulation {
     pub council: &'static Council,
     pub on_postgres: bool,
-    /// The failures after which a run goes on.
-    pub known: Vec<&'static Known>,
-    /// Whether it goes on after other faults too.
+    /// Whether it goes on after a fault.
     pub keeps_going: bool,
 }
 
@@ -34,9 +29,7 @@ pub enum Checks {
 pub struct Played {
     /// The number of steps that were begun.
     pub steps: usize,
-    /// The names of the known failures that occurred.
-    pub known: BTreeSet<&'static str>,
-    /// The other faults, one of each kind, with the number of the step.
+    /// The faults, one of each kind, with the number of the step.
     pub faults: Vec<(usize, Fault)>,
 }
 
@@ -64,10 +57,8 @@ impl Simulation {
                         .await
                         .err();
                 for fault in driver.faults.drain(..).chain(ended.clone()) {
-                    match self.known.iter().find(|known| known.explains(&driver.world, &fault)) {
-                        Some(known) => _ = played.known.insert(known.name),
-                        None if played.find(&fault).is_some() => {}
-                        None => played.faults.push((played.steps, fault)),
+                    if played.find(&fault).is_none() {
+                        played.faults.push((played.steps, fault));
                     }
                 }
                 if ended.is_some() || !(played.faults.is_empty() || self.keeps_going) {

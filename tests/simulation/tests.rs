@@ -1,4 +1,4 @@
-//! Fixed seeds, the known failures, and the faults that were found and corrected.
+//! Fixed seeds, and the faults that were found and corrected.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,6 @@ use permanence_tests::databases::TestDatabase;
 use crate::councils::{COUNCILS, Council};
 use crate::driver::Driver;
 use crate::fitting;
-use crate::known::KNOWN;
 use crate::model::generate;
 use crate::model::staff::Person;
 use crate::model::step::{Child, Step, print};
@@ -19,7 +18,7 @@ const LENGTH: usize = 25;
 
 fn simulation(council: &str) -> Simulation {
     let council = Council::named(council).unwrap();
-    Simulation { council, on_postgres: false, known: KNOWN.iter().collect(), keeps_going: false }
+    Simulation { council, on_postgres: false, keeps_going: false }
 }
 
 fn assert_passes(simulation: &Simulation, name: &str, steps: &[Step], checks: Checks) {
@@ -84,22 +83,6 @@ fn a_seed_and_the_undos_and_removals_pass_on_postgres() {
     assert_passes(&simulation, "It", &fitting(RARE_STEPS).unwrap(), Checks::EveryStep);
 }
 
-#[test]
-fn each_known_failure_still_fails() {
-    let mut corrected = Vec::new();
-    for known in KNOWN {
-        let alone =
-            Simulation { known: vec![known], keeps_going: true, ..simulation(known.council) };
-        if alone.play(&fitting(known.steps).unwrap(), Checks::AtTheEnd).known.is_empty() {
-            corrected.push(known.name);
-        }
-    }
-    assert!(
-        corrected.is_empty(),
-        "{corrected:?} no longer fail: move their steps from known.rs to CORRECTED"
-    );
-}
-
 /// The shortest steps of each fault that was corrected, with its council.
 const CORRECTED: &[(&str, &str)] = &[
     // A case that a worker closed reopens with the next time in care, also if the child has moved before the source says so.
@@ -141,6 +124,29 @@ const CORRECTED: &[(&str, &str)] = &[
     (
         "somerset",
         "Life(A, Enters); Life(A, Plan(Adoption)); Life(A, PlacementOrder); Life(A, PlacedForAdoption); Life(A, Breakdown); Wait(200)",
+    ),
+    // Access follows the child's people, and those who manage access learn of a task that no one sees.
+    ("law", "Life(A, Enters); EnterTwice(A); Reallocate(A)"),
+    ("law", "Life(A, Enters); Restrict(A); Reallocate(A)"),
+    ("bradford", "Life(A, Enters); Book(A); Restrict(A); Wait(100)"),
+    ("bradford", "Life(A, Enters); Book(A); Restrict(A); Wait(100); GiveAccess(A)"),
+    (
+        "law",
+        "Use(A, Sync); Life(A, Enters); Remark(A); Life(A, Plan(Adoption)); Life(A, PlacementOrder); Life(A, PlacedForAdoption); Life(A, AdoptionOrder); Restrict(A); Life(A, Enters); Reallocate(A)",
+    ),
+    // An undone merge leaves nothing of one child with the other.
+    ("law", "Life(A, Enters); Life(C, Enters); Merge(A, C); UndoMerge"),
+    (
+        "law",
+        "Use(A, Files); Use(B, Files); SiblingsEnter; Merge(A, B); Life(B, Review); Wait(100); UndoMerge",
+    ),
+    (
+        "law",
+        "Use(B, Files); SiblingsEnter; Life(A, Review); Merge(A, B); Life(B, Plan(Adoption)); UndoMerge; Wait(100)",
+    ),
+    (
+        "law",
+        "Use(B, Sync); SiblingsEnter; Remark(B); Merge(A, B); Life(B, Review); Life(B, GoesHome); UndoMerge; Dispose(B)",
     ),
 ];
 

@@ -41,6 +41,14 @@ impl Driver {
         Ok(())
     }
 
+    pub(super) async fn give_access(&self, child: Child) -> Outcome {
+        for person in self.world.staff() {
+            let grant = json!({ "person": person.subject(), "reason": "Works with the child." });
+            self.server.post(Head, &(self.path(child) + "/access"), grant).send().await?;
+        }
+        Ok(())
+    }
+
     pub(super) async fn enter_twice(&self, child: Child) -> Outcome {
         let mut case = self.world.stored.cases[&child].life.case();
         case["reference"] = json!(child.marker() + "AGAIN");

@@ -102,6 +102,7 @@ impl Driver {
             Step::MoveSitting(_) => self.move_sitting().await?,
             Step::Hear => self.hear().await?,
             Step::Restrict(child) | Step::Unrestrict(child) => self.restrict(child).await?,
+            Step::GiveAccess(child) => self.give_access(child).await?,
             Step::Merge(kept, other) => self.merge(kept, other).await?,
             Step::UndoMerge => self.undo_merge(before_merge).await?,
             Step::Hold(child) => self.hold(child).await?,

@@ -7,14 +7,14 @@ use super::{Findings, summary};
 use crate::driver::Driver;
 use crate::driver::server::{day, items, text};
 use crate::fault::{Fault, Outcome, Symptom};
-use crate::model::staff::Person::{Officer, Worker};
+use crate::model::staff::Person::{Head, Officer, Worker};
 use crate::model::step::Child;
 use crate::model::world::World;
 
 pub const REVIEW: &str = "statutory_review";
 pub const PLAN: &str = "permanence_plan";
 
-/// Each child in care has an open case. Their worker can see it; if it is restricted or they have left, any member of staff will do.
+/// Each child in care has an open case. Their worker can see it; if they have left, any member of staff will do.
 pub async fn have_cases(driver: &Driver) -> Outcome<Vec<Fault>> {
     let (world, mut faults) = (&driver.world, Vec::new());
     let open = driver.server.list(Officer, "/cases?status=open").await?;
@@ -25,7 +25,7 @@ pub async fn have_cases(driver: &Driver) -> Outcome<Vec<Fault>> {
             faults.push(Symptom::NoOpenCase.of(child, "case", "it is closed"));
         }
         let (worker, mut readers) = (Worker(case.life.worker), world.staff());
-        if case.work.restricted_to.is_none() && readers.contains(&worker) {
+        if readers.contains(&worker) {
             readers = vec![worker];
         }
         for reader in &readers {
@@ -33,6 +33,13 @@ pub async fn have_cases(driver: &Driver) -> Outcome<Vec<Fault>> {
             {
                 continue 'children;
             }
+        }
+        // Until a restricted child has a new worker, those who manage access know of them.
+        let asked = driver.server.list(Head, "/tasks?mine=true").await?;
+        if readers != [worker]
+            && asked.iter().any(|it| it["followUp"]["caseId"] == driver.records.cases[&child])
+        {
+            continue;
         }
         faults.push(Symptom::NoReader.of(child, "case", format!("404 for {readers:?}")));
     }

@@ -5,6 +5,9 @@
 use std::path::Path;
 use std::process::Command;
 
+use permanence_core::contract::code::task::GIVE_ACCESS;
+use serde_json::Value;
+
 use crate::driver::Driver;
 use crate::driver::server::Shown;
 use crate::fault::{Fault, Outcome, Symptom};
@@ -78,7 +81,10 @@ pub async fn read_everything(driver: &mut Driver) -> Outcome {
 
 /// Searches the responses and the mail since the last call. While a step is under way, what was allowed before it still is.
 pub fn check_responses(driver: &mut Driver, is_during_step: bool) {
-    for Shown { to, place, text } in driver.server.responses.take() {
+    for Shown { to, place, mut text } in driver.server.responses.take() {
+        if (to, place.as_str()) == (Head, "GET /tasks") {
+            text = without_references_to_grant(&text);
+        }
         let mut words = forbidden(&driver.world, to);
         if is_during_step {
             words.retain(|word| forbidden(&driver.before, to).contains(word));
@@ -92,6 +98,17 @@ pub fn check_responses(driver: &mut Driver, is_during_step: bool) {
         let named = CHILDREN.into_iter().filter(|child| message.contains(&child.marker()));
         driver.faults.extend(named.map(|child| Symptom::Leak.of(child, "mail", &message)));
     }
+}
+
+/// Those who manage access learn the reference of a child who needs a reader.
+fn without_references_to_grant(page: &str) -> String {
+    let mut page: Value = serde_json::from_str(page).expect("a page");
+    for task in page["items"].as_array_mut().into_iter().flatten() {
+        if task["followUp"]["code"] == GIVE_ACCESS {
+            task["reference"].take();
+        }
+    }
+    page.to_string()
 }
 
 /// Another process reads the files: closing one in this process would release the server's locks on it.
@@ -111,7 +128,13 @@ fn in_files(world: &World, folder: &Path) -> Vec<Fault> {
 fn forbidden(world: &World, person: Person) -> Vec<(Child, String)> {
     let hidden = world.stored.cases.keys().filter(|child| !world.may_see(person, **child));
     let children = hidden.chain(world.disposed.keys()).map(|child| (*child, child.marker()));
-    children.chain(world.redacted.iter().cloned()).collect()
+    let by_post = world.separate_cases().filter(|(_, it)| {
+        matches!(person, Worker(_))
+            && it.work.restricted_to.is_some()
+            && !it.work.granted.contains(&person)
+    });
+    let sealed = by_post.filter_map(|(child, it)| Some((child, it.work.sealed_remark.clone()?)));
+    children.chain(sealed).chain(world.redacted.iter().cloned()).collect()
 }
 
 /// Those of the people from whom something has to be kept.

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
+use permanence_core::contract::code::task::GIVE_ACCESS;
 use permanence_tests::support::{Operation, Spec};
 use serde_json::{Value, json};
 
@@ -80,7 +81,19 @@ pub async fn have_owners(driver: &Driver) -> Outcome<Vec<Fault>> {
         true => task.fault(driver, Symptom::TaskOnNoList, ""),
         false => task.fault(driver, Symptom::TaskCannotBeCompleted, "without the permission"),
     };
-    Ok(open_tasks(driver).await?.iter().filter(|task| task.owner.is_none()).map(fault).collect())
+    let tasks = open_tasks(driver).await?;
+    // The task to give access stands for the others of its case, until all staff have access.
+    let is_asked_for = |task: &Task| {
+        let case = &task.follow_up["caseId"];
+        let work = driver.child_of(case).map(|child| &driver.world.stored.cases[&child].work);
+        work.is_some_and(|it| driver.world.staff().iter().any(|one| !it.granted.contains(one)))
+            && tasks.iter().any(|it| {
+                it.follow_up["code"] == GIVE_ACCESS
+                    && it.follow_up["caseId"] == *case
+                    && it.owner.is_some()
+            })
+    };
+    Ok(tasks.iter().filter(|task| task.owner.is_none() && !is_asked_for(task)).map(fault).collect())
 }
 
 /// Each owner completes the tasks that need no other record.

@@ -83,7 +83,9 @@ impl World {
                 .is_some_and(|day| day + TimeDelta::days(days.into()) > self.today),
             Hear => self.stored.sitting.is_some(),
             Restrict(child) => is_plain(child),
-            Unrestrict(child) => has(child, |case| case.work.restricted_to.is_some()),
+            Unrestrict(child) | GiveAccess(child) => {
+                has(child, |case| case.work.restricted_to.is_some())
+            }
             Merge(kept, other) => {
                 kept != other && self.stored.merge.is_none() && is_plain(kept) && is_plain(other)
             }

@@ -98,7 +98,12 @@ fn weight(world: &World, step: Step) -> u32 {
         | WorkerLeaves(_)
         | Hold(_) => 2,
         Use(_, Route::Files) => 2,
-        UndoMerge => 200,
+        UndoMerge => 120,
+        Restrict(child)
+            if world.lives[&child].turns.iter().any(|it| it.1 == Turn::AdoptionOrder) =>
+        {
+            40
+        }
         Resume(_) | Hear => 70,
         Restore | Redact(_) | EndPlan(_) | DoTasks | MoveSitting(_) | UseOffers(_) => 20,
         Book(_) | Use(..) | Dispose(_) | Unrestrict(_) | Release(_) => 10,

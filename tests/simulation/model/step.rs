@@ -76,6 +76,8 @@ pub enum Step {
     /// The worker keeps access. After an adoption this seals the case.
     Restrict(Child),
     Unrestrict(Child),
+    /// All staff get a grant for the restricted case.
+    GiveAccess(Child),
     /// The second child is merged into the first by mistake.
     Merge(Child, Child),
     UndoMerge,
@@ -99,7 +101,7 @@ impl Step {
         all.extend(ROUTES.into_iter().flat_map(|route| [Pause(route), Resume(route)]));
         let of_records = [Application, EndPlan, AddFiles, UndoImport, EnterTwice];
         let of_work = [Reallocate, WorkerLeaves, CloseEarly, Remark, Book, UseOffers];
-        let of_privacy = [Restrict, Unrestrict, Hold, Release, Redact, Dispose];
+        let of_privacy = [Restrict, Unrestrict, GiveAccess, Hold, Release, Redact, Dispose];
         let mistakes = [Turn::Review, Turn::GoesHome, Turn::Moves(Placement::Relative)];
         for child in CHILDREN {
             all.extend(Turn::ALL.iter().map(|turn| Life(child, *turn)));
@@ -121,8 +123,8 @@ impl Step {
             | AddFiles(_) | Resume(_) | Repeat | Mistake(..) | UndoImport(_) | Reallocate(_)
             | WorkerLeaves(_) | CloseEarly(_) | Hear | UndoMerge | Restore => true,
             Pause(_) | EnterTwice(_) | Remark(_) | DoTasks | Book(_) | UseOffers(_)
-            | MoveSitting(_) | Restrict(_) | Unrestrict(_) | Merge(..) | Hold(_) | Release(_)
-            | Redact(_) | Dispose(_) | BackUp => false,
+            | MoveSitting(_) | Restrict(_) | Unrestrict(_) | GiveAccess(_) | Merge(..)
+            | Hold(_) | Release(_) | Redact(_) | Dispose(_) | BackUp => false,
         }
     }
 }

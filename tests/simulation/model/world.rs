@@ -60,8 +60,10 @@ pub struct Work {
     pub remark: Option<String>,
     /// The day of the last sitting on which the child was booked.
     pub booked_for: Option<NaiveDate>,
-    pub was_merged: bool,
-    pub was_imported_while_merged: bool,
+    /// The people who have had a grant. Lifting the restriction does not end it.
+    pub granted: BTreeSet<Person>,
+    /// The latest remark before an adoption order.
+    pub sealed_remark: Option<String>,
     pub was_entered_twice: bool,
 }
 
@@ -154,8 +156,8 @@ impl World {
         match person {
             _ if self.is_merged(child) || TRUSTED.contains(&person) => true,
             Person::Worker(number) => number == case.life.worker,
-            Person::Manager(team) => team == case.life.worker % 2,
-            _ => case.work.restricted_to.is_none(),
+            Person::Manager(team) if team != case.life.worker % 2 => false,
+            _ => case.work.restricted_to.is_none() || case.work.granted.contains(&person),
         }
     }
 
@@ -227,14 +229,16 @@ impl World {
                 self.stored.sitting = moved.iter_days().find(is_working_day);
             }
             Restrict(child) => {
-                self.work(child).restricted_to = Some(self.stored.cases[&child].life.worker)
+                let worker = self.stored.cases[&child].life.worker;
+                self.work(child).restricted_to = Some(worker);
+                self.work(child).granted.insert(Person::Worker(worker));
             }
             Unrestrict(child) => self.work(child).restricted_to = None,
-            Merge(kept, other) => {
-                self.stored.merge = Some([kept, other]);
-                self.work(kept).was_merged = true;
-                self.work(other).was_merged = true;
+            GiveAccess(child) => {
+                let staff = self.staff();
+                self.work(child).granted.extend(staff);
             }
+            Merge(kept, other) => self.stored.merge = Some([kept, other]),
             UndoMerge => self.stored.merge = None,
             Hold(child) => self.work(child).is_held = true,
             Release(child) => self.work(child).is_held = false,
@@ -287,16 +291,19 @@ impl World {
     fn deliver(&mut self) {
         for route in super::step::ROUTES {
             let lives: Vec<Life> = self.delivered_by(route).into_iter().cloned().collect();
-            if route == Route::Files && lives.iter().any(|life| self.is_merged(life.child)) {
-                for child in self.stored.merge.into_iter().flatten() {
-                    self.work(child).was_imported_while_merged = true;
-                }
-            }
             for life in lives {
                 let earlier = self.stored.cases.remove(&life.child);
-                let (mut sources, work) =
+                let orders = |life: &Life| {
+                    life.turns.iter().filter(|it| it.1 == Turn::AdoptionOrder).count()
+                };
+                let is_adopted =
+                    earlier.as_ref().is_some_and(|it| orders(&it.life) < orders(&life));
+                let (mut sources, mut work) =
                     earlier.map(|it| (it.sources, it.work)).unwrap_or_default();
                 sources.insert(route);
+                if is_adopted {
+                    work.sealed_remark = work.remark.clone();
+                }
                 self.stored
                     .cases
                     .insert(life.child, Case { life, delivered_on: self.today, sources, work });
