@@ -67,9 +67,10 @@ pub async fn find(
 
 impl Change {
     fn is_empty(&self) -> bool {
+        let state = |it: &CaseAccess| (it.id, it.revoked_at.is_some());
         self.restricted == self.stored.restricted
             && self.holds.keys().eq(self.stored.holds.iter().map(|it| &it.id))
-            && self.access.keys().eq(self.stored.access.iter().map(|it| &it.id))
+            && self.access.values().map(state).eq(self.stored.access.iter().map(state))
     }
 
     /// A record keeps its id. If a merge was lost, the other case gets a copy.
@@ -92,7 +93,8 @@ impl Change {
         }
         let Some(case_id) = case_id else { return Ok(()) };
         for access in self.stored.access {
-            if self.access.remove(&access.id).is_none() {
+            let has_ended = self.access.remove(&access.id).is_none_or(|it| it.revoked_at.is_some());
+            if has_ended && access.revoked_at.is_none() {
                 unit.update(CaseAccess { revoked_at: Some(now), ..access }, why()).await?;
             }
         }

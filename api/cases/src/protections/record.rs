@@ -25,7 +25,7 @@ pub struct Protections {
     pub restricted: bool,
     /// Those that are not released.
     pub holds: Vec<Hold>,
-    /// Access and exclusions that are not revoked.
+    /// Access and exclusions. A revoked grant keeps a post from giving access.
     pub access: Vec<CaseAccess>,
 }
 
@@ -35,7 +35,9 @@ impl Protections {
     }
 
     pub(super) fn is_empty(&self) -> bool {
-        !self.restricted && self.holds.is_empty() && self.access.is_empty()
+        !self.restricted
+            && self.holds.is_empty()
+            && self.access.iter().all(|it| it.revoked_at.is_some())
     }
 }
 

@@ -80,7 +80,6 @@ pub(super) async fn stored(
         let Some(case) = case_remaining(conn, council, named).await? else { return Ok(None) };
         let filter = AccessFilter { case_id: Some(case.id), ..AccessFilter::default() };
         access = case_access_list(conn, council, &filter, None, i64::MAX).await?;
-        access.retain(|it| it.revoked_at.is_none());
         protects = with_duplicates(&case).into_iter().map(Some).collect();
         restricted = case.restricted;
     }
