@@ -5,6 +5,7 @@ use std::path::{Component, Path};
 use std::{fs, io};
 
 use chrono::Days;
+use permanence_cases::retention::has_any_hold;
 use permanence_core::CouncilCode;
 use permanence_service::Services;
 use permanence_store::clock::Clock;
@@ -26,6 +27,10 @@ pub(crate) async fn expire(
         Err(missing) if missing.kind() == ErrorKind::NotFound => return Ok(()),
         entries => entries?,
     };
+    // A file can have rows about any child.
+    if has_any_hold(services, council).await? {
+        return Ok(());
+    }
     let mut outcome = Ok(());
     for entry in entries {
         let entry = entry?;

@@ -1,13 +1,14 @@
 //! Placing, listing and releasing holds.
 
 use chrono::NaiveDate;
+use permanence_core::CouncilCode;
 use permanence_service::pages::{one_more, page};
 use permanence_service::{Admits, Caller, Creation, Idempotent, ServiceError, Services, current};
 use permanence_store::ids::{CaseId, HoldId};
-use permanence_store::{Conn, StoreError};
+use permanence_store::{CaseScope, Conn, StoreError};
 
 use super::record::{Hold, HoldFilter};
-use super::store::{hold_get, hold_list};
+use super::store::{hold_get, hold_in_force, hold_list};
 use crate::merged::{unmerged_in_txn, with_duplicates};
 use crate::protections::service::logged;
 use crate::store::{case_get, case_remaining};
@@ -94,7 +95,7 @@ pub async fn list(
 ) -> Result<(Vec<Hold>, Option<HoldId>), ServiceError> {
     let found = services.work(caller).list(async move |conn, caller| {
         let cases = match case_id {
-            Some(id) => Some(of_same_child(conn, caller, id).await?),
+            Some(id) => Some(of_same_child(conn, &caller.council, &caller.scope, id).await?),
             None => None,
         };
         let filter = HoldFilter { cases, in_force_on };
@@ -104,13 +105,32 @@ pub async fn list(
     Ok(page(found.await?, limit, |hold| hold.id))
 }
 
-/// The case and all with which it was merged; none if it is outside the caller's scope.
+/// Whether a hold covers a case.
+pub async fn is_on_hold(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    id: CaseId,
+    today: NaiveDate,
+) -> Result<bool, StoreError> {
+    let cases = of_same_child(conn, council, &CaseScope::all(), id).await?;
+    Ok(hold_in_force(conn, council, &cases, today).await?.is_some())
+}
+
+/// Whether the council or any of its cases is on hold.
+pub async fn has_any_hold(services: &Services, council: &CouncilCode) -> Result<bool, StoreError> {
+    let filter = HoldFilter { cases: None, in_force_on: Some(services.today()) };
+    let read = async |conn: &mut Conn| hold_list(conn, council, &[], &filter, None, 1).await;
+    Ok(!services.store.read(read).await?.is_empty())
+}
+
+/// The case and all with which it was merged; none if it is outside the scope.
 async fn of_same_child(
     conn: &mut Conn,
-    caller: &Caller,
+    council: &CouncilCode,
+    scope: &CaseScope,
     id: CaseId,
 ) -> Result<Vec<CaseId>, StoreError> {
-    let case = case_get(conn, &caller.council, &caller.scope, id).await?;
-    let remaining = case_remaining(conn, &caller.council, case).await?;
+    let case = case_get(conn, council, scope, id).await?;
+    let remaining = case_remaining(conn, council, case).await?;
     Ok(remaining.as_ref().map(with_duplicates).unwrap_or_default())
 }

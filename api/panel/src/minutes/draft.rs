@@ -179,6 +179,7 @@ fn item(
         postponed: booking.status_reason.clone().filter(|_| deferred),
         privileged: known.and_then(|known| known.privileged.clone()),
         discussed_with: known.and_then(|known| known.discussed_with),
+        earlier_wordings: Vec::new(),
     }
 }
 

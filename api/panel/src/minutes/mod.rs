@@ -3,6 +3,7 @@
 pub(crate) mod draft;
 mod extract;
 pub(crate) mod facts;
+mod held;
 pub(crate) mod page;
 pub mod record;
 pub mod routes;

@@ -143,6 +143,16 @@ pub struct MinutesItem {
     /// The booking of the sibling for which the discussion was typed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) discussed_with: Option<BookingId>,
+    /// The privileged texts that were replaced during a hold, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) earlier_wordings: Vec<EarlierWording>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct EarlierWording {
+    pub privileged: String,
+    pub replaced_at: DateTime<Utc>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -182,6 +192,13 @@ pub struct MinutesAction {
     pub due_on: Option<NaiveDate>,
 }
 
+impl MinutesItem {
+    pub fn remove_privileged(&mut self) {
+        self.privileged = None;
+        self.earlier_wordings.clear();
+    }
+}
+
 impl Minutes {
     /// The status after they are sent to these roles; `None` if that is not possible. They can be sent again to a new recipient.
     pub(super) fn after_sending(&self, sent_to: &[Code]) -> Option<MinutesStatus> {
@@ -203,7 +220,7 @@ impl Minutes {
     /// The minutes without legally privileged text.
     #[must_use]
     pub fn without_privileged(mut self) -> Self {
-        self.content.items.iter_mut().for_each(|item| item.privileged = None);
+        self.content.items.iter_mut().for_each(MinutesItem::remove_privileged);
         self
     }
 }

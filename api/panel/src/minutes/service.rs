@@ -16,6 +16,7 @@ use serde_json::Value;
 
 use super::draft::drafted;
 use super::extract::unsent;
+use super::held::keep_wordings;
 use super::record::{Minutes, MinutesDetails, MinutesItem, MinutesPerson, MinutesStatus};
 use super::store::{
     minutes_create_in_txn, minutes_get, minutes_list_of_sitting, minutes_update_in_txn,
@@ -181,7 +182,7 @@ pub(super) async fn shown(
             None => false,
         };
         if !may_read {
-            item.privileged = None;
+            item.remove_privileged();
         }
         let source =
             minutes.content.items.iter().find(|it| Some(it.booking_id) == item.discussed_with);
@@ -266,11 +267,11 @@ pub async fn update(
             seen.iter()
                 .any(|it| it.booking_id == item.booking_id && it.privileged == item.privileged)
         };
-        for item in stored.content.items.into_iter().filter(|item| !is_seen(item)) {
+        for item in stored.content.items.iter().filter(|item| !is_seen(item)) {
             let has_text = item.discussion.is_some() || item.privileged.is_some();
             let items = &mut minutes.content.items;
             if has_text && items.iter().all(|kept| kept.booking_id != item.booking_id) {
-                items.push(item);
+                items.push(item.clone());
             }
         }
         let may = shown(unit.tx, unit.caller, privileged.as_ref(), minutes.clone()).await?;
@@ -303,6 +304,7 @@ pub async fn update(
                 });
             }
         }
+        keep_wordings(unit, stored.content.items, &mut minutes.content.items).await?;
         let minutes = update_in_txn(unit, minutes).await?;
         Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?)
     })

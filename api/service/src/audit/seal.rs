@@ -18,7 +18,10 @@ pub fn take_privileged(kind: &str, record: &mut Value) -> Option<Value> {
         "legal_advice" => record.get_mut("advice").map(Value::take),
         "minutes" => {
             let items = record.pointer_mut("/content/items")?.as_array_mut()?.iter_mut();
-            Some(items.filter_map(|item| item.get_mut("privileged").map(Value::take)).collect())
+            let texts = items.filter_map(Value::as_object_mut).flat_map(|item| {
+                [item.get_mut("privileged").map(Value::take), item.shift_remove("earlierWordings")]
+            });
+            Some(texts.flatten().collect())
         }
         _ => None,
     }

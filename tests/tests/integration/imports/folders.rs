@@ -6,7 +6,7 @@ use permanence_api::auth::Role;
 use serde_json::json;
 
 use crate::databases::TestDatabase;
-use crate::support::{NOW, TestApp, councils, wait_until};
+use crate::support::{NOW, TestApp, councils, id, wait_until};
 
 const EPISODES: &str = "CHILD,DECOM,RNE,LS,PLACE,DEC,REC\n731,05/05/2025,S,C2,U6,,\n";
 const REVIEWS: &str = "CHILD,REVIEW,REVIEW_CODE\n731,02/06/2025,PN1\n9945,02/06/2025,PN1\n";
@@ -69,4 +69,27 @@ async fn a_folder_is_imported_with_a_report() {
         assert_eq!(import.join("confirm.txt").exists(), confirms);
         done = import;
     }
+}
+
+#[tokio::test]
+async fn a_hold_keeps_the_imported_files() {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path();
+    let folders =
+        format!(r#"[{{ council = "derby", path = "{}", keep_days = 0 }}]"#, path.display());
+    let settings = [
+        ("PERMANENCE__IMPORTS__FOLDERS", folders.as_str()),
+        ("PERMANENCE__IMPORTS__LOOK_EVERY_SECONDS", "1"),
+    ];
+    let app = TestApp::with(TestDatabase::sqlite(), councils(), NOW, &settings).await;
+    let officer = app.client("derby", Role::DataProtectionOfficer).any_version();
+    let reason = json!({ "reason": "An inquiry." });
+    let hold = id(&officer.post("/holds", &reason).created().await);
+    std::fs::write(path.join("episodes.csv"), EPISODES).unwrap();
+    let file = report(path).await.0.join("episodes.csv");
+    assert!(file.exists());
+
+    officer.post(&format!("/holds/{hold}/release"), &reason).ok().await;
+    wait_until(60, async || (!file.exists()).then_some(()).ok_or("it is still there".to_owned()))
+        .await;
 }
