@@ -7,6 +7,7 @@ pub mod export;
 pub mod facts;
 pub mod history;
 pub mod merge;
+mod moved_papers;
 pub mod overview;
 pub mod pack;
 pub mod redactions;

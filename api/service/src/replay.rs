@@ -33,8 +33,9 @@ fn collect(value: &Value, found: &mut BTreeSet<CaseId>) {
     }
 }
 
+/// The nil id, which the erasure of a person has, is not a case.
 pub fn case_of(record: &Value) -> Option<CaseId> {
-    record.get("caseId")?.as_str()?.parse().ok()
+    record.get("caseId")?.as_str()?.parse().ok().filter(|id: &CaseId| !id.as_uuid().is_nil())
 }
 
 /// Returns [`ServiceError::NotFound`] unless all cases are within the scope.

@@ -18,6 +18,9 @@ use permanence_store::ids::CaseId;
 use permanence_store::{CaseScope, Conn, StoreError};
 use serde_json::Value;
 
+use crate::moved_papers::store::paper_moves;
+use crate::moved_papers::{PaperMove, hide_moved};
+
 /// A case in the caller's scope, with the permissions that the caller has for it.
 #[derive(Debug, Clone)]
 pub struct Readable {
@@ -28,6 +31,7 @@ pub struct Readable {
     rights: BTreeSet<Right>,
     /// Whether the caller may read what is typed about whole sittings.
     sitting_texts: bool,
+    moves: Vec<PaperMove>,
 }
 
 impl Readable {
@@ -48,8 +52,16 @@ impl Readable {
                     rights.insert(right);
                 }
             }
+            let moves = paper_moves(conn, &caller.council).await?;
             let foreign = Foreign::of(conn, &caller.council, &case).await?;
-            Ok(Self { case_id, cases: with_duplicates(&case), foreign, rights, sitting_texts })
+            Ok(Self {
+                case_id,
+                cases: with_duplicates(&case),
+                foreign,
+                rights,
+                sitting_texts,
+                moves,
+            })
         };
         services.store.read(read).await
     }
@@ -96,6 +108,7 @@ impl Readable {
         if !self.sitting_texts && ON_WHOLE_SITTINGS.contains(&event.operation.as_str()) {
             event.why = None;
         }
+        hide_moved(&self.moves, &mut event);
         event
     }
 }

@@ -245,6 +245,10 @@ async fn compared(
         while let Some(other) = before.take_if(|one| readable.is_some_and(|it| !it.is_own(one))) {
             before = audit_state_before(conn, &caller.council, &other).await?;
         }
+        let before = match readable {
+            Some(readable) => before.map(|event| readable.shown(event)),
+            None => before,
+        };
         let before = before.as_ref().map(own_document).transpose()?.flatten();
         change.differences = differences(before, own_document(&change.event)?);
     }

@@ -12,6 +12,7 @@ use permanence_store::keyed::{Create as _, Update as _};
 use super::apply;
 use super::gather::gather;
 use super::log::Entry;
+use super::person::gather_person;
 use super::record::{Redaction, RedactionFilter, RedactionStatus, Target};
 use super::restore::Outcome;
 use super::service::carry_out;
@@ -34,7 +35,10 @@ pub(super) async fn redact(
         return Ok(Outcome::Before);
     }
     let (cases, has_case) = cases_of(unit, &redaction).await?;
-    let mut all = gather(unit.tx, unit.council, cases.clone()).await?;
+    let mut all = match redaction.target.person() {
+        Some(id) => gather_person(unit.tx, unit.council, id).await?,
+        None => gather(unit.tx, unit.council, cases.clone()).await?,
+    };
     let mut text = None;
     if let (Target::Text, Some(fingerprint)) = (redaction.target, &redaction.fingerprint) {
         text = all.keys().iter().find_map(|key| all.text_with(key, fingerprint));

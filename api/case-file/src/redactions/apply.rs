@@ -5,7 +5,7 @@ use chrono::{DateTime, Utc};
 use permanence_panel::letters::record::{ISSUED_DIGEST, IssuedLetter};
 use permanence_service::audit::kinds;
 use permanence_service::audit::seal::SEAL;
-use permanence_service::{ServiceError, Subject, Unit};
+use permanence_service::{Audited as _, ServiceError, Subject, Unit};
 use permanence_store::StoreError;
 use permanence_store::audit::record::Event;
 use permanence_store::audit::redaction::{Changes, REDACTION, audit_redact_in_txn};
@@ -77,7 +77,7 @@ pub(super) async fn log(
         subject_kind: REDACTION,
         subject_id: Some(redaction.id.untyped()),
         subject_version: Some(redaction.version),
-        case_id: Some(redaction.case_id),
+        case_id: redaction.subject().case_id,
         after_document: Some(serde_json::to_value(redaction).map_err(StoreError::from)?),
         why: None,
         request_id: unit.caller.request_id.clone(),
@@ -94,12 +94,13 @@ pub(super) async fn log(
 }
 
 fn note_removal(unit: &mut Unit<'_>, piece: &Piece) -> Result<(), ServiceError> {
-    let Some((kind, _)) = kinds::of_cases().find(|(kind, _)| *kind == piece.kind) else {
+    let Some(kind) = kinds::find(&piece.kind) else {
         return Ok(());
     };
     let (id, version) = (piece.id, piece.version + 1);
     let case = id_at(&piece.document, "/caseId").unwrap_or(id);
-    let subject = Subject { kind, id, version, case_id: Some(CaseId::from(*case.as_uuid())) };
+    let case_id = kind.right.map(|_| CaseId::from(*case.as_uuid()));
+    let subject = Subject { kind: kind.name, id, version, case_id };
     unit.audit_as(subject, &json!({ "id": id, "version": version, "removed": true }), None)
 }
 

@@ -13,8 +13,10 @@ use serde_json::{Value, json};
 use super::piece::{About, Ids, Piece, Place, State, id_at, names};
 use super::store::{StoredResponse, attendance_subjects, response_list_naming, sittings_naming};
 use super::store_records::{pieces_of_case, pieces_of_sitting};
+use crate::moved_papers::PaperMove;
 use crate::tables::Table;
 
+#[derive(Default)]
 pub(super) struct Gathered {
     /// The case and its merged duplicates.
     pub(super) cases: Vec<CaseId>,
@@ -25,6 +27,7 @@ pub(super) struct Gathered {
     pub(super) owners: Owners,
     pub(super) rows: Vec<Changes>,
     pub(super) responses: Vec<StoredResponse>,
+    pub(super) moves: Vec<PaperMove>,
 }
 
 pub(super) async fn gather(
@@ -34,7 +37,7 @@ pub(super) async fn gather(
 ) -> Result<Gathered, StoreError> {
     let own = cases.iter().map(|id| id.untyped()).collect();
     let owners = Owners::after_undo(conn, council, &cases).await?;
-    let mut all = Gathered { cases, own, owners, pieces: vec![], rows: vec![], responses: vec![] };
+    let mut all = Gathered { cases, own, owners, ..Gathered::default() };
     for case in &all.cases {
         all.pieces.extend(pieces_of_case(conn, council, *case, About::Child).await?);
     }
@@ -65,6 +68,7 @@ pub(super) async fn gather(
     let changes = audit_changes_to_redact(conn, council, &[], &shared).await?;
     all.add(changes, |_| About::Sitting)?;
 
+    related.extend(all.load_moves(conn, council).await?);
     let related: Vec<CaseId> = related.into_iter().filter(|id| !all.cases.contains(id)).collect();
     for case in &related {
         all.pieces.extend(pieces_of_case(conn, council, *case, About::Other(Some(*case))).await?);
@@ -76,7 +80,17 @@ pub(super) async fn gather(
     let bookings = all.pieces.iter().filter(|it| it.place == Place::Record(Table::Bookings));
     let cases = all.cases.iter().map(|id| id.untyped());
     let named: Ids = bookings.map(|it| it.id).chain(cases).chain(sittings).collect();
-    all.responses = response_list_naming(conn, council, &named).await?;
+    with_responses(conn, council, all, &named).await
+}
+
+/// Adds the stored responses that name one of these ids.
+pub(super) async fn with_responses(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    mut all: Gathered,
+    named: &Ids,
+) -> Result<Gathered, StoreError> {
+    all.responses = response_list_naming(conn, council, named).await?;
     for (index, response) in all.responses.iter().enumerate() {
         all.pieces.push(Piece {
             place: Place::Response(index),
@@ -96,7 +110,7 @@ pub(super) async fn gather(
 
 impl Gathered {
     /// Adds the rows of the log that it does not have yet.
-    fn add(
+    pub(super) fn add(
         &mut self,
         rows: Vec<Changes>,
         about: impl Fn(Option<CaseId>) -> About,

@@ -48,7 +48,11 @@ impl Line {
 
 impl Entry {
     pub(super) fn name(&self) -> String {
-        format!("{} {} of case {}", self.council, self.redaction.id, self.redaction.case_id)
+        let Self { council, redaction, .. } = self;
+        match redaction.target.person() {
+            Some(person) => format!("{council} {} of person {person}", redaction.id),
+            None => format!("{council} {} of case {}", redaction.id, redaction.case_id),
+        }
     }
 }
 

@@ -32,7 +32,7 @@ impl Gathered {
     /// # Errors
     /// [`ServiceError::ConflictAt`] if other records or rules still depend on the data.
     pub(super) fn plan(&mut self, target: Target, text: &str) -> Result<Texts, ServiceError> {
-        match target {
+        let texts = match target {
             Target::Text => self.remove_text(text),
             Target::Case => Ok(self.remove_case()),
             Target::Record { record_id } if self.is_left_behind(record_id) => {
@@ -49,7 +49,13 @@ impl Gathered {
             Target::EarlierVersions { record_id, before_version } => {
                 self.remove_earlier_values(record_id, before_version)
             }
-        }
+            Target::Person { .. } => {
+                self.mark(|_| true);
+                Ok(Texts::new())
+            }
+        };
+        self.empty_wrong_papers();
+        texts
     }
 
     /// The text with this fingerprint, if a piece has it.

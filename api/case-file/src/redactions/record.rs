@@ -2,7 +2,8 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
-use permanence_service::audited;
+use permanence_service::audit::kinds::REDACTION;
+use permanence_service::{Audited, Subject};
 use permanence_store::ids::{AnyId, CaseId, RedactionId};
 use serde::{Deserialize, Serialize};
 
@@ -17,6 +18,8 @@ pub enum RedactionScope {
     EarlierVersions,
     /// The whole case: this is its disposal.
     Case,
+    /// A member of staff, a carer or another person whom no other record names.
+    Person,
 }
 
 /// Why data is removed. It is a code, because the destruction log outlives the case.
@@ -48,6 +51,7 @@ pub enum RedactionStatus {
 #[serde(rename_all = "camelCase")]
 pub struct Redaction {
     pub id: RedactionId,
+    /// The nil id for a person, because released clients require one.
     pub case_id: CaseId,
     pub target: Target,
     /// The text to remove, until the request is decided.
@@ -97,6 +101,7 @@ pub enum Target {
     Record { record_id: AnyId },
     EarlierVersions { record_id: AnyId, before_version: i64 },
     Case,
+    Person { record_id: AnyId },
 }
 
 impl Target {
@@ -107,13 +112,20 @@ impl Target {
             Self::Record { .. } => RedactionScope::Record,
             Self::EarlierVersions { .. } => RedactionScope::EarlierVersions,
             Self::Case => RedactionScope::Case,
+            Self::Person { .. } => RedactionScope::Person,
         }
+    }
+
+    pub(super) fn person(self) -> Option<AnyId> {
+        self.record_id().filter(|_| self.scope() == RedactionScope::Person)
     }
 
     #[must_use]
     pub fn record_id(self) -> Option<AnyId> {
         match self {
-            Self::Record { record_id } | Self::EarlierVersions { record_id, .. } => Some(record_id),
+            Self::Record { record_id }
+            | Self::Person { record_id }
+            | Self::EarlierVersions { record_id, .. } => Some(record_id),
             Self::Text | Self::Case => None,
         }
     }
@@ -178,4 +190,9 @@ pub struct Remaining {
     pub member: String,
 }
 
-audited!(Redaction as REDACTION, case_id);
+impl Audited for Redaction {
+    fn subject(&self) -> Subject {
+        let case_id = Some(self.case_id).filter(|id| !id.as_uuid().is_nil());
+        Subject { kind: REDACTION.name, id: self.id.untyped(), version: self.version, case_id }
+    }
+}

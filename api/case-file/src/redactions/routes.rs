@@ -41,6 +41,9 @@ pub struct ListRedactions {
 /// disposal of a closed case with its merged duplicates. A 409 has the code `on_hold`, `still_retained`, `case_open`,
 /// `case_merged`, `already_pending` or `import_running`; `not_withdrawn` for a decision or a booking that still counts; or
 /// `in_use` for a text in the case's current reference.
+///
+/// The scope `person` erases a person with their earlier values and calendars. While another record names them, the 409 has
+/// the code `still_named` and lists the kinds of record.
 #[op(
     post "/v1/councils/{council}/redactions",
     tag = "Audit",
@@ -57,7 +60,7 @@ async fn create_redaction(
 ) -> Reply<Created<RedactionView>> {
     let who = who.without_sealed_cases();
     let (caller, body) = (who.caller(), body.0);
-    let request = (body.case_id.into(), wanted(&body)?, body.reason);
+    let request = (body.case_id.unwrap_or_default().into(), wanted(&body)?, body.reason);
     let council = caller.council.clone();
     let answer = move |(redaction, preview): &Previewed| {
         let location = format!("/v1/councils/{council}/redactions/{}", redaction.id);
@@ -72,11 +75,20 @@ fn wanted(body: &RedactionCreate) -> Result<Wanted, ServiceError> {
     let invalid = ServiceError::invalid;
     let scope = body.scope;
     let of_record = matches!(scope, RedactionScope::Record | RedactionScope::EarlierVersions);
+    let of_person = scope == RedactionScope::Person;
+    if body.case_id.is_none() && !of_person {
+        return Err(invalid("/caseId", "missing_member", "Send the id of the case."));
+    }
     for (pointer, is_sent, is_used) in [
+        ("/caseId", body.case_id.is_some_and(|id| !id.is_nil()), !of_person),
         ("/text", body.text.is_some(), scope == RedactionScope::Text),
-        ("/recordId", body.record_id.is_some(), of_record),
+        ("/recordId", body.record_id.is_some(), of_record || of_person),
         ("/fact", body.fact.is_some(), of_record && body.record_id.is_none()),
-        ("/reason", body.reason == RedactionReason::RetentionEnded, scope == RedactionScope::Case),
+        (
+            "/reason",
+            body.reason == RedactionReason::RetentionEnded,
+            scope == RedactionScope::Case || of_person,
+        ),
     ] {
         if is_sent && !is_used {
             return Err(invalid(
@@ -95,6 +107,10 @@ fn wanted(body: &RedactionCreate) -> Result<Wanted, ServiceError> {
     };
     match scope {
         RedactionScope::Case => Ok(Wanted::Case),
+        RedactionScope::Person => {
+            let required = || invalid("/recordId", "required", "Send the id of the person.");
+            body.record_id.map(|id| Wanted::Person(id.into())).ok_or_else(required)
+        }
         RedactionScope::Record => named().map(Wanted::Record),
         RedactionScope::EarlierVersions => named().map(Wanted::EarlierVersions),
         RedactionScope::Text => {

@@ -17,6 +17,7 @@ use permanence_store::keyed::Update as _;
 use serde_json::Value;
 
 use super::gather::{Gathered, gather};
+use super::person::gather_person;
 use super::piece::{About, Place};
 use super::record::{
     Preview, Redaction, RedactionFilter, RedactionReason, RedactionStatus, Removed, Target,
@@ -33,6 +34,7 @@ pub enum Wanted {
     Record(Named),
     EarlierVersions(Named),
     Case,
+    Person(AnyId),
 }
 
 #[derive(Clone)]
@@ -55,13 +57,14 @@ pub async fn create(
     work.create(once, async move |unit| {
         // No change may come between the preview and the event of the request.
         audit_lock_in_txn(unit.tx, unit.council).await?;
-        let case = case_of(unit.tx, unit.caller, case_id).await?;
-        let all = gather(unit.tx, unit.council, with_duplicates(&case)).await?;
+        let person = if let Wanted::Person(id) = wanted { Some(id) } else { None };
+        let (case, all) = covered(unit.tx, unit.caller, case_id, person).await?;
         let (target, text) = match wanted {
             Wanted::Text(text) => (Target::Text, Some(text)),
             Wanted::Record(named) => (all.target(&named, false)?, None),
             Wanted::EarlierVersions(named) => (all.target(&named, true)?, None),
             Wanted::Case => (Target::Case, None),
+            Wanted::Person(record_id) => (Target::Person { record_id }, None),
         };
         let redaction = Redaction {
             id: RedactionId::generate(),
@@ -80,8 +83,9 @@ pub async fn create(
             created_at: unit.now,
             updated_at: unit.now,
         };
-        refuse(unit.tx, &services, unit.caller, &case, &redaction).await?;
-        let preview = preview(unit.tx, &services, unit.caller, &case, &redaction, all).await?;
+        refuse(unit.tx, &services, unit.caller, case.as_ref(), &redaction).await?;
+        let preview =
+            preview(unit.tx, &services, unit.caller, case.as_ref(), &redaction, all).await?;
         unit.create(&redaction, None).await?;
         Ok((redaction, Some(preview)))
     })
@@ -99,9 +103,9 @@ pub async fn get(
         if redaction.status != RedactionStatus::Pending {
             return Ok((redaction, None));
         }
-        let case = case_of(conn, caller, redaction.case_id).await?;
-        let all = gather(conn, &caller.council, with_duplicates(&case)).await?;
-        match preview(conn, &services, caller, &case, &redaction, all).await {
+        let (case, all) =
+            covered(conn, caller, redaction.case_id, redaction.target.person()).await?;
+        match preview(conn, &services, caller, case.as_ref(), &redaction, all).await {
             Ok(preview) => Ok((redaction, Some(preview))),
             // The records have changed. An approval says how.
             Err(ServiceError::ConflictAt(_) | ServiceError::Invalid(_)) => Ok((redaction, None)),
@@ -149,16 +153,18 @@ pub async fn decide(
         if redaction.requested_by == unit.caller.actor.id {
             return Err(conflict("same_person", "Another person must approve your request."));
         }
-        let case = case_of(unit.tx, unit.caller, redaction.case_id).await?;
-        refuse(unit.tx, &within, unit.caller, &case, &redaction).await?;
-        let mut all = gather(unit.tx, unit.council, with_duplicates(&case)).await?;
+        let (case, mut all) =
+            covered(unit.tx, unit.caller, redaction.case_id, redaction.target.person()).await?;
+        refuse(unit.tx, &within, unit.caller, case.as_ref(), &redaction).await?;
         let key = all.keys().into_iter().next().unwrap_or_default();
-        redaction.fingerprint = match redaction.target {
-            Target::Case => Some(disposed::fingerprint(unit.tx, unit.council, &case).await?),
+        redaction.fingerprint = match (redaction.target, &case) {
+            (Target::Case, Some(case)) => {
+                Some(disposed::fingerprint(unit.tx, unit.council, case).await?)
+            }
             _ => text.as_ref().map(|text| fingerprint(&key, text)),
         };
         all.plan(redaction.target, text.as_deref().unwrap_or_default())?;
-        all.refuse_empty(redaction.target)?;
+        all.refuse_plan(unit.tx, &within, unit.caller, redaction.target).await?;
         unseen::refuse(unit, id, &all).await?;
         let rows = carry_out(unit, &mut redaction, all).await?;
         let stored = redaction.update(unit.tx, unit.council, unit.now).await?;
@@ -185,6 +191,21 @@ pub(super) async fn carry_out(
     Ok(rows)
 }
 
+/// The case with its pieces, or the pieces of a person.
+async fn covered(
+    conn: &mut Conn,
+    caller: &Caller,
+    case_id: CaseId,
+    person: Option<AnyId>,
+) -> Result<(Option<Case>, Gathered), ServiceError> {
+    if let Some(id) = person {
+        return Ok((None, gather_person(conn, &caller.council, id).await?));
+    }
+    let case = case_of(conn, caller, case_id).await?;
+    let all = gather(conn, &caller.council, with_duplicates(&case)).await?;
+    Ok((Some(case), all))
+}
+
 /// Every role with the permission covers the whole council, so only hidden cases are outside its scope.
 async fn visible(
     conn: &mut Conn,
@@ -200,11 +221,12 @@ async fn refuse(
     conn: &mut Conn,
     services: &Services,
     caller: &Caller,
-    case: &Case,
+    case: Option<&Case>,
     redaction: &Redaction,
 ) -> Result<(), ServiceError> {
-    let (council, cases, today) = (&caller.council, with_duplicates(case), services.today());
-    if merged_into(case).is_some() {
+    let (council, today) = (&caller.council, services.today());
+    let cases = case.map_or_else(|| vec![redaction.case_id], with_duplicates);
+    if case.and_then(merged_into).is_some() {
         let message = "The case was merged into another one. Ask for the redaction of that case, which covers this one.";
         return Err(conflict("case_merged", message));
     }
@@ -214,15 +236,17 @@ async fn refuse(
     }
     // A pending request has a copy of its text, which another redaction would miss.
     let pending = RedactionFilter { status: Some(RedactionStatus::Pending), cases, hidden: vec![] };
-    let pending = redaction_list(conn, council, &pending, None, 2).await?;
-    if let Some(other) = pending.iter().find(|other| other.id != redaction.id) {
-        let message = format!("Approve or reject the redaction {} of this case first.", other.id);
+    let pending = redaction_list(conn, council, &pending, None, i64::MAX).await?;
+    let mut pending = pending.iter().filter(|it| it.target.person() == redaction.target.person());
+    if let Some(other) = pending.find(|other| other.id != redaction.id) {
+        let message = format!("Approve or reject the redaction {} first.", other.id);
         return Err(conflict("already_pending", &message));
     }
     if import_is_running(conn, council).await? {
         let message = "An import is in progress, and its files may have the data. Try again when it has ended.";
         return Err(conflict("import_running", message));
     }
+    let Some(case) = case else { return Ok(()) };
     if redaction.target == Target::Case && case.status != CaseStatus::Closed {
         return Err(conflict("case_open", "Close the case first."));
     }
@@ -241,15 +265,21 @@ async fn preview(
     conn: &mut Conn,
     services: &Services,
     caller: &Caller,
-    case: &Case,
+    case: Option<&Case>,
     redaction: &Redaction,
     mut all: Gathered,
 ) -> Result<Preview, ServiceError> {
     let texts = all.plan(redaction.target, redaction.text.as_deref().unwrap_or_default())?;
-    all.refuse_empty(redaction.target)?;
+    all.refuse_plan(conn, services, caller, redaction.target).await?;
+    let (reference, retain_until) = match case {
+        Some(case) => {
+            (case.reference.clone(), kept_until(conn, services, &caller.council, case).await?)
+        }
+        None => (all.of_person("name").take(1).collect(), None),
+    };
     Ok(Preview {
-        reference: case.reference.clone(),
-        retain_until: kept_until(conn, services, &caller.council, case).await?,
+        reference,
+        retain_until,
         records: all.affected(),
         remaining: all.remaining(&texts, &caller.scope.hidden),
     })
@@ -292,9 +322,25 @@ impl Gathered {
         }
     }
 
+    /// The checks that need the plan.
+    async fn refuse_plan(
+        &self,
+        conn: &mut Conn,
+        services: &Services,
+        caller: &Caller,
+        target: Target,
+    ) -> Result<(), ServiceError> {
+        self.refuse_empty(target)?;
+        match target.person() {
+            Some(id) => self.refuse_named(conn, &caller.council, id).await,
+            None => self.refuse_held_papers(conn, &caller.council, services.today()).await,
+        }
+    }
+
     fn refuse_empty(&self, target: Target) -> Result<(), ServiceError> {
         let (pointer, message) = match target {
             _ if !self.affected().is_empty() => return Ok(()),
+            Target::Person { .. } => ("/recordId", "The council has no person with this id."),
             Target::Text => (
                 "/text",
                 "No free text of this case has these words. Copy them exactly. A code, a date or the content of a file can be removed only with its record.",

@@ -22,7 +22,7 @@ use super::piece::{About, Piece, Place, State};
 use crate::tables::store::{Stored, stored};
 use crate::tables::{CaseFile, Table};
 
-fn piece(table: Table, about: About, (subject, document): Stored) -> Piece {
+pub(super) fn piece(table: Table, about: About, (subject, document): Stored) -> Piece {
     Piece {
         version: subject.version,
         ..unaudited(table, about, subject.kind, subject.id, document)

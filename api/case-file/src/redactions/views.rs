@@ -8,24 +8,24 @@ use super::record::{
     Preview, Redaction, RedactionEffect, RedactionReason, RedactionScope, RedactionStatus,
 };
 
-/// A request to remove data from one case.
+/// A request to remove data from one case, or to erase a person.
 #[dto(input)]
 pub struct RedactionCreate {
-    /// Id of the case.
-    pub case_id: Uuid,
+    /// Id of the case. Required for every scope but `person`.
+    pub case_id: Option<Uuid>,
     /// What to remove.
     pub scope: RedactionScope,
     /// For the scope `text`: the words, exactly as they were entered.
     #[rule(len(3, 20000))]
     #[schema(example = "Her aunt spoke of the move.")]
     pub text: Option<String>,
-    /// For the scopes `record` and `earlier_versions`: the id of the record, as in the history.
+    /// For the scopes `record` and `earlier_versions`: the id of the record, as in the history. For `person`: the id of the person.
     pub record_id: Option<Uuid>,
     /// The name of a fact, instead of `recordId`.
     #[rule(len(1, 200))]
     #[schema(example = "planContested")]
     pub fact: Option<String>,
-    /// Why it is removed. `retention_ended` is only for the scope `case`.
+    /// Why it is removed. `retention_ended` is only for the scopes `case` and `person`.
     pub reason: RedactionReason,
 }
 
@@ -50,11 +50,11 @@ pub enum RedactionVerdict {
 pub struct RedactionView {
     /// Id of the redaction.
     pub id: Uuid,
-    /// The case. After a disposal it no longer exists.
+    /// The case. After a disposal it no longer exists. For the scope `person` it is the nil UUID, which has only zeros.
     pub case_id: Uuid,
     /// What it removes.
     pub scope: RedactionScope,
-    /// The record, for the scopes `record` and `earlier_versions`.
+    /// The record, for the scopes `record`, `earlier_versions` and `person`.
     pub record_id: Option<Uuid>,
     /// Why the data is removed.
     pub reason: RedactionReason,
@@ -88,11 +88,11 @@ pub struct RedactionView {
 /// What a pending redaction would do.
 #[dto]
 pub struct RedactionPreview {
-    /// The council's reference for the case.
+    /// The council's reference for the case, or the name of the person.
     #[rule(len(1, 200))]
     #[schema(example = "CH-1042")]
     pub reference: String,
-    /// The last day on which the law or the council requires the case; null if it is kept without end.
+    /// The last day on which the law or the council requires the case; null if it is kept without end, and for a person.
     #[schema(example = "2092-05-04")]
     pub retain_until: Option<NaiveDate>,
     /// The text to remove.

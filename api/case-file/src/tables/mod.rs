@@ -47,7 +47,7 @@ macro_rules! tables {
             $(pub $field: Vec<<$own_row as Row>::Record>,)+
         }
 
-        /// The tables that can have text about a child, in the order in which rows are deleted.
+        /// The tables that a redaction can change, in the order in which rows are deleted.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
         pub(crate) enum Table {
             // The rows of the first two have no events of their own.
@@ -100,6 +100,8 @@ macro_rules! tables {
                     $(Self::$own => delete!(tx, council, id, document, $own_table $own_key),)+
                     Self::Minutes | Self::Sittings => 0,
                     Self::Cases => delete!(tx, council, id, document, cases(id)),
+                    Self::CalendarFeeds => delete!(tx, council, id, document, calendar_feeds(id)),
+                    Self::People => delete!(tx, council, id, document, people(id)),
                 })
             }
         }
@@ -127,12 +129,12 @@ tables! {
         Minutes: Minutes in minutes for [MINUTES];
         Sittings: SittingRow in sittings for [SITTING];
         Cases: CaseRow in cases for [CASE];
+        CalendarFeeds: CalendarFeed in calendar_feeds for [CALENDAR_FEED];
+        People: Person in people for [PERSON];
     }
     of_council {
-        Person in people for [PERSON];
         PanelMember in panel_members for [PANEL_MEMBER];
         LetterTemplate in letter_templates for [LETTER_TEMPLATE];
-        CalendarFeed in calendar_feeds for [CALENDAR_FEED];
         Hook in webhooks for [WEBHOOK];
         Upload in imports for [IMPORT];
         Redaction in redactions for [REDACTION];

@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::Code;
+use permanence_core::case::EXTERNAL_REFS;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::life_cycle::{LifeCycle as _, PaperMove, PaperState};
 use permanence_core::panel::details;
@@ -13,6 +14,9 @@ use super::file_type::FileType;
 
 /// The type of document whose files are legally privileged.
 pub const PRIVILEGED_DOCUMENT: &str = "written_legal_advice";
+
+/// The members of the details that go with a paper to the right child.
+const MOVING: [&str; 4] = ["files", "reference", "link", EXTERNAL_REFS];
 
 /// The member of the details of a paper that is not stored, with the kind of the record that counts as it.
 pub(crate) const RECORD: &str = "record";
@@ -131,4 +135,10 @@ impl Paper {
         };
         state.allows(wanted)
     }
+}
+
+/// Takes the files, the reference, the link and the ids of other systems out of a paper's details. Returns whether it had any.
+pub fn remove_content(details: &mut Value) -> bool {
+    let taken = MOVING.map(|name| details.as_object_mut()?.shift_remove(name));
+    taken.iter().flatten().any(|value| !value.is_null())
 }

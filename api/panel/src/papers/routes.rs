@@ -73,7 +73,8 @@ pub struct PaperWithdrawal {
     #[rule(len(1, 2000))]
     #[schema(example = "It is about another child.")]
     pub reason: String,
-    /// Id of the booking to which the paper belongs. It is recorded there with the same time of receipt, link and files.
+    /// Id of the booking to which the paper belongs. It is recorded there with the same time of receipt. Its files, reference,
+    /// link and ids of other systems move there.
     #[schema(example = json!(null))]
     pub right_booking_id: Option<Uuid>,
 }

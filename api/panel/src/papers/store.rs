@@ -5,7 +5,7 @@
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_core::panel::details::readable;
-use permanence_store::ids::{BookingId, PaperworkId};
+use permanence_store::ids::{BookingId, CaseId, PaperworkId};
 use permanence_store::schema::paperwork;
 use permanence_store::{Conn, Document, StoreError, on, row};
 
@@ -43,6 +43,18 @@ pub async fn paper_list_of_booking(
                 .select(Paper::as_select())
         )
     )?)
+}
+
+/// Lists the papers of a case, also withdrawn ones.
+pub(super) async fn paper_list_of_case(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    case_id: CaseId,
+) -> Result<Vec<Paper>, StoreError> {
+    let own = paperwork::table
+        .filter(paperwork::council.eq(council.as_str()))
+        .filter(paperwork::case_id.eq(case_id));
+    Ok(on!(conn, load(own.select(Paper::as_select())))?)
 }
 
 /// Lists all papers of several bookings, grouped by booking.

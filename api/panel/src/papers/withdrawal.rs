@@ -3,13 +3,13 @@
 use permanence_core::Code;
 use permanence_core::life_cycle::PaperMove;
 use permanence_service::external::record::refs_in;
-use permanence_service::{Admits, CouncilContext, ServiceError};
+use permanence_service::{Admits, CouncilContext, ServiceError, Unit};
 use permanence_store::ids::{BookingId, PaperworkId};
 use permanence_store::{Conn, StoreError};
 
-use super::record::Paper;
+use super::record::{Paper, remove_content};
 use super::service::{Changed, NewPaper, plan, store_in_txn};
-use super::store::paper_get;
+use super::store::{paper_get, paper_list_of_case};
 use crate::bookings::service::{Judged, load_as_stored};
 
 /// Withdraws a paper, and does what follows for its item: it may come off the list because the paper is now missing.
@@ -44,7 +44,10 @@ pub async fn withdraw(
         Some(booking) => {
             let mut right =
                 plan(context, booking, again(&paper), work.now).await.map_err(elsewhere)?;
-            hand_over(&mut paper, &mut right.0).map_err(StoreError::from)?;
+            right
+                .0
+                .edit_details(|details| details.files = paper.files())
+                .map_err(StoreError::from)?;
             Some(right)
         }
         None => None,
@@ -54,6 +57,12 @@ pub async fn withdraw(
     let changed = Changed::assess(context, item).await?;
     work.write(async move |unit| {
         let booking = changed.lock_in_txn(unit).await?;
+        if let Some((moved, _)) = &right {
+            if moved.case_id != paper.case_id {
+                empty_copies(unit, &paper).await?;
+            }
+            remove_content(&mut paper.details);
+        }
         unit.update(paper, Some(reason)).await?;
         let judged = changed.finish_in_txn(unit, booking).await?;
         if let Some(right) = right {
@@ -78,11 +87,18 @@ fn again(paper: &Paper) -> NewPaper {
     }
 }
 
-/// Moves the files, so that the export of the wrong child does not have them.
-fn hand_over(wrong: &mut Paper, right: &mut Paper) -> serde_json::Result<()> {
-    let mut files = Vec::new();
-    wrong.edit_details(|details| files = std::mem::take(&mut details.files))?;
-    right.edit_details(|details| details.files = files)
+/// Empties the unchanged copies that postponements have made of another child's paper.
+async fn empty_copies(unit: &mut Unit<'_>, wrong: &Paper) -> Result<(), ServiceError> {
+    // A copy keeps the type and the time of receipt.
+    let content =
+        |it: &Paper| (it.document.clone(), it.received_at, it.files(), it.reference(), it.link());
+    for mut paper in paper_list_of_case(unit.tx, unit.council, wrong.case_id).await? {
+        let is_copy = paper.booking_id != wrong.booking_id && content(&paper) == content(wrong);
+        if is_copy && remove_content(&mut paper.details) {
+            unit.update(paper, None).await?;
+        }
+    }
+    Ok(())
 }
 
 fn elsewhere(error: ServiceError) -> ServiceError {

@@ -31,6 +31,8 @@ pub async fn record_disclosure(
     mut cases: BTreeSet<CaseId>,
     wrote_since: Option<DateTime<Utc>>,
 ) -> Result<(), ServiceError> {
+    // The erasure of a person has the nil id in the place of a case.
+    cases.retain(|id| !id.as_uuid().is_nil());
     for changed in noted_changes(caller).iter().filter(|_| wrote_since.is_some()) {
         cases.remove(changed);
     }

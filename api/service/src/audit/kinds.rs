@@ -99,7 +99,7 @@ kinds! {
     WEBHOOK = named("webhook").ignored_by(&[Findings, Bookings])
         .in_feed("/webhooks", "A webhook. One that was removed is no longer in the list.");
     REDACTION = named("redaction").ignored_by(&[Findings, Bookings])
-        .in_feed("", "Data was removed from the case in `caseId` or from its history. Remove it from your copies too.");
+        .in_feed("", "Data was removed from the case in `caseId` or from its history; without `caseId`, a person was erased. Remove it from your copies too.");
     RULEBOOK = named("rulebook")
         .in_feed("", "Other rules are in service.");
     RECOVERY = named("recovery")

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 
 use super::{CLERK, HEAD, Panel};
 use crate::on_both_databases;
+use crate::reports::redactions::redact;
 use crate::support::{Callers, id, pdf};
 
 const REQUIRED: [&str; 4] = [
@@ -49,6 +50,44 @@ on_both_databases!(
         let all =
             [(name(paper, 1), old.clone()), (name(&carried, 1), old), (name(&carried, 2), new)];
         assert_eq!(panel.exported(&case).await, all);
+
+        // The first hearing had a file of its own, which the other child now shares.
+        let (right, other) = panel.booked("CH-2", &sittings[1]).await;
+        let moving = json!({ "reason": "A mistake.", "rightBookingId": other });
+        panel.post(CLERK, &format!("/papers/{carried}/withdrawal"), moving).ok().await;
+        panel
+            .put(CLERK, &format!("/cases/{right}/closure"), json!({ "reason": "Left care." }))
+            .ok()
+            .await;
+        let disposal = json!({ "caseId": right, "scope": "case", "reason": "legal_obligation" });
+        redact(&panel.app, "derby", &disposal).await;
+        assert_eq!((&panel.exported(&case).await[..], panel.stored().await), (&all[..1], (1, 0)));
+    }
+
+    async fn the_copies_of_a_moved_paper_lose_its_file(database: &TestDatabase) {
+        let (panel, sittings) = Panel::on(database).await;
+        let (case, booking) = panel.booked("CH-1", &sittings[0]).await;
+        let (right, other) = panel.booked("CH-2", &sittings[1]).await;
+        let mut paper = String::new();
+        for document in REQUIRED {
+            paper = panel.paper(&booking, document).await;
+        }
+        panel.upload(&paper, b"The other child").await.expect(200);
+        drop(panel);
+        let panel = Panel::at(database, "2026-03-25T15:00:00Z").await;
+        let decision = json!({ "outcome": "deferred", "rationale": "The report is out of date.", "consensus": "reached" });
+        panel
+            .post(Role::PanelChair, &format!("/bookings/{booking}/decision"), decision)
+            .created()
+            .await;
+        panel.book(&case, &sittings[1], Some(&booking)).await;
+
+        let moving = json!({ "reason": "A mistake.", "rightBookingId": other });
+        panel.post(CLERK, &format!("/papers/{paper}/withdrawal"), moving).ok().await;
+        assert_eq!((panel.exported(&case).await.len(), panel.exported(&right).await.len()), (0, 1));
+        let history =
+            panel.get(HEAD, &format!("/cases/{case}/history?limit=200")).await.expect(200);
+        assert!(!history.text.contains("/details/files"));
     }
 
     async fn a_withdrawn_paper_has_no_download(database: &TestDatabase) {

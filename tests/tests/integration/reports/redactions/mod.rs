@@ -5,6 +5,8 @@ mod disposed;
 mod imported;
 mod later_changes;
 mod overwriting;
+mod papers;
+mod people;
 mod records;
 mod refusals;
 mod released;
@@ -120,6 +122,10 @@ fn id(answer: &Answered) -> String {
 
 fn of_text(case: &str, text: &str) -> Value {
     json!({ "caseId": case, "scope": "text", "text": text, "reason": "wrong_child" })
+}
+
+fn of_person(person: &str) -> Value {
+    json!({ "scope": "person", "recordId": person, "reason": "legal_obligation" })
 }
 
 fn of_case(case: &str, reason: &str) -> Value {

@@ -1,0 +1,77 @@
+//! Reaches what a paper has left with the wrong child.
+
+use chrono::NaiveDate;
+use permanence_cases::retention::is_on_hold;
+use permanence_core::CouncilCode;
+use permanence_panel::papers::record::remove_content;
+use permanence_panel::papers::store::paper_get;
+use permanence_service::ServiceError;
+use permanence_store::ids::CaseId;
+use permanence_store::{Conn, StoreError};
+
+use super::gather::Gathered;
+use super::piece::{About, Ids, Place, State};
+use crate::moved_papers::PaperMove;
+use crate::moved_papers::store::paper_moves;
+
+impl Gathered {
+    /// Loads the moves of papers, and returns the cases from which or to which one of the child has moved. They can share a file.
+    pub(super) async fn load_moves(
+        &mut self,
+        conn: &mut Conn,
+        council: &CouncilCode,
+    ) -> Result<Vec<CaseId>, StoreError> {
+        self.moves = paper_moves(conn, council).await?;
+        let (mut papers, mut cases) = (self.own.clone(), Vec::new());
+        let back = self.moves.iter().rev().map(|it| (it.right.0, it.wrong));
+        for (from, (id, case)) in back.chain(self.moves.iter().map(|it| (it.wrong.0, it.right))) {
+            if papers.contains(&from) && papers.insert(id) {
+                let now = paper_get(conn, council, (*id.as_uuid()).into()).await?;
+                cases.extend(now.into_iter().flat_map(|paper| [case, paper.case_id]));
+            }
+        }
+        Ok(cases)
+    }
+
+    /// Empties the papers from which the changed ones came, and removes the reasons for the moves, which often name the child.
+    pub(super) fn empty_wrong_papers(&mut self) {
+        let moves = self.moves_to_changed();
+        self.remove_responses(&moves.iter().map(|it| it.wrong.0).collect());
+        for piece in &mut self.pieces {
+            if !moves.iter().any(|it| it.covers(piece.id, piece.version)) {
+                continue;
+            }
+            if matches!(piece.place, Place::Reason(_)) {
+                piece.state = State::Removed;
+            } else if piece.document.get_mut("details").is_some_and(remove_content) {
+                piece.note_edit();
+            }
+        }
+    }
+
+    /// A hold covers all that was ever recorded for its case, so also a paper that has moved since.
+    pub(super) async fn refuse_held_papers(
+        &self,
+        conn: &mut Conn,
+        council: &CouncilCode,
+        today: NaiveDate,
+    ) -> Result<(), ServiceError> {
+        for PaperMove { wrong, right, .. } in self.moves_to_changed() {
+            if is_on_hold(conn, council, wrong.1, today).await? {
+                let message =
+                    format!("The paper {} came from another case, which is on hold.", right.0);
+                return Err(ServiceError::conflict_at("", "on_hold", message));
+            }
+        }
+        Ok(())
+    }
+
+    /// The moves, also through several children, that brought the papers which the plan changes.
+    fn moves_to_changed(&self) -> Vec<PaperMove> {
+        let changed =
+            self.pieces.iter().filter(|it| it.about == About::Child && it.state != State::Kept);
+        let mut papers: Ids = changed.map(|it| it.id).collect();
+        let leads_here = |it: &PaperMove| papers.contains(&it.right.0) && papers.insert(it.wrong.0);
+        self.moves.iter().rev().copied().filter(leads_here).collect()
+    }
+}
