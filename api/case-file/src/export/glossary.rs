@@ -1,4 +1,4 @@
-//! The sentences and words of the page. A member that is not here is written with a label made from its name.
+//! The sentences and words of the page. A member of the server that is not here is not written, unless it has free text.
 //!
 //! In a sentence, `{a/b}` is a member, and `{a=x}` is no text but requires that value. Of the choices in `[one|other]`, the
 //! first that has all its members is written, or none. The first date gives a record its place in the chronology.
@@ -26,7 +26,8 @@ pub(super) const STORY: &[(&str, &str)] = &[
     ("sibling", "[From {startedOn} your record shows|On {createdAt} staff noted] that you have a brother or sister."),
     ("case", "On {createdAt} a second record about you was opened. It was later joined with this one."),
     ("tracker_entry", "On {joinedOn} you were put on the list “{tracker}”[ by the {addedBy}], so that staff could follow your plan.[ You left it on {leftOn}.]"),
-    ("exception_report", "On {createdAt} staff wrote a report because a step for you was late[: {finding/message}|.][\nTheir reasons: {reasons}][\nTheir plan: {plan}]"),
+    ("exception_report", "On {createdAt} staff wrote a report because a step for you was late[: {finding/message}|.][\nTheir reasons: {reasons}][\nTheir plan: {plan}]\
+        [{status=no_signature_rule}]"),
     ("form_submission", "On {createdAt} the form “{form}” was filled in[ by {submittedBy}]."),
     ("booking", "On {bookedOn} the {bookedBy} asked the panel to consider “{requestType}”[, at {sittingId}].\
         [{status=decided} The result was: {statusReason}.|{status=decided}|{status=listed} It is on the agenda.|{status=withdrawn} The request was withdrawn.| Its status is: {status}.]"),
@@ -63,6 +64,10 @@ pub(super) const LISTS: &[(&str, &[(&str, &str)])] = &[
 pub(super) const ANY_RECORD: &str =
     "[There is a record of {startedOn}|On {createdAt} a record was made].";
 
+/// For a care event that repeats another one, and has a note of its own.
+pub(super) const REPEATED: &str =
+    "[A further note on the entry of {startedOn} says: {details/note}]";
+
 /// Comes before the sentence of every record.
 pub(super) const WITHDRAWN: &str =
     "[This record was withdrawn on {withdrawnOn}, and no longer counts. It said: ]";
@@ -83,6 +88,11 @@ pub(super) const PARTS: &[(&[&str], &str)] = &[
     (&["findings"], "{message}"),
     (&["files"], "version {version} of {uploadedAt}"),
     (&["facts"], "[{name}: {value}|{name}: none]"),
+    (&["earlierWordings"], "until {replacedAt}: {privileged}"),
+    (&["people"], "[{name}|{person}] as {role}[ from {from}]"),
+    (&["reopened"], "on {on}[, after it was closed on {closedOn}]"),
+    (&["maintained"], "on {on} by the {decidedBy}, as the {requestedBy} asked"),
+    (&["escalations"], "on {on} to the {to}[ by {by}][: {reason}]"),
     (&["ordered"], "{year}"),
     (&["withdrawal"], "{reason}"),
 ];
@@ -100,7 +110,23 @@ pub(super) const LABELS: &[(&str, &str)] = &[
     ("closedOn", "date of closing"), ("closedReason", "reason for closing"), ("completedOn", "date of completion"),
     ("completedBy", "person who recorded it"), ("restricted", "limit on who can read your record"), ("startedOn", "date"),
     ("endedOn", "end date"), ("statusReason", "reason for its status"), ("withdrawal", "why it was withdrawn"),
-    ("form", "name of the council’s form that staff use"), ("proForma", "template"), ("wording", "version of the letter"),
+    ("form", "name of the council’s form that staff use"), ("people", "people who work with you or care for you"),
+    ("maintained", "kept on the agenda"), ("maintainedByChair", "permission to stay on the agenda"), ("movedFrom", "earlier meeting"),
+    ("proForma", "template"), ("wording", "version of the letter"),
+];
+
+/// Members whose name is a good label.
+#[rustfmt::skip]
+pub(super) const NAMED: &[&str] = &[
+    "absent", "acceptedUntil", "action", "actions", "adjournments", "approvals", "approvedByChairOn", "assessment", "assignedTo", "attendance",
+    "attended", "byFormerFosterCarer", "cancelledBecause", "chair", "conditions", "confirmedOn", "consensus", "contents", "dateOfBirth",
+    "datedOn", "day", "decidedBy", "decidedOn", "decision", "document", "dueOn", "end", "escalations", "familyName", "formerReferences",
+    "fromLead", "fromSection", "givenName", "kind", "lead", "leftOn", "legalStatus", "matchedOn", "meetingOn", "memberViews", "mode",
+    "month", "movedOn", "moves", "note", "on", "option", "ordered", "orders", "otherReference", "outcome", "participation",
+    "placement", "ratifiedBy", "ratifiedOn", "reason", "receivedAt", "recommendation", "reference", "references", "referral", "releasedAt",
+    "reopened", "reopenedOn", "reportedTo", "requestType", "requestedBy", "responsibleRole", "reversalReason", "reviewOn", "revokedAt",
+    "section", "service", "sex", "signatures", "signedAt", "source", "start", "status", "substituteFor", "team", "timescale", "to", "toLead",
+    "toSection", "untilAt", "value", "year",
 ];
 
 /// Members that name a member of staff or another person by an id.
@@ -119,6 +145,10 @@ pub(super) const TECHNICAL: &[&str] = &[
     "outcomes", "permitted", "pluginDigest", "pluginId", "pluginVersion", "issuedSha256", "quorum", "recordedAt", "requestHash",
     "setByPanel", "severity", "sha256", "silent", "size", "sourceKey", "table", "updatedAt", "version",
 ];
+
+/// What imports and rules note for themselves. It can have free text, so it is marked in the data file.
+pub(super) const INTERNAL: [&str; 5] =
+    ["fromTable", "overridden", "overriddenFacts", "signOff", "synced"];
 
 /// Flags that are only written if they are set.
 pub(super) const FLAGS: [&str; 6] =

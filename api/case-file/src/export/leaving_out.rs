@@ -1,10 +1,12 @@
-//! Takes the marked parts out of an export. Every format is written from the result, so none can show more.
+//! Takes the marked and the chosen parts out of an export. Every format is written from the result, so none can show more.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use permanence_api_macros::dto;
+use serde_json::Value;
 
-use super::marks::is_about_others;
+use super::parts::ExportPart;
+use super::quotes::{Withheld, plain, sentences};
 use super::service::{CaseExport, ExportedRecord};
 
 /// The marked parts that a copy leaves out.
@@ -19,7 +21,7 @@ pub enum ExportLeaveOut {
 /// Kind of the parts that a copy leaves out.
 #[dto(code)]
 pub enum LeftOutKind {
-    /// Legal advice, privileged minutes, the protection of the case, files of withdrawn papers, and copies of such text.
+    /// Legal advice, privileged minutes, the protection of the case, files of withdrawn papers, copies of such text, and whole records.
     Restricted,
     /// Names of other people, and details about them.
     OtherPeople,
@@ -34,42 +36,117 @@ pub enum LeftOutKind {
 /// The number of parts that were left out, by the code of their kind.
 pub(super) type LeftOut = BTreeMap<&'static str, usize>;
 
-pub(super) fn leave_out(export: &mut CaseExport, parts: ExportLeaveOut) -> LeftOut {
-    let mut left_out = LeftOut::new();
-    for records in [&mut export.records, &mut export.letters, &mut export.changes] {
-        records.retain_mut(|record| is_kept(record, parts, &mut left_out));
-    }
-    left_out
+/// What an officer has chosen for a copy.
+pub(super) struct Choice<'a> {
+    pub marked: ExportLeaveOut,
+    /// Ids of further parts to leave out, each with the number of a sentence if it is only that.
+    pub omit: &'a [String],
+    /// Ids of marked parts to keep.
+    pub keep: &'a [String],
 }
 
-/// Replaces the marked parts of a record with a note. Returns false if the whole record is marked.
-fn is_kept(one: &mut ExportedRecord, parts: ExportLeaveOut, left_out: &mut LeftOut) -> bool {
-    let mut count = |kind: LeftOutKind| *left_out.entry(kind.as_str()).or_default() += 1;
-    if one.marks.restricted.iter().any(String::is_empty) {
-        count(LeftOutKind::Restricted);
-        return false;
+/// The texts of the omitted parts.
+#[derive(Default)]
+struct Omitted {
+    texts: Withheld,
+    sentences: BTreeSet<String>,
+}
+
+impl Choice<'_> {
+    /// # Errors
+    /// The pointer to an entry of `omit` or `keep` that names no part.
+    pub fn apply(&self, export: &mut CaseExport) -> Result<LeftOut, String> {
+        let all = || export.records.iter().chain(&export.letters).chain(&export.changes);
+        let is_marked = |id: &String| {
+            all().any(|one| {
+                one.marks
+                    .parts
+                    .iter()
+                    .any(|it| it.id == *id && is_in(one, it, ExportLeaveOut::Marked))
+            })
+        };
+        if let Some(place) = self.keep.iter().position(|id| !is_marked(id)) {
+            return Err(format!("/keep/{place}"));
+        }
+        let mut omitted = Omitted::default();
+        for (place, entry) in self.omit.iter().enumerate() {
+            let texts = all().find_map(|one| named_texts(one, entry));
+            for text in texts.ok_or_else(|| format!("/omit/{place}"))? {
+                omitted.texts.add(text);
+                omitted.sentences.extend(sentences(text).filter(has_words).map(plain));
+            }
+        }
+        let mut left_out = LeftOut::new();
+        for records in [&mut export.records, &mut export.letters, &mut export.changes] {
+            records.retain_mut(|record| self.is_kept(record, &omitted, &mut left_out));
+        }
+        Ok(left_out)
     }
-    let others = one.marks.third_party.iter().filter(|_| parts == ExportLeaveOut::Marked);
-    let others = others.filter(|pointer| !one.marks.restricted.contains(pointer));
-    let others = others.map(|pointer| (pointer, kind_of(pointer)));
-    // A restricted part can be inside one of the others, so these go first.
-    let restricted = one.marks.restricted.iter().map(|it| (it, LeftOutKind::Restricted));
-    for (pointer, kind) in others.chain(restricted) {
-        if let Some(value) = one.record.document.pointer_mut(pointer) {
-            *value = format!("[left out: {}]", kind.as_str().replace('_', " ")).into();
-            count(kind);
+
+    /// Replaces the parts of a record with notes. Returns false if the whole record is left out.
+    fn is_kept(&self, one: &mut ExportedRecord, omitted: &Omitted, left_out: &mut LeftOut) -> bool {
+        for part in &one.marks.parts {
+            let is_left_out = self.omit.contains(&part.id)
+                || (is_in(one, part, self.marked) && !self.keep.contains(&part.id));
+            if is_left_out && let Some(value) = one.record.document.pointer_mut(&part.pointer) {
+                *value = note(part.kind, left_out).into();
+            }
+        }
+        let document = &mut one.record.document;
+        for pointer in &one.marks.third_party {
+            if let Some(value) = document.pointer_mut(pointer) {
+                omitted.cut(value, left_out);
+            }
+        }
+        one.marks.restricted.retain(|pointer| document.pointer(pointer).is_some());
+        document.is_object()
+    }
+}
+
+impl Omitted {
+    /// Replaces each sentence that repeats an omitted text.
+    fn cut(&self, value: &mut Value, left_out: &mut LeftOut) {
+        match value {
+            Value::String(text) => {
+                let shown = |it: &str| match self.sentences.contains(&plain(it))
+                    || self.texts.is_quoted_in(it)
+                {
+                    true => it.replacen(it.trim(), &note(LeftOutKind::FreeText, left_out), 1),
+                    false => it.to_owned(),
+                };
+                *text = sentences(text).map(shown).collect();
+            }
+            Value::Array(entries) => entries.iter_mut().for_each(|it| self.cut(it, left_out)),
+            Value::Object(members) => members.values_mut().for_each(|it| self.cut(it, left_out)),
+            _ => {}
         }
     }
-    let document = &one.record.document;
-    one.marks.restricted.retain(|pointer| document.pointer(pointer).is_some());
-    true
 }
 
-fn kind_of(pointer: &str) -> LeftOutKind {
-    match pointer.rsplit('/').next().unwrap_or_default() {
-        "paragraphs" => LeftOutKind::Letter,
-        "files" => LeftOutKind::Files,
-        member if is_about_others(member) => LeftOutKind::OtherPeople,
-        _ => LeftOutKind::FreeText,
+fn is_in(one: &ExportedRecord, part: &ExportPart, marked: ExportLeaveOut) -> bool {
+    one.marks.restricted.contains(&part.pointer)
+        || (marked == ExportLeaveOut::Marked && one.marks.third_party.contains(&part.pointer))
+}
+
+/// The texts that an entry of `omit` names; `None` if the record has no such part or sentence.
+fn named_texts<'a>(one: &'a ExportedRecord, entry: &str) -> Option<Vec<&'a str>> {
+    if let Some((id, number)) = entry.split_once('.') {
+        let (_, text) = one.texts().find(|(part, _)| part.id == id)?;
+        let place = number.parse::<usize>().ok()?.checked_sub(1)?;
+        return Some(vec![sentences(text).filter(has_words).nth(place)?]);
     }
+    let is_whole = one.marks.parts.iter().find(|part| part.id == entry)?.pointer.is_empty();
+    let is_named =
+        |part: &ExportPart| part.id == entry || (is_whole && part.kind == LeftOutKind::FreeText);
+    Some(one.texts().filter(|(part, _)| is_named(part)).map(|(_, text)| text).collect())
+}
+
+fn has_words(sentence: &&str) -> bool {
+    sentence.contains(char::is_alphabetic)
+}
+
+/// Counts a part, and returns the note that takes its place.
+fn note(kind: LeftOutKind, left_out: &mut LeftOut) -> String {
+    *left_out.entry(kind.as_str()).or_default() += 1;
+    format!("[left out: {}]", kind.as_str().replace('_', " "))
 }

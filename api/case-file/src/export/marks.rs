@@ -2,8 +2,6 @@
 //!
 //! A text is marked unless it is known to be a code, a date, an id or the child's own name.
 
-use std::collections::HashSet;
-
 use chrono::{DateTime, NaiveDate, NaiveTime};
 use permanence_core::Code;
 use permanence_core::code::snake;
@@ -13,6 +11,8 @@ use serde_json::Value;
 use uuid::Uuid;
 
 use super::glossary::{STAFF, TECHNICAL, care_label};
+use super::parts::ExportPart;
+use super::quotes::Withheld;
 use super::wording::is_own_format;
 use crate::history::service::{StandingRecord, pointer_to};
 
@@ -20,7 +20,7 @@ use crate::history::service::{StandingRecord, pointer_to};
 const RESTRICTED_KINDS: [&str; 3] = ["legal_advice", "case_access", "hold"];
 
 /// Members that may be withheld.
-const RESTRICTED: [&str; 2] = ["advice", "privileged"];
+const RESTRICTED: [&str; 3] = ["advice", "earlierWordings", "privileged"];
 
 /// The facts that a decision copies from legal advice.
 const ADVICE_FACTS: [&str; 5] =
@@ -45,13 +45,6 @@ const CODES: [&str; 21] = [
     "service", "session", "sex", "source", "state", "status", "system", "team", "tracker",
 ];
 
-/// A shorter sentence of a restricted text can be in another text by chance.
-const MIN_QUOTED_WORDS: usize = 4;
-/// The same for a whole text.
-const MIN_QUOTED_LETTERS: usize = 8;
-/// So many words in a row are a quotation, wherever they begin.
-const RUN_OF_WORDS: usize = 8;
-
 /// Parts of a record that have to be checked, as JSON Pointers. The empty pointer is the whole record.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Marks {
@@ -59,35 +52,24 @@ pub struct Marks {
     pub restricted: Vec<String>,
     /// Parts about other people, and free text that may name them.
     pub third_party: Vec<String>,
+    /// The parts that an officer can choose, each before those inside it.
+    pub parts: Vec<ExportPart>,
 }
 
 /// Marks the records of one child.
 pub(super) struct Marker<'a> {
-    policy: &'a Policy,
-    /// The restricted texts and their sentences, as [`plain`] gives them.
-    withheld: Vec<String>,
-    /// Their [`runs`].
-    runs: HashSet<String>,
+    pub policy: &'a Policy,
+    /// Each text that quotes one of these is restricted.
+    pub withheld: Withheld,
 }
 
-impl<'a> Marker<'a> {
-    pub fn new(policy: &'a Policy) -> Self {
-        Self { policy, withheld: Vec::new(), runs: HashSet::new() }
-    }
-
-    /// Marks each text that quotes this one as restricted.
-    pub fn withhold(&mut self, text: &str) {
-        let sentences = text.split(['.', '!', '?', ';', '\n']).map(plain);
-        self.withheld
-            .extend(sentences.filter(|it| it.split_whitespace().count() >= MIN_QUOTED_WORDS));
-        self.withheld.extend(Some(plain(text)).filter(|it| it.len() >= MIN_QUOTED_LETTERS));
-        self.runs.extend(runs(&plain(text)));
-    }
-
-    /// The same for the reasons for which a case is restricted, or a person has access to it.
+impl Marker<'_> {
+    /// Withholds the reasons for which a case is restricted, or a person has access to it.
     pub fn learn(&mut self, record: &StandingRecord) {
         if is_restricted(record) {
-            texts_of(&record.document, &["reason"]).into_iter().for_each(|it| self.withhold(it));
+            texts_of(&record.document, &["reason"])
+                .into_iter()
+                .for_each(|it| self.withheld.add(it));
         }
     }
 
@@ -125,7 +107,7 @@ impl<'a> Marker<'a> {
         let is_of_advice = is_fact && (is_paper || ADVICE_FACTS.contains(&name));
         if RESTRICTED.contains(&name)
             || is_of_advice
-            || typed.is_some_and(|text| self.is_quote(text))
+            || typed.is_some_and(|text| self.withheld.is_quoted_in(text))
         {
             marks.restricted.push(pointer.to_owned());
         }
@@ -147,12 +129,6 @@ impl<'a> Marker<'a> {
             }
             _ => {}
         }
-    }
-
-    fn is_quote(&self, text: &str) -> bool {
-        let text = plain(text);
-        self.withheld.iter().any(|part| text.contains(part))
-            || runs(&text).iter().any(|run| self.runs.contains(run))
     }
 
     /// Whether no person can have typed a name into this text.
@@ -191,18 +167,6 @@ fn is_restricted(record: &StandingRecord) -> bool {
 
 pub(super) fn is_about_others(member: &str) -> bool {
     OTHERS.contains(&member) || STAFF.contains(&member)
-}
-
-/// The words of a text in lower case, with a space on both sides of each.
-fn plain(text: &str) -> String {
-    let words = text.split(|letter: char| !letter.is_alphanumeric()).filter(|it| !it.is_empty());
-    format!(" {} ", words.collect::<Vec<_>>().join(" ").to_lowercase())
-}
-
-/// Each run of [`RUN_OF_WORDS`] words in a text.
-fn runs(text: &str) -> Vec<String> {
-    let words: Vec<&str> = text.split_whitespace().collect();
-    words.windows(RUN_OF_WORDS).map(|run| run.join(" ")).collect()
 }
 
 /// The texts of the members with these names, at any depth.

@@ -14,8 +14,10 @@ use super::service::CaseExport;
 use super::wording::{bold, paragraph};
 use crate::history::readable::Readable;
 
-const FOR_OFFICER: &str = "Parts marked [Restricted] may be withheld, such as legal advice. Parts marked [Others] are about other people, \
-    or are free text that may name them. The marks do not show whether anything could cause serious harm: a person has to decide that.";
+const FOR_OFFICER: &str = "Parts marked [Restricted] may be withheld, such as legal advice. Parts marked [Withdrawn] were taken back or \
+    replaced, and may be about another child. Both are left out of the copy, unless you keep them. Parts marked [Others] are about other people, \
+    or are free text that may name them. The marks do not show whether anything could cause serious harm: a person has to decide that. \
+    To leave out or to keep a part or a whole record, note the id after its #.";
 
 const WELCOME: &str = "This is what the council holds about you in its system for planning permanent homes. Staff wrote it for their work, \
     so some words may seem cold, and some things may be hard to read. Take your time. You can ask the council for a person to go through it with you.";
@@ -51,7 +53,7 @@ const NEEDS: [(Right, &str); 6] = [
 const LEFT_OUT: [(LeftOutKind, &str); 5] = [
     (LeftOutKind::Restricted, "parts that the council may withhold, such as legal advice"),
     (LeftOutKind::OtherPeople, "names of other people and details about them"),
-    (LeftOutKind::FreeText, "free text, which may name other people"),
+    (LeftOutKind::FreeText, "free text, which may name other people or was withdrawn"),
     (LeftOutKind::Letter, "the text of letters"),
     (LeftOutKind::Files, "the files of papers"),
 ];

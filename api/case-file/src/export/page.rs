@@ -19,11 +19,12 @@ use serde_json::Value;
 use uuid::Uuid;
 
 use super::glossary::{
-    ANY_RECORD, COPIED_LISTS, CORRECTED, LISTS, STAFF, STORY, WITHDRAWN, look_up,
+    ANY_RECORD, COPIED_LISTS, CORRECTED, LISTS, REPEATED, STAFF, STORY, WITHDRAWN, look_up,
 };
 use super::leaving_out::LeftOut;
-use super::marks::texts_of;
+use super::marks::{Marks, texts_of};
 use super::opening::Opening;
+use super::repeats::Repeats;
 use super::service::{CaseExport, ExportedRecord, Readers};
 use super::wording::{Wording, as_sentence, bold, cleaned, day_of, paragraph};
 use crate::history::readable::Readable;
@@ -67,11 +68,12 @@ pub(super) async fn page(
         .heading(1, format!("Your record: {}", cleaned(&name)))
         .paragraph(format!("{council}, {day}"));
     Opening { council, readable, kept_until, left_out }.write(&mut document, export);
-    let plain =
-        Wording { export, policy: context.policy(services.today())?, names: &names, marks: None };
-    let mut page = Page { document, plain, shows_marks: left_out.is_none() };
+    let (policy, marks) = (context.policy(services.today())?, &Marks::default());
+    let plain = Wording { export, policy, names: &names, marks, shows_marks: left_out.is_none() };
     let child = child_of(context, readable.case_id).await?;
-    page.records(&child.timeline(page.plain.policy.dictionary(), services.today())?);
+    let mut page =
+        Page { document, plain, repeats: Repeats::of(export, &child.distinct_events()?) };
+    page.records(&child.timeline(policy.dictionary(), services.today())?);
     page.changes();
     page.letters();
     page.checks();
@@ -82,12 +84,12 @@ pub(super) async fn page(
 struct Page<'a> {
     document: Document,
     plain: Wording<'a>,
-    shows_marks: bool,
+    repeats: Repeats,
 }
 
 impl<'a> Page<'a> {
     fn wording(&self, one: &'a ExportedRecord) -> Wording<'a> {
-        Wording { marks: self.shows_marks.then_some(&one.marks), ..self.plain }
+        Wording { marks: &one.marks, ..self.plain }
     }
 
     fn section(&mut self, heading: &str, introduction: &str, entries: Vec<Text>) {
@@ -117,7 +119,10 @@ impl<'a> Page<'a> {
         let mut story: Vec<_> = records
             .iter()
             .filter(|one| !is_listed(one))
-            .map(|one| self.entry(STORY, one))
+            .filter_map(|one| match self.repeats.has(one.record.id) {
+                true => self.further_note(one),
+                false => Some(self.entry(STORY, one)),
+            })
             .collect();
         story.sort_by_key(|(place, _)| *place);
         if !story.is_empty() {
@@ -170,6 +175,11 @@ impl<'a> Page<'a> {
         {
             kind = own.take().as_str().unwrap_or_default().to_owned();
         }
+        self.repeats.complete(&kind, &mut rest);
+        // The name of a system says nothing to the reader.
+        if rest.get("sourceKey").is_some_and(Value::is_string) {
+            rest.get_mut("source").map(Value::take);
+        }
         for pointer in CHECKS.iter().filter(|_| kind == "decision") {
             rest.pointer_mut(pointer).map(Value::take);
         }
@@ -193,6 +203,13 @@ impl<'a> Page<'a> {
         let mut details = wording.details("", &rest);
         details.dedup();
         ((day, rank), paragraph(&sentence, &details))
+    }
+
+    fn further_note(&self, one: &'a ExportedRecord) -> Option<((NaiveDate, usize), Text)> {
+        let event = &one.record.document;
+        let note = self.wording(one).sentence(REPEATED, "", &mut event.clone());
+        let place = (self.day(OWN_DAYS, event)?, usize::MAX);
+        (!note.is_empty() && !one.is_withdrawn()).then(|| (place, paragraph(&note, &[])))
     }
 
     /// The first date that a sentence names.

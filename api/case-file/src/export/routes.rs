@@ -20,8 +20,9 @@ use utoipa::openapi::Content;
 use uuid::Uuid;
 
 use super::archive::{archive, on_disk, papers};
-use super::leaving_out::{ExportLeaveOut, LeftOut, LeftOutKind, leave_out};
+use super::leaving_out::{Choice, ExportLeaveOut, LeftOut, LeftOutKind};
 use super::page::page;
+use super::parts::ExportPart;
 use super::service;
 use super::service::{CaseExport, ExportedRecord, Readers};
 use crate::history::readable::Readable;
@@ -51,7 +52,7 @@ pub struct CaseExportView {
     /// the replaced members in `before`, their new values in `after`, and `reason`, `operation` and the user's `role`.
     #[rule(items(0, 100000))]
     pub changes: Vec<ExportedRecordView>,
-    /// What `leaveOut` took out of this copy.
+    /// What `leaveOut` and `omit` took out of this copy.
     #[rule(items(0, 5))]
     pub left_out: Vec<LeftOutView>,
 }
@@ -70,8 +71,17 @@ pub struct LeftOutView {
 #[dto(query)]
 pub struct ExportCase {
     /// The marked parts to leave out. A whole record is omitted, and a part of one is replaced with a note such as
-    /// `[left out: free text]`. Default: nothing is left out.
+    /// `[left out: free text]`. Default: `restricted` with `omit` or `keep`, and otherwise nothing.
     pub leave_out: Option<ExportLeaveOut>,
+    /// The id of a further part to leave out, from `parts` or from the page for staff. With `.2` after it, only its second
+    /// sentence. Sentences that repeat it are left out everywhere. Repeat the parameter for several.
+    #[rule(items(0, 500))]
+    #[schema(example = json!([]))]
+    pub omit: Vec<String>,
+    /// The id of a marked part to keep despite `leaveOut`. Repeat the parameter for several.
+    #[rule(items(0, 500))]
+    #[schema(example = json!([]))]
+    pub keep: Vec<String>,
 }
 
 /// A record of a child, with the parts that have to be checked before the child or their representative gets it.
@@ -88,7 +98,7 @@ pub struct ExportedRecordView {
     /// The complete record.
     #[schema(value_type = Object, example = json!({"outcome": "approved", "rationale": "Her aunt agrees."}))]
     pub document: Value,
-    /// Parts that may be withheld, such as legal advice, as JSON Pointers. An empty pointer is the whole record.
+    /// Parts that may be withheld, such as legal advice and withdrawn text, as JSON Pointers. An empty pointer is the whole record.
     #[rule(items(0, 1000))]
     #[schema(example = json!([]))]
     pub restricted: Vec<String>,
@@ -96,6 +106,9 @@ pub struct ExportedRecordView {
     #[rule(items(0, 10000))]
     #[schema(example = json!(["/rationale"]))]
     pub third_party: Vec<String>,
+    /// The parts that `omit` and `keep` can name.
+    #[rule(items(0, 10000))]
+    pub parts: Vec<ExportPart>,
 }
 
 /// People and systems of one role that read the records of a child.
@@ -124,6 +137,7 @@ impl From<ExportedRecord> for ExportedRecordView {
             document: one.record.document,
             restricted: one.marks.restricted,
             third_party: one.marks.third_party,
+            parts: one.marks.parts,
         }
     }
 }
@@ -170,16 +184,24 @@ async fn exported(
     query: &ExportCase,
 ) -> Reply<(CaseExport, Option<LeftOut>)> {
     let mut export = service::readable_export(who.services(), &who.caller(), readable).await?;
-    let left_out = query.leave_out.map(|parts| leave_out(&mut export, parts));
-    Ok((export, left_out))
+    let ExportCase { leave_out, omit, keep } = query;
+    if leave_out.is_none() && omit.is_empty() && keep.is_empty() {
+        return Ok((export, None));
+    }
+    let choice = Choice { marked: leave_out.unwrap_or(ExportLeaveOut::Restricted), omit, keep };
+    let left_out = choice.apply(&mut export).map_err(|pointer| {
+        let message = "No part or sentence that can be chosen has this id. If the record has changed, check the copy for staff again.";
+        Problem::bad_query(&pointer, "unknown_part", message)
+    })?;
+    Ok((export, Some(left_out)))
 }
 
 /// Export everything that is held on a child
 ///
 /// For a subject access request: the case with all its records and its part of the minutes, the issued letters, earlier values, and
 /// who read the records, by role. Parts that may be withheld and parts about other people are marked; a member of staff has to check
-/// them before the child or their representative gets the records. `leaveOut` gives a copy without them. Legally privileged text is
-/// included only for callers who may read it. Earlier wordings of privileged minutes are not kept.
+/// them before the child or their representative gets the records. `leaveOut` gives a copy without them, and `omit` and `keep`
+/// choose single parts. Legally privileged text is included only for callers who may read it.
 ///
 /// Send `Accept: application/zip` to get the files of the child's papers too: the zip file has `records.json`, `records.html` and
 /// a folder for each paper with every version of its file.
@@ -241,7 +263,8 @@ impl Answers for Exported {
 /// Export everything that is held on a child, as a page
 ///
 /// Returns what `exportCase` returns as a document for the child or care leaver: why the record is held and their rights, a chronology
-/// in sentences, corrections and letters. Without `leaveOut` it is the copy for staff, which shows the marks.
+/// in sentences, corrections and letters. An event that several sources have appears once. Without `leaveOut`, `omit` and `keep`
+/// it is the copy for staff, which shows the marks and the id of each part.
 #[op(get "/v1/councils/{council}/cases/{caseId}/export/page", tag = "Cases")]
 async fn export_case_page(
     who: Authz<scope::CasesExport>,

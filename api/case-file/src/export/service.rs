@@ -25,6 +25,8 @@ use uuid::Uuid;
 
 use super::earlier::{Version, changes};
 use super::marks::{Marker, Marks, texts_of};
+use super::quotes::Withheld;
+use super::withdrawn::mark_withdrawn;
 use crate::history::readable::{Readable, own_document};
 use crate::history::service::{StandingRecord, readable_as_of};
 use crate::history::store::for_each_event;
@@ -118,17 +120,21 @@ pub(crate) async fn readable_export(
     earlier.sort_by_key(|change| change.since);
 
     let context = services.context(caller.clone())?;
-    let mut marker = Marker::new(context.policy(services.today())?);
-    beside.privileged.iter().for_each(|text| marker.withhold(text));
+    let mut marker =
+        Marker { policy: context.policy(services.today())?, withheld: Withheld::default() };
+    beside.privileged.iter().for_each(|text| marker.withheld.add(text));
     records.iter().chain(&earlier).for_each(|record| marker.learn(record));
+    let first =
+        logs.get(&("case".to_owned(), readable.case_id.untyped())).and_then(|it| it.first());
+    let key = &first.ok_or(ServiceError::NotFound)?.event.hash;
     let marked = |records: Vec<StandingRecord>| -> Vec<ExportedRecord> {
         records
             .into_iter()
-            .map(|record| ExportedRecord { marks: marker.of(&record), record })
+            .map(|record| ExportedRecord { marks: marker.of(&record), record }.with_parts(key))
             .collect()
     };
     let actors = logs.values().flatten().map(|version| &version.event.actor);
-    Ok(CaseExport {
+    let mut export = CaseExport {
         at,
         records: marked(records),
         readers,
@@ -136,7 +142,9 @@ pub(crate) async fn readable_export(
         changes: marked(earlier),
         sittings: beside.sittings,
         roles: actors.filter_map(|it| Some((it.id.clone(), it.role.clone()?))).collect(),
-    })
+    };
+    mark_withdrawn(&mut export);
+    Ok(export)
 }
 
 /// Reads the logs of the records that the case has now, without the events that a redaction has removed.
@@ -219,7 +227,10 @@ async fn beside(
         }
         for minutes in minutes_list_of_sitting(conn, council, id).await? {
             let of_heard = minutes.content.items.iter().filter(|it| heard.contains(&it.case_id));
-            found.privileged.extend(of_heard.filter_map(|it| it.privileged.clone()));
+            let of_heard: Value = of_heard.map(|it| json!(it)).collect();
+            found
+                .privileged
+                .extend(texts_of(&of_heard, &["privileged"]).into_iter().map(str::to_owned));
             found.changes.extend(changes_of_minutes(conn, council, readable, &minutes).await?);
             found.add_minutes(readable, minutes);
         }
@@ -255,7 +266,9 @@ impl Beside {
         let (id, version, since) = (minutes.id.untyped(), minutes.version, minutes.updated_at);
         let items = minutes.content.items.into_iter();
         for mut item in items.filter(|item| readable.cases.contains(&item.case_id)) {
-            item.privileged = item.privileged.filter(|_| readable.has(Right::PrivilegedRead));
+            if !readable.has(Right::PrivilegedRead) {
+                item.remove_privileged();
+            }
             let mut document = json!(item);
             if let Some(members) = document.as_object_mut() {
                 members.insert("minutesStatus".to_owned(), json!(minutes.status));

@@ -1,4 +1,4 @@
-//! Writes a record in words: first its sentence from the glossary, then every member that the sentence did not use.
+//! Writes a record in words: first its sentence from the glossary, then the other members that are meant for a reader.
 
 use chrono::{DateTime, NaiveDate, NaiveTime};
 use permanence_core::Code;
@@ -14,7 +14,10 @@ use serde_json::Value;
 use uuid::Uuid;
 use uuid::fmt::Hyphenated;
 
-use super::glossary::{FLAGS, LABELS, PARTS, SOURCES, STAFF, TECHNICAL, care_label, look_up};
+use super::glossary::{
+    FLAGS, INTERNAL, LABELS, NAMED, PARTS, SOURCES, STAFF, TECHNICAL, care_label, look_up,
+};
+use super::leaving_out::LeftOutKind;
 use super::marks::{Marks, OWN, is_empty};
 use super::service::CaseExport;
 use crate::history::service::pointer_to;
@@ -26,8 +29,8 @@ const BOLD: char = '\u{1}';
 const MAX_INLINE: usize = 70;
 
 /// Members whose own members are written as those of their parent.
-const WRAPPERS: [&str; 8] =
-    ["content", "details", "evidence", "facts", "finding", "imported", "members", "results"];
+const WRAPPERS: [&str; 7] =
+    ["content", "details", "evidence", "facts", "finding", "imported", "results"];
 
 /// The words for one record.
 #[derive(Clone, Copy)]
@@ -35,8 +38,8 @@ pub(super) struct Wording<'a> {
     pub export: &'a CaseExport,
     pub policy: &'a Policy,
     pub names: &'a Names,
-    /// The marks to show.
-    pub marks: Option<&'a Marks>,
+    pub marks: &'a Marks,
+    pub shows_marks: bool,
 }
 
 impl Wording<'_> {
@@ -93,7 +96,7 @@ impl Wording<'_> {
         let mut details = Vec::new();
         for (name, member) in value.as_object().into_iter().flatten() {
             let at = pointer_to(at, name);
-            if is_omitted(&at, name, member) || name == "sittingId" {
+            if !self.is_written(&at, name, member) || name == "sittingId" {
                 continue;
             }
             if member.is_object() && WRAPPERS.contains(&name.as_str()) {
@@ -113,7 +116,9 @@ impl Wording<'_> {
         let mut found = Vec::new();
         for (name, old) in before.as_object().into_iter().flatten() {
             let (at, new) = (pointer_to(at, name), after.get(name).unwrap_or(&Value::Null));
-            if is_omitted(&at, name, old) && !FLAGS.contains(&name.as_str()) {
+            if !self.is_written(&format!("/before{at}"), name, old)
+                && !FLAGS.contains(&name.as_str())
+            {
                 continue;
             }
             let (from, to) = (format!("/before{at}"), format!("/after{at}"));
@@ -247,34 +252,46 @@ impl Wording<'_> {
     }
 
     pub fn mark(self, at: &str) -> String {
-        let has = |pointers: &[String]| pointers.iter().any(|it| it == at);
+        let Marks { restricted, third_party, parts } = self.marks;
+        let Some(part) = parts.iter().find(|it| self.shows_marks && it.pointer == at) else {
+            return String::new();
+        };
         let inside = format!("{at}/");
-        match self.marks {
-            Some(marks) if has(&marks.restricted) && at.is_empty() => {
-                bold(" [Restricted as a whole]")
+        let mark = match (restricted.contains(&part.pointer), third_party.contains(&part.pointer)) {
+            (true, _) if at.is_empty() => " [Restricted as a whole]",
+            (true, _) if part.kind == LeftOutKind::Restricted => " [Restricted]",
+            (true, _) => " [Withdrawn]",
+            (_, true) if restricted.iter().any(|it| it.starts_with(&inside)) => {
+                " [Others, partly restricted]"
             }
-            Some(marks) if has(&marks.restricted) => bold(" [Restricted]"),
-            Some(marks) if has(&marks.third_party) => {
-                let hides = marks.restricted.iter().any(|it| it.starts_with(&inside));
-                bold(if hides { " [Others, partly restricted]" } else { " [Others]" })
-            }
-            _ => String::new(),
-        }
+            (_, true) => " [Others]",
+            _ if at.is_empty() => " [Record]",
+            _ => "",
+        };
+        bold(&format!("{mark} #{}", part.id))
+    }
+
+    /// A member is written only if the glossary or the council has words for it, or a person can have typed it.
+    fn is_written(self, at: &str, name: &str, value: &Value) -> bool {
+        // The opening of the page lists the sources.
+        let is_listed = value.as_str().is_none_or(|source| look_up(&SOURCES, source).is_some());
+        let is_omitted = TECHNICAL.contains(&name)
+            || INTERNAL.contains(&name)
+            || (FLAGS.contains(&name) && value == false)
+            || (name == "source" && is_listed);
+        let has_words = [NAMED, &FLAGS, &WRAPPERS].iter().any(|it| it.contains(&name))
+            || look_up(LABELS, name).is_some()
+            || ["/facts/", "/results/", "/evidence/"].iter().any(|it| at.contains(it))
+            || self.policy.dictionary().get(&snake(name)).is_some();
+        let is_typed =
+            self.marks.third_party.iter().any(|it| it.starts_with(at) || at.starts_with(it));
+        is_own_format(at) || (!is_omitted && (has_words || is_typed))
     }
 }
 
 /// Whether a council's own schema decides what the members at this place mean.
 pub(super) fn is_own_format(at: &str) -> bool {
     at.contains("/content/") || at.contains("/value/")
-}
-
-fn is_omitted(at: &str, name: &str, value: &Value) -> bool {
-    // The opening of the page lists the sources.
-    let is_listed = value.as_str().is_none_or(|source| look_up(&SOURCES, source).is_some());
-    !is_own_format(at)
-        && (TECHNICAL.contains(&name)
-            || (FLAGS.contains(&name) && value == false)
-            || (name == "source" && is_listed))
 }
 
 /// The day of a date or of a time.

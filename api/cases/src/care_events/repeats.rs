@@ -7,7 +7,7 @@ use chrono::NaiveDate;
 use permanence_core::care::{CodedValue as _, EpisodeStart, Teller};
 use serde_json::Value;
 
-use super::history::{EPISODE, PLACED_FOR_ADOPTION, REVIEW};
+use super::history::{EPISODE, KINDS, PLACED_FOR_ADOPTION, REVIEW};
 use super::record::CareEvent;
 use crate::imported::Imported;
 
@@ -108,6 +108,34 @@ pub(crate) fn drop_repeats(events: &mut Vec<CareEvent>, imported: &Imported) {
         }
     }
     events.retain(|event| !repeats.contains(&event.id));
+}
+
+/// The events of several histories as one. A history of a later rank adds only earlier episodes, and the events that are missing.
+pub(crate) fn once_each<R: Ord>(
+    events: &[CareEvent],
+    rank: impl Fn(&CareEvent) -> R,
+) -> Vec<&CareEvent> {
+    let mut ranked: Vec<&CareEvent> = events.iter().collect();
+    ranked.sort_by_key(|it| (rank(it), Teller::of(&it.source)));
+    let mut kept: Vec<&CareEvent> = Vec::new();
+    for event in ranked {
+        let is_repeated = |first: &&CareEvent| {
+            let is_ahead = rank(first) < rank(event);
+            if event.kind == EPISODE {
+                let days = first.started_on.zip(event.started_on);
+                return is_ahead
+                    && days.is_some_and(|it| (it.0 - it.1).num_days() <= SAME_WITHIN_DAYS);
+            }
+            let is_same = first.started_on == event.started_on
+                && first.details.get("option") == event.details.get("option");
+            (is_same && first.source != event.source && KINDS.contains(&event.kind.as_str()))
+                || (is_ahead && is_near(first, &event.kind, event.started_on, &event.details))
+        };
+        if !kept.iter().filter(|it| it.kind == event.kind).any(is_repeated) {
+            kept.push(event);
+        }
+    }
+    kept
 }
 
 fn is_synced(event: &CareEvent, imported: &Imported) -> bool {

@@ -26,7 +26,7 @@ use super::corrected;
 use super::stated::Stated;
 use crate::care_events::history::{EPISODE, PLACED_FOR_ADOPTION, REVIEW, history};
 use crate::care_events::record::CareEvent;
-use crate::care_events::repeats::{is_near, synced_from};
+use crate::care_events::repeats::{is_near, once_each, synced_from};
 use crate::child::Child;
 use crate::imported::{Imported, details_of};
 
@@ -80,6 +80,16 @@ impl Child {
     pub fn counting_events(&self) -> Vec<CareEventId> {
         let overtaken = self.overtaken();
         self.events.iter().filter(|it| !overtaken.contains(it)).map(|it| it.id).collect()
+    }
+
+    /// Each event once, however many sources have it. As in the timeline, the history that reaches furthest comes first.
+    pub fn distinct_events(&self) -> Result<Vec<&CareEvent>, ServiceError> {
+        let (furthest, overtaken) = (self.furthest(&self.returned_history()?).0, self.overtaken());
+        Ok(once_each(&self.events, |event| {
+            let history = is_apart(event).then(|| Teller::of(&event.source));
+            let is_overtaken = overtaken.contains(&event);
+            (is_overtaken || history != furthest, !is_overtaken, history)
+        }))
     }
 
     fn returned_history(&self) -> Result<CareHistory, ServiceError> {

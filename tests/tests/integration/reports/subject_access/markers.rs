@@ -27,6 +27,16 @@ const NOT_HELD: [&str; 3] = [
     "`meetingRef` from transferTrackerEntry",
 ];
 
+/// The operations of which the stories withdraw some texts. `choosing.rs` checks what a copy does with those.
+const PARTLY_WITHDRAWN: [&str; 6] = [
+    "completeAction",
+    "putCaseFact",
+    "recordDecision",
+    "withdrawCaseFact",
+    "withdrawDecision",
+    "withdrawPaper",
+];
+
 const OWN_NAMES: [&str; 5] = [
     "`givenName`",
     "`familyName`",
@@ -35,7 +45,7 @@ const OWN_NAMES: [&str; 5] = [
     "`reference` from createCase",
 ];
 
-/// Whether a copy has this text of its child; `None` if that depends on the paper that it belongs to.
+/// Whether a copy has this text of its child; `None` if that depends on the record that it belongs to.
 fn is_expected(marker: &Marker, query: &str, format: &str) -> Option<bool> {
     let origin = marker.origin.as_str();
     // The page gives the role of a person whose name is not stored.
@@ -54,6 +64,9 @@ fn is_expected(marker: &Marker, query: &str, format: &str) -> Option<bool> {
         ["`reference` from submitPaperwork", "`content` from uploadPaperFile"].contains(&origin);
     match query {
         "" => Some(true),
+        "?leaveOut=restricted" if PARTLY_WITHDRAWN.iter().any(|it| origin.contains(it)) => {
+            origin.contains("withdraw").then_some(false)
+        }
         "?leaveOut=restricted" => (!is_of_paper).then_some(!is_restricted),
         _ => Some(OWN_NAMES.iter().any(|name| origin.starts_with(name))),
     }

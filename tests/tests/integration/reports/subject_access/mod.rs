@@ -1,5 +1,6 @@
 //! The export of a case, as the care leaver and the council's officer read it.
 
+mod choosing;
 mod markers;
 mod reading;
 

@@ -10,16 +10,16 @@ use crate::databases::TestDatabase;
 use crate::on_both_databases;
 use crate::support::{Answered, NOW, TestApp, councils, wait_until};
 
-const OFFICER: Role = Role::DataProtectionOfficer;
+pub const OFFICER: Role = Role::DataProtectionOfficer;
 
-struct Council {
-    app: TestApp,
+pub struct Council {
+    pub app: TestApp,
     /// What the steps have kept from their responses, for `<name>` in later ones.
-    kept: BTreeMap<String, String>,
+    pub kept: BTreeMap<String, String>,
 }
 
 impl Council {
-    async fn after_the_story(database: &TestDatabase) -> Self {
+    pub async fn after_the_story(database: &TestDatabase) -> Self {
         let start = async |now: &str| TestApp::with(database.clone(), councils(), now, &[]).await;
         let mut council = Self { app: start(NOW).await, kept: BTreeMap::new() };
         for line in include_str!("../../../../data/subject_access.jsonl").lines() {
@@ -44,7 +44,7 @@ impl Council {
         council
     }
 
-    async fn call(&self, role: Role, call: &str, body: &Value) -> Answered {
+    pub async fn call(&self, role: Role, call: &str, body: &Value) -> Answered {
         let filled = |text: &str| {
             self.kept.iter().fold(text.to_owned(), |text, (name, value)| {
                 text.replace(&format!("<{name}>"), value)
@@ -58,7 +58,7 @@ impl Council {
         response
     }
 
-    async fn page(&self, role: Role, query: &str) -> String {
+    pub async fn page(&self, role: Role, query: &str) -> String {
         text_of(
             &self
                 .call(role, &format!("GET /cases/<case>/export/page{query}"), &Value::Null)
@@ -67,7 +67,7 @@ impl Council {
         )
     }
 
-    async fn json(&self, query: &str) -> Value {
+    pub async fn json(&self, query: &str) -> Value {
         self.call(OFFICER, &format!("GET /cases/<case>/export{query}"), &Value::Null).await.json()
     }
 }
@@ -83,7 +83,7 @@ fn found(response: &Value, path: &str) -> Option<String> {
     value.as_str().map(str::to_owned)
 }
 
-fn assert_in_order(page: &str, parts: &[&str]) {
+pub fn assert_in_order(page: &str, parts: &[&str]) {
     let mut rest = page;
     for part in parts {
         rest = rest
@@ -93,7 +93,7 @@ fn assert_in_order(page: &str, parts: &[&str]) {
     }
 }
 
-fn assert_none(text: &str, parts: &[&str]) {
+pub fn assert_none(text: &str, parts: &[&str]) {
     for part in parts {
         assert!(!text.contains(part), "\"{part}\" is in\n{text}");
     }
@@ -173,7 +173,7 @@ on_both_databases!(
                 "Data protection officer: 1 person or system, 1 time",
             ],
         );
-        assert_none(&page, &["breached"]);
+        assert_none(&page, &["breached", "Wren is happy", "Explain the decision to Wren"]);
     }
 
     async fn a_marked_text_does_not_come_back_through_a_copy(database: &TestDatabase) {

@@ -1,0 +1,84 @@
+//! Gives an id to each part that an officer can leave out.
+//!
+//! The id is a keyed digest of the content. So equal texts are one choice, a text that has changed since it was checked has
+//! another id, and an id in a URL reveals nothing.
+
+use std::collections::BTreeSet;
+
+use permanence_api_macros::dto;
+use permanence_cases::imported::IMPORT_UNDONE;
+use permanence_service::audit::checkpoint::hex;
+use serde_json::{Value, json};
+use sha2::{Digest as _, Sha256};
+
+use super::leaving_out::LeftOutKind;
+use super::marks::is_about_others;
+use super::service::ExportedRecord;
+
+const ID_LENGTH: usize = 8;
+
+/// A part of a record that `omit` or `keep` can name.
+#[dto]
+#[derive(PartialEq, Eq)]
+pub struct ExportPart {
+    /// Id of the part. Parts with the same content have the same id.
+    #[rule(len(8, 8))]
+    #[schema(example = "3fa9c1d2")]
+    pub id: String,
+    /// Its place, as a JSON Pointer. An empty pointer is the whole record.
+    #[rule(len(0, 2000))]
+    #[schema(example = "/rationale")]
+    pub pointer: String,
+    /// The kind as which it counts if it is left out.
+    pub kind: LeftOutKind,
+}
+
+impl ExportedRecord {
+    /// Names the marked parts, each paragraph of a letter, and the whole of any record but the case.
+    pub(super) fn with_parts(mut self, key: &[u8]) -> Self {
+        let Self { record, marks } = &mut self;
+        let mut pointers: BTreeSet<String> =
+            marks.restricted.iter().chain(&marks.third_party).cloned().collect();
+        pointers.extend((record.kind != "case").then(String::new));
+        let paragraphs = record.document.get("paragraphs").and_then(Value::as_array);
+        pointers.extend((0..paragraphs.map_or(0, Vec::len)).map(|at| format!("/paragraphs/{at}")));
+        for pointer in pointers {
+            let content = match pointer.is_empty() {
+                // A record shares its id with its changes.
+                true => json!([record.kind, record.id]),
+                false => json!(record.document.pointer(&pointer)),
+            };
+            let mut id =
+                hex(&Sha256::new_with_prefix(key).chain_update(content.to_string()).finalize());
+            id.truncate(ID_LENGTH);
+            let kind = match pointer.rsplit('/').next().unwrap_or_default() {
+                _ if pointer.is_empty() || marks.restricted.contains(&pointer) => {
+                    LeftOutKind::Restricted
+                }
+                "paragraphs" => LeftOutKind::Letter,
+                "files" => LeftOutKind::Files,
+                member if is_about_others(member) => LeftOutKind::OtherPeople,
+                _ => LeftOutKind::FreeText,
+            };
+            marks.parts.push(ExportPart { id, pointer, kind });
+        }
+        self
+    }
+
+    /// The parts that are one text.
+    pub(super) fn texts(&self) -> impl Iterator<Item = (&ExportPart, &str)> {
+        let parts = self.marks.parts.iter();
+        parts
+            .filter_map(|part| Some((part, self.record.document.pointer(&part.pointer)?.as_str()?)))
+    }
+
+    /// Also a task that was cancelled with its decision or its import.
+    pub(super) fn is_withdrawn(&self) -> bool {
+        let text = |pointer| self.record.document.pointer(pointer).and_then(Value::as_str);
+        text("/withdrawnOn").is_some()
+            || matches!(
+                text("/details/cancelledBecause"),
+                Some("decision_withdrawn" | IMPORT_UNDONE)
+            )
+    }
+}

@@ -1,0 +1,50 @@
+//! The care events for which the rules use another one, so that the page has each event once.
+
+use permanence_cases::care_events::record::CareEvent;
+use permanence_store::ids::AnyId;
+use serde::Deserialize as _;
+use serde_json::{Value, json};
+
+use super::service::CaseExport;
+
+/// Codes that often only the return has, and that matter to the reader.
+const ADDED: [&str; 4] = ["need", "participation", "placementChange", "provider"];
+
+pub(super) struct Repeats(Vec<CareEvent>);
+
+impl Repeats {
+    /// A withdrawn event is a repeat only if it was imported, and another one has its day.
+    pub fn of(export: &CaseExport, distinct: &[&CareEvent]) -> Self {
+        let events = export.records.iter().filter(|one| one.record.kind == "care_event");
+        let events = events.filter_map(|one| CareEvent::deserialize(&one.record.document).ok());
+        let is_repeat = |event: &CareEvent| {
+            let has_its_day =
+                |it: &&CareEvent| it.kind == event.kind && it.started_on == event.started_on;
+            match event.withdrawn_on {
+                Some(_) => event.source_key.is_some() && distinct.iter().any(has_its_day),
+                None => distinct.iter().all(|it| it.id != event.id),
+            }
+        };
+        Self(events.filter(is_repeat).collect())
+    }
+
+    pub fn has(&self, id: AnyId) -> bool {
+        self.0.iter().any(|it| it.id.untyped() == id)
+    }
+
+    /// Gives an event the codes that only its repeats of the same day have.
+    pub fn complete(&self, kind: &str, event: &mut Value) {
+        let day = json!(event.get("startedOn"));
+        let Some(Value::Object(details)) = event.get_mut("details") else { return };
+        let is_same = |it: &&CareEvent| {
+            it.kind == kind && json!(it.started_on) == day && it.withdrawn_on.is_none()
+        };
+        for repeat in self.0.iter().filter(is_same) {
+            for name in ADDED {
+                if details.get(name).is_none_or(Value::is_null) {
+                    details.insert(name.to_owned(), json!(repeat.details.get(name)));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,65 @@
+//! Restricts the text that was withdrawn or replaced, and its copies. The usual reason for that is a note on the wrong child.
+
+use std::collections::BTreeSet;
+
+use super::glossary::STAFF;
+use super::leaving_out::LeftOutKind;
+use super::parts::ExportPart;
+use super::quotes::{Withheld, plain};
+use super::service::{CaseExport, ExportedRecord};
+
+pub(super) fn mark_withdrawn(export: &mut CaseExport) {
+    let (withdrawn, current): (Vec<_>, Vec<_>) =
+        export.records.iter().partition(|it| it.is_withdrawn());
+    let originals =
+        current.iter().flat_map(|one| one.texts().filter(|(part, _)| !is_copy(one, part)));
+    let counting: Vec<String> = originals.map(|(_, text)| plain(text)).collect();
+    let counts = |words: String| counting.iter().any(|it| it.contains(&words));
+
+    let (mut ids, mut texts) = (BTreeSet::new(), Withheld::default());
+    for one in withdrawn.into_iter().chain(&export.changes) {
+        for (part, text) in one.texts().filter(|(part, _)| is_withdrawn(one, part)) {
+            if !counts(plain(text)) {
+                ids.insert(part.id.clone());
+                texts.add(text);
+            }
+        }
+    }
+    for one in export.records.iter_mut().chain(&mut export.letters).chain(&mut export.changes) {
+        let found = one.texts().filter(|(part, text)| {
+            let is_quote = is_copy(one, part) && texts.is_quoted_in(text) && !counts(plain(text));
+            part.kind != LeftOutKind::Restricted && (is_quote || ids.contains(&part.id))
+        });
+        let pointers: Vec<String> = found.map(|(part, _)| part.pointer.clone()).collect();
+        one.marks.restricted.extend(pointers);
+    }
+}
+
+/// The staff who worked on a record, the reason for a correction and that for an earlier status stay true.
+fn is_withdrawn(one: &ExportedRecord, part: &ExportPart) -> bool {
+    let document = &one.record.document;
+    let is_correction =
+        document.pointer("/details/withdrawal/correctedBy").is_some_and(|it| it.is_string())
+            || document.get("operation").is_some_and(|it| it == "correctDecision");
+    let is_staff = part.pointer.split('/').any(|name| name != "person" && STAFF.contains(&name));
+    match part.pointer.as_str() {
+        pointer if is_staff || pointer.starts_with("/findings/") => false,
+        "/before/statusReason" => false,
+        "/reason" | "/details/withdrawal/reason" if is_correction => false,
+        // An earlier team or carer of the case is a part of the child's story.
+        pointer => {
+            one.is_withdrawn() || (pointer.starts_with("/before/") && one.record.kind != "case")
+        }
+    }
+}
+
+/// Whether the server wrote this part from other records.
+fn is_copy(one: &ExportedRecord, part: &ExportPart) -> bool {
+    let member = part.pointer.split('/').nth(1).unwrap_or_default();
+    matches!(
+        (one.record.kind.as_str(), member),
+        ("issued_letter", _)
+            | ("minutes_item", "decision" | "recommendation")
+            | ("decision", "facts" | "findings")
+    ) || part.pointer.starts_with("/details/source/")
+}
