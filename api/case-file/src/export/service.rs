@@ -165,10 +165,6 @@ async fn logs_of(
     for event in events {
         let Some(id) = event.subject_id else { continue };
         let key = (event.subject_kind.clone(), id);
-        if event.is_removed() {
-            logs.remove(&key);
-            continue;
-        }
         // The attendance for a booking has the booking's id, and leaves with it.
         match has_left(&event) {
             true => gone.insert(id),

@@ -88,7 +88,9 @@ impl Readable {
 
     /// Whether an event in these logs has data of this child alone.
     pub(crate) fn is_own(&self, event: &AuditEvent) -> bool {
-        !self.foreign.events.contains(&event.seq) && !self.foreign.mixed.contains(&event.seq)
+        !event.is_removed()
+            && !self.foreign.events.contains(&event.seq)
+            && !self.foreign.mixed.contains(&event.seq)
     }
 
     /// An event without the content that the caller may not read.

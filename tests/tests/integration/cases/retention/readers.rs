@@ -137,7 +137,7 @@ on_both_databases!(
             .booking(case, &sitting, "special_guardianship_support")
             .create()
             .await;
-        let booking = id(&booking["booking"]);
+        let booking = id(&booking);
         let action = |text: &str| json!({ "caseId": case, "description": text, "dueOn": "2026-04-01", "responsibleRole": "social_worker" });
         let old = id(&council.post(CLERK, "/actions", action("SEALED visit")).created().await);
 
