@@ -105,7 +105,11 @@ const CORRECTED: &[(&str, &str)] = &[
     // What is not recorded about a child who is kept here was not done.
     ("law", "Life(A, Enters); Wait(100)"),
     ("law", "Life(A, Enters); Life(A, Review); Wait(100)"),
-    ("law", "Use(A, Files); Life(A, Enters); Use(A, Hand); Life(A, Review); Wait(100)"),
+    ("law", "Use(A, Files); Life(A, Enters); Wait(14); Use(A, Hand); Wait(100)"),
+    (
+        "law",
+        "Use(A, Files); Use(B, Files); SiblingsEnter; Wait(200); Use(A, Hand); Wait(200); Life(A, CareOrder)",
+    ),
     // A closed case gets no new worker, so the administrator has the tasks of one who has left.
     ("law", "SiblingsEnter; Remark(A); Life(A, GoesHome); WorkerLeaves(B)"),
     // A plan, a decision for adoption and a match end with their span.

@@ -191,6 +191,16 @@ impl Owners {
         })
     }
 
+    /// The child's cases, and those that a user edited while they were merged with them. A removal changes those versions too.
+    #[must_use]
+    pub fn with_mixed_edits(&self, child: &[CaseId]) -> Vec<CaseId> {
+        let edits =
+            self.versions.iter().filter(|it| it.sent_for.is_none() && !is_by_merge(&it.event));
+        let mixed =
+            edits.filter(|it| !it.is_of(child) && it.owners.iter().any(|id| child.contains(id)));
+        mixed.filter_map(|it| it.event.case_id).chain(child.iter().copied()).collect()
+    }
+
     /// The owners of a version that only repeats an earlier one.
     fn inherited(&self, new: &Version) -> Option<Vec<CaseId>> {
         let mut earlier = self.versions.iter().rev();

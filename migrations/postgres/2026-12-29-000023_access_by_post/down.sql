@@ -1,1 +1,2 @@
 ALTER TABLE cases DROP COLUMN worker_left_out;
+ALTER TABLE cases DROP COLUMN people_left_out;

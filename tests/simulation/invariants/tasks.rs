@@ -56,7 +56,8 @@ async fn open_tasks(driver: &Driver) -> Outcome<Vec<Task>> {
     };
     let mut tasks: Vec<Task> =
         driver.server.list(Officer, "/tasks").await?.into_iter().map(task).collect();
-    for person in driver.world.staff() {
+    // The clerk is the administrator of restricted cases.
+    for person in driver.world.staff().into_iter().chain([Person::Clerk]) {
         if tasks.iter().all(|task| task.owner.is_some()) {
             break;
         }
@@ -113,7 +114,13 @@ pub async fn complete_all(driver: &mut Driver) -> Outcome {
         for member in items(&task.schema["required"]).iter().map(text) {
             body[member] = match member {
                 "sentTo" => json!(["social_worker"]),
-                _ => json!({ "addresseeNames": ["Robin Example"] }),
+                _ => {
+                    let known =
+                        json!({ "addresseeNames": ["Robin Example"], "childName": "Wren Example" });
+                    let required =
+                        items(&task.schema["properties"]["facts"]["required"]).iter().map(text);
+                    required.map(|name| (name, known[name].clone())).collect()
+                }
             };
         }
         let request = driver.server.post(owner, &path, body).changing(&follow_up).await?;

@@ -18,6 +18,12 @@ impl World {
             && self.lives[&child].invented.can_take(turn, tomorrow)
     }
 
+    /// Staff begin with a review. Within a week of an imported record, the server would take theirs for the same one.
+    fn can_take_over(&self, child: Child) -> bool {
+        self.can_take(child, Turn::Review)
+            && self.lives[&child].turns.iter().all(|(on, _)| *on + Days::new(7) < self.today)
+    }
+
     /// Whether the server has all records of a child, and gets the next at once.
     fn is_current(&self, child: Child) -> bool {
         self.case(child).is_some() && self.routes[&child].iter().all(|it| !self.paused.contains(it))
@@ -42,6 +48,7 @@ impl World {
             Use(child, route) => {
                 !self.uses(child, route)
                     && !self.uses(child, Route::Sync)
+                    && (route != Route::Hand || self.can_take_over(child))
                     && is_plain(child)
                     && self.paused.is_empty()
                     && self.backup.is_none()

@@ -176,6 +176,7 @@ impl World {
             Step::Life(..) | SiblingsEnter | Application(_) | UndoImport(_) | CloseEarly(_) => {
                 self.today + Days::new(1)
             }
+            Use(child, Route::Hand) if self.case(child).is_some() => self.today + Days::new(1),
             // A shorter pause is a weekend, in which files do not take over.
             Pause(Route::Sync) => self.today + Days::new(4),
             Mistake(..) => self.today + Days::new(2),
@@ -207,7 +208,13 @@ impl World {
                 let life = self.life(child);
                 life.plans_ended.extend(life.left_on());
             }
-            Use(child, route) => _ = self.routes.insert(child, vec![route]),
+            Use(child, route) => {
+                self.routes.insert(child, vec![route]);
+                // Only a record tells the server that staff have taken over from files.
+                if route == Route::Hand && self.case(child).is_some() {
+                    self.take(child, Turn::Review);
+                }
+            }
             AddFiles(child) => self.routes.entry(child).or_default().push(Route::Files),
             Pause(route) => _ = self.paused.insert(route),
             Resume(route) => _ = self.paused.remove(&route),

@@ -120,7 +120,7 @@ impl<'a> Page<'a> {
             .iter()
             .filter(|one| !is_listed(one))
             .filter_map(|one| match self.repeats.has(one.record.id) {
-                true => self.further_note(one),
+                true => self.further_note(one).filter(|_| !self.repeats.has_note_of(one, records)),
                 false => Some(self.entry(STORY, one)),
             })
             .collect();

@@ -72,10 +72,10 @@ impl ExportedRecord {
             .filter_map(|part| Some((part, self.record.document.pointer(&part.pointer)?.as_str()?)))
     }
 
-    /// Also a task that was cancelled with its decision or its import.
+    /// Also a task that was cancelled by a user, or with its decision or its import.
     pub(super) fn is_withdrawn(&self) -> bool {
         let text = |pointer| self.record.document.pointer(pointer).and_then(Value::as_str);
-        text("/withdrawnOn").is_some()
+        text("/withdrawnOn").or(text("/details/cancelledBy")).is_some()
             || matches!(
                 text("/details/cancelledBecause"),
                 Some("decision_withdrawn" | IMPORT_UNDONE)

@@ -5,7 +5,7 @@ use permanence_store::ids::AnyId;
 use serde::Deserialize as _;
 use serde_json::{Value, json};
 
-use super::service::CaseExport;
+use super::service::{CaseExport, ExportedRecord};
 
 /// Codes that often only the return has, and that matter to the reader.
 const ADDED: [&str; 4] = ["need", "participation", "placementChange", "provider"];
@@ -30,6 +30,15 @@ impl Repeats {
 
     pub fn has(&self, id: AnyId) -> bool {
         self.0.iter().any(|it| it.id.untyped() == id)
+    }
+
+    /// Whether the event that is printed has the same note as its repeat.
+    pub fn has_note_of(&self, repeat: &ExportedRecord, all: &[ExportedRecord]) -> bool {
+        let note = |it: &ExportedRecord| {
+            ["/kind", "/startedOn", "/details/note"]
+                .map(|at| it.record.document.pointer(at).cloned())
+        };
+        all.iter().any(|it| !self.has(it.record.id) && note(it) == note(repeat))
     }
 
     /// Gives an event the codes that only its repeats of the same day have.

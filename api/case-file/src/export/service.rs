@@ -114,6 +114,14 @@ pub(crate) async fn readable_export(
             record.document = advice;
         }
     }
+    // Minutes that were drafted during a merge kept the other child's name when a release undid it.
+    let cases = logs.iter().filter(|((kind, _), _)| kind == "case").flat_map(|(_, all)| all);
+    let references: Vec<_> = cases.map(|it| it.document.get("reference")).collect();
+    for item in beside.minutes.iter_mut().filter_map(|it| it.document.as_object_mut()) {
+        if !readable.foreign.mixed.is_empty() && !references.contains(&item.get("reference")) {
+            item.retain(|name, _| name != "reference" && name != "childName");
+        }
+    }
     records.extend(beside.minutes);
     let mut earlier = beside.changes;
     earlier.extend(logs.iter().flat_map(|((kind, _), versions)| changes(kind, versions)));

@@ -9,6 +9,7 @@ use super::quotes::{Withheld, plain};
 use super::service::{CaseExport, ExportedRecord};
 
 pub(super) fn mark_withdrawn(export: &mut CaseExport) {
+    mark_papers_of_withdrawn_bookings(export);
     let (withdrawn, current): (Vec<_>, Vec<_>) =
         export.records.iter().partition(|it| it.is_withdrawn());
     let originals =
@@ -32,6 +33,22 @@ pub(super) fn mark_withdrawn(export: &mut CaseExport) {
         });
         let pointers: Vec<String> = found.map(|(part, _)| part.pointer.clone()).collect();
         one.marks.restricted.extend(pointers);
+    }
+}
+
+fn mark_papers_of_withdrawn_bookings(export: &mut CaseExport) {
+    let bookings = export.records.iter().map(|it| &it.record).filter(|it| it.kind == "booking");
+    let withdrawn =
+        bookings.filter(|it| it.document.get("status").is_some_and(|it| it == "withdrawn"));
+    let ids: Vec<_> = withdrawn.map(|it| it.document.get("id").cloned()).collect();
+    for paper in export.records.iter_mut().filter(|it| it.record.kind == "paperwork") {
+        let document = &paper.record.document;
+        if !paper.is_withdrawn() && ids.contains(&document.get("bookingId").cloned()) {
+            let files = document.pointer("/details/files").map(|_| "/details/files".to_owned());
+            let texts = paper.texts().map(|(part, _)| part.pointer.clone());
+            let pointers: BTreeSet<String> = texts.chain(files).collect();
+            paper.marks.restricted.extend(pointers);
+        }
     }
 }
 

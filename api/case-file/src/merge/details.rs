@@ -186,7 +186,14 @@ impl Filling<'_> {
         self.one("team", &mut case.team, &duplicate.team);
         self.one("service", &mut case.service, &duplicate.service);
         let mut people = case_people::stored(&case.details);
-        self.one("people", &mut people, &case_people::stored(&duplicate.details));
+        let theirs = case_people::stored(&duplicate.details);
+        self.one("people", &mut people, &theirs);
+        // The list can have grown since, and each entry gives access.
+        if self.is_undo && self.names.iter().any(|it| it == "people") {
+            people.retain(|one| {
+                !theirs.iter().any(|it| (&it.person, &it.name) == (&one.person, &one.name))
+            });
+        }
         case_people::store(case, &people);
         // Without its marks, the next import would take a team from the files for a user's correction.
         let (mut details, other) = (details_of(case)?, details_of(duplicate)?.imported);

@@ -2,6 +2,7 @@
 
 use permanence_cases::merged::{merged_into, with_duplicates};
 use permanence_cases::store::case_get;
+use permanence_panel::papers::store::paper_get;
 use permanence_service::{ServiceError, Unit};
 use permanence_store::CaseScope;
 use permanence_store::audit::redaction::audit_lock_in_txn;
@@ -39,6 +40,15 @@ pub(super) async fn redact(
         Some(id) => gather_person(unit.tx, unit.council, id).await?,
         None => gather(unit.tx, unit.council, cases.clone()).await?,
     };
+    for id in redaction.removed.wrong_papers.iter().filter(|_| !may_be_missing) {
+        let paper = paper_get(unit.tx, unit.council, (*id.as_uuid()).into()).await?;
+        if paper.is_some() && all.moves.iter().all(|it| it.wrong.0 != *id) {
+            let message = format!(
+                "The paper {id} is with the wrong child here. Move it again with `rightBookingId`, or remove it with a redaction."
+            );
+            return Err(ServiceError::conflict_at("", "not_withdrawn", message));
+        }
+    }
     let mut text = None;
     if let (Target::Text, Some(fingerprint)) = (redaction.target, &redaction.fingerprint) {
         text = all.keys().iter().find_map(|key| all.text_with(key, fingerprint));

@@ -67,7 +67,7 @@ impl Gathered {
     }
 
     /// The moves, also through several children, that brought the papers which the plan changes.
-    fn moves_to_changed(&self) -> Vec<PaperMove> {
+    pub(super) fn moves_to_changed(&self) -> Vec<PaperMove> {
         let changed =
             self.pieces.iter().filter(|it| it.about == About::Child && it.state != State::Kept);
         let mut papers: Ids = changed.map(|it| it.id).collect();

@@ -142,6 +142,9 @@ pub struct Removed {
     /// The position of the oldest event that had the data. A backup without that event does not have it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub first_position: Option<i64>,
+    /// The papers of other children from which the data had come.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub wrong_papers: Vec<AnyId>,
 }
 
 /// Filters for redactions; an empty one matches all.

@@ -28,7 +28,7 @@ pub struct Log {
     redactions: Vec<Entry>,
     protections: Vec<Protections>,
     checkpoint: Option<Checkpoint>,
-    /// A warning for each line that cannot be read.
+    /// A warning for each line that cannot be read, or for a log that is not there.
     pub damaged: Vec<String>,
 }
 
@@ -82,9 +82,13 @@ impl Log {
     pub fn read(folder: &Path, council: &CouncilCode) -> Result<Self, StoreError> {
         let file = LogFile::read(folder, council)?;
         let (lines, damaged) = parse(&file.path, &file.text);
-        let damaged = damaged.iter().map(|place| format!("{place} is damaged")).collect();
+        let mut damaged: Vec<String> =
+            damaged.iter().map(|place| format!("{place} is damaged")).collect();
         // The server may be allowed only to add to this file, and no entry depends on it.
         let checkpoints = read_or_empty(&folder.join(format!("{council}.checkpoints")));
+        if file.text.is_empty() && checkpoints.as_ref().is_ok_and(String::is_empty) {
+            damaged.push(format!("{} has no log of {council}; unless the folder is new, put it back, or data that was removed after a backup stays", folder.display()));
+        }
         let checkpoint =
             checkpoints.unwrap_or_default().lines().rev().find_map(|it| it.parse().ok());
         Ok(Self { checkpoint, damaged, ..Self::new(council, &lines) })

@@ -139,7 +139,9 @@ async fn list_redactions(
     let (found, next) =
         service::list(who.services(), &who.caller(), filter, after, query.limit).await?;
     let cases: Vec<_> = found.iter().map(|redaction| redaction.case_id).collect();
-    let page = listing.page(found.into_iter().map(|one| RedactionView::new(one, None)), next)?;
+    let page = listing
+        .complete(who.sees_all())
+        .page(found.into_iter().map(|one| RedactionView::new(one, None)), next)?;
     Ok(About::cases(cases, page))
 }
 

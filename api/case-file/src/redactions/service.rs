@@ -14,6 +14,7 @@ use permanence_store::Conn;
 use permanence_store::audit::redaction::{Changes, audit_lock_in_txn};
 use permanence_store::ids::{AnyId, CaseId, RedactionId};
 use permanence_store::keyed::Update as _;
+use permanence_store::of_cases::distinct;
 use serde_json::Value;
 
 use super::gather::{Gathered, gather};
@@ -184,10 +185,11 @@ pub(super) async fn carry_out(
     mut all: Gathered,
 ) -> Result<Vec<Changes>, ServiceError> {
     let (removed, rows) = apply::records(unit, &mut all).await?;
+    let wrong_papers = all.moves_to_changed().iter().map(|it| it.wrong.0).collect();
     let duplicate_ids = all.cases.into_iter().filter(|id| *id != redaction.case_id).collect();
     let oldest = rows.iter().flat_map(|row| &row.events).map(|event| event.seq).min();
     let first_position = redaction.removed.first_position.or(oldest);
-    redaction.removed = Removed { duplicate_ids, first_position, ..removed };
+    redaction.removed = Removed { duplicate_ids, first_position, wrong_papers, ..removed };
     Ok(rows)
 }
 
@@ -230,11 +232,13 @@ async fn refuse(
         let message = "The case was merged into another one. Ask for the redaction of that case, which covers this one.";
         return Err(conflict("case_merged", message));
     }
-    let shared = Owners::after_undo(conn, council, &cases).await?.shared_hold(&cases, today);
-    if let Some(hold) = hold_in_force(conn, council, &cases, today).await?.or(shared) {
+    let owners = Owners::after_undo(conn, council, &cases).await?;
+    let (shared, reached) = (owners.shared_hold(&cases, today), owners.with_mixed_edits(&cases));
+    if let Some(hold) = hold_in_force(conn, council, &reached, today).await?.or(shared) {
         return Err(conflict("on_hold", &format!("The hold {hold} forbids removing any data.")));
     }
-    // A pending request has a copy of its text, which another redaction would miss.
+    // A pending request has a copy of its text, which another redaction would miss. It can be from before an undone merge.
+    let cases = distinct(owners.versions.iter().filter_map(|it| it.event.case_id).chain(cases));
     let pending = RedactionFilter { status: Some(RedactionStatus::Pending), cases, hidden: vec![] };
     let pending = redaction_list(conn, council, &pending, None, i64::MAX).await?;
     let mut pending = pending.iter().filter(|it| it.target.person() == redaction.target.person());

@@ -62,10 +62,14 @@ pub async fn fingerprint(
 ) -> Result<String, StoreError> {
     let (key, imported) = (key(conn, council).await?, details_of(case)?.imported);
     let others = imported.former_references.iter().chain(&imported.other_reference);
-    let words = others.chain([&case.reference]).map(|reference| {
-        let (reference, birth) = digests(&key, reference, case.date_of_birth);
-        format!("{reference}/{birth}")
-    });
+    let synced = imported.synced.values().filter_map(|it| it.members.get("reference"));
+    let words = others
+        .chain(synced.filter(|it| **it != case.reference))
+        .chain([&case.reference])
+        .map(|reference| {
+            let (reference, birth) = digests(&key, reference, case.date_of_birth);
+            format!("{reference}/{birth}")
+        });
     Ok(words.collect::<Vec<_>>().join(" "))
 }
 

@@ -101,7 +101,18 @@ impl Child {
             Teller::Ssda903 => Coverage::clone(&self.coverage),
             _ => Coverage::default(),
         };
-        self.history(events, coverage)
+        let mut history = self.history(events, coverage)?;
+        // Nor do the later ones that lack a child whose episodes a user has continued.
+        let seen = history.episodes.iter().filter_map(|it| it.source.years.last().copied()).max();
+        if let Some(seen) = seen
+            && history.episodes.last().is_some_and(|it| it.source.years.is_empty())
+        {
+            let Coverage { episodes, reviews, adoption_decisions, .. } = &mut history.coverage;
+            for years in [episodes, reviews, adoption_decisions] {
+                years.retain(|year| *year <= seen);
+            }
+        }
+        Ok(history)
     }
 
     /// The history of the source whose episodes reach furthest, and the last day of its data if it is an import.

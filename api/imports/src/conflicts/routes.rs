@@ -62,7 +62,7 @@ async fn list_conflicts(
     let (after, only) = (listing.after(&query.0)?, query.case_id.map(Into::into));
     let (found, next) =
         service::list(who.services(), &who.caller(), only, after, query.limit).await?;
-    listing.page(found.into_iter().map(ConflictView::from), next)
+    listing.complete(who.sees_all()).page(found.into_iter().map(ConflictView::from), next)
 }
 
 impl From<Conflict> for ConflictView {

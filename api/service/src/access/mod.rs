@@ -5,7 +5,6 @@ pub mod record;
 pub mod sealed;
 pub mod store;
 pub mod store_readers;
-mod store_sealed;
 
 use permanence_core::CouncilCode;
 use permanence_store::ids::CaseId;

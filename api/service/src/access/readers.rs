@@ -44,8 +44,8 @@ pub struct Guard {
     pub(super) is_restricted: bool,
     /// The staff whom the case names today, without those who have left.
     pub named: BTreeSet<String>,
-    /// The social worker of a restriction from before posts gave access.
-    pub(super) left_out: Option<String>,
+    /// Those whom it already named before posts gave access.
+    pub(super) left_out: BTreeSet<String>,
     /// Also those that have ended.
     pub(super) grants: Vec<CaseAccess>,
     /// What a post gives.
@@ -87,9 +87,9 @@ impl Guard {
     }
 
     /// If a person has ever had a grant, their grants decide. So a post does not undo a revocation.
-    fn follows_post(&self, person: &str) -> bool {
+    pub(super) fn follows_post(&self, person: &str) -> bool {
         self.named.contains(person)
-            && self.left_out.as_deref() != Some(person)
+            && !self.left_out.contains(person)
             && !self.grants.iter().any(|it| it.person == person && !it.emergency && !it.excluded)
     }
 }

@@ -1,9 +1,19 @@
 //! The records up to an adoption. A post on the child's restricted case does not open them; only a grant does.
+//!
+//! They follow from the audit log. By the current records, anyone who can correct the adoption could lift the seal.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use chrono::NaiveDate;
+use permanence_core::retention::Adopted;
+use permanence_store::StoreError;
+use permanence_store::audit::record::{AuditEvent, CaseEvent};
 use permanence_store::ids::{AnyId, CaseId};
 use serde_json::Value;
+
+use super::readers::Access;
+use crate::audit::kinds::{CARE_EVENT, CASE, CASE_FACT};
+use crate::signs::{EPISODE, Sign, day_in};
 
 /// The members by which a part of a response names the record that it shows.
 const OWN_ID: [&str; 4] = ["/id", "/subjectId", "/booking/id", "/followUp/id"];
@@ -45,4 +55,63 @@ impl Sealed {
         }
         true
     }
+}
+
+/// What a post gives on a restricted case with these changes, which are oldest first.
+pub(super) fn by_post(
+    case_id: CaseId,
+    is_open: bool,
+    log: Vec<CaseEvent>,
+    today: NaiveDate,
+) -> Result<Access, StoreError> {
+    let mut versions = Vec::new();
+    for CaseEvent { event, .. } in log {
+        let record: Value = serde_json::from_str(event.document.as_deref().unwrap_or("null"))?;
+        versions.push((event, record));
+    }
+    Ok(match adoption(&versions, today) {
+        None => Access::Whole,
+        Some(Adopted::On(day)) if is_open => Access::Without(up_to(day, case_id, &versions)),
+        // The child has not returned, or nothing says which records are sealed.
+        Some(_) => Access::Hidden,
+    })
+}
+
+/// The latest adoption that the records have shown since the case was restricted.
+fn adoption(versions: &[(AuditEvent, Value)], today: NaiveDate) -> Option<Adopted> {
+    let (mut shown, mut latest, mut is_restricted) = (BTreeMap::new(), None, false);
+    for (event, record) in versions {
+        let adopted = Sign::of_record(&event.subject_kind, record).and_then(|it| it.adopted());
+        let adopted = adopted.filter(|it| it.day() <= Some(today));
+        shown.insert(event.subject_id, adopted);
+        latest = match event.restriction() {
+            Some(true) if !is_restricted => shown.values().copied().max().flatten(),
+            _ => latest.max(adopted),
+        };
+        is_restricted = event.restriction().unwrap_or(is_restricted);
+    }
+    latest
+}
+
+/// The records that are dated up to the order, or were entered before the next time in care was.
+fn up_to(order_on: NaiveDate, case_id: CaseId, versions: &[(AuditEvent, Value)]) -> Sealed {
+    let (mut records, mut shared, mut notes) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+    let mut is_back = false;
+    for (event, record) in versions {
+        let (kind, text) = (&event.subject_kind, |name: &str| record.get(name)?.as_str());
+        let Some(id) = event.subject_id.filter(|_| kind != CASE.name) else { continue };
+        if kind == CARE_EVENT.name && day_in(record, "startedOn") > Some(order_on) {
+            is_back |= text("kind") == Some(EPISODE);
+            records.remove(&id);
+        } else if kind == CASE_FACT.name {
+            notes.extend(text("note").filter(|_| !is_back).map(str::to_owned));
+        } else if !is_back
+            || kind == CARE_EVENT.name
+            || day_in(record, "decidedOn").is_some_and(|on| on <= order_on)
+        {
+            records.insert(id);
+            shared.extend(text("sittingId").and_then(|it| it.parse::<AnyId>().ok()));
+        }
+    }
+    Sealed { case_id, records, shared, notes }
 }

@@ -7,15 +7,16 @@ use diesel::prelude::*;
 use diesel::sql_types::Bool;
 use permanence_core::CouncilCode;
 use permanence_core::case::CaseStatus;
-use permanence_core::retention::Adopted;
-use permanence_store::ids::{CaseAccessId, CaseId};
+use permanence_store::audit::imports::audit_changes_of_cases;
+use permanence_store::ids::{AnyId, CaseAccessId, CaseId};
 use permanence_store::of_cases::{CASES, by_case, distinct};
-use permanence_store::schema::{case_access, cases, people};
+use permanence_store::schema::{case_access, cases, minutes, people};
 use permanence_store::{Conn, Document, StoreError, among, of_cases, on, row};
 
 use super::readers::{Access, Guard, Guards};
 use super::record::CaseAccess;
-use super::store_sealed::sealed_records;
+use super::sealed::by_post;
+use super::store::remaining_cases;
 use crate::case_people;
 use crate::fact_sheet::local_day;
 use crate::signs::Sign;
@@ -77,7 +78,7 @@ pub async fn guards(
     ids: &[CaseId],
     now: DateTime<Utc>,
 ) -> Result<Guards, StoreError> {
-    type Row = (CaseId, bool, String, Option<String>, Option<String>, Document);
+    type Row = (CaseId, bool, String, Option<String>, (Option<String>, Option<String>), Document);
     let (today, mut found) = (local_day(now), Guards::new());
     for ids in ids.chunks(CASES) {
         let grants = case_access::table.order((case_access::case_id, case_access::id));
@@ -90,7 +91,7 @@ pub async fn guards(
             cases::restricted,
             cases::status,
             cases::social_worker,
-            cases::worker_left_out,
+            (cases::worker_left_out, cases::people_left_out),
             cases::details,
         );
         let guarded = cases::table
@@ -113,21 +114,48 @@ pub async fn guards(
         let restricted: Vec<CaseId> = rows.iter().filter(|row| row.1).map(|row| row.0).collect();
         let signs = signs_of_cases(conn, council, &restricted, &[], today).await?;
         for row in rows {
-            let named = staff(&row).filter(|it| !not_at_work.contains(it)).collect();
-            let (id, is_restricted, status, _, left_out, _) = row;
-            let order = signs.get(&Some(id)).into_iter().flatten().filter_map(Sign::adopted).max();
-            let by_post = match order {
-                None => Access::Whole,
-                Some(Adopted::On(day)) if day > today => Access::Whole,
-                Some(Adopted::On(day)) if status == CaseStatus::Open.as_str() => {
-                    Access::Without(sealed_records(conn, council, id, day).await?)
-                }
-                // The child has not returned, or nothing says which records are sealed.
-                Some(_) => Access::Hidden,
-            };
+            let named: BTreeSet<String> =
+                staff(&row).filter(|it| !not_at_work.contains(it)).collect();
+            let (id, is_restricted, status, _, (worker, keys), _) = row;
+            let (mut left_out, keys) = (named.clone(), keys.unwrap_or_default());
+            left_out.retain(|it| {
+                Some(it) == worker.as_ref() || keys.contains(&case_people::key_of(it))
+            });
             let grants = grants.remove(&id).unwrap_or_default();
-            found.insert(id, Guard { now, is_restricted, named, left_out, grants, by_post });
+            let mut guard =
+                Guard { now, is_restricted, named, left_out, grants, by_post: Access::Hidden };
+            let is_open = status == CaseStatus::Open.as_str();
+            // Most restricted cases are those of adopted children who have not returned. Their logs need not be read.
+            let mut orders = signs.get(&Some(id)).into_iter().flatten().filter_map(Sign::adopted);
+            if is_restricted
+                && (is_open || orders.next().is_none())
+                && guard.named.iter().any(|it| guard.follows_post(it))
+            {
+                guard.by_post = access_by_post(conn, council, id, is_open, now).await?;
+            }
+            found.insert(id, guard);
         }
     }
     Ok(found)
+}
+
+async fn access_by_post(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    id: CaseId,
+    is_open: bool,
+    now: DateTime<Utc>,
+) -> Result<Access, StoreError> {
+    let merged = remaining_cases(conn, council).await?.into_iter().filter(|(_, into)| *into == id);
+    let child: Vec<CaseId> = merged.map(|(duplicate, _)| duplicate).chain([id]).collect();
+    let log = audit_changes_of_cases(conn, council, &child).await?;
+    let mut access = by_post(id, is_open, log, local_day(now))?;
+    if let Access::Without(sealed) = &mut access {
+        let of_sittings = minutes::table
+            .filter(minutes::council.eq(council.as_str()))
+            .filter(minutes::sitting_id.eq_any(sealed.shared.clone()));
+        let written: Vec<AnyId> = on!(conn, load(of_sittings.select(minutes::id)))?;
+        sealed.shared.extend(written);
+    }
+    Ok(access)
 }

@@ -29,7 +29,30 @@ pub struct Sign {
     pub content: Value,
 }
 
+pub(crate) fn day_in(record: &Value, member: &str) -> Option<NaiveDate> {
+    record.get(member)?.as_str()?.parse().ok()
+}
+
 impl Sign {
+    /// From a record of this kind as the audit log has it.
+    pub(crate) fn of_record(kind: &str, record: &Value) -> Option<Self> {
+        let (kind, content) = match kind {
+            _ if day_in(record, "withdrawnOn").is_some() => return None,
+            "care_event" => (record.get("kind")?.as_str()?, "details"),
+            "case_fact" if record.get("name")? == ADOPTION_ORDER_ON => (FACT, "value"),
+            "source_facts" => (LIST, "facts"),
+            "form_submission" => (FORM, "content"),
+            _ => return None,
+        };
+        let (started_on, ended_on) = (day_in(record, "startedOn"), day_in(record, "endedOn"));
+        Some(Self {
+            kind: kind.to_owned(),
+            started_on,
+            ended_on,
+            content: record.get(content)?.clone(),
+        })
+    }
+
     pub fn end(&self) -> Option<EndReason> {
         EndReason::deserialize(self.content.get("end").filter(|_| self.kind == EPISODE)?).ok()
     }

@@ -28,6 +28,7 @@ diesel::table! {
         restricted -> Bool,
         people_key -> Nullable<Text>,
         worker_left_out -> Nullable<Text>,
+        people_left_out -> Nullable<Text>,
     }
 }
 

@@ -179,6 +179,9 @@ on_both_databases!(
         ] {
             worker.get(&record).await.expect(404);
         }
+        // The source forgets the adoption.
+        let recoded = episode("2024-01-10", Some(("2025-06-02", "E8")));
+        council.sync("second", "Newname", vec![recoded, episode("2026-01-05", None)]).await;
         worker.get(&format!("{path}/history")).await.problem(403, "forbidden");
         council.grant(case, "second", false).await;
         assert!(worker.get(&format!("{path}/history?limit=200")).await.text.contains("SEALED"));

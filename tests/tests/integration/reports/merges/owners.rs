@@ -112,6 +112,35 @@ on_both_databases!(
         assert!(day.file(&alder).await.contains("Alder spoke."));
     }
 
+    async fn edits_of_the_merged_case_keep_no_person_of_the_other_child(database: &TestDatabase) {
+        let day = Office::at(database, NOW).await;
+        let [carer, manager] = [
+            json!({ "role": "foster_carer", "name": "Bramble" }),
+            json!({ "role": "team_manager", "person": "tm" }),
+        ];
+        let (case, other) =
+            (day.case("A", json!({})).await, day.case("B", json!({ "people": [carer] })).await);
+        day.merge(&case, &other).await.expect(200);
+        day.head()
+            .patch(&format!("/cases/{case}"), json!({ "people": [carer, manager] }))
+            .ok()
+            .await;
+        day.undo(&other).await.expect(200);
+        let file = day.file(&case).await;
+        assert!(file.contains("team_manager") && !file.contains("Bramble"), "{file}");
+
+        day.officer()
+            .post("/holds", json!({ "caseId": case, "reason": "An inquiry." }))
+            .created()
+            .await;
+        refused(
+            day.ask(&other, json!({ "scope": "text", "text": "Bramble" })).await,
+            409,
+            "",
+            "on_hold",
+        );
+    }
+
     async fn a_hold_on_both_children_outlasts_the_undo(database: &TestDatabase) {
         let (day, alder, bramble) = mixed(database).await;
         day.officer()
