@@ -77,6 +77,16 @@ fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
     }
 }
 
+/// A history without what its undone merge had of the other child.
+fn without_other_child(history: &mut Vec<Value>) {
+    if history.iter().any(|it| it["operation"] == "undoCaseMerge") {
+        let is_merge =
+            |it: &Value| it["operation"] == "mergeCases" || it["operation"] == "undoCaseMerge";
+        history.retain(|it| !is_merge(it) || it["subjectKind"] == "case");
+        history.iter_mut().filter(|it| is_merge(it)).for_each(|it| it["differences"] = json!([]));
+    }
+}
+
 async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
     let version = release.commit;
     database.run(&data(&format!("{version}.{kind}.sql"))).await;
@@ -101,9 +111,10 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         let answer = app.get(&format!("{council}{path}")).token(&token).send().await.expect(200);
         if path.ends_with("/file") { Value::String(answer.text) } else { answer.json() }
     };
-    let answers: Value = serde_json::from_str(&data(&format!("{version}.{kind}.json"))).unwrap();
+    let mut answers: Value =
+        serde_json::from_str(&data(&format!("{version}.{kind}.json"))).unwrap();
     let mut found = Vec::new();
-    for (path, then) in answers.as_object().unwrap() {
+    for (path, then) in answers.as_object_mut().unwrap() {
         let mut now = get(path).await;
         // The council's repeating duties are new actions beside those that were stored.
         if let ("/actions", Some(items)) =
@@ -114,6 +125,17 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
                 action["details"]["periodFrom"].is_null()
                     || stored.iter().any(|one| one["id"] == action["id"])
             });
+        }
+        // One restricted child is hidden from their worker, which is now a task.
+        if ["/actions", "/tasks"].contains(&path.as_str()) {
+            let items = now["items"].as_array_mut().unwrap();
+            let asked = items.extract_if(.., |it| {
+                it.get("followUp").unwrap_or(it)["code"] == "give_case_access"
+            });
+            assert_eq!(asked.count(), usize::from(version == FORMAT_16.commit));
+        }
+        if path.ends_with("/history") {
+            without_other_child(then["items"].as_array_mut().unwrap());
         }
         lost(then, &now, path, &mut found);
     }

@@ -36,7 +36,7 @@ async fn copies_of_moved_rows_go_and_all_else_of_a_release_stays() {
     database.run(include_str!("../../../../data/released/99e5eb4.sqlite.sql")).await;
     migrations::run(database.url()).expect("it migrates");
     migrations::remove_old_traces(database.url()).expect("it is rebuilt");
-    let rows = "SELECT i * 7919 % 5003, iif(i % 3, 'deletedmark', 'kept') || hex(zeroblob(i * i % 190)) FROM n";
+    let rows = "SELECT i * 7919 % 5003, CASE i % 3 WHEN 0 THEN 'kept' ELSE 'deletedmark' END || hex(zeroblob(i * i % 190)) FROM n";
     database.run(&format!(
         "PRAGMA secure_delete = ON; CREATE TABLE more (id PRIMARY KEY, note) WITHOUT ROWID; CREATE INDEX notes ON more (note);
         {} INSERT INTO more {rows}; DELETE FROM more WHERE note LIKE 'd%';
