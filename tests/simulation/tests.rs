@@ -139,6 +139,10 @@ const CORRECTED: &[(&str, &str)] = &[
         "Use(A, Sync); Life(A, Enters); Remark(A); Life(A, Plan(Adoption)); Life(A, PlacementOrder); Life(A, PlacedForAdoption); Life(A, AdoptionOrder); Restrict(A); Life(A, Enters); Reallocate(A)",
     ),
     // An undone merge leaves nothing of one child with the other.
+    (
+        "law",
+        "Use(B, Files); SiblingsEnter; Wait(14); Use(B, Hand); Wait(100); Merge(A, B); UndoMerge",
+    ),
     ("law", "Life(A, Enters); Life(C, Enters); Merge(A, C); UndoMerge"),
     (
         "law",
