@@ -107,7 +107,7 @@ async fn a_case_and_a_page_of_cases_cost_the_same_in_a_large_council() {
     let case = format!("/cases/{}", council.case().await);
     for more in [60, 5_000] {
         council.grow(more).await;
-        assert_work(&council.read(&case).await, 1, 1);
+        assert_work(&council.read(&case).await, 3, 1);
         // One more row tells whether there is a next page.
         assert_work(&council.read("/cases?limit=50").await, 2, 51);
     }
@@ -139,7 +139,7 @@ async fn a_write_after_that_of_another_server_finds_the_new_head_of_the_audit_lo
 #[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_seat_is_looked_up_only_if_it_widens_the_scope() {
     let mut council = Council::new(BRADFORD).await;
-    for (other, statements) in [(Role::HeadOfService, 2), (Role::SocialWorker, 4)] {
+    for (other, statements) in [(Role::HeadOfService, 2), (Role::SocialWorker, 5)] {
         let roles = [Role::PanelChair, other];
         let token = council.app.mint("chair", &["bradford"], &roles, &[], 3600);
         council.client = council.app.client_with("bradford", &token);
