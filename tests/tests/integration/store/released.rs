@@ -79,12 +79,14 @@ fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
 
 /// A history without what its undone merge had of the other child.
 fn without_other_child(history: &mut Vec<Value>) {
-    if history.iter().any(|it| it["operation"] == "undoCaseMerge") {
-        let is_merge =
-            |it: &Value| it["operation"] == "mergeCases" || it["operation"] == "undoCaseMerge";
-        history.retain(|it| !is_merge(it) || it["subjectKind"] == "case");
-        history.iter_mut().filter(|it| is_merge(it)).for_each(|it| it["differences"] = json!([]));
-    }
+    let undo = history.iter().find(|it| it["operation"] == "undoCaseMerge");
+    let undone_at = undo.and_then(|it| it["seq"].as_i64());
+    let is_undone = |it: &Value| {
+        it["seq"].as_i64() <= undone_at
+            && (it["operation"] == "mergeCases" || it["operation"] == "undoCaseMerge")
+    };
+    history.retain(|it| !is_undone(it) || it["subjectKind"] == "case");
+    history.iter_mut().filter(|it| is_undone(it)).for_each(|it| it["differences"] = json!([]));
 }
 
 async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {

@@ -28,7 +28,9 @@ const NOT_HELD: [&str; 3] = [
 ];
 
 /// The operations of which the stories withdraw some texts. `choosing.rs` checks what a copy does with those.
-const PARTLY_WITHDRAWN: [&str; 6] = [
+const PARTLY_WITHDRAWN: [&str; 8] = [
+    "`description` from correctDecision",
+    "cancelFollowUp",
     "completeAction",
     "putCaseFact",
     "recordDecision",
@@ -65,7 +67,7 @@ fn is_expected(marker: &Marker, query: &str, format: &str) -> Option<bool> {
     match query {
         "" => Some(true),
         "?leaveOut=restricted" if PARTLY_WITHDRAWN.iter().any(|it| origin.contains(it)) => {
-            origin.contains("withdraw").then_some(false)
+            (origin.contains("withdraw") || origin.contains("cancel")).then_some(false)
         }
         "?leaveOut=restricted" => (!is_of_paper).then_some(!is_restricted),
         _ => Some(OWN_NAMES.iter().any(|name| origin.starts_with(name))),
