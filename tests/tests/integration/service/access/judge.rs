@@ -212,7 +212,17 @@ impl World {
             let may_know = self.covers(who, right, *child)
                 && needs.is_none_or(|needs| self.covers(who, needs, *child))
                 && (is_id || !matches!(right, Right::AuditRead | Right::EventsRead));
-            if !may_know && !is_echo && !is_notice {
+            // Those who manage access get the task to give it, with the child's reference.
+            let is_to_grant = name == "listTasks"
+                && text.contains("give_case_access")
+                && self.covers(who, Right::AccessManage, *child)
+                && [
+                    "`reference` from createCase",
+                    r#"the id of a "action""#,
+                    r#"the id of a "case""#,
+                ]
+                .contains(&origin.as_str());
+            if !may_know && !is_echo && !is_notice && !is_to_grant {
                 self.faults.insert(format!("{call} shows {origin} of {child}"));
             }
             if !(is_id
