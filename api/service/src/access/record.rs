@@ -18,7 +18,7 @@ pub struct CaseAccess {
     pub reason: String,
     /// Whether the person took the access in an emergency.
     pub emergency: bool,
-    /// Whether it excludes the person from the case, whatever access they have.
+    /// Whether it excludes the person from the case, even if they have access.
     #[serde(default)]
     pub excluded: bool,
     /// The caller who gave it.
