@@ -11,7 +11,7 @@ use sha2::{Digest as _, Sha256};
 use crate::record::{Import, ImportIssue};
 use crate::report::{Line, Places};
 use crate::tables::Request;
-use crate::work::changes::Counts;
+use crate::work::counts::Counts;
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

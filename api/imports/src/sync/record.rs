@@ -11,7 +11,7 @@ use permanence_service::case_people::SEPARATOR;
 use permanence_store::ids::CaseId;
 
 use crate::report::Line;
-use crate::work::changes::Counts;
+use crate::work::counts::Counts;
 
 /// The kind of the import that records a sync.
 pub(crate) const SYNC: &str = "sync";

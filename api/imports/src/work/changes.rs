@@ -31,8 +31,8 @@ use permanence_store::audit::imports::IMPORTED;
 use permanence_store::audit::record::{CaseChanges, ChangedRecord};
 use permanence_store::ids::{CareEventId, CaseId, ImportId};
 use permanence_store::{StoreError, Tx};
-use serde::{Deserialize, Serialize};
 
+use super::counts::Counts;
 use super::disposed;
 use super::matching::Matched;
 use super::particulars::deleted_involvement;
@@ -54,39 +54,6 @@ pub(crate) struct Context {
     pub(crate) refresh: Refresh,
     pub(crate) dry_run: bool,
     pub(crate) disposed: Disposed,
-}
-
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default, rename_all = "camelCase")]
-pub(crate) struct Counts {
-    pub(crate) cases_created: u32,
-    pub(crate) cases_updated: u32,
-    pub(crate) cases_closed: u32,
-    pub(crate) cases_reopened: u32,
-    pub(crate) events_created: u32,
-    pub(crate) events_changed: u32,
-    pub(crate) events_withdrawn: u32,
-    pub(crate) records_created: u32,
-    pub(crate) records_changed: u32,
-}
-
-impl Counts {
-    pub(crate) fn add(&mut self, other: &Self) {
-        self.cases_created += other.cases_created;
-        self.cases_updated += other.cases_updated;
-        self.cases_closed += other.cases_closed;
-        self.cases_reopened += other.cases_reopened;
-        self.events_created += other.events_created;
-        self.events_changed += other.events_changed;
-        self.events_withdrawn += other.events_withdrawn;
-        self.records_created += other.records_created;
-        self.records_changed += other.records_changed;
-    }
-
-    /// Counts a record of a plain table by its next version.
-    pub(crate) const fn record(&mut self, version: i64) {
-        *(if version == 1 { &mut self.records_created } else { &mut self.records_changed }) += 1;
-    }
 }
 
 #[derive(Debug, Default)]

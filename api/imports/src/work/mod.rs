@@ -8,6 +8,7 @@ mod absence;
 pub mod changes;
 mod children;
 pub(crate) mod corrections;
+pub(crate) mod counts;
 mod disposed;
 mod ended;
 mod matching;
