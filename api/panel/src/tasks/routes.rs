@@ -17,6 +17,7 @@ use super::views_schema::schema;
 use crate::follow_ups::record::{FollowUp, FollowUpFilter};
 use crate::follow_ups::routes::names;
 use crate::follow_ups::views::{FollowUpView, completed_by};
+use crate::mail::CASE_HIDDEN;
 use crate::people::names::Names;
 
 pub fn configure(routes: &mut Routes) {
@@ -108,6 +109,7 @@ async fn list_tasks(
         ..FollowUpFilter::default()
     };
     let manager = who.if_permitted::<scope::AccessManage>().await?;
+    let grants_access = manager.is_some();
     let (found, next) = service::list_of(
         &context,
         owner.as_ref().filter(|_| query.mine),
@@ -126,6 +128,10 @@ async fn list_tasks(
             && owner.as_ref().is_some_and(|it| it.has(&task.follow_up, task.case.as_ref()))
         {
             view.follow_up.operations.add(COMPLETE, Right::PanelRead);
+            COMPLETE.clone_into(&mut view.operation);
+        }
+        // A person who cannot give access arranges for another one to act.
+        if task.follow_up.code == *CASE_HIDDEN && !grants_access {
             COMPLETE.clone_into(&mut view.operation);
         }
         // Those who manage access learn only the reference of a hidden child.
