@@ -138,6 +138,15 @@ const CORRECTED: &[(&str, &str)] = &[
         "law",
         "Use(A, Sync); Life(A, Enters); Remark(A); Life(A, Plan(Adoption)); Life(A, PlacementOrder); Life(A, PlacedForAdoption); Life(A, AdoptionOrder); Restrict(A); Life(A, Enters); Reallocate(A)",
     ),
+    (
+        "somerset",
+        "Life(A, Enters); Restrict(A); Book(A); MoveSitting(-7); WorkerLeaves(A); Wait(19)",
+    ),
+    // A timescale in words is not a date that the rulebook rejects.
+    (
+        "bradford",
+        "Use(B, Sync); Life(B, Enters); Life(B, CareOrder); Book(B); Hear; Life(B, Moves(Parents))",
+    ),
     // An undone merge leaves nothing of one child with the other.
     (
         "law",

@@ -16,7 +16,7 @@ use crate::care::{Timeline, Told};
 use crate::code::{Code, FactName};
 use crate::contract::fact;
 use crate::contract::record::{DATE, Record, RecordKind, day};
-use crate::facts::Dictionary;
+use crate::facts::{Dictionary, FactType};
 use crate::scope::{Scope, Scoped};
 
 /// Some of a child's records, and the fact that they give or the follow-ups that they complete.
@@ -141,10 +141,13 @@ impl Recorded {
             return Some(Value::Bool(true));
         }
         if self.members.is_empty() {
-            return self
-                .value
-                .clone()
-                .or_else(|| get(self.member.as_ref().or(self.fact.as_ref())?));
+            let member = self.member.as_ref().or(self.fact.as_ref());
+            let value = self.value.clone().or_else(|| get(member?))?;
+            // A timescale is a day or words, and words give no date.
+            let needs_day = member.is_some_and(|it| it == "timescale")
+                && (self.fact.as_ref().and_then(|it| dictionary.get(it.as_str())))
+                    .is_some_and(|it| it.kind == FactType::Date);
+            return (!needs_day || day(&value).is_some()).then_some(value);
         }
         let members = self.members.iter();
         let members: Map<String, Value> =
