@@ -61,7 +61,11 @@ pub(super) async fn wanted(
         if (!lacks_reader && unseen.is_empty()) || record.is_some_and(|it| it.has_left(today)) {
             continue;
         }
-        let acting = acting_as(context, reader).await?;
+        let (acting, has_worked) = acting_as(context, reader).await?;
+        // A file can have a name, or a mistyped id, in place of a user.
+        if record.is_none() && !has_worked && !is_answer(tasks, guard, reader) {
+            continue;
+        }
         let mut owner = Owner::among(&acting, Arc::clone(staff)).await?;
         if guard.named.contains(reader) {
             lacks_reader &=
@@ -131,15 +135,19 @@ fn is_answer(tasks: &[FollowUp], guard: &Guard, person: &str) -> bool {
     tasks.iter().any(|it| it.code == *GIVE_ACCESS && Some(it.id.untyped()) < granted)
 }
 
-/// A person with the roles in which they last worked. The server sees a token only during its request.
-async fn acting_as(context: &CouncilContext, person: &str) -> Result<CouncilContext, ServiceError> {
+/// A person with the roles in which they last worked, and whether they ever have. The server sees a token only during its request.
+async fn acting_as(
+    context: &CouncilContext,
+    person: &str,
+) -> Result<(CouncilContext, bool), ServiceError> {
     let filter = AuditFilter { actor: Some(person.to_owned()), ..AuditFilter::default() };
     let latest = context.work().list(async move |conn, caller| {
         audit_list(conn, &caller.council, &filter, None, true, LATEST_EVENTS).await
     });
-    let roles = latest.await?.into_iter().filter_map(|it| Role::parse(&it.actor.role?));
+    let latest = latest.await?;
+    let roles = latest.iter().filter_map(|it| Role::parse(it.actor.role.as_ref()?));
     let mut caller =
         Caller { rights: Rights::only_roles(roles), ..Caller::of_jobs(&context.caller.council) };
     person.clone_into(&mut caller.actor.id);
-    context.services.context(caller)
+    Ok((context.services.context(caller)?, !latest.is_empty()))
 }
