@@ -5,6 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
+use permanence_core::contract::fact::BECAME_LOOKED_AFTER_ON;
 use permanence_core::retention::Adopted;
 use permanence_store::StoreError;
 use permanence_store::audit::record::{AuditEvent, CaseEvent};
@@ -99,6 +100,7 @@ fn up_to(order_on: NaiveDate, case_id: CaseId, versions: &[(AuditEvent, Value)])
     let mut is_back = false;
     for (event, record) in versions {
         let (kind, text) = (&event.subject_kind, |name: &str| record.get(name)?.as_str());
+        is_back |= listed_start(record) > Some(order_on);
         let Some(id) = event.subject_id.filter(|_| kind != CASE.name) else { continue };
         if kind == CARE_EVENT.name && day_in(record, "startedOn") > Some(order_on) {
             is_back |= text("kind") == Some(EPISODE);
@@ -114,4 +116,13 @@ fn up_to(order_on: NaiveDate, case_id: CaseId, versions: &[(AuditEvent, Value)])
         }
     }
     Sealed { case_id, records, shared, notes }
+}
+
+/// The start of care that an imported list shows. Its episode may come months later, with the next return.
+fn listed_start(record: &Value) -> Option<NaiveDate> {
+    let mut facts = record.get("facts")?.as_array()?.iter();
+    day_in(
+        facts.find(|it| it.get("name").is_some_and(|name| name == BECAME_LOOKED_AFTER_ON))?,
+        "value",
+    )
 }

@@ -95,6 +95,9 @@ on_both_databases!(
         assert!(!council.get(HEAD, "/tasks").await.text.contains("Finch"));
         assert!(!council.get(CLERK, "/tasks").await.text.contains(&case));
 
+        council.allocate("Sam Example").await;
+        assert_eq!(council.asked().await, json!(["social_worker"]));
+        council.by(HEAD).person("second", "Sam Example").id().await;
         council.allocate("second").await;
         assert_eq!(council.asked().await, json!([]));
         let revocation =
@@ -111,6 +114,7 @@ on_both_databases!(
 
     async fn a_hidden_item_is_a_task_and_makes_the_agenda_incomplete(database: &TestDatabase) {
         let council = Council::new(database).await;
+        council.by(HEAD).person("first", "Sam Example").id().await;
         let case = council.allocate("first").await;
         let sitting = council.by(CLERK).sitting("2026-03-25").id().await;
         council.by(CLERK).booking(&case, &sitting, "special_guardianship_support").create().await;
@@ -124,6 +128,30 @@ on_both_databases!(
         later.grant(&case, "test-panel_administrator", false).await;
         assert_eq!(later.asked().await, json!([]));
         assert!(later.get(CLERK, "/tasks?mine=true").await.text.contains("CH-1"));
+    }
+
+    async fn work_after_a_return_that_only_a_list_shows_is_not_sealed(database: &TestDatabase) {
+        let council = Council::with(database, "2025-07-01T09:00:00Z", &[]).await;
+        let adopted = "CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC\nCH1,10/01/2025,S,E1,N1,A6,PR1,02/06/2025,E11\n";
+        council.by(CLIENT).import_files(crate::imports::texts(&[("episodes.csv", adopted)])).await;
+        let case = id(&council.by(HEAD).find_case("CH1").await);
+        council.restrict(&case, true).await;
+
+        let council = Council::new(database).await;
+        let list = "Child Unique ID,Date Started to be Looked After,Child's Legal Status,Allocated Worker,\
+            Start Date of Most Recent Placement,Placement Type,Date of Latest Statutory Review,Date Ceased to be Looked After\n\
+            CH1,2026-01-05,V2,second,2026-01-05,U6,,\n";
+        council
+            .by(CLIENT)
+            .import_files(crate::imports::texts(&[("list 8 2026-03-01.csv", list)]))
+            .await;
+        let worker = council.worker("second");
+        let action = worker
+            .post("/actions", json!({ "caseId": case, "description": "Visit." }))
+            .created()
+            .await;
+        worker.get(&format!("/follow-ups/{}", id(&action))).await.expect(200);
+        assert!(worker.get(&format!("/cases/{case}/care-events")).items().await.is_empty());
     }
 
     async fn a_return_to_care_gives_readers_but_not_the_sealed_records(database: &TestDatabase) {
