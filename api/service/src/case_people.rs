@@ -139,7 +139,7 @@ pub fn staff_in_role(case: &Case, role: &str, day: NaiveDate) -> Vec<String> {
 }
 
 /// The references of the staff whom the details of a case name on a day, without the social worker.
-pub(crate) fn other_staff(details: &Value, day: NaiveDate) -> Vec<String> {
+pub fn other_staff(details: &Value, day: NaiveDate) -> Vec<String> {
     let people = on_day(stored(details), day);
     people
         .iter()

@@ -20,6 +20,8 @@ use super::Failure;
 use super::backup::explain;
 
 const NO_LOG: &str = "`database.checkpoints` is not set, so a restore would bring removed data back and lift later restrictions and holds";
+const TO_REPAIR: &str =
+    "To correct the records, start with `permanence serve --repair`; see docs/redaction.md.";
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -100,10 +102,16 @@ pub(super) async fn before_serving(
     }
     for council in services.store.read(async |conn: &mut Conn| audit_councils(conn).await).await? {
         let what = "the destruction log is not applied, so removed data may be back";
+        if let Some(folder) = services.checkpoints.as_ref().filter(|_| !repair)
+            && let Ok(log) = Log::read(folder, &council)
+            && let Some(why) = log.doubt(&services.store).await?
+        {
+            return Err(format!("{why}\n{TO_REPAIR}").into());
+        }
         match log::apply_own(services, &council).await.map_err(|cause| explain(what, &cause)) {
             Ok(warnings) => warnings.iter().for_each(|warning| tracing::warn!("{warning}")),
             Err(why) if repair => tracing::error!("{why}"),
-            Err(why) => return Err(format!("{why}\nTo correct the records, start with `permanence serve --repair`; see docs/redaction.md.").into()),
+            Err(why) => return Err(format!("{why}\n{TO_REPAIR}").into()),
         }
         if let Err(cause) = log::keep(services, &council).await {
             tracing::error!("{}", explain("the destruction log could not be written", &cause));
@@ -128,6 +136,9 @@ pub(super) async fn compare(
     let mut missing = Vec::new();
     for council in store.read(async |conn: &mut Conn| audit_councils(conn).await).await? {
         let log = Log::read(&folder, &council).map_err(|it| explain("the destruction log", &it))?;
+        if let Some(why) = log.doubt(store).await? {
+            return Err(why.into());
+        }
         warnings.extend_from_slice(&log.damaged);
         if log.is_ahead(store).await? {
             warnings

@@ -30,6 +30,7 @@ pub struct Log {
     checkpoint: Option<Checkpoint>,
     /// A warning for each line that cannot be read, or for a log that is not there.
     pub damaged: Vec<String>,
+    has_damaged_line: bool,
 }
 
 /// What applying an entry did.
@@ -75,6 +76,7 @@ impl Log {
             protections,
             checkpoint: None,
             damaged: vec![],
+            has_damaged_line: false,
         }
     }
 
@@ -82,6 +84,7 @@ impl Log {
     pub fn read(folder: &Path, council: &CouncilCode) -> Result<Self, StoreError> {
         let file = LogFile::read(folder, council)?;
         let (lines, damaged) = parse(&file.path, &file.text);
+        let has_damaged_line = !damaged.is_empty();
         let mut damaged: Vec<String> =
             damaged.iter().map(|place| format!("{place} is damaged")).collect();
         // The server may be allowed only to add to this file, and no entry depends on it.
@@ -91,7 +94,7 @@ impl Log {
         }
         let checkpoint =
             checkpoints.unwrap_or_default().lines().rev().find_map(|it| it.parse().ok());
-        Ok(Self { checkpoint, damaged, ..Self::new(council, &lines) })
+        Ok(Self { checkpoint, damaged, has_damaged_line, ..Self::new(council, &lines) })
     }
 
     /// Names the entries that the database lacks.
@@ -100,6 +103,16 @@ impl Log {
         let protections = lost.changes.into_keys().map(|of| self.name(of));
         let redactions = self.redactions.iter().filter(|it| !known.contains(&it.redaction.id));
         Ok(protections.chain(redactions.map(Entry::name)).collect())
+    }
+
+    /// Why a restore cannot be undone for certain: a line that cannot be read may be the one that it lost.
+    pub async fn doubt(&self, store: &Store) -> Result<Option<String>, StoreError> {
+        Ok((self.has_damaged_line && self.is_ahead(store).await?).then(|| {
+            format!(
+                "the database has lost events and {}, so removed data may be back; put in the line from a copy of the log, or repeat that change",
+                self.damaged.join(", ")
+            )
+        }))
     }
 
     /// Whether the database has lost events, and has not recorded a recovery.

@@ -33,6 +33,8 @@ pub struct Change {
     restricted: bool,
     holds: BTreeMap<HoldId, Hold>,
     access: BTreeMap<CaseAccessId, CaseAccess>,
+    /// Staff whom only the older database names. Their posts must not open the case.
+    replaced: Vec<String>,
 }
 
 pub async fn find(
@@ -52,7 +54,15 @@ pub async fn find(
         }
         // If the undo of a merge was lost, one case has the records of two children, and needs the protections of both.
         let lines: Vec<_> = stored.protects.iter().filter_map(|it| latest.get(it)).collect();
+        let mut replaced = stored.named.clone();
+        replaced.retain(|person| {
+            let has_part = |it: &Protections| {
+                it.named.contains(person) || it.access.iter().any(|it| it.person == *person)
+            };
+            lines.iter().any(|it| it.restricted && !has_part(it))
+        });
         let change = Change {
+            replaced,
             restricted: lines.iter().any(|it| it.restricted),
             holds: lines.iter().flat_map(|it| &it.holds).map(|it| (it.id, it.clone())).collect(),
             access: lines.iter().flat_map(|it| &it.access).map(|it| (it.id, it.clone())).collect(),
@@ -106,6 +116,23 @@ impl Change {
             }
             let access = CaseAccess { reason: REASON.to_owned(), version: 1, ..access };
             unit.create(&access, None).await?;
+        }
+        for person in self.replaced {
+            let revoked = CaseAccess {
+                id: CaseAccessId::generate(),
+                case_id,
+                person,
+                reason: "A restore brought back a post that had ended.".to_owned(),
+                emergency: false,
+                excluded: false,
+                granted_by: unit.caller.actor.id.clone(),
+                until_at: None,
+                revoked_at: Some(now),
+                version: 1,
+                created_at: now,
+                updated_at: now,
+            };
+            unit.create(&revoked, None).await?;
         }
         if self.restricted != self.stored.restricted {
             // Followers learn of a restriction by this operation.

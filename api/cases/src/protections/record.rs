@@ -27,6 +27,9 @@ pub struct Protections {
     pub holds: Vec<Hold>,
     /// Access and exclusions. A revoked grant keeps a post from giving access.
     pub access: Vec<CaseAccess>,
+    /// The ids of the staff whom the case names.
+    #[serde(default)]
+    pub(super) named: Vec<String>,
 }
 
 impl Protections {

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use permanence_core::CouncilCode;
 use permanence_service::Services;
+use permanence_service::case_people::other_staff;
 use permanence_service::destruction_log::LogFile;
+use permanence_service::fact_sheet::local_day;
 use permanence_store::{CaseScope, Conn, Store, StoreError};
 
 use super::record::{Positions, Protected, Protections, latest};
@@ -59,6 +61,7 @@ pub async fn newer_than(
             {
                 line.holds.iter_mut().for_each(|hold| hold.reason.clear());
                 line.access.iter_mut().for_each(|access| access.reason.clear());
+                line.named.retain(|_| line.restricted);
                 lines.insert(line.position, line);
             }
         }
@@ -75,13 +78,16 @@ pub(super) async fn stored(
     of: Protected,
 ) -> Result<Option<Protections>, StoreError> {
     let (mut protects, mut restricted, mut access) = (vec![None], false, Vec::new());
+    let mut named = Vec::new();
     if let Some(id) = of {
-        let named = case_get(conn, council, &CaseScope::all(), id).await?;
-        let Some(case) = case_remaining(conn, council, named).await? else { return Ok(None) };
+        let own = case_get(conn, council, &CaseScope::all(), id).await?;
+        let Some(case) = case_remaining(conn, council, own).await? else { return Ok(None) };
         let filter = AccessFilter { case_id: Some(case.id), ..AccessFilter::default() };
         access = case_access_list(conn, council, &filter, None, i64::MAX).await?;
         protects = with_duplicates(&case).into_iter().map(Some).collect();
         restricted = case.restricted;
+        named.extend(other_staff(&case.details, local_day(case.updated_at)));
+        named.extend(case.social_worker);
     }
     let cases = Some(protects.iter().flatten().copied().collect());
     let filter = HoldFilter { cases, in_force_on: None };
@@ -95,5 +101,6 @@ pub(super) async fn stored(
         restricted,
         holds,
         access,
+        named,
     }))
 }

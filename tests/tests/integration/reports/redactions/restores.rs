@@ -36,6 +36,13 @@ async fn the_log_removes_again_what_a_backup_brought_back() {
     assert!(is_restored && said.contains("permanence redactions apply"), "{said}");
     assert!(bytes_in(&home.path().join("data")).contains("quibble"));
 
+    std::fs::write(home.path().join(log), &kept[9..]).expect("a damaged first line");
+    for command in ["verify", "serve"] {
+        let (is_done, said) = run(&[command]);
+        assert!(!is_done && said.contains("line 1 is damaged, so removed data"), "{said}");
+    }
+    std::fs::write(home.path().join(log), &kept).expect("the whole log");
+
     std::fs::write(home.path().join("damaged"), "{\"council\": \"Quib\n").expect("a file");
     let (is_done, said) = run(&["redactions", "apply", "damaged", log]);
     assert!(!is_done && said.contains("damaged, line 1: NOT APPLIED"), "{said}");
@@ -54,4 +61,31 @@ async fn the_log_removes_again_what_a_backup_brought_back() {
     assert!(is_done && said.matches("already applied").count() == 4, "{said}");
     let (is_intact, said) = run(&["verify"]);
     assert!(is_intact, "{said}");
+}
+
+#[tokio::test]
+async fn a_restriction_that_is_brought_back_admits_no_former_worker() {
+    let home = tempfile::tempdir().expect("a folder");
+    let settings = [("PERMANENCE__DATABASE__CHECKPOINTS", "elsewhere")];
+    let run = |arguments: &[&str]| {
+        let done = Process::command(home.path(), arguments, &settings).output().expect("it starts");
+        assert!(done.status.success(), "{done:?}");
+    };
+    let server = Process::start(home.path(), &settings);
+    let path = format!("/cases/{}", server.child("CH-1").await.0);
+    server.correct(&path, json!({ "socialWorker": "former" })).await;
+    run(&["backup", "copy"]);
+    server.correct(&path, json!({ "socialWorker": "next" })).await;
+    let (path, body) = (
+        path + "/restriction",
+        json!({ "restricted": true, "people": ["next"], "reason": "A relative." }),
+    );
+    server.by(HEAD).put(&path, body).ok().await;
+    server.kill();
+    std::fs::remove_dir_all(home.path().join("data")).expect("the disk is lost");
+
+    run(&["restore", "copy"]);
+    let server = Process::start(home.path(), &settings);
+    assert_eq!(server.by(HEAD).get(&path).ok().await["readers"], json!(["next"]));
+    run(&["verify"]);
 }
