@@ -156,6 +156,22 @@ impl Account {
         }
     }
 
+    /// Whether its time in care began after the end that another source shows. Of two sources of one day, it is then the newer.
+    fn shows_return(&self, accounts: &[Self]) -> bool {
+        const ENDS: [&str; 4] = [
+            "left_care_on",
+            "adoption_order_on",
+            "special_guardianship_order_on",
+            "child_arrangements_order_on",
+        ];
+        let date = |account: &Self, name: &str| day(&account.facts.get(name)?.value);
+        let left = accounts
+            .iter()
+            .filter(|it| it.facts.get("looked_after").is_some_and(|told| told.value == false));
+        let ended_on = left.flat_map(|it| ENDS.map(|name| date(it, name))).flatten().max();
+        ended_on.is_some() && date(self, "became_looked_after_on") > ended_on
+    }
+
     /// The date of the latest of these facts.
     fn latest(&self, names: &[&str]) -> Option<NaiveDate> {
         let days = names.iter().filter_map(|name| self.facts.get(*name));
@@ -205,7 +221,12 @@ fn ranked<'a>(accounts: &'a [Account], names: &[&str]) -> Vec<&'a Account> {
     let mut telling: Vec<(NaiveDate, &Account)> =
         accounts.iter().filter_map(|account| Some((account.latest(names)?, account))).collect();
     telling.sort_by_key(|(day, account)| {
-        (account.by != Teller::Api, std::cmp::Reverse(*day), account.by)
+        (
+            account.by != Teller::Api,
+            std::cmp::Reverse(*day),
+            !account.shows_return(accounts),
+            account.by,
+        )
     });
     telling.into_iter().map(|(_, account)| account).collect()
 }

@@ -99,3 +99,14 @@ fn the_code_of_an_import_is_not_mistaken_for_an_api_caller() {
     }
     assert_eq!(Teller::of("case system"), Teller::Api);
 }
+
+#[test]
+fn of_two_sources_of_one_day_that_with_a_return_to_care_counts() {
+    let left = json!({ "looked_after": false, "left_care_on": "2025-09-01" });
+    let left = account(Teller::Ssda903, "2026-03-02", left);
+    for (began, is_in_care) in [("2026-01-10", true), ("2025-01-10", false)] {
+        let listed = json!({ "looked_after": true, "became_looked_after_on": began });
+        let listed = account(Teller::AnnexA, "2026-03-02", listed);
+        assert_eq!(values(&[left.clone(), listed])["looked_after"], is_in_care);
+    }
+}
