@@ -77,7 +77,7 @@ impl Server {
         } else if let Err(error) = connection.command(Rcpt::new(self.from.clone(), Vec::new())) {
             let failure = of_message(&error, true);
             // The sender need not have a mailbox.
-            if failure.blame == Blame::Server || failure.detail.contains(" 5.7.") {
+            if failure.blame == Blame::Server || is_about_sender(&error) {
                 return Err(failure);
             }
         }
@@ -115,15 +115,25 @@ fn of_server(error: &Error, step: &'static str) -> Failure {
     Failure { blame: Blame::Server, problem, status: status(error), detail: detail(error) }
 }
 
-/// Only a reply to the recipient with the code x.1.y or x.2.y is about the address, but x.1.7 and x.1.8 are about the sender's
-/// (RFC 3463). A reply to the content is usually about the sender's rights or quota.
+/// Whether a reply is about the sender's address or rights: by its code (RFC 3463), or else by the usual words.
+fn is_about_sender(error: &Error) -> bool {
+    let words = error.source().map(|it| it.to_string().to_lowercase()).unwrap_or_default();
+    match detail(error).split('.').collect::<Vec<_>>().as_slice() {
+        [_, "1", "7" | "8"] => true,
+        [class, "7", _] if class.ends_with('5') => true,
+        // An unknown recipient can be missing from a "relay table".
+        [_, "1" | "2", _] => words.contains("sender address"),
+        _ => words.contains("sender") || words.contains("relay"),
+    }
+}
+
+/// Only a reply to the recipient with the code x.1.y or x.2.y can be about the address. A reply to the content is usually about
+/// the sender's rights or quota.
 fn of_message(error: &Error, is_recipient: bool) -> Failure {
     let (status, detail) = (status(error), detail(error));
-    let is_address = match detail.split('.').collect::<Vec<_>>().as_slice() {
-        [_, "1", "7" | "8"] => false,
-        [_, "1" | "2", _] => is_recipient,
-        _ => false,
-    };
+    let is_address = is_recipient
+        && matches!(detail.split('.').nth(1), Some("1" | "2"))
+        && !is_about_sender(error);
     let (blame, problem) = match status {
         Some(code) if ABOUT_THE_SERVER.contains(&code) => (Blame::Server, "not_reached:sender"),
         Some(_) if !is_address => (Blame::Relay, "refused"),

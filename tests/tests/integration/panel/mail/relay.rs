@@ -10,9 +10,13 @@ async fn tasks(office: &Office) -> Vec<Value> {
 
 async fn a_refusal_to_relay_blames_no_address(database: &TestDatabase) {
     let (mut office, ..) = booked(database).await;
-    for reply in
-        ["550 5.7.64 Denied", "550 No relay", "550 5.1.8 Bad sender", "451 4.4.62 Wrong region"]
-    {
+    for reply in [
+        "550 5.7.64 Denied",
+        "550 No relay",
+        "550 5.1.8 Bad sender",
+        "550 5.1.0 Sender address rejected",
+        "451 4.4.62 Wrong region",
+    ] {
         office.smtp.refuse(reply);
         let sent = office.servers[0].send_mail("somerset").await;
         assert_eq!((sent.outage, sent.refused, sent.waiting), (Some("refused"), 0, 2), "{reply}");
