@@ -169,7 +169,14 @@ const CORRECTED: &[(&str, &str)] = &[
 
 #[test]
 fn corrected_faults_stay_corrected() {
-    for (council, steps) in CORRECTED {
+    // One after the other, they would keep a single processor busy long after the other tests.
+    std::thread::scope(|scope| {
+        CORRECTED.chunks(12).for_each(|some| _ = scope.spawn(|| assert_corrected(some)));
+    });
+}
+
+fn assert_corrected(faults: &[(&str, &str)]) {
+    for (council, steps) in faults {
         assert_passes(&simulation(council), steps, &fitting(steps).unwrap(), Checks::AtTheEnd);
     }
 }

@@ -8,7 +8,7 @@ use permanence_tests::support::wait_until;
 use serde_json::{Value, json};
 
 use super::Driver;
-use super::server::{Server, text};
+use super::server::{Server, day, text};
 use crate::fault::{Outcome, Symptom};
 use crate::invariants::undo::Snapshot;
 use crate::model::life::Life;
@@ -160,7 +160,10 @@ impl Driver {
                 json!({ "socialWorker": wanted["socialWorker"], "team": wanted["team"] });
             self.server.patch(Clerk, &path, allocation).await?;
         }
-        if case["status"] == "closed" && life.left_on().is_none() {
+        // After a restore, a whole time in care can be missing.
+        let reopens = case["status"] == "closed"
+            && life.left_on().is_none_or(|on| Some(on) > day(&case["closedOn"]));
+        if reopens {
             let reopening = self.server.post(
                 self.keeper(child),
                 &format!("{path}/reopening"),
@@ -170,7 +173,9 @@ impl Driver {
         }
         self.enter_events(life).await?;
         match life.left_on() {
-            Some(left_on) if case["status"] == "open" => self.close(child, left_on).await,
+            Some(left_on) if reopens || case["status"] == "open" => {
+                self.close(child, left_on).await
+            }
             _ => Ok(()),
         }
     }

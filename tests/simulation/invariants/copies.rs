@@ -24,6 +24,8 @@ use crate::model::step::{Child, Route};
 const ABOUT_THE_PAST: &[&str] = &[
     // The 13 weeks in care can be in several periods.
     "ENG-PATHWAY-01",
+    // A meeting follows the breakdown of a permanent placement.
+    "BRA-CHECKPOINT-07",
 ];
 
 pub struct Copies {

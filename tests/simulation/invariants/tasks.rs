@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use permanence_core::contract::code::task::GIVE_ACCESS;
+use permanence_core::contract::code::task::{ALLOCATE_WORKER, GIVE_ACCESS};
 use permanence_tests::support::{Operation, Spec};
 use serde_json::{Value, json};
 
@@ -94,7 +94,20 @@ pub async fn have_owners(driver: &Driver) -> Outcome<Vec<Fault>> {
                     && it.owner.is_some()
             })
     };
-    Ok(tasks.iter().filter(|task| task.owner.is_none() && !is_asked_for(task)).map(fault).collect())
+    // So does the task to find a social worker, for those of the one who has left.
+    let awaits_worker = |task: &Task| {
+        task.follow_up["responsibleRole"] == "social_worker"
+            && tasks.iter().any(|it| {
+                it.follow_up["code"] == ALLOCATE_WORKER
+                    && it.follow_up["caseId"] == task.follow_up["caseId"]
+                    && it.owner.is_some()
+            })
+    };
+    Ok(tasks
+        .iter()
+        .filter(|task| task.owner.is_none() && !is_asked_for(task) && !awaits_worker(task))
+        .map(fault)
+        .collect())
 }
 
 /// Each owner completes the tasks that need no other record.
@@ -106,8 +119,10 @@ pub async fn complete_all(driver: &mut Driver) -> Outcome {
             continue;
         }
         let follow_up = format!("/follow-ups/{}", text(&task.follow_up["id"]));
-        // Another task can have completed this one.
-        if driver.server.get(owner, &follow_up).send().await?["completedOn"].is_string() {
+        // Another task can have completed this one, or cancelled the notice that it was overdue.
+        let now = driver.server.get(owner, &follow_up).send().await?;
+        let is_lapsed = now["code"] == "overdue" && now["status"] == "cancelled";
+        if now["completedOn"].is_string() || is_lapsed {
             continue;
         }
         let (path, mut body) = (format!("{follow_up}/completion"), json!({}));
