@@ -189,7 +189,12 @@ fn wanted(condition: &Condition, context: &Context<'_>) -> Option<Vec<Need>> {
             }
             Some(first)
         }
-        Condition::Not(_) => None,
+        Condition::Not(not) => match &**not {
+            Condition::Fact(name, Test::Known(false)) => {
+                wanted(&Condition::Fact(name.clone(), Test::Known(true)), context)
+            }
+            _ => None,
+        },
         Condition::Fact(name, test) | Condition::Member(name, test) => {
             let values: Vec<Value> = match test {
                 Test::Absent(true) | Test::Known(false) | Test::Yes(false) => return None,
