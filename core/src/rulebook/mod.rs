@@ -9,6 +9,7 @@ mod duty;
 mod held;
 mod letter;
 mod limits;
+mod matters;
 mod mentioned;
 mod mistakes;
 mod panel;

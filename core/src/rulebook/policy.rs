@@ -120,6 +120,7 @@ impl Policy {
         if !problems.is_empty() {
             return Err(problems);
         }
+        super::matters::separate(&mut rulebook.rules);
         derived::resolve(&mut rulebook, &dictionary);
         dictionary.after_care = reads::after_care(&rulebook);
         dictionary.want(reads::on_demand(&rulebook));

@@ -105,6 +105,15 @@ impl Assessment {
         window: Window,
         report: impl Fn(&Code) -> Option<Reported>,
     ) -> Self {
+        Self::with_reports(outlook, window, |finding: &Finding| report(&finding.code))
+    }
+
+    /// The same, where two findings with one code can have different reports.
+    pub fn with_reports(
+        outlook: &Outlook,
+        window: Window,
+        report: impl Fn(&Finding) -> Option<Reported>,
+    ) -> Self {
         let as_of = window.as_of;
         let mut assessment = Self::default();
         for findings in by_matter(outlook.findings.iter().filter(|it| is_known(it))) {
@@ -112,7 +121,7 @@ impl Assessment {
             // A further limit of the same matter that runs out after the report ends the acceptance.
             let accepted_until = findings
                 .iter()
-                .filter_map(|finding| report(&finding.code))
+                .filter_map(|finding| report(finding))
                 .max_by_key(|report| (report.on, report.accepted_until))
                 .filter(|report| findings.iter().all(|finding| report.covers(finding)))
                 .and_then(|report| report.accepted_until)

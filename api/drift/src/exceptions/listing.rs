@@ -170,7 +170,7 @@ fn admit(entry: &Entry, finding: &Finding, question: &ExceptionQuestion) -> Opti
     if !question.filter.admits(finding) {
         return None;
     }
-    let report = entry.reports.iter().find(|report| report.code == finding.code).filter(|report| {
+    let report = entry.reports.iter().find(|report| report.is_about(finding)).filter(|report| {
         let is_due = report.dates.accepted_until.is_some_and(|day| day <= question.as_of);
         report.dates.covers(finding)
             && !is_due

@@ -4,7 +4,7 @@ use chrono::NaiveDate;
 use permanence_cases::record::CaseStatus;
 use permanence_cases::service::visible;
 use permanence_core::weekly::{Assessment, Outlook, Window};
-use permanence_core::{ClauseId, Code};
+use permanence_core::{ClauseId, Finding};
 use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
@@ -71,8 +71,8 @@ pub(super) async fn has_open(
 }
 
 pub(crate) fn assess(outlook: &Outlook, window: Window, reports: &[ReportOn]) -> Assessment {
-    Assessment::of(outlook, window, |code: &Code| {
+    Assessment::with_reports(outlook, window, |finding: &Finding| {
         let mut made = reports.iter().filter(|report| report.dates.on <= window.as_of);
-        made.find(|report| report.code == *code).map(|report| report.dates)
+        made.find(|report| report.is_about(finding)).map(|report| report.dates)
     })
 }
