@@ -84,7 +84,7 @@ pub(super) struct ChildQuestions {
 
 impl ChildQuestions {
     pub(super) fn unchecked(&self, findings: &[Finding], policy: &Policy) -> Unchecked {
-        self.reach.unchecked(findings, &self.rejected, policy.dictionary())
+        self.reach.unchecked(findings, &self.rejected, policy)
     }
 }
 

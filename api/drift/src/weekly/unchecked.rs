@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_core::code::snake;
 use permanence_core::contract::fact;
-use permanence_core::facts::Dictionary;
+use permanence_core::mechanism::Mechanism;
+use permanence_core::rulebook::{IfUnknown, Policy};
 use permanence_core::vocabulary::Supplier;
 use permanence_core::weekly::Reason;
 use permanence_core::{Certainty, Code, FactName, Finding};
@@ -42,18 +43,23 @@ impl Reach {
         self,
         findings: &[Finding],
         rejected: &BTreeSet<FactName>,
-        dictionary: &Dictionary,
+        policy: &Policy,
     ) -> Unchecked {
+        let dictionary = policy.dictionary();
+        let starts: Vec<&String> =
+            findings.iter().filter_map(|it| missing_start(it, policy)).collect();
         let is_hidden = |name: &&String| {
             let name = snake(name);
             dictionary.get(&name).is_some()
+                && !starts.iter().any(|start| snake(start) == name)
                 && !rejected.contains(name.as_str())
                 && !self.shows(dictionary.vocabulary().supplier(&name))
         };
         let (mut facts, mut hidden, mut open) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
         for finding in findings.iter().filter(|it| it.certainty == Certainty::CannotBeKnown) {
             let own: Vec<&String> = finding.missing.iter().filter(is_hidden).collect();
-            let matters = if own.is_empty() { &mut open } else { &mut hidden };
+            let is_open = own.is_empty() || missing_start(finding, policy).is_some();
+            let matters = if is_open { &mut open } else { &mut hidden };
             matters.insert(finding.matter.as_ref().unwrap_or(&finding.code));
             facts.extend(own);
         }
@@ -72,6 +78,16 @@ impl Reach {
             _ => false,
         }
     }
+}
+
+/// The first day of a deadline that is known to run. It is missing even if no source shows it, or the child would be on no list.
+fn missing_start<'a>(finding: &'a Finding, policy: &Policy) -> Option<&'a String> {
+    finding.missing.iter().filter(|_| finding.due_on.is_none()).find(|name| {
+        finding.clauses.iter().flat_map(|id| policy.rules_of(id)).any(|rule| {
+            rule.if_unknown == IfUnknown::Report
+                && matches!(&rule.rule, Mechanism::DueDate(due) if due.from.iter().any(|it| it.fact.is_camel(name)))
+        })
+    })
 }
 
 impl Unchecked {
