@@ -203,6 +203,9 @@ names! {
     ;
 }
 
+/// The member of `documents` with a paper's own date, for a rulebook that declares it.
+pub const WRITTEN_ON: &str = "written_on";
+
 /// Facts of other groups that the server also works out for a child if a rule reads them.
 pub const ALSO_ON_DEMAND: [&str; 3] = [FIRST_STATUTORY_REVIEW_ON, PANEL_DECISIONS, PLACEMENTS];
 

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::{Papers, fact};
-use crate::code::{Code, FactName};
+use crate::code::{Code, FactName, camel};
 use crate::evaluation::{Answer, Capability, Question};
 use crate::facts::FactValue;
 use crate::mechanism::{Context, Mechanism};
@@ -16,6 +16,12 @@ use crate::rulebook::Policy;
 const MISSING_APPROVALS: &str = "missingApprovals";
 
 impl Papers {
+    /// Whether the rules can read the day on which a paper was written.
+    pub fn have_dates(policy: &Policy) -> bool {
+        let own = policy.rulebook.facts.get(fact::DOCUMENTS);
+        own.is_some_and(|papers| papers.kind.members().contains_key(fact::WRITTEN_ON))
+    }
+
     /// JSON Schema (2020-12) of the body of `submitPaperwork` for an entry of a checklist. `answer` is that on `question`.
     pub fn schema(policy: &Policy, question: &Question, answer: &Answer, entry: &Code) -> Value {
         let dictionary = policy.dictionary();
@@ -39,6 +45,10 @@ impl Papers {
                     json!({ "title": title, "type": "array", "items": dictionary.choice(&codes) });
                 members.insert(name.to_owned(), list);
             }
+        }
+        if Self::have_dates(policy) {
+            let day = json!({ "title": "Date of the paper", "type": "string", "format": "date" });
+            members.insert(camel(fact::WRITTEN_ON), day);
         }
         json!({ "type": "object", "required": ["document"], "properties": members })
     }

@@ -13,7 +13,7 @@ use super::cut_off::ASKED_AT;
 use super::{Context, Works, give, names};
 use crate::calendar::CutOff;
 use crate::code::{ClauseId, Code, FactName};
-use crate::evaluation::{ClauseAnswer, Effect};
+use crate::evaluation::{ClauseAnswer, Effect, Question};
 use crate::facts::FactValue;
 use crate::rulebook::{PapersDue, Rule};
 
@@ -108,7 +108,10 @@ impl LatePapers {
             let in_time = papers.iter().filter(|paper| !deadline.is_missed_by(paper));
             facts.insert(self.papers.clone(), FactValue::List(in_time.cloned().collect()));
         }
-        self.lacks_required(&Context::new(context.policy(), context.as_of(), &facts))
+        let (policy, in_time) = (context.policy(), Question { as_of: context.as_of(), facts });
+        let rules = self.required_by.iter().flat_map(|it| policy.rules_of(it));
+        let in_time = policy.with_derived(rules, &in_time);
+        self.lacks_required(&Context::new(policy, in_time.as_of, &in_time.facts))
     }
 
     /// Whether any fact shows that papers are missing on `as_of`.

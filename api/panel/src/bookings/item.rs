@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_cases::child::{Child, child_load};
+use permanence_core::contract::Papers;
 use permanence_core::contract::code::task::OBTAIN_DECISION;
 use permanence_core::contract::{code, fact};
 use permanence_core::facts::FactValue;
@@ -175,6 +176,7 @@ impl Item {
             BookingStatus::RemovedFromList => code::REMOVED_FROM_LIST,
             _ => code::LISTED,
         };
+        let papers = self.papers.iter().map(|paper| document(paper, policy));
         sheet
             .code(fact::REQUEST_TYPE, Some(&booking.request_type))
             .code(fact::SESSION, booking.session.as_ref())
@@ -188,7 +190,7 @@ impl Item {
             .code(fact::REQUESTED_BY, Code::new(booking.booked_by.clone()).ok().as_ref())
             .code(fact::ITEM_STATUS, Code::new(status).ok().as_ref())
             .answer(fact::MAINTAINED_BY_CHAIR, Some(booking.maintained_by_chair))
-            .set(fact::DOCUMENTS, Some(FactValue::List(self.papers.iter().map(document).collect())))
+            .set(fact::DOCUMENTS, Some(FactValue::List(papers.collect())))
             .set(fact::TAKEN_SLOTS, Some(FactValue::List(self.taken_slots().collect())));
         let contents: Vec<Code> =
             self.papers.iter().flat_map(|paper| paper.contents.clone()).collect();
@@ -238,12 +240,14 @@ pub fn chaired_by(sitting: &Sitting, session: Option<&Code>) -> Option<Code> {
     sitting.chaired_by(session)
 }
 
-fn document(paper: &Paper) -> FactValue {
+fn document(paper: &Paper, policy: &Policy) -> FactValue {
+    let written_on = paper.written_on().filter(|_| Papers::have_dates(policy));
     let at = local(paper.received_at);
     record([
         (fact::DOCUMENT, Some(FactValue::Code(paper.document.clone()))),
         (fact::RECEIVED_ON, at.as_date().map(FactValue::Date)),
         (fact::RECEIVED_AT, Some(at)),
+        (fact::WRITTEN_ON, written_on.map(FactValue::Date)),
         (fact::APPROVED_BY, Some(code_list(&paper.approvals))),
         // A paper that does not list its contents may cover anything.
         (fact::CONTENTS, (!paper.contents.is_empty()).then(|| code_list(&paper.contents))),

@@ -22,7 +22,7 @@ use crate::follow_ups::completion::{Completion, complete_action};
 use crate::follow_ups::record::FollowUpDetails;
 use crate::follow_ups::routes_completion::Evidence;
 use crate::papers::service as papers;
-use crate::papers::service::NewPaper;
+use crate::papers::service::{DatedPaper, NewPaper};
 
 pub fn configure(routes: &mut Routes) {
     routes.add(submit_papers).add(record_attendance_lists).add(complete_actions);
@@ -75,6 +75,9 @@ pub struct BookingPaper {
     #[rule(len(9, 2000), pattern = "^https://[A-Za-z0-9.-]+(:[0-9]{1,5})?([/?#][!-~]*)?$")]
     #[schema(example = "https://documents.example.org/88121")]
     pub link: Option<String>,
+    /// The paper's own date. Where the policy limits its age, a paper without one counts from its receipt.
+    #[schema(example = "2026-02-20")]
+    pub written_on: Option<NaiveDate>,
 }
 
 /// Attendance at several sittings.
@@ -158,8 +161,8 @@ async fn submit(context: &CouncilContext, key: &Idempotency, paper: BookingPaper
     created(made, answer).map(drop)
 }
 
-pub(crate) fn new_paper(paper: BookingPaper) -> Reply<NewPaper> {
-    Ok(NewPaper {
+pub(crate) fn new_paper(paper: BookingPaper) -> Reply<DatedPaper> {
+    let new = NewPaper {
         document: code("/document", &paper.document)?,
         received_at: paper.received_at,
         submitted_by: optional_code("/submittedBy", paper.submitted_by.as_ref())?,
@@ -168,7 +171,8 @@ pub(crate) fn new_paper(paper: BookingPaper) -> Reply<NewPaper> {
         reference: paper.reference,
         link: paper.link,
         external_refs: paper.external_refs,
-    })
+    };
+    Ok(DatedPaper(new, paper.written_on))
 }
 
 /// Record attendance at several sittings

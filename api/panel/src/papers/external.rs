@@ -10,7 +10,7 @@ use permanence_store::ids::{BookingId, PaperworkId};
 use permanence_store::{Conn, StoreError};
 
 use super::record::{Paper, PaperDetails};
-use super::service::{Changed, NewPaper, check, not_after, note_approvals, open, submit};
+use super::service::{Changed, DatedPaper, check, in_order, note_approvals, open, submit};
 use super::store::paper_get;
 use crate::bookings::service::{Judged, get, load_as_stored};
 
@@ -33,8 +33,9 @@ pub async fn put(
     booking: BookingId,
     key: &ExternalRef,
     admits: Option<Admits>,
-    mut new: NewPaper,
+    new: impl Into<DatedPaper>,
 ) -> Result<Judged, ServiceError> {
+    let mut new: DatedPaper = new.into();
     let known = known(context, key).await?.filter(|paper| paper.booking_id == booking);
     if let Some(admits) = admits {
         let current = load_as_stored(context, booking).await?.booking;
@@ -45,7 +46,7 @@ pub async fn put(
     if let Some(paper) = known {
         return update(context, paper, key, new).await;
     }
-    new.external_refs = with_ref(new.external_refs, key.clone());
+    new.0.external_refs = with_ref(new.0.external_refs, key.clone());
     match submit(context, booking, new, Idempotent::unkeyed()).await? {
         Creation::New(judged) => Ok(judged),
         Creation::Again(_) => Err(ServiceError::StillRunning),
@@ -65,13 +66,15 @@ async fn update(
     context: &CouncilContext,
     before: Paper,
     key: &ExternalRef,
-    new: NewPaper,
+    DatedPaper(new, written_on): DatedPaper,
 ) -> Result<Judged, ServiceError> {
     let mut item = load_as_stored(context, before.booking_id).await?;
     open(&item.booking)?;
     check(context, &new)?;
     let work = context.work();
-    let received_at = not_after(work.now, new.received_at.unwrap_or(before.received_at))?;
+    let written_on = written_on.or(before.written_on());
+    let received_at =
+        in_order(written_on, new.received_at.unwrap_or(before.received_at), work.now)?;
     let mut paper = Paper {
         document: new.document,
         received_at,
@@ -84,9 +87,10 @@ async fn update(
         let message = "The file of this paper is legally privileged, so its type cannot change. Withdraw the paper instead.";
         return Err(ServiceError::conflict_at("/document", "privileged", message));
     }
-    if new.reference.is_some() || new.link.is_some() {
+    if new.reference.is_some() || new.link.is_some() || written_on.is_some() {
         let change = |details: &mut PaperDetails| {
             details.reference = new.reference.or(details.reference.take());
+            details.written_on = written_on;
             details.link = new.link.or(details.link.take());
         };
         paper.edit_details(change).map_err(StoreError::from)?;

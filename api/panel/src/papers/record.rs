@@ -54,6 +54,9 @@ pub struct PaperDetails {
     /// Address of the document in the council's own system. The server never requests it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
+    /// The paper's own date.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub written_on: Option<NaiveDate>,
     /// The versions of its file, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub files: Vec<PaperFile>,
@@ -91,6 +94,11 @@ impl Paper {
     #[must_use]
     pub fn file(&self) -> Option<PaperFile> {
         self.files().pop()
+    }
+
+    #[must_use]
+    pub fn written_on(&self) -> Option<NaiveDate> {
+        self.read_details().ok()?.written_on
     }
 
     #[must_use]

@@ -1,7 +1,7 @@
 //! Papers of bookings. Permissions: `panel.book` to submit a paper; `panel.decide` to keep a booking on the agenda.
 //! Both within the caller's scope.
 
-use chrono::{DateTime, Utc};
+use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
 use permanence_http::outcome::{admits, created, once};
@@ -10,7 +10,7 @@ use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes, 
 use permanence_service::external::record::ExternalRef;
 use uuid::Uuid;
 
-use super::service::{Keeping, NewPaper};
+use super::service::{DatedPaper, Keeping, NewPaper};
 use super::{service, withdrawal};
 use crate::bookings::routes::BookingPath;
 use crate::bookings::service::Judged;
@@ -57,6 +57,9 @@ pub struct PaperSubmission {
     #[rule(len(9, 2000), pattern = "^https://[A-Za-z0-9.-]+(:[0-9]{1,5})?([/?#][!-~]*)?$")]
     #[schema(example = "https://documents.example.org/88121")]
     pub link: Option<String>,
+    /// The paper's own date. Where the policy limits its age, a paper without one counts from its receipt.
+    #[schema(example = "2026-02-20")]
+    pub written_on: Option<NaiveDate>,
 }
 
 /// Path of a paper.
@@ -121,8 +124,8 @@ async fn submit_paperwork(
     created(made, answer)
 }
 
-fn new_paper(body: PaperSubmission) -> Reply<NewPaper> {
-    Ok(NewPaper {
+fn new_paper(body: PaperSubmission) -> Reply<DatedPaper> {
+    let new = NewPaper {
         document: code("/document", &body.document)?,
         received_at: body.received_at,
         submitted_by: optional_code("/submittedBy", body.submitted_by.as_ref())?,
@@ -131,7 +134,8 @@ fn new_paper(body: PaperSubmission) -> Reply<NewPaper> {
         reference: body.reference,
         link: body.link,
         external_refs: body.external_refs,
-    })
+    };
+    Ok(DatedPaper(new, body.written_on))
 }
 
 /// Withdraw a paper

@@ -1,7 +1,7 @@
 //! Papers of an item: submitting them, and restoring an item that was removed from the agenda because of missing
 //! papers.
 
-use chrono::{DateTime, Utc};
+use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::contract::fact;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::panel::{Due, Maintained};
@@ -9,6 +9,7 @@ use permanence_core::{Capability, Code};
 use permanence_service::codes::known_code;
 use permanence_service::external::record::{ExternalRef, ReferredKind, refs_in, set_refs};
 use permanence_service::external::service::claim_in_txn;
+use permanence_service::fact_sheet::local_day;
 use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit, audited,
 };
@@ -51,6 +52,16 @@ pub struct NewPaper {
     pub external_refs: Vec<ExternalRef>,
 }
 
+/// A new paper with the day on which it was written.
+#[derive(Debug, Clone)]
+pub struct DatedPaper(pub(crate) NewPaper, pub(crate) Option<NaiveDate>);
+
+impl From<NewPaper> for DatedPaper {
+    fn from(paper: NewPaper) -> Self {
+        Self(paper, None)
+    }
+}
+
 /// Request to keep an item on the agenda, and its approval.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Keeping {
@@ -67,11 +78,11 @@ pub struct Keeping {
 pub async fn submit(
     context: &CouncilContext,
     id: BookingId,
-    new: NewPaper,
+    new: impl Into<DatedPaper>,
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
     let work = context.work();
-    let planned = plan(context, id, new, work.now).await;
+    let planned = plan(context, id, new.into(), work.now).await;
     work.create(once, async move |unit| store_in_txn(unit, planned?).await).await
 }
 
@@ -126,16 +137,17 @@ pub(super) async fn store_in_txn(
 pub(super) async fn plan(
     context: &CouncilContext,
     id: BookingId,
-    new: NewPaper,
+    DatedPaper(new, written_on): DatedPaper,
     now: DateTime<Utc>,
 ) -> Result<(Paper, Changed), ServiceError> {
     // What is due depends on the new paper, which may have been received in time.
     let mut item = load_as_stored(context, id).await?;
     open(&item.booking)?;
     check(context, &new)?;
-    let received_at = not_after(now, new.received_at.unwrap_or(now))?;
+    let received_at = in_order(written_on, new.received_at.unwrap_or(now), now)?;
     let (reference, link) = (new.reference, new.link);
-    let mut details = json!(PaperDetails { reference, link, ..PaperDetails::default() });
+    let mut details =
+        json!(PaperDetails { reference, link, written_on, ..PaperDetails::default() });
     set_refs(&mut details, new.external_refs);
     let mut paper = Paper {
         id: PaperworkId::generate(),
@@ -176,10 +188,16 @@ pub(super) async fn note_approvals(
     Ok(())
 }
 
-pub(super) fn not_after(
-    now: DateTime<Utc>,
+/// The time of receipt, if the paper was written before it and it has passed.
+pub(super) fn in_order(
+    written_on: Option<NaiveDate>,
     received_at: DateTime<Utc>,
+    now: DateTime<Utc>,
 ) -> Result<DateTime<Utc>, ServiceError> {
+    if written_on > Some(local_day(received_at)) {
+        let message = "The date of the paper must not be after its receipt.";
+        return Err(ServiceError::invalid("/writtenOn", "out_of_range", message));
+    }
     if received_at > now {
         let message = "The time of receipt must not be in the future.";
         return Err(ServiceError::invalid("/receivedAt", "in_the_future", message));

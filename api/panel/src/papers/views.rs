@@ -1,6 +1,6 @@
 //! Papers as the API returns them.
 
-use chrono::{DateTime, Utc};
+use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_core::life_cycle::PaperMove;
 use permanence_http::values::texts;
@@ -63,6 +63,10 @@ pub struct PaperView {
     /// Versions of its file, oldest first; empty if it has none.
     #[rule(items(0, 100))]
     pub files: Vec<PaperFileView>,
+    /// The paper's own date, if it was given.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "2026-02-20")]
+    pub written_on: Option<NaiveDate>,
 }
 
 /// One version of the file of a paper.
@@ -107,6 +111,7 @@ impl PaperView {
             on_behalf: OnBehalfView::all_in(&paper.details),
             contents: texts(&paper.contents),
             reference: details.reference,
+            written_on: details.written_on,
             external_refs: refs_in(&paper.details),
             etag: ETag::version(paper.version).as_str().to_owned(),
             operations: Operations::of([

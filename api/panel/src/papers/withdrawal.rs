@@ -8,7 +8,7 @@ use permanence_store::ids::{BookingId, PaperworkId};
 use permanence_store::{Conn, StoreError};
 
 use super::record::{Paper, remove_content};
-use super::service::{Changed, NewPaper, plan, store_in_txn};
+use super::service::{Changed, DatedPaper, NewPaper, plan, store_in_txn};
 use super::store::{paper_get, paper_list_of_case};
 use crate::bookings::service::{Judged, load_as_stored};
 
@@ -43,7 +43,9 @@ pub async fn withdraw(
         }
         Some(booking) => {
             let mut right =
-                plan(context, booking, again(&paper), work.now).await.map_err(elsewhere)?;
+                plan(context, booking, DatedPaper(again(&paper), paper.written_on()), work.now)
+                    .await
+                    .map_err(elsewhere)?;
             right
                 .0
                 .edit_details(|details| details.files = paper.files())
