@@ -57,6 +57,12 @@ pub(super) fn on_demand(rulebook: &Rulebook) -> BTreeSet<FactName> {
             && !is_own(name)
             && !rulebook.derived.contains_key(name)
     });
+    // Only a rule that reports unknown facts needs to learn that a child without a plan has no option.
+    let mut reported = BTreeSet::new();
+    let reporting =
+        rulebook.rules.iter().filter(|rule| rule.if_unknown == super::IfUnknown::Report);
+    reporting.for_each(|rule| rule.facts(&mut reported));
+    read.extend(reported.take(fact::OPTION));
     read
 }
 

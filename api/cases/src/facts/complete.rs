@@ -139,6 +139,16 @@ impl Sheet<'_> {
         {
             self.conclude(fact::HAS_PERMANENCE_PLAN, json!(false));
         }
+        if self.dictionary.wants(fact::OPTION)
+            && let Some(mut none) = self
+                .settled
+                .get(fact::HAS_PERMANENCE_PLAN)
+                .filter(|it| it.told.value == false)
+                .cloned()
+        {
+            none.told.value = Value::Null;
+            self.settled.entry(fact::OPTION.to_owned()).or_insert(none);
+        }
         if !self.complete.is_kept_here {
             return;
         }
