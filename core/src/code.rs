@@ -130,7 +130,7 @@ name!(
         && text.contains('-')
         && text.chars().all(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '-'),
     "^[A-Z][A-Z0-9]*-[A-Z0-9-]+$",
-    "a clause id is upper case letters, digits and hyphens, such as ANY-DEADLINE-02"
+    "a clause id is upper case letters and digits with at least one hyphen, such as ANY-DEADLINE-02"
 );
 
 name!(

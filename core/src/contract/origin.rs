@@ -10,7 +10,7 @@ use super::source::{is_of_case, records_giving};
 use crate::code::FactName;
 use crate::evaluation::Capability;
 use crate::rulebook::{About, Policy, Step};
-use crate::vocabulary::Supplier;
+use crate::vocabulary::{Supplier, Vocabulary};
 
 /// The facts of requests, each group with its words.
 const OF_REQUESTS: [(&[&str], &str); 7] = [
@@ -28,6 +28,20 @@ const OF_REQUESTS: [(&[&str], &str); 7] = [
 pub struct Origin(Vec<String>);
 
 impl Origin {
+    /// Where a shared fact comes from, unless a rulebook gives it further records.
+    pub fn of_shared(name: &str) -> Self {
+        let of_child = Vocabulary::shared().supplier(name).map(Supplier::words);
+        let of_settings = (name == Step::TRACKED_FROM).then_some("the configuration");
+        Self(
+            of_child
+                .into_iter()
+                .chain(of_requests(name))
+                .chain(of_settings)
+                .map(str::to_owned)
+                .collect(),
+        )
+    }
+
     /// Whether no record gives the fact, so that a user has to set it on each case.
     pub fn is_by_hand(&self) -> bool {
         self.0.is_empty()
@@ -44,6 +58,10 @@ impl fmt::Display for Origin {
     }
 }
 
+fn of_requests(name: &str) -> impl Iterator<Item = &'static str> {
+    OF_REQUESTS.iter().filter(move |(group, _)| group.contains(&name)).map(|(_, words)| *words)
+}
+
 /// Where a fact comes from when a rule is asked about stored records.
 pub fn origin(policy: &Policy, name: &FactName) -> Origin {
     let text = name.as_str();
@@ -56,7 +74,7 @@ pub fn origin(policy: &Policy, name: &FactName) -> Origin {
         return only(&format!("derived from {}", from.join(", ")));
     }
     if text == Step::TRACKED_FROM {
-        return only("the configuration");
+        return Origin::of_shared(text);
     }
     if is_of_case(name) {
         return only(if text == fact::DATE_OF_BIRTH {
@@ -71,9 +89,8 @@ pub fn origin(policy: &Policy, name: &FactName) -> Origin {
             places.push(place);
         }
     }
-    let of_request = OF_REQUESTS.iter().filter(|(group, _)| group.contains(&text));
     if !policy.dictionary().wants(text) {
-        places.extend(of_request.map(|(_, words)| (*words).to_owned()));
+        places.extend(of_requests(text).map(str::to_owned));
     }
     places.extend(forms(policy, name, About::Council));
     if places.is_empty() {
@@ -141,9 +158,9 @@ fn elsewhere(policy: &Policy, name: &FactName) -> Option<&'static str> {
     } else if is_read(&[Capability::Checkpoints, Capability::Exceptions]) {
         None
     } else if is_read(&[Capability::Booking, Capability::Paperwork]) {
-        Some("sent with the booking")
+        Some("entered by hand, or sent with the booking")
     } else if is_read(&[Capability::Decision, Capability::UrgentDecision, Capability::FollowUp]) {
-        Some("sent with the decision")
+        Some("entered by hand, or sent with the decision")
     } else {
         None
     }

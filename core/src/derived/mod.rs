@@ -34,17 +34,22 @@ use crate::rulebook::IfUnknown;
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
 pub struct Derived {
-    /// What it means, in a sentence, such as `Moves in the last year.`
+    /// What it means, in a sentence.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub means: String,
-    /// The number of entries of a list, such as `placement_moves`. If some entries are in doubt, it is a range: with
+    /// The number of entries of a list, such as `placement_moves`.
+    ///
+    /// If some entries are in doubt, it is a range: with
     /// two certain entries, `at_least: 2` holds and `at_least: 3` is unknown.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub count: Option<Names>,
     /// The entries of a list that pass `where`, as a new list. Several lists are joined.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub entries: Option<Names>,
-    /// A member of the earliest entry of the list under `of`, such as `decided_on`; none if there is no entry. If an
+    /// A member of the earliest entry of the list under `of`, such as `decided_on`; none if there is no entry. In a list
+    /// of dates the member is `date`.
+    ///
+    /// If an
     /// earlier entry may be missing, a clock that starts on this day is certain only `at_least`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub first: Option<Names>,
@@ -69,7 +74,7 @@ pub struct Derived {
     /// `integer` or `text`. So `{ first: date, of: visited }` is the day of a fact that can also be a plain yes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub of: Option<Names>,
-    /// Conditions that an entry must pass, such as `[{ member: outcome, is: agreed }]`.
+    /// Conditions that an entry must pass.
     #[serde(rename = "where", skip_serializing_if = "Vec::is_empty")]
     pub only: Vec<Condition>,
     /// The member with the day of an entry, such as `started_on`. It orders the entries, and an entry does not exist before
@@ -83,10 +88,10 @@ pub struct Derived {
     /// For `all`: whether a value that occurs again is left out.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub distinct: bool,
-    /// The earliest of several dates, such as `[matched_on, { fact: placement_order_on, offset: 6 weeks }]`.
+    /// The earliest of several dates.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub earliest: Option<Vec<When>>,
-    /// The latest of several dates, such as `[became_looked_after_on, placement_started_on]`.
+    /// The latest of several dates.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub latest: Option<Vec<When>>,
     /// The date to count `offset` from, such as `date_of_birth`.
@@ -95,7 +100,7 @@ pub struct Derived {
     /// Moves the resulting date, such as `18 years` or `-5 working_days`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub offset: Option<Offset>,
-    /// A condition with a name: yes if it holds, such as `{ fact: recent_moves, at_least: 2 }`.
+    /// A condition with a name: yes if it holds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub holds: Option<Condition>,
     /// The first choice that applies, such as `[decided_on, { when: { fact: outcome, known: true }, fact: panel_date }]`.

@@ -106,11 +106,11 @@ impl FactType {
     }
 }
 
-/// A fact of the dictionary.
+/// A fact with its type. Staff set one of the council's own on a case, or send it with a booking or a decision.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct FactDefinition {
-    /// Its type.
+    /// Its type, such as `date`, `boolean`, `integer`, `text`, `{ list: date }` or `{ code: roles }`.
     #[serde(rename = "type")]
     pub kind: FactType,
     /// What it means, in a sentence.

@@ -20,7 +20,7 @@ pub struct CodeEntry {
     /// A readable label; derived from the code if empty.
     #[serde(default)]
     pub label: String,
-    /// Groups codes of one list, such as `favourable` outcomes.
+    /// An outcome is `favourable`, `unfavourable` or `postponed`. A type of request in the group `carers` is an item about a carer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub group: Option<Code>,
 }

@@ -10,6 +10,7 @@ use permanence_core::scope::{Scope, Scoped};
 use permanence_core::vocabulary::{CodeEntry, CodeList, ScopeTable};
 use permanence_core::{Code, FactName};
 use serde::de::DeserializeOwned;
+use serde_json::json;
 
 use super::report::Report;
 use super::yaml::{At, Node, suggestion};
@@ -76,7 +77,8 @@ impl<'a> Draft<'a> {
             "format" | "council" | "edition" => {}
             list @ ("silent" | "clauses" | "panels" | "rules" | "forms" | "letters"
             | "trackers" | "reports" | "duties" | "recorded") => {
-                for entry in self.report.items(list, content) {
+                let entries = self.report.items(list, content).iter();
+                for entry in &entries.flat_map(|it| one_per_fact(list, it)).collect::<Vec<Node>>() {
                     if self.push(list, entry, entry).is_none() {
                         self.report.excuse(entry.get("id").or(entry.get("code")));
                     }
@@ -246,6 +248,28 @@ impl<'a> Draft<'a> {
         }
         self.rulebook
     }
+}
+
+/// An entry of `recorded` with `facts` stands for one entry for each: the fact with its member, or with its own keys.
+fn one_per_fact(list: &str, entry: &Node) -> Vec<Node> {
+    let mut shared = entry.clone();
+    let Some(facts) = shared
+        .remove("facts")
+        .filter(|it| list == "recorded" && !it.entries().is_empty() && entry.get("fact").is_none())
+    else {
+        return vec![entry.clone()];
+    };
+    let one = |(name, own): &(Node, Node)| {
+        let mut one = own
+            .word()
+            .map_or_else(|| own.clone(), |it| Node::from_json(json!({ "member": it }), &own.at));
+        one.set_default("fact", name.clone());
+        for (key, value) in shared.entries() {
+            one.set_default(key.word().unwrap_or_default(), value.clone());
+        }
+        one
+    };
+    facts.entries().iter().map(one).collect()
 }
 
 /// Reads an entry into its list, and returns the name of its place.

@@ -5,7 +5,7 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use super::problem::RulebookProblem;
-use super::yaml::{Content, Node};
+use super::yaml::{Content, Node, cut_texts};
 
 /// Maximum size of the files of a rulebook together, and of its stories together.
 const MAX_BYTES: u64 = 2 << 20;
@@ -13,7 +13,10 @@ const MAX_BYTES: u64 = 2 << 20;
 const MAX_FILES: usize = 1000;
 
 /// Reads a file, or the YAML files of a folder and its subfolders in the order of their paths.
-pub(super) fn read(path: &Path) -> Result<Vec<Node>, Vec<RulebookProblem>> {
+pub(super) fn read(
+    path: &Path,
+    warnings: &mut Vec<RulebookProblem>,
+) -> Result<Vec<Node>, Vec<RulebookProblem>> {
     let paths = match path.is_dir() {
         true => yaml_files(path).map_err(|error| vec![unreadable(path, &error)])?,
         false => vec![path.to_owned()],
@@ -24,6 +27,7 @@ pub(super) fn read(path: &Path) -> Result<Vec<Node>, Vec<RulebookProblem>> {
     let texts = texts(&paths).map_err(|problem| vec![problem])?;
     let (mut files, mut problems) = (Vec::new(), Vec::new());
     for (path, text) in paths.iter().zip(texts) {
+        warnings.extend(cut_texts(path, &text));
         match Node::parse(path, &text) {
             Ok(file) if matches!(file.content, Content::Map(_)) || file.is_null() => {
                 files.push(file)

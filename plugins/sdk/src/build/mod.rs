@@ -36,7 +36,7 @@ use permanence_core::rulebook::{Council, CouncilPolicy, PolicyDocument, Rulebook
 pub use examples::Outcome;
 pub use long_form::long_form;
 pub use problem::RulebookProblem;
-pub use reference::{reference, schema};
+pub use reference::{long_reference, reference, schema};
 
 use crate::cases::Case;
 use draft::Draft;
@@ -120,8 +120,8 @@ pub fn compile(folder: &Path) -> Result<String, Vec<RulebookProblem>> {
 /// # Errors
 /// All problems that were found, in the order of their files and lines.
 pub fn read(path: &Path) -> Result<Compiled, Vec<RulebookProblem>> {
-    let files = files::read(path)?;
     let (mut report, mut examples) = (Report::default(), Vec::new());
+    let files = files::read(path, &mut report.warnings)?;
     let council = only(&files, "council", &mut report).map(|entry| report.read::<Council>(entry));
     if council.is_none() {
         let text = "no file says which council this is: add the entry council to one file";

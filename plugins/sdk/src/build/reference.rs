@@ -1,13 +1,17 @@
-//! The JSON Schema of a rulebook file, and the reference page. Both are generated from the types.
+//! The JSON Schema of a rulebook file, and the reference of the long form. Both are generated from the types.
+
+mod officer;
 
 use std::fmt::Write as _;
 
+use permanence_core::contract::Origin;
 use permanence_core::scope::{Scope, Scoped};
-use permanence_core::vocabulary::{Supplier, Vocabulary};
+use permanence_core::vocabulary::Vocabulary;
 use schemars::generate::SchemaSettings;
 use serde_json::{Map, Value, json};
 
 use super::short::File;
+pub use officer::reference;
 
 /// The JSON Schema of a rulebook file, for completion in an editor.
 #[must_use]
@@ -15,7 +19,8 @@ pub fn schema() -> Value {
     let mut schema = typed();
     allow_short_forms(&mut schema);
     let shared = Vocabulary::shared();
-    let facts: Vec<&str> = shared.facts().keys().map(|name| name.as_str()).collect();
+    let mut facts: Vec<&str> = shared.facts().keys().map(|name| name.as_str()).collect();
+    facts.retain(|name| !Origin::of_shared(name).is_by_hand());
     if let Some(Value::Object(name)) = schema.pointer_mut("/definitions/FactName") {
         // Editors offer examples as completions, and accept other names too.
         name.insert("examples".to_owned(), json!(facts));
@@ -25,11 +30,15 @@ pub fn schema() -> Value {
 
 fn typed() -> Value {
     let mut generator = SchemaSettings::draft07().into_generator();
-    let scope = json!({ "description": "What it belongs to.", "allOf": [generator.subschema_for::<Scope>()] });
+    let scope = json!({ "description": "What it belongs to and ends with; see [the scopes](timeline.md#scopes). Default: `time_in_care`.", "allOf": [generator.subschema_for::<Scope>()] });
     let mut schema = generator.into_root_schema_for::<File>().to_value();
     if let Some(Value::Object(keys)) = schema.pointer_mut("/definitions/FactDefinition/properties")
     {
         keys.insert("scope".to_owned(), scope);
+    }
+    if let Some(Value::Object(keys)) = schema.pointer_mut("/definitions/Recorded/properties") {
+        let means = "In place of `fact`: several facts of the same records, each with its member or with keys of its own.";
+        keys.insert("facts".to_owned(), json!({ "description": means, "type": "object" }));
     }
     // A rule under a clause implements that clause.
     if let Some(Value::Array(required)) = schema.pointer_mut("/definitions/Rule/required") {
@@ -62,9 +71,9 @@ fn allow_short_forms(schema: &mut Value) {
     }
 }
 
-/// The reference page as Markdown: every key of a rulebook, then the shared facts and codes.
+/// The page for plugin authors as Markdown: every key of a rulebook, then the shared facts and codes.
 #[must_use]
-pub fn reference() -> String {
+pub fn long_reference() -> String {
     let schema = typed();
     let mut page =
         Page { text: HEAD.to_owned(), schema: &schema, titles: Vec::new(), place: String::new() };
@@ -79,7 +88,7 @@ pub fn reference() -> String {
     for (name, fact) in shared.facts() {
         let (kind, means) = (type_of_fact(&json!(fact.kind)), cell(&fact.means));
         let scope = shared.scope(Scoped::Facts, name.as_str()).unwrap_or_default().code();
-        let from = shared.supplier(name.as_str()).map_or("", Supplier::words);
+        let from = Origin::of_shared(name.as_str());
         let _ = writeln!(text, "| `{name}` | {kind} | {scope} | {from} | {means} |");
     }
     text.push_str("\n## Shared codes\n\n| List | Codes |\n| --- | --- |\n");
@@ -93,14 +102,17 @@ pub fn reference() -> String {
     text
 }
 
-const HEAD: &str = "# Rulebook reference\n\n\
-    Every key of a rulebook file, then the [facts](#shared-facts) and [codes](#shared-codes) that all councils share.\n\
-    [The tutorial](rulebook.md) explains them. `permanence rulebook schema --reference` generates this page.\n\n\
+const HEAD: &str = "# The long form of a rulebook\n\n\
+    For plugin authors: every key that a rulebook can have, then all shared [facts](#shared-facts) and [codes](#shared-codes).\n\
+    Officers need only [their reference](rulebook-reference.md). `permanence rulebook schema --reference --long` generates this page.\n\n\
+    The officer's words are expanded into the long form, which `permanence rulebook explain` prints. Rules in the long form have none\n\
+    of their defaults, and [contract.md](contract.md) says which results the server acts on.\n\
+    For a named value, `-name` is its period before a date, and `name.amount` and `name.unit` are its parts.\n\n\
     A key in **bold** is required. A period is a whole number and one of `working_days`, `calendar_days`, `weeks`,\n\
     `calendar_months` and `years`. A date is written as `2026-03-31`.\n\n";
 
 const FACTS: &str = "## Shared facts\n\n\
-If **From** is empty, no record of a child gives the fact unless your rulebook says so: staff set it by name, or a request has it.\n\n\
+No record gives a fact that is *entered by hand*, unless your rulebook says so: staff set it by name, or send it with a request.\n\n\
 | Fact | Type | Scope | From | Meaning |\n| --- | --- | --- | --- | --- |\n";
 
 struct Page<'a> {

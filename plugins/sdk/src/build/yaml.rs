@@ -1,6 +1,7 @@
 //! A YAML file as a tree in which every word has its line.
 
 mod error;
+mod syntax;
 mod typed;
 
 use std::fmt;
@@ -13,6 +14,7 @@ use serde_json::Value;
 use serde_saphyr::Spanned;
 
 pub(super) use error::{Error, suggestion};
+pub(super) use syntax::cut_texts;
 
 use super::problem::RulebookProblem;
 
@@ -58,10 +60,7 @@ impl Node {
         };
         match serde_saphyr::from_str_with_options(text, options) {
             Ok(raw) => Ok(Self::of(raw, &file.into(), text)),
-            Err(error) => {
-                let line = error.location().map(|location| location.line());
-                Err(RulebookProblem::new(file, line, syntax_error(&error)))
-            }
+            Err(error) => Err(syntax::problem(file, text, &error)),
         }
     }
 
@@ -180,20 +179,6 @@ impl Content {
     pub fn word(value: Value) -> Self {
         let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
         Self::Word(value, text)
-    }
-}
-
-/// The parser's message, without the position and the advice to programmers.
-fn syntax_error(error: &serde_saphyr::Error) -> String {
-    let text = error.without_snippet().render_with_formatter(&serde_saphyr::UserMessageFormatter);
-    let text = text.split(" at line ").next().unwrap_or_default();
-    let cause = error.without_snippet().to_string().to_lowercase();
-    if ["depth", "recursion", "nesting"].iter().any(|word| cause.contains(word)) {
-        format!("entries are nested more than {MAX_DEPTH} levels deep")
-    } else if cause.contains("replay") || cause.contains("budget") {
-        format!("it has more than {MAX_WORDS} words, with those that its aliases repeat")
-    } else {
-        format!("this is not valid YAML: {text}")
     }
 }
 

@@ -5,6 +5,7 @@ mod expansion;
 mod limits;
 mod mistakes;
 mod reference;
+mod warnings;
 
 use permanence_plugin::build::{Compiled, RulebookProblem, read};
 

@@ -29,7 +29,6 @@ const MISSPELT: &[Planted] = &[
 ];
 
 const NEVER: &[Planted] = &[
-    ("fact: age, at_most: 15", "fact: age, at_least: 16, at_most: 15", "age can never pass"),
     (
         "until: { fact: permanence_achieved, is: true }",
         "until: { fact: age, at_most: 15 }",
@@ -41,11 +40,6 @@ const NEVER: &[Planted] = &[
         "heard_at: legal_gateway_panel",
         "heard_at: legal_gateway_panel, for: staying_put",
         "never hears staying_put",
-    ),
-    (
-        "    task: {",
-        "    when: { fact: outcome, is: approved }\n    task: {",
-        "never has the outcome approved",
     ),
     ("{ member: outcome,", "{ fact: outcome,", "Did you mean member: outcome?"),
 ];
@@ -111,6 +105,20 @@ const LONG_FORM: &[Planted] = &[
     ("clauses: [ANY-ACTION-01]", "clauses: [ANY-ACTON-01]", "Did you mean ANY-ACTION-01?"),
 ];
 
+const SLIPS: &[Planted] = &[
+    ("    responsible: iro_manager", "     responsible: iro_manager", "check the indentation"),
+    (
+        "    responsible: iro_manager",
+        "   responsible: iro_manager",
+        "  |    responsible: iro_manager",
+    ),
+    ("    responsible: iro_manager", "\tresponsible: iro_manager", "Indent with spaces"),
+    ("says: Brothers", "says: In principle: brothers", "put this text in quotes"),
+    ("is: section_20 }", "is: section_20", "the { on this line has no partner"),
+    ("not_agreed, deferred]", "not_agreed, deferred", "the [ on this line has no partner"),
+    ("Papers come by lunchtime", "Papers come, by lunchtime", "a text with a comma needs quotes"),
+];
+
 const A_RULE: &str = "rules:
   - clauses: [ANY-ACTION-01]
     rule: { due_date: { from: [{ fact: matched_on, offset: 4 weeks }], returns: { due: visit_due_on } } }
@@ -125,7 +133,7 @@ fn changed_line(before: &str, after: &str) -> u64 {
 fn each_mistake_is_reported_once_at_its_line() {
     let whole = format!("{ANYTOWN}{A_RULE}");
     let mut wrong = Vec::new();
-    for (old, new, words) in [MISSPELT, NEVER, OTHERS, LONG_FORM].concat() {
+    for (old, new, words) in [MISSPELT, NEVER, OTHERS, LONG_FORM, SLIPS].concat() {
         let text = edited(&whole, old, new);
         let problems = compiled(&text).err().unwrap_or_default();
         let line = Some(changed_line(&whole, &text));

@@ -1,4 +1,4 @@
-use permanence_plugin::build::{reference, schema};
+use permanence_plugin::build::{long_reference, reference, schema};
 use serde_json::Value;
 
 use crate::{ANYTOWN, edited};
@@ -16,7 +16,7 @@ fn errors(text: &str) -> Vec<String> {
 #[test]
 fn the_schema_accepts_rulebooks_and_no_unknown_key() {
     assert_eq!(errors(ANYTOWN), Vec::<String>::new());
-    for folder in ["../../docs/examples", "../somerset/rulebook", "../dudley/rulebook"] {
+    for folder in ["example", "../../docs/examples", "../somerset/rulebook", "../dudley/rulebook"] {
         let files = std::fs::read_dir(format!("{}/{folder}", env!("CARGO_MANIFEST_DIR"))).unwrap();
         for file in files.map(|file| file.unwrap().path()).filter(|file| file.is_file()) {
             assert_eq!(
@@ -30,11 +30,32 @@ fn the_schema_accepts_rulebooks_and_no_unknown_key() {
 }
 
 #[test]
-fn the_reference_page_is_up_to_date() {
-    let page = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/rulebook-reference.md");
-    if std::env::var_os("PERMANENCE_WRITE_PAGES").is_some() {
-        std::fs::write(page, reference()).unwrap();
+fn the_reference_pages_are_up_to_date() {
+    for (name, text) in [("rulebook-reference", reference()), ("long-form", long_reference())] {
+        let page = format!("{}/../../docs/{name}.md", env!("CARGO_MANIFEST_DIR"));
+        if std::env::var_os("PERMANENCE_WRITE_PAGES").is_some() {
+            std::fs::write(&page, &text).unwrap();
+        }
+        let is_same = std::fs::read_to_string(page).unwrap() == text;
+        assert!(is_same, "run this test with PERMANENCE_WRITE_PAGES=1 and commit the pages");
     }
-    let is_same = std::fs::read_to_string(page).unwrap() == reference();
-    assert!(is_same, "run this test with PERMANENCE_WRITE_PAGES=1 and commit the page");
+}
+
+#[test]
+fn the_officers_reference_is_short_and_has_each_key_with_a_meaning_and_an_example() {
+    let (page, schema) = (reference(), schema());
+    assert!(page.len() <= 40_000, "it has {} bytes", page.len());
+    assert!(!page.contains("Long form") && !page.contains("From entered by hand"));
+    assert_eq!(page.lines().find(|line| line.ends_with(' ') || line.contains("`  ")), None);
+    let titles = "Panel Calendar Session Paper Papers Urgent Minutes Recommendation Clause Deadline Hearing Task Condition Example Expect";
+    for title in titles.split(' ') {
+        let section = page.split("\n## ").find(|it| it.starts_with(&format!("{title}\n"))).unwrap();
+        let types = &schema["definitions"];
+        for (key, entry) in
+            types.get(title).unwrap_or(&types["Spec"])["properties"].as_object().unwrap()
+        {
+            let is_long = entry["description"].as_str().unwrap().starts_with("Long form");
+            assert_eq!(section.contains(&format!("- `{key}: ")), !is_long, "{key} of {title}");
+        }
+    }
 }

@@ -1,24 +1,26 @@
 //! A clause with its text, its rule and its examples.
 
+mod ends;
 mod task;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
-use permanence_core::condition::{Condition, Test};
+use permanence_core::condition::Condition;
 use permanence_core::evaluation::Severity;
 use permanence_core::rulebook::{ClauseKind, Held, Rule};
 use permanence_core::{Capability, ClauseId, Code, FactName};
 use schemars::JsonSchema;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
+use super::Expansion;
 use super::due::Due;
 use super::example::ShortExample;
 use super::forms::Many;
-use super::{Expansion, england};
 use crate::build::yaml::Node;
+use ends::Clocks;
 use task::Task;
 
 /// A statement of the policy. With `due`, `requires` or `task` it is a rule; without, it is shown as guidance.
@@ -43,10 +45,14 @@ pub(super) struct ShortClause {
     when: Option<Condition>,
     /// It no longer applies once this is known to hold.
     until: Option<Condition>,
+    /// Whether it goes on after the child has left care. Default: [by its facts](rulebook.md#when-a-clause-ends).
+    after_care: Option<bool>,
     /// A deadline. A child who misses it is on the weekly list.
     due: Option<Due>,
     /// What must hold.
     requires: Option<Condition>,
+    /// The date from which `requires` has had to hold, so that the list can show the days overdue.
+    since: Option<FactName>,
     /// What happens if `requires` does not hold. Default: `flag`.
     otherwise: Option<Otherwise>,
     /// A task for the `responsible` role.
@@ -62,13 +68,15 @@ pub(super) struct ShortClause {
     flag: Option<Code>,
     /// The message of its finding. Default: `says`.
     message: Option<String>,
-    /// Findings with the same matter are one reason on the weekly list, such as `permanence_plan` with that of the law.
+    /// Joins its finding to others of this matter, also those of the law, as one reason with one accepted delay. Default: its own.
     matter: Option<Code>,
     /// The severity of its finding.
     #[serde(default)]
     severity: Severity,
     /// Its first day, if that is later than the edition's.
     effective_from: Option<NaiveDate>,
+    /// With `effective_from`: which dates under `of` or `by` count. Default: `all`.
+    clocks: Option<Clocks>,
     /// Its last day.
     effective_to: Option<NaiveDate>,
     /// Questions with their expected answers. Their dates are literal, so that a changed number is noticed.
@@ -79,6 +87,10 @@ pub(super) struct ShortClause {
     #[serde(default)]
     #[schemars(with = "Vec<Rule>")]
     rules: Vec<IgnoredAny>,
+    /// Long form: keys that replace those of the rule that `due`, `requires` or `task` becomes, such as the names of a released
+    /// plugin's results. Those of the mechanism are under `rule`, and `null` removes a key.
+    #[serde(default)]
+    long: Map<String, Value>,
     /// Long form: its subject, which decides when its rules are asked.
     topic: Option<Code>,
     /// Long form: how it is met. Default: by its other keys.
@@ -119,7 +131,9 @@ enum Otherwise {
 }
 
 /// The keys that say something only about `due`, `requires` or `task`.
-const OF_A_RULE: [&str; 11] = [
+const OF_A_RULE: [&str; 13] = [
+    "after_care",
+    "clocks",
     "about",
     "panel",
     "when",
@@ -144,15 +158,15 @@ impl Expansion<'_> {
         {
             self.draft.report.error(&node.get(key).unwrap_or(node).at, text);
         }
-        if let Some((when, source)) = clause.when.as_ref().zip(node.get("when")) {
-            self.check_when(when, clause.panel.as_ref(), source);
+        if clause.long.is_empty() {
+            self.warn_of_clause(node);
         }
         if !self.is_in_force(clause.effective_from, clause.effective_to, &node.at) {
             return;
         }
         let rules = [
             clause.due.as_ref().and_then(|due| self.due_rule(&clause, due, node)),
-            clause.requires.as_ref().map(|requires| self.requirement(&clause, requires)),
+            clause.requires.as_ref().map(|requires| self.requirement(&clause, requires, node)),
             clause.task.as_ref().and_then(|task| self.task(&clause, task, node)),
         ];
         // Also if its rule has a mistake, so that this is reported only once.
@@ -181,7 +195,8 @@ impl Expansion<'_> {
             "values": clause.values,
         });
         self.push("clauses", long, node);
-        for rule in rules.into_iter().flatten() {
+        for mut rule in rules.into_iter().flatten() {
+            replace(&mut rule, &clause.long);
             self.push("rules", rule, node);
         }
         for rule in node.get("rules").map(Node::items).unwrap_or_default() {
@@ -213,15 +228,28 @@ impl Expansion<'_> {
         Some(rule)
     }
 
-    fn requirement(&mut self, clause: &ShortClause, requires: &Condition) -> Value {
+    fn requirement(&mut self, clause: &ShortClause, requires: &Condition, node: &Node) -> Value {
         let first = read_by([requires]).into_iter().next();
         let name = first.as_ref().map_or("condition", |fact| fact.as_str().trim_end_matches("_on"));
         let flag = clause.flag.clone().or_else(|| Code::new(format!("{name}_required")).ok());
         let effect = if clause.otherwise == Some(Otherwise::Refuse) { "block" } else { "flag" };
-        let mechanism =
-            json!({ "must_be_recorded": { "requires": requires, "flag": flag, "effect": effect } });
+        let mechanism = json!({ "must_be_recorded": { "requires": requires, "flag": flag, "effect": effect, "since": clause.since } });
         let mut rule = self.finding_rule(clause, flag, self.conditions(clause));
         extend(&mut rule, json!({ "rule": mechanism }));
+        // No import shows the council's own steps, so an empty list or a missing record proves nothing there.
+        let tests = node.get("requires").map(Node::all).unwrap_or_default();
+        let needs_record = tests.iter().any(|test| test.get("recorded").is_some());
+        let mut steps = read_by([requires]);
+        steps.retain(|it| {
+            !self.is_imported(it.as_str()) && (needs_record || self.recurs(it.as_str()))
+        });
+        if clause.about == Subject::Child && clause.long.is_empty() && !steps.is_empty() {
+            let shown = json!({ "fact": steps, "recorded": true });
+            extend(
+                &mut rule,
+                json!({ "settled_by": [self.tracking_day(node)], "certain_when": shown }),
+            );
+        }
         rule
     }
 
@@ -245,28 +273,6 @@ impl Expansion<'_> {
         });
         extend(&mut rule, more);
         rule
-    }
-
-    /// `when`, and that the clause has not ended.
-    fn conditions(&self, clause: &ShortClause) -> Vec<Value> {
-        let ends =
-            self.ends(clause).into_iter().map(|ended| json!({ "not": known_to_hold(&ended) }));
-        clause.when.iter().map(|when| json!(when)).chain(ends).collect()
-    }
-
-    /// `until`, and the end of care if the clause is about a child's time in care.
-    fn ends(&self, clause: &ShortClause) -> Vec<Condition> {
-        let mut reads = read_by(clause.when.iter().chain(&clause.until).chain(&clause.requires));
-        reads.extend(clause.due.as_ref().and_then(Due::anchor).cloned());
-        reads.extend(clause.task.as_ref().and_then(|task| task.of.clone()));
-        let is_own = |fact: &FactName| {
-            self.own_fact(fact.as_str()).is_some_and(|it| it.get("type").is_some())
-        };
-        let is_of_care =
-            reads.iter().any(|fact| !is_own(fact) && fact != "age" && fact != "date_of_birth");
-        let left_care =
-            england::left_care(&reads).filter(|_| clause.about == Subject::Child && is_of_care);
-        clause.until.iter().cloned().chain(left_care).collect()
     }
 }
 
@@ -298,6 +304,11 @@ impl ShortClause {
                 "rules in the long form need the clause's topic, such as checkpoint.",
             ),
             (
+                self.clocks.is_some() && (self.effective_from.is_none() || self.clock().is_none()),
+                "clocks",
+                "clocks needs effective_from, and a date under of or by. For a requirement, compare a date under when.",
+            ),
+            (
                 is_child && self.panel.is_some(),
                 "panel",
                 "panel needs about: booking or about: decision.",
@@ -307,6 +318,7 @@ impl ShortClause {
                 "otherwise",
                 "otherwise needs requires.",
             ),
+            (self.since.is_some() && self.requires.is_none(), "since", "since needs requires."),
             (
                 is_child && self.otherwise == Some(Otherwise::Refuse),
                 "otherwise",
@@ -335,19 +347,16 @@ fn read_by<'a>(conditions: impl IntoIterator<Item = &'a Condition>) -> BTreeSet<
     facts
 }
 
-/// The same condition, but false where a missing fact would leave it open.
-fn known_to_hold(condition: &Condition) -> Condition {
-    match condition {
-        Condition::All(all) => Condition::All(all.iter().map(known_to_hold).collect()),
-        Condition::Any(any) => Condition::Any(any.iter().map(known_to_hold).collect()),
-        Condition::Not(not) => Condition::Not(Box::new(known_to_hold(not))),
-        Condition::Fact(_, Test::Absent(_) | Test::Known(false) | Test::Yes(false)) => {
-            condition.clone()
-        }
-        _ => {
-            let given =
-                read_by([condition]).into_iter().map(|it| Condition::Fact(it, Test::Absent(false)));
-            Condition::All(given.chain([condition.clone()]).collect())
+/// Sets the keys of `long` in a rule.
+fn replace(rule: &mut Value, long: &Map<String, Value>) {
+    let Value::Object(keys) = rule else { return };
+    for (key, value) in long {
+        match (keys.get_mut(key), value) {
+            (Some(Value::Object(mechanism)), Value::Object(long)) if key == "rule" => {
+                mechanism.values_mut().for_each(|parameters| replace(parameters, long));
+            }
+            (_, Value::Null) => _ = keys.shift_remove(key),
+            _ => _ = keys.insert(key.clone(), value.clone()),
         }
     }
 }

@@ -3,7 +3,8 @@
 mod met;
 
 use permanence_core::calendar::{Offset, Unit};
-use permanence_core::condition::Condition;
+use permanence_core::condition::{Condition, Test};
+use permanence_core::contract::fact;
 use permanence_core::rulebook::Step;
 use permanence_core::{Code, FactName};
 use schemars::JsonSchema;
@@ -73,6 +74,11 @@ impl Due {
     pub fn anchor(&self) -> Option<&FactName> {
         self.of.as_ref().or(self.by.as_ref())
     }
+
+    /// The last lawful day for the review that it is due by or before.
+    pub fn at_the_latest(&self) -> Option<FactName> {
+        england::at_the_latest(self.anchor().filter(|_| self.within.is_none())?)
+    }
 }
 
 impl Expansion<'_> {
@@ -90,16 +96,27 @@ impl Expansion<'_> {
         let met = self.met_by(due, anchor, source)?;
         let then_every = self.positive(due.then_every, source);
         let mut from = vec![json!({ "fact": anchor, "offset": offset })];
-        from.extend(due.by.as_ref().and_then(england::at_the_latest));
+        if let Some(lawful) = due.at_the_latest() {
+            // `by` the second review was released with this start. Without a first review its child is under missing data.
+            from.push(match due.by.as_ref().is_some_and(|it| it == fact::SECOND_STATUTORY_REVIEW_ON) {
+                true => json!({ "fact": fact::FIRST_STATUTORY_REVIEW_ON, "offset": "3 calendar_months" }),
+                false => json!({ "fact": lawful, "offset": offset }),
+            });
+            for (name, fact) in england::last_lawful_days() {
+                if !self.draft.rulebook.derived.contains_key(name.word().unwrap_or_default()) {
+                    self.draft.define("derived", name, fact);
+                }
+            }
+        }
         let parameters = json!({
             "from": from,
-            "started_when": due.started_when.clone().or_else(|| england::started_when(anchor)),
+            "started_when": due.started_when.clone().or_else(|| self.started_when(anchor)),
             "met_by": met.facts,
             "since_start": !due.earlier_counts.unwrap_or(!met.recurs || within.is_none()),
             "then_every": then_every,
             "returns": { "due": "due_on", "status": "status", "non_working_day": "non_working_day" },
         });
-        let is_step = !met.facts.iter().all(|fact| england::is_imported(fact));
+        let is_step = !met.facts.iter().all(|fact| self.is_imported(fact));
         let step = if then_every.is_some() { Step::Repeating } else { Step::Once };
         Some(Deadline {
             settled_by: is_step.then(|| self.tracking_day(source)).into_iter().collect(),
@@ -114,8 +131,23 @@ impl Expansion<'_> {
         })
     }
 
+    /// The condition under which a date must exist. A derived one must if it lacks a fact that must.
+    fn started_when(&self, date: &FactName) -> Option<Condition> {
+        let is_absent = |name: &FactName| Condition::Fact(name.clone(), Test::Absent(true));
+        let lacks = |source: FactName| {
+            Some(Condition::All(vec![
+                england::started_when(&source)?,
+                is_absent(&source),
+                is_absent(date),
+            ]))
+        };
+        let gaps: Vec<Condition> =
+            self.sources(date.as_str()).into_iter().filter_map(lacks).collect();
+        england::started_when(date).or((!gaps.is_empty()).then_some(Condition::Any(gaps)))
+    }
+
     /// Defines a fact that is unknown for an imported child until the council says since when it records its steps here.
-    fn tracking_day(&mut self, source: &Node) -> &'static str {
+    pub(super) fn tracking_day(&mut self, source: &Node) -> &'static str {
         const NAME: &str = "steps_of_import_tracked_from";
         if !self.draft.rulebook.derived.contains_key(NAME) {
             let imported = json!({ "fact": "records_known_to", "absent": false });

@@ -1,13 +1,10 @@
 //! The templates of statutory panels, and what a deadline may assume about a child in care.
 
-use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::LazyLock;
 
 use permanence_core::FactName;
 use permanence_core::condition::Condition;
-use permanence_core::vocabulary::{Supplier, Vocabulary};
-use serde_json::Value;
 
 use crate::build::yaml::{At, Content, Node};
 
@@ -55,9 +52,20 @@ pub(super) fn started_when(date: &FactName) -> Option<Condition> {
     entry("started_when")?.get(date.as_str())?.typed().ok()
 }
 
-/// The anchor that gives the last lawful day for this date.
-pub(super) fn at_the_latest(date: &FactName) -> Option<Value> {
+/// The derived fact with the last lawful day for this date.
+pub(super) fn at_the_latest(date: &FactName) -> Option<FactName> {
     entry("at_the_latest")?.get(date.as_str())?.typed().ok()
+}
+
+/// The definitions of those facts.
+pub(super) fn last_lawful_days() -> &'static [(Node, Node)] {
+    entry("last_lawful_days").map(Node::entries).unwrap_or_default()
+}
+
+/// For a fact that shows less than its name suggests: the fact that completes it, and the advice.
+pub(super) fn partial(fact: &str) -> Option<(&'static str, &'static str)> {
+    let entry = entry("partial")?.get(fact)?;
+    entry.get("with")?.word().zip(entry.get("because")?.word())
 }
 
 /// What to write in place of a fact that cannot meet a deadline.
@@ -65,30 +73,38 @@ pub(super) fn instead_of(fact: &FactName) -> Option<&'static str> {
     entry("instead")?.get(fact.as_str())?.word()
 }
 
-/// Whether imports show a fact. A deadline that anything else meets is a step of the council's own process.
-pub(super) fn is_imported(fact: &str) -> bool {
-    matches!(
-        Vocabulary::shared().supplier(fact),
-        Some(Supplier::CareHistory | Supplier::AdoptionList)
-    )
+/// How to get from the records what a shared fact seems to give.
+pub(super) fn supplied_as(fact: &str) -> Option<&'static str> {
+    entry("supplied_as")?.get(fact)?.word()
 }
 
-/// The condition that ends a clause which reads these facts.
-pub(super) fn left_care(reads: &BTreeSet<FactName>) -> Option<Condition> {
-    let mut outside = entry("outside_care")?.items().iter().filter_map(Node::word);
-    entry("left_care").filter(|_| !outside.any(|fact| reads.contains(fact)))?.typed().ok()
+/// The condition that a child has left care.
+pub(super) fn left_care() -> Option<Condition> {
+    entry("left_care")?.typed().ok()
+}
+
+/// Whether a fact is about the time before or after care.
+pub(super) fn is_outside_care(fact: &FactName) -> bool {
+    entry("outside_care")
+        .into_iter()
+        .flat_map(Node::items)
+        .any(|it| it.word() == Some(fact.as_str()))
 }
 
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
+    use std::collections::BTreeSet;
+
+    use permanence_core::vocabulary::Vocabulary;
+
     use super::*;
 
     #[test]
     fn every_entry_can_be_read_and_names_shared_facts() {
         assert_eq!(template_names(), ["england.fostering_panel", "england.adoption_panel"]);
         let mut facts = BTreeSet::new();
-        left_care(&facts).unwrap().facts(&mut facts);
+        left_care().unwrap().facts(&mut facts);
         for (date, _) in entry("started_when").unwrap().entries() {
             let date: FactName = date.typed().unwrap();
             started_when(&date).unwrap().facts(&mut facts);

@@ -45,12 +45,20 @@ panels:
 
 # When a date must exist although it is not recorded. A deadline that counts from it then cannot be known.
 started_when:
-  became_looked_after_on: { fact: looked_after, is: true }
-  placement_started_on: { fact: looked_after, is: true }
+  became_looked_after_on: &in_care { fact: looked_after, is: true }
+  placement_started_on: *in_care
+  date_of_birth: *in_care
+  placement_moves: *in_care
+  placements: *in_care
+  reviews: *in_care
+  interim_care_order_on: { fact: legal_status, is: interim_care_order }
+  shobpa_decision_on: { any: [{ fact: shobpa_decision, is: true }, { fact: legal_status, is: placement_order }] }
+  matched_on: { fact: placement_type, is: adoptive_placement }
   placement_order_on: { fact: legal_status, is: placement_order }
   placed_for_adoption_on: { fact: placement_type, is: adoptive_placement }
   permanence_plan_on: &planned { fact: has_permanence_plan, is: true }
   option_chosen_on: *planned
+  permanence_plan_updated_on: *planned
   first_statutory_review_on:
     all:
       - { fact: first_statutory_review_on, absent: true }
@@ -60,9 +68,32 @@ started_when:
       - { fact: second_statutory_review_on, absent: true }
       - { fact: as_of, after: { fact: became_looked_after_on, offset: 4 calendar_months } }
 
-# Until a review is held, a deadline that is due by it has the last day that the law allows for the review.
+# Until a review is held, a deadline that is due by it or before it counts from the last day that the law allows.
 at_the_latest:
-  second_statutory_review_on: { fact: first_statutory_review_on, offset: 3 calendar_months }
+  first_statutory_review_on: first_review_at_the_latest
+  second_statutory_review_on: second_review_at_the_latest
+last_lawful_days:
+  first_review_at_the_latest:
+    means: The last lawful day for the first review, if it is known that none was held.
+    first_of: [{ when: { fact: first_statutory_review_on, absent: false, recorded: false }, fact: became_looked_after_on }]
+    offset: 20 working_days
+    planned: true
+    if_unknown: ignore
+  second_review_at_the_latest:
+    means: The last lawful day for the second review.
+    earliest: [first_statutory_review_on, first_review_at_the_latest]
+    offset: 3 calendar_months
+    planned: true
+    if_unknown: ignore
+
+# Supplied facts that show less than their names suggest. The warning ends once the clause names the other fact too.
+partial:
+  matched_on:
+    with: placed_for_adoption_on
+    because: "it is about adopters, and only an imported list gives it. Name placed_for_adoption_on beside it; for a fostering match write { agreed_at: PANEL }"
+  permanence_plan_updated_on:
+    with: option_chosen_on
+    because: "it is unknown while a child has only one plan. Define a fact with { first_of: [permanence_plan_updated_on, option_chosen_on] }"
 
 # Facts that show only one of several times, or are unknown until the first. A deadline needs the other one.
 instead:
@@ -74,6 +105,16 @@ instead:
   early_permanence_panel_on: *hearing
   presented_at_panel_on: *hearing
   presented_to_permanence_panel_on: *hearing
+
+# Shared facts that no record gives, although the records have what their names suggest.
+supplied_as:
+  review_on: &review "For the last review, define a fact with { last: review_on, of: reviews }."
+  previous_review_on: *review
+  adoption_plan_on: For the plan, write option_chosen_on and test the option.
+  match_approved_on: &agreement "For a panel's agreement, write { agreed_at: PANEL }."
+  care_plan_agreed_on: *agreement
+  meeting_on: &meeting For planning meetings, write planning_meetings.
+  meeting_held_on: *meeting
 
 # A clause about a child ends with the child's time in care, unless it reads one of these facts.
 left_care: { fact: looked_after, is: false }

@@ -5,6 +5,7 @@ mod due;
 mod england;
 mod example;
 mod forms;
+mod misleading;
 mod never;
 mod panel;
 mod texts;
@@ -48,21 +49,20 @@ pub(super) struct File {
     council: Option<Council>,
     /// The name of the policy document. Default: id `1`.
     edition: Option<Edition>,
-    /// Numbers, periods and lists that several clauses use, or that change on a date, such as
-    /// `limit: { initially: 6 calendar_months, 2026-09-01: 4 calendar_months }`. Write `limit` in a rule and `{limit}` in a text.
+    /// Numbers, periods and lists that several clauses use, or that [change on a date](rulebook.md#changes-on-a-date).
     values: Option<BTreeMap<FactName, Value>>,
-    /// The council's own codes with their labels, by list, such as `documents: { referral_form: Panel referral form }`.
+    /// The council's own codes with their labels, by list.
     codes: Option<BTreeMap<Code, Either<Labels, CodeList>>>,
-    /// The panels by their codes. A list is read as the long form.
+    /// The panels by their codes.
     panels: Option<Either<BTreeMap<Code, panel::ShortPanel>, Vec<Panel>>>,
     /// The council's own facts. One with a `type` is entered by hand; any other is derived.
     facts: Option<BTreeMap<FactName, Either<FactDefinition, Derived>>>,
-    /// What shared facts, forms, types of request and tasks belong to, such as `forms: { placement: [carer_talk] }`. It has the
+    /// Long form: what shared facts, forms, types of request and tasks belong to, such as `forms: { placement: [carer_talk] }`. It has the
     /// keys `facts`, `forms`, `requests` and `tasks`, each with names by their [scope](#scope).
     scopes: Option<BTreeMap<Code, BTreeMap<Code, Vec<Code>>>>,
     /// The clauses, each with its text, its rule and its examples.
     clauses: Option<Vec<clause::ShortClause>>,
-    /// Other limits for [the warnings of drift](tracker.md#warnings-of-drift), such as `{ placement_order: 9 calendar_months, moves: off }`.
+    /// Other limits for [the warnings of drift](tracker.md#warnings-of-drift).
     practice: Option<BTreeMap<Code, Value>>,
     /// The folder with the stories, relative to this file.
     stories: Option<String>,
@@ -72,23 +72,23 @@ pub(super) struct File {
     recorded: Option<Vec<Recorded>>,
     /// Long form: derived facts.
     derived: Option<BTreeMap<FactName, Derived>>,
-    /// For a post, the roles of the API whose holders hold it too.
+    /// Long form: for a post, the roles of the API whose holders hold it too.
     holders: Option<BTreeMap<Code, Vec<Code>>>,
-    /// Topics on which the policy says nothing.
+    /// Long form: topics on which the policy says nothing.
     silent: Option<Vec<rulebook::Silence>>,
-    /// The forms that the policy requires.
+    /// Long form: the forms that the policy requires.
     forms: Option<Vec<rulebook::Form>>,
-    /// The wording of its letters.
+    /// Long form: the wording of its letters.
     letters: Option<Vec<rulebook::Letter>>,
-    /// Its trackers.
+    /// Long form: its trackers.
     trackers: Option<Vec<rulebook::Tracker>>,
-    /// Its reports.
+    /// Long form: its reports.
     reports: Option<Vec<rulebook::Report>>,
-    /// What the council has to do again and again.
+    /// Long form: what the council has to do again and again.
     duties: Option<Vec<rulebook::Duty>>,
-    /// Other names that clients use for a fact.
+    /// Long form: other names that clients use for a fact.
     older_names: Option<BTreeMap<FactName, Vec<FactName>>>,
-    /// Older forms in which clients send a fact.
+    /// Long form: older forms in which clients send a fact.
     older_forms: Option<BTreeMap<FactName, permanence_core::facts::OlderForms>>,
 }
 
@@ -196,10 +196,13 @@ impl<'a> Expansion<'a> {
             }
             "facts" => {
                 for (name, fact) in self.draft.report.entries("facts", content) {
-                    let is_typed =
-                        ["type", "planned", "aliases"].iter().any(|key| fact.get(key).is_some())
-                            || fact.entries().iter().all(|(key, _)| key.word() == Some("means"));
+                    let is_typed = ["type", "aliases"].iter().any(|key| fact.get(key).is_some())
+                        || fact
+                            .entries()
+                            .iter()
+                            .all(|(key, _)| matches!(key.word(), Some("means" | "planned")));
                     self.check_where(fact);
+                    self.warn_of_tests(fact, false);
                     self.draft.define(if is_typed { "facts" } else { "derived" }, name, fact);
                 }
             }
@@ -246,6 +249,13 @@ impl<'a> Expansion<'a> {
                 .iter()
                 .for_each(|(code, _)| self.draft.report.excuse(Some(code)));
         };
+        for ((_, label), (code, entry)) in list.entries().iter().zip(list.entries().iter().skip(1))
+        {
+            if entry.is_null() && !label.is_null() && label.at == code.at {
+                let text = "a comma ends this label, and the rest is read as a code. Put the label in quotes.";
+                self.draft.report.warn(&code.at, text);
+            }
+        }
         let entries = self.draft.report.entries(word, list).iter().map(|(code, entry)| {
             let entry = match entry.word().filter(|_| !entry.is_null()) {
                 Some(label) => Node::from_json(json!({ "label": label }), &entry.at),

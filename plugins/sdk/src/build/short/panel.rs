@@ -2,7 +2,9 @@
 
 mod decisions;
 mod members;
+mod paper;
 mod papers;
+mod sessions;
 mod sits;
 
 use std::collections::BTreeMap;
@@ -24,7 +26,9 @@ use super::texts::{listed, period};
 use super::{Expansion, england};
 use crate::build::yaml::{Node, suggestion};
 use decisions::{Minutes, Recommends, Urgent};
-use papers::{Paper, Papers};
+use paper::Paper;
+use papers::Papers;
+use sessions::ShortSession;
 use sits::Sits;
 
 type PapersByRequest = BTreeMap<Code, Many<Either<Code, Paper>>>;
@@ -45,9 +49,11 @@ pub(super) struct ShortPanel {
     extends: Option<String>,
     /// When it sits. Default: each sitting is called by hand.
     sits: Option<Sits>,
+    /// The parts of a sitting, in their order. An item in the wrong one has a finding.
+    sessions: BTreeMap<Code, ShortSession>,
     /// Its usual venue.
     venue: Option<String>,
-    /// The roles that may chair, in order of precedence. To refuse decisions without them, name them under `quorum` too.
+    /// The roles that may chair, in order of precedence. Any other chair is a finding. To refuse decisions without them, name them under `quorum` too.
     chair: Many<Code>,
     /// The first of these roles must be independent. Otherwise the attendance has a finding, and the panel can still decide.
     independent_chair: bool,
@@ -73,7 +79,7 @@ pub(super) struct ShortPanel {
     effective_from: Option<NaiveDate>,
     /// Its last day.
     effective_to: Option<NaiveDate>,
-    /// The policy's own ids and words for the clauses that these entries become. Panels can share a clause by giving it the same id.
+    /// The policy's own ids and words for the clauses that these entries become, by the last word of their ids.
     clauses: BTreeMap<Part, Wording>,
 }
 
@@ -84,6 +90,10 @@ pub(super) struct ShortPanel {
 enum Part {
     /// From `sits`.
     Sits,
+    /// From `sessions`.
+    Sessions,
+    /// From `chair`.
+    Chaired,
     /// From `chair` and `members`.
     Members,
     /// From `independent_chair`.
@@ -181,7 +191,9 @@ impl Expansion<'_> {
             written: Vec::new(),
         };
         writer.sits();
+        writer.sessions();
         writer.members();
+        writer.chaired();
         writer.chair();
         writer.quorum();
         writer.attendance();
@@ -219,8 +231,6 @@ impl Part {
 impl ShortPanel {
     /// The keys in which it asks less than its template.
     fn laxer_than(&self, base: &Self) -> Vec<(&'static str, String)> {
-        let day = NaiveDate::from_ymd_opt(2026, 6, 1).unwrap_or_default();
-        let is_longer = |one: Offset, other: Offset| one.from(day) > other.from(day);
         let name = self.extends.as_deref().unwrap_or_default();
         let mut laxer = Vec::new();
         if base.independent_chair && !self.independent_chair {
@@ -299,8 +309,8 @@ impl<'a> Writer<'a, '_> {
             return stand_in;
         };
         let wording = self.node.get("clauses").and_then(|clauses| clauses.get(&part.word()));
-        let is_shared =
-            own.id.is_some() && !self.to.of_panels.insert((checked.clone(), part.word()));
+        let is_shared = (own.id.is_some() || part == Part::Chaired)
+            && !self.to.of_panels.insert((checked.clone(), part.word()));
         let first = self.to.draft.rulebook.clauses.iter_mut().find(|it| it.id == checked);
         match (first.filter(|_| is_shared), long.get("says").and_then(Value::as_str)) {
             (None, _) => self.to.push("clauses", long, self.node),
@@ -321,6 +331,11 @@ impl<'a> Writer<'a, '_> {
         extend(&mut rule, json!({ "clauses": [clause], "concerns": when, "when": when }));
         self.to.push("rules", rule, self.source(key));
     }
+}
+
+fn is_longer(one: Offset, other: Offset) -> bool {
+    let day = NaiveDate::from_ymd_opt(2026, 6, 1).unwrap_or_default();
+    one.from(day) > other.from(day)
 }
 
 /// A label with a small first letter, unless it begins with an abbreviation.

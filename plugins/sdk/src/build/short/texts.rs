@@ -37,7 +37,9 @@ pub(super) fn fill(file: &mut Node, values: &mut InForce<'_>, report: &mut Repor
         for entry in below(list) {
             let mut numbers = Vec::new();
             collect(entry, &mut numbers);
-            Texts { numbers, values, report }.fill(entry);
+            // A rule with keys of the long form keeps the wording that it was released with.
+            let is_short = entry.all().iter().all(|it| it.get("long").or(it.get("rule")).is_none());
+            Texts { numbers, is_short, values, report }.fill(entry);
         }
     }
 }
@@ -79,6 +81,7 @@ fn worded(value: &Node) -> String {
 
 struct Texts<'a, 'b> {
     numbers: Vec<(String, Node)>,
+    is_short: bool,
     values: &'a mut InForce<'b>,
     report: &'a mut Report,
 }
@@ -92,7 +95,7 @@ impl Texts<'_, '_> {
             match (key.word().unwrap_or_default(), value.word()) {
                 ("examples" | "schema", _) => {}
                 (key, Some(text)) if TEXTS.contains(&key) && !value.is_null() => {
-                    if key != "reading" {
+                    if key != "reading" && self.is_short {
                         self.warn_of_literal(text, value);
                     }
                     value.content = Content::word(self.filled(text, value).into());

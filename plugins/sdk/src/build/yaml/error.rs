@@ -116,7 +116,12 @@ impl de::Error for Error {
     }
 
     fn unknown_field(key: &str, known: &'static [&'static str]) -> Self {
-        Self::complete(format!("{key} is not a key of this entry.{}", suggestion(key, known)))
+        let hint = match closest_word(key, known) {
+            None if key.contains([' ', ':']) => " A key needs a colon and a space, and a text with a comma needs quotes inside braces.".to_owned(),
+            None if known.contains(&"has_all") => " The tests are is, has, has_all, recorded, none, at_least, at_most, before, after and within_last. Put several codes in brackets.".to_owned(),
+            _ => suggestion(key, known),
+        };
+        Self::complete(format!("{key} is not a key of this entry.{hint}"))
     }
 
     fn unknown_variant(word: &str, known: &'static [&'static str]) -> Self {

@@ -1,7 +1,9 @@
 //! What meets a deadline: dates, lists of dates, and a panel's hearings.
 
+use std::collections::BTreeSet;
+
 use permanence_core::facts::FactType;
-use permanence_core::vocabulary::Vocabulary;
+use permanence_core::vocabulary::{Supplier, Vocabulary};
 use permanence_core::{Code, FactName};
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -117,7 +119,42 @@ impl Expansion<'_> {
         }
     }
 
-    fn recurs(&self, name: &str) -> bool {
+    /// The facts that a derived fact of the rulebook is worked out from; for any other, that fact.
+    pub(super) fn sources(&self, name: &str) -> Vec<FactName> {
+        const NAMING: [&str; 8] =
+            ["of", "count", "entries", "date", "earliest", "latest", "first_of", "fact"];
+        let (mut left, mut seen, mut sources) = (vec![name], BTreeSet::from(["as_of"]), Vec::new());
+        while let Some(name) = left.pop() {
+            match self.own_fact(name).filter(|it| it.get("type").is_none()) {
+                _ if !seen.insert(name) => {}
+                Some(derived) => {
+                    let named = derived
+                        .all()
+                        .into_iter()
+                        .flat_map(|it| NAMING.map(|key| it.get(key)))
+                        .flatten();
+                    left.extend(
+                        named.flat_map(|it| it.items().iter().chain([it])).filter_map(Node::word),
+                    );
+                }
+                None => sources.extend(FactName::new(name).ok()),
+            }
+        }
+        sources
+    }
+
+    /// Whether imports show a fact. A clause that anything else meets is a step of the council's own process.
+    pub(in crate::build::short) fn is_imported(&self, name: &str) -> bool {
+        self.sources(name).iter().all(|it| {
+            let supplier = Vocabulary::shared().supplier(it.as_str());
+            matches!(
+                supplier,
+                Some(Supplier::Case | Supplier::CareHistory | Supplier::AdoptionList)
+            )
+        })
+    }
+
+    pub(in crate::build::short) fn recurs(&self, name: &str) -> bool {
         let is_derived_by =
             |key: &&str| self.own_fact(name).is_some_and(|fact| fact.get(key).is_some());
         ["last_", "heard_at_", "agreed_at_"].iter().any(|start| name.starts_with(start))
@@ -137,7 +174,7 @@ impl Expansion<'_> {
     fn is_single_date(&self, fact: &FactName) -> bool {
         let has_scope = self.own_fact(fact.as_str()).is_some_and(|it| it.get("scope").is_some());
         !has_scope
-            && !england::is_imported(fact.as_str())
+            && !self.is_imported(fact.as_str())
             && self.type_of(fact.as_str()) == Some(FactType::Date)
     }
 

@@ -1,6 +1,7 @@
 //! The people on a panel.
 
 use permanence_core::Code;
+use permanence_core::contract::code::PANEL_CHAIR;
 use serde_json::{Value, json};
 
 use super::{Part, Writer, extend};
@@ -12,7 +13,8 @@ impl Writer<'_, '_> {
         let mut roles: Vec<&Code> = panel.chair.iter().collect();
         roles.retain(|role| !panel.members.contains(role));
         roles.extend(panel.members.iter());
-        for role in panel.quorum.iter().flat_map(|need| need.of.iter().chain(&need.each_of)) {
+        let needed = panel.quorum.iter().flat_map(|need| need.of.iter().chain(&need.each_of));
+        for role in needed.chain(panel.sessions.values().flat_map(|it| it.chair.iter())) {
             if !roles.is_empty() && !roles.contains(&role) {
                 roles.push(role);
             }
@@ -38,6 +40,41 @@ impl Writer<'_, '_> {
         let posts: Vec<Value> =
             roles.iter().map(|role| json!({ "role": role, "clauses": [id] })).collect();
         extend(&mut self.long, json!({ "chair": *panel.chair, "members": posts }));
+    }
+
+    /// Checks the chair of each session that names one, and otherwise that of the panel.
+    pub(super) fn chaired(&mut self) {
+        let panel = self.panel;
+        let sessions = panel.sessions.iter().filter(|(_, it)| !it.chair.is_empty());
+        let (mut chairs, mut others) =
+            (Vec::new(), vec![json!({ "fact": "present", "recorded": true })]);
+        for (code, session) in sessions {
+            let is_it = json!({ "fact": "session", "is": code });
+            others.push(json!({ "not": is_it }));
+            let when = vec![is_it, json!({ "fact": "present", "recorded": true })];
+            chairs.push((
+                format!("The session \"{}\"", self.vocabulary.label(code)),
+                &*session.chair,
+                when,
+            ));
+        }
+        chairs.extend(
+            (!panel.chair.is_empty()).then(|| (self.the_panel.clone(), &*panel.chair, others)),
+        );
+        for (subject, roles, when) in chairs {
+            let says = format!("{subject} must be chaired by the {}.", self.words(roles, "or the"));
+            let id = self.clause(Part::Chaired, "chair", says.clone());
+            // The general role of a chair does not say which post its holder has.
+            let is_unnamed = json!({ "any": [{ "fact": "chair", "recorded": false }, { "fact": "chair", "is": PANEL_CHAIR }] });
+            let is_there = json!({ "any": [{ "fact": "present", "has": roles }, { "fact": "present", "has": PANEL_CHAIR }] });
+            let requires = json!({ "any": [{ "fact": "chair", "is": roles }, { "all": [is_unnamed, is_there] }] });
+            let check = json!({ "must_be_recorded": { "requires": requires, "flag": "chair_not_as_policy" } });
+            self.rule(
+                "chair",
+                &id,
+                json!({ "also": ["decision"], "when": when, "message": says, "rule": check }),
+            );
+        }
     }
 
     pub(super) fn chair(&mut self) {

@@ -9,23 +9,9 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::{Either, Many, Part, Writer, extend, listed, period};
+use super::{Either, Paper, Part, Writer, extend, is_longer, listed, period};
 use crate::build::short::due::backwards;
 use crate::build::yaml::Node;
-
-/// A paper with further conditions.
-#[derive(Clone, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
-pub(super) struct Paper {
-    /// Its code in the list `documents`.
-    document: Code,
-    /// It counts only if one of these roles has approved or signed it.
-    #[serde(default)]
-    approved_by: Many<Code>,
-    /// It is on the checklist, but the papers are complete without it.
-    #[serde(default)]
-    optional: bool,
-}
 
 /// When the papers of a booking are due: `before` or `by`.
 #[derive(Default, Deserialize, JsonSchema)]
@@ -55,9 +41,7 @@ impl Writer<'_, '_> {
     /// The types of request, each with its papers.
     fn requests(&self) -> Vec<(Code, Vec<Paper>)> {
         let paper = |paper: &Either<Code, Paper>| match paper {
-            Either::Word(code) => {
-                Paper { document: code.clone(), approved_by: Many::default(), optional: false }
-            }
+            Either::Word(code) => Paper::plain(code),
             Either::Map(paper) => paper.clone(),
         };
         let requests = self.panel.hears.iter().flat_map(|entry| match entry {
@@ -88,6 +72,10 @@ impl Writer<'_, '_> {
         let checklist = self.checklist();
         let (papers, source) = (&self.panel.papers, self.source("papers"));
         let before = self.to.positive(papers.before, source);
+        if before.zip(papers.to_members).is_some_and(|(due, sent)| is_longer(sent, due)) {
+            let text = "the papers would go to the members before they are due. Make before at least as long as to_members.";
+            self.to.draft.report.warn(source.line_of(Some("before")), text);
+        }
         let due = match (before, &papers.by) {
             (Some(before), None) => Some((
                 json!({ "on": backwards(before) }),
@@ -132,25 +120,12 @@ impl Writer<'_, '_> {
         }
         let (mut required, mut optional, mut says) = (BTreeMap::new(), Vec::new(), Vec::new());
         for (request, papers) in &requests {
-            let item = |paper: &Paper| {
-                let approval =
-                    (!paper.approved_by.is_empty()).then(|| json!({ "by": *paper.approved_by }));
-                let when = paper.optional.then(|| json!({ "fact": "request_type", "is": request }));
-                json!({ "item": paper.document, "approval": approval, "when": when })
-            };
-            required.insert(
-                request,
-                papers.iter().filter(|it| !it.optional).map(item).collect::<Vec<_>>(),
-            );
-            optional.extend(papers.iter().filter(|it| it.optional).map(item));
-            let words = papers.iter().map(|paper| {
-                let approved = match self.words(paper.approved_by.iter(), "or the") {
-                    roles if roles.is_empty() => roles,
-                    roles => format!(" (approved by the {roles})"),
-                };
-                let optional = if paper.optional { " (optional)" } else { "" };
-                format!("{}{approved}{optional}", self.words([&paper.document], "and"))
-            });
+            let own: &mut Vec<Value> = required.entry(request).or_default();
+            for paper in papers {
+                let list = if paper.optional { &mut optional } else { &mut *own };
+                list.push(self.item(request, paper));
+            }
+            let words = papers.iter().map(|paper| self.described(paper));
             says.push(format!(
                 "Papers for {}: {}.",
                 self.words([request], "and"),

@@ -24,11 +24,11 @@ pub(super) struct Sits {
     counted_from: Option<NaiveDate>,
     /// The time at which a sitting starts, such as `09:30`.
     #[schemars(with = "Option<String>")]
-    from: Option<NaiveTime>,
+    pub from: Option<NaiveTime>,
     /// The time at which it ends. A slot outside the hours of its sitting is refused.
     #[schemars(with = "Option<String>")]
-    to: Option<NaiveTime>,
-    /// Default: `skip`.
+    pub to: Option<NaiveTime>,
+    /// What happens to a sitting on a bank holiday. Default: `skip`.
     on_bank_holiday: Option<OnBankHoliday>,
 }
 

@@ -1,0 +1,155 @@
+//! Words that are valid, but seldom mean what their author expects. Each gets a warning that names the right one.
+
+use chrono::NaiveDate;
+use permanence_core::contract::{Origin, fact};
+use permanence_core::facts::closest_word;
+use permanence_core::statute;
+use permanence_core::vocabulary::Vocabulary;
+use permanence_core::weekly::Practice;
+
+use super::{Expansion, england};
+use crate::build::yaml::Node;
+
+/// The facts that a booking gets only once it exists.
+const AFTER_BOOKING: [&str; 5] =
+    [fact::DOCUMENTS, fact::LEGAL_ADVICE, fact::PRESENT, fact::ATTENDED, fact::CHAIR];
+
+impl Expansion<'_> {
+    pub(super) fn warn_of_clause(&mut self, clause: &Node) {
+        for key in ["when", "until", "requires"] {
+            clause.get(key).into_iter().for_each(|it| self.warn_of_tests(it, key == "when"));
+        }
+        self.warn_of_matter(clause);
+        let is = |key: &str, word: &str| clause.get(key).and_then(Node::word) == Some(word);
+        let required = clause.get("requires").map(Node::all).unwrap_or_default();
+        if let Some(later) =
+            required.iter().find(|it| it.word().is_some_and(|word| AFTER_BOOKING.contains(&word)))
+            && is("about", "booking")
+            && is("otherwise", "refuse")
+        {
+            let text = "a new booking has no papers, advice or attendance yet, so each would be refused. List the papers under hears, or write about: decision.";
+            self.draft.report.warn(&later.at, text);
+        }
+        if clause.get("about").is_some_and(|about| about.word() != Some("child")) {
+            return;
+        }
+        self.warn_of_unsupplied(clause);
+        if let Some(clock) = clause.get("due").or(clause.get("task")) {
+            self.warn_of_clock(clause, clock);
+        }
+    }
+
+    fn warn_of_clock(&mut self, clause: &Node, clock: &Node) {
+        if let Some(met) = clock.get("then_every").and(clock.get("met_by"))
+            && met.word().is_some_and(|it| {
+                self.own_fact(it).is_none() && self.is_imported(it) && !self.recurs(it)
+            })
+        {
+            let text = "this happens only once, so the deadline would then stay overdue. With then_every write a list, such as reviews or planning_meetings.";
+            self.draft.report.warn(&met.at, text);
+        }
+        if let Some(from) = clause.get("effective_from").filter(|_| clause.get("clocks").is_none())
+        {
+            let text = "this clause also lists children whose time ran out before its first day. Add clocks: new to count only dates from that day on, or clocks: all.";
+            self.draft.report.warn(&from.at, text);
+        }
+        if let Some(of) = clock.get("before").and(clock.get("of"))
+            && self
+                .own_fact(of.word().unwrap_or_default())
+                .is_some_and(|it| it.get("type").is_some() && it.get("planned").is_none())
+        {
+            let text = "a rule does not see this date until it has come, so nothing is due before it. Add planned: true to the fact.";
+            self.draft.report.warn(&of.at, text);
+        }
+        let tested = clause.get("when").map(Node::all).unwrap_or_default();
+        if let Some(of) = clock.get("of").filter(|of| of.word() == Some(fact::PERMANENCE_PLAN_ON))
+            && tested.iter().any(|it| it.word() == Some(fact::OPTION))
+        {
+            let text = "permanence_plan_on is the day of the first plan, which may have had another option. Write option_chosen_on.";
+            self.draft.report.warn(&of.at, text);
+        }
+    }
+
+    pub(super) fn warn_of_tests(&mut self, condition: &Node, is_when: bool) {
+        for (key, value) in condition.all().into_iter().flat_map(Node::entries) {
+            let text = match key.word() {
+                Some("is_not") => {
+                    "is_not fails for a child who has no value at all, such as no plan. Write not: { fact: …, is: … }."
+                }
+                Some("known") if is_when && value.word() == Some("true") => {
+                    "with known: true, a case without this fact is under missing data, or is refused. For \"if it is recorded\" write recorded: true (or absent: false); to keep this meaning write none: false."
+                }
+                Some("has_entry") if self.are_of_one_list(value.items()) => {
+                    "has_entry asks for one entry with all these codes, so it never holds. Write has_all for each of them, or has for any."
+                }
+                _ => continue,
+            };
+            self.draft.report.warn(&key.at, text);
+        }
+    }
+
+    fn are_of_one_list(&self, codes: &[Node]) -> bool {
+        let known = Vocabulary::shared().with_lists(&self.draft.rulebook.codes);
+        known.lists().values().any(|list| {
+            codes.iter().filter_map(Node::word).filter(|it| list.codes.contains_key(*it)).count()
+                > 1
+        })
+    }
+
+    /// Shared facts that look built in, although no record of a child gives them.
+    fn warn_of_unsupplied(&mut self, clause: &Node) {
+        let parts = ["when", "until", "requires", "due", "task"]
+            .into_iter()
+            .filter_map(|key| clause.get(key));
+        let entries = parts.flat_map(Node::all).flat_map(Node::entries);
+        let naming =
+            entries.filter(|(key, _)| matches!(key.word(), Some("fact" | "of" | "by" | "met_by")));
+        for node in naming.flat_map(|(_, value)| value.items().iter().chain([value])) {
+            if let Some((name, (other, because))) =
+                node.word().and_then(|it| Some((it, england::partial(it)?)))
+                && clause.all().iter().all(|it| it.word() != Some(other))
+            {
+                self.draft.report.warn(&node.at, format!("{name}: {because}."));
+            }
+            let Some(name) = node.word().filter(|name| self.is_unsupplied(name)) else { continue };
+            let instead = england::supplied_as(name).map(|it| format!(" {it}")).unwrap_or_default();
+            let text = format!(
+                "no record gives {name}, so it is unknown until staff enter it by hand.{instead} If they are to enter it, list it under facts with its type."
+            );
+            self.draft.report.warn(&node.at, text);
+        }
+    }
+
+    fn is_unsupplied(&self, name: &str) -> bool {
+        let records = self.files.iter().flat_map(|file| [file.get("recorded"), file.get("forms")]);
+        let mut words = records.flatten().flat_map(Node::all).filter_map(Node::word);
+        Vocabulary::shared().facts().get_key_value(name).is_some_and(|(shared, _)| {
+            Origin::of_shared(name).is_by_hand()
+                && self.own_fact(name).is_none()
+                && !words.any(|word| word == name || shared.is_camel(word))
+        })
+    }
+
+    /// A matter that joins nothing, and is nearly that of the law or of another clause.
+    fn warn_of_matter(&mut self, clause: &Node) {
+        let Some((node, matter)) = clause.get("matter").and_then(|it| Some((it, it.word()?)))
+        else {
+            return;
+        };
+        let practice = Practice::usual();
+        let national =
+            statute::on(NaiveDate::MAX).into_iter().chain(practice.as_ref().map(Practice::policy));
+        let national = national
+            .flat_map(|it| &it.rulebook.rules)
+            .filter_map(|it| Some(it.matter.as_ref()?.as_str()));
+        let own = self.files.iter().flat_map(Node::all).filter_map(|it| it.get("matter"));
+        let own = own.filter(|other| other.at != node.at).filter_map(Node::word);
+        let others: Vec<&str> = national.chain(own).collect();
+        if let Some(meant) = closest_word(matter, &others).filter(|_| !others.contains(&matter)) {
+            let text = format!(
+                "no other clause has the matter {matter}. Did you mean {meant}? Without matter, a clause is its own."
+            );
+            self.draft.report.warn(&node.at, text);
+        }
+    }
+}
