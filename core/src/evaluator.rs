@@ -19,7 +19,7 @@ use std::borrow::{Borrow, Cow};
 use compose::compose;
 pub(crate) use last_day::{REVIEWS_KNOWN_TO, inherit, is_read_for_limits};
 use prepared::{Asked, Prepared};
-pub use survey::{Applying, Survey};
+pub use survey::{Applying, Survey, Verdict};
 
 use crate::code::ClauseId;
 use crate::evaluation::{Answer, Capability, ClauseAnswer, Question};

@@ -8,7 +8,8 @@ use serde_json::Value;
 
 use super::{Asked, CodedRules, EvaluationError, Part, Prepared};
 use crate::code::{ClauseId, FactName};
-use crate::evaluation::{Capability, Certainty, ClauseAnswer, Question};
+use crate::contract::Output;
+use crate::evaluation::{Capability, Certainty, ClauseAnswer, Effect, Finding, Question};
 use crate::mechanism::{Coded, Context, Mechanism};
 use crate::rulebook::{Policy, Rule};
 
@@ -18,6 +19,24 @@ pub struct Survey(Policy);
 
 /// The clauses that apply to one child, each with its last days in time that are not met yet.
 pub type Applying = BTreeMap<ClauseId, BTreeSet<NaiveDate>>;
+
+/// What a clause does in one case.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct Verdict {
+    /// Its conditions hold, and its clock has started if it has one.
+    pub applies: bool,
+    /// It flags or refuses something, or finds a paper or the quorum missing.
+    pub fires: bool,
+    /// What it asks for was done. A repeating deadline is met while it is not overdue.
+    pub is_met: bool,
+    /// It creates a task.
+    pub has_task: bool,
+    /// The facts without which its finding cannot be known, by their names in the API.
+    pub missing: Vec<String>,
+    /// The last day in time, if it fires.
+    pub due_on: Option<NaiveDate>,
+}
 
 impl Policy {
     /// The rules that are asked about every child: those of the weekly list, and the due dates that belong to no
@@ -70,6 +89,52 @@ impl Survey {
             }
         }
         Ok(applying)
+    }
+
+    /// What a clause does with these facts. Its code is not called.
+    pub fn verdict(
+        &self,
+        clause: &ClauseId,
+        question: &Question,
+    ) -> Result<Verdict, EvaluationError> {
+        let rules: Vec<&Rule> = self.0.rules_of(clause).collect();
+        let parts = Prepared::run_one(&self.0, &rules, question, &WithoutCode, Asked::Capability)?;
+        let mut verdict = Verdict::default();
+        for part in parts.iter().filter(|part| part.applies) {
+            let findings = part.said.findings.iter().filter(|it| it.effect != Effect::CreateAction);
+            let (unknown, known): (Vec<&Finding>, Vec<&Finding>) =
+                findings.partition(|it| it.certainty == Certainty::CannotBeKnown);
+            verdict.missing.extend(unknown.iter().flat_map(|it| it.missing.clone()));
+            let Some(open) = days_to_meet(part, self.has_entry(part.rule, question)) else {
+                continue;
+            };
+            let result = |name: &str| part.said.results.get(name);
+            let (lacks, is_done) = match &part.rule.rule {
+                Mechanism::DueDate(it) => {
+                    (false, it.flag.is_some() && (open.is_empty() || it.then_every.is_some()))
+                }
+                Mechanism::Checklist(it) => {
+                    let missing = it
+                        .returns
+                        .missing
+                        .as_ref()
+                        .and_then(|name| result(&name.camel())?.as_array());
+                    (missing.is_some_and(|entries| !entries.is_empty()), true)
+                }
+                Mechanism::CreateActions(_)
+                | Mechanism::CutOff(_)
+                | Mechanism::TargetSitting(_) => (false, false),
+                _ => (result(Output::Quorate.name()) == Some(&Value::Bool(false)), true),
+            };
+            let fires = lacks || !known.is_empty();
+            verdict.applies = true;
+            verdict.fires |= fires;
+            verdict.is_met |= is_done && !fires && unknown.is_empty();
+            verdict.has_task |= part.creates.is_some_and(|it| it.if_given.is_none());
+            verdict.due_on = verdict.due_on.or(known.iter().find_map(|it| it.due_on));
+        }
+        verdict.is_met &= !verdict.fires;
+        Ok(verdict)
     }
 
     /// `None` unless the rule runs for each entry of a list.

@@ -193,7 +193,13 @@ async fn report(options: &Options, context: &CouncilContext) -> Result<Report, F
     let has_steps =
         |it: &Section| matches!(it.table, Some(Table::Decisions | Table::Facts)) && it.used > 0;
     match options.steps_tracked_from {
-        Some(day) if result.sections.iter().any(has_steps) => context.council.track_steps_from(day),
+        Some(day) if result.sections.iter().any(has_steps) => {
+            context.council.track_steps_from(day);
+            writeln!(
+                stderr(),
+                "From {day}, every hearing, meeting or other step that the tables lack counts as not done."
+            )?;
+        }
         Some(_) => writeln!(
             stderr(),
             "--steps-tracked-from has no effect: no file has the council's own steps."

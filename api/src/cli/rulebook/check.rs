@@ -1,35 +1,25 @@
 //! `permanence rulebook check`: where each clause acts, and whether the examples and stories hold.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Write, stderr};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use clap::Args;
-use permanence_core::contract::{effects, fact, origin};
+use permanence_core::contract::{Acts, effects, fact, origin};
 use permanence_core::facts::FactType;
-use permanence_core::mechanism::{Context, Mechanism};
 use permanence_core::rulebook::{Clause, Policy, Rule, Step};
 use permanence_core::story::Standing;
+use permanence_core::vocabulary::Supplier;
 use permanence_core::{Capability, Code, FactName};
 use permanence_host::plugins::from_document;
 use permanence_panel::letters::sample::rulebook_errors;
 use permanence_plugin::build::Compiled;
 
+use super::trial::{Trial, is_technical, never_known};
 use super::{counted, listed, read};
 use crate::cli::Failure;
 use crate::stories::{self, Book};
-
-/// Facts that say which sitting a question is about. The server supplies them, so an officer need not check them.
-const OF_THE_CALENDAR: [&str; 7] = [
-    fact::PANEL,
-    fact::PANEL_DATES,
-    fact::ANCHOR_DATE,
-    fact::STARTS_AT,
-    fact::FULL_SITTINGS,
-    fact::DEFERRED_ON,
-    "asked_at",
-];
 
 /// Options of the command.
 #[derive(Debug, Default, Args)]
@@ -67,47 +57,81 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure
             (counted(book.panels.len(), "panel"), counted(book.clauses.len(), "clause"));
         writeln!(out, "Edition {}{from}{to}: {panels}, {clauses}.", edition.id)?;
     }
-    let mut shown = BTreeSet::new();
-    for policy in editions.iter().rev().filter(|_| !options.quiet) {
-        for clause in policy.rulebook.clauses.iter().filter(|clause| shown.insert(&clause.id)) {
-            describe(policy, clause, out)?;
+    prove(&compiled, options, out)
+}
+
+/// Tries each clause in the newest edition that has it, and returns the warnings.
+fn try_clauses(
+    compiled: &Compiled,
+    quiet: bool,
+    out: &mut impl Write,
+) -> Result<Vec<String>, Failure> {
+    let (mut shown, mut warnings, mut with_returns) = (BTreeSet::new(), Vec::new(), Vec::new());
+    for policy in compiled.policy.editions().iter().rev() {
+        let clauses: Vec<&Clause> =
+            policy.rulebook.clauses.iter().filter(|it| shown.insert(&it.id)).collect();
+        if clauses.is_empty() {
+            continue;
+        }
+        let trial = Trial::new(policy)?;
+        for clause in clauses {
+            let tried = trial.run(clause)?;
+            warnings
+                .extend(tried.warnings.iter().map(|text| format!("clause {}: {text}", clause.id)));
+            with_returns.extend(works_with_returns(policy, clause).then(|| clause.id.as_str()));
+            if !quiet {
+                describe(policy, clause, out)?;
+                tried.lines.iter().try_for_each(|line| writeln!(out, "  {line}"))?;
+            }
         }
     }
-    writeln!(out)?;
-    prove(&compiled, options, out)
+    if !quiet {
+        let own = if with_returns.is_empty() {
+            "no clause of this rulebook".to_owned()
+        } else {
+            with_returns.join(", ")
+        };
+        writeln!(out, "\nA council with only returns can use the law and {own}.\n")?;
+    }
+    Ok(warnings)
+}
+
+/// Whether a clause lists children, and an SSDA903 return shows all that it reads.
+fn works_with_returns(policy: &Policy, clause: &Clause) -> bool {
+    let is_in_return = |name: &FactName| {
+        policy.dictionary().vocabulary().supplier(name.as_str()) == Some(Supplier::CareHistory)
+            || [fact::AGE, fact::DATE_OF_BIRTH].contains(&name.as_str())
+    };
+    effects(policy, &clause.id).contains(&Acts::WeeklyList)
+        && policy.rules_of(&clause.id).all(|rule| rule.step.is_none())
+        && policy.facts_of(&clause.id).iter().filter(|it| !is_technical(it)).all(is_in_return)
 }
 
 fn describe(policy: &Policy, clause: &Clause, out: &mut impl Write) -> Result<(), Failure> {
     let acts: Vec<String> = effects(policy, &clause.id).iter().map(ToString::to_string).collect();
     writeln!(out, "\n{}: {}\n  acts: {}", clause.id, clause.says.trim(), acts.join("; "))?;
     let flags: BTreeSet<&str> =
-        policy.rules_of(&clause.id).filter_map(flag).map(Code::as_str).collect();
+        policy.rules_of(&clause.id).filter_map(Rule::flag).map(Code::as_str).collect();
     if !flags.is_empty() {
         writeln!(out, "  finding: {}", Vec::from_iter(flags).join(", "))?;
     }
-    if policy.rules_of(&clause.id).any(|rule| rule.step.is_some()) {
+    let mut facts = policy.facts_of(&clause.id);
+    if facts.contains(Step::TRACKED_FROM) {
         writeln!(out, "  for imported children, set: {}", Step::TRACKED_FROM)?;
     }
-    let mut facts: BTreeSet<FactName> = BTreeSet::new();
     policy.rules_of(&clause.id).for_each(|rule| rule.named_facts(&mut facts));
-    facts.extend(policy.facts_of(&clause.id));
     // An entry of a checklist can be sent as a fact of its own, but stored papers need none.
-    let is_shown = |name: &FactName| {
-        let defined = policy.dictionary().get(name.as_str());
-        !OF_THE_CALENDAR.contains(&name.as_str())
-            && !Context::PERIOD.contains(&name.as_str())
-            && !name.as_str().ends_with("tracked_from")
-            && !name.as_str().contains("_in_this_care")
-            && *name != fact::RECORDS_KNOWN_TO
-            && defined.is_some_and(|it| it.kind != FactType::Answer)
-    };
-    let mut origins: Vec<(String, Vec<&str>)> = Vec::new();
-    for fact in facts.iter().filter(|name| is_shown(name)) {
-        let origin = origin(policy, fact).to_string();
-        match origins.iter_mut().find(|(known, _)| *known == origin) {
-            Some((_, names)) => names.push(fact.as_str()),
-            None => origins.push((origin, vec![fact.as_str()])),
-        }
+    facts.retain(|name| {
+        !is_technical(name)
+            && policy.dictionary().get(name.as_str()).is_some_and(|it| it.kind != FactType::Answer)
+    });
+    let (never, mut origins) = (never_known(policy, clause), BTreeMap::<String, Vec<&str>>::new());
+    for fact in &facts {
+        let origin = match never.contains(fact) {
+            true => "never known to this clause".to_owned(),
+            false => origin(policy, fact).to_string(),
+        };
+        origins.entry(origin).or_default().push(fact.as_str());
     }
     for (origin, names) in origins {
         writeln!(out, "  {origin}: {}", names.join(", "))?;
@@ -115,31 +139,24 @@ fn describe(policy: &Policy, clause: &Clause, out: &mut impl Write) -> Result<()
     Ok(())
 }
 
-/// The code of the finding of a deadline or a requirement.
-fn flag(rule: &Rule) -> Option<&Code> {
-    match &rule.rule {
-        Mechanism::DueDate(it) => it.flag.as_ref(),
-        Mechanism::MustBeRecorded(it) => it.flag.as_ref(),
-        Mechanism::ClosedList(it) => Some(&it.error),
-        Mechanism::LatePapers(it) => Some(&it.flag),
-        _ => None,
-    }
-}
-
 pub(super) fn needs_code(compiled: &Compiled) -> bool {
     let mut editions = compiled.policy.editions().iter();
     editions.any(|policy| Capability::ALL.into_iter().any(|it| policy.needs_code(it)))
 }
 
-/// Loads the rulebook as a server would, and runs its examples and stories.
+/// Loads the rulebook as a server would, tries its clauses, and runs its examples and stories.
 pub(super) fn prove(
     compiled: &Compiled,
     options: &Options,
     out: &mut impl Write,
 ) -> Result<(), Failure> {
-    for warning in &compiled.warnings {
-        writeln!(out, "warning: {warning}")?;
-    }
+    let mut warnings: Vec<String> = compiled.warnings.iter().map(ToString::to_string).collect();
+    warnings.extend(try_clauses(compiled, options.quiet, out)?);
+    warnings.iter().try_for_each(|warning| writeln!(out, "warning: {warning}"))?;
+    let to_read = match warnings.len() {
+        0 => String::new(),
+        count => format!(" Read the {} above.", counted(count, "warning")),
+    };
     let file = options.file.display();
     let letters: Vec<String> =
         compiled.policy.editions().iter().flat_map(rulebook_errors).collect();
@@ -155,7 +172,7 @@ pub(super) fn prove(
             (counted(examples.passed, "example"), counted(examples.not_run, "example"));
         return Ok(writeln!(
             out,
-            "No mistakes. {passed} passed. The stories and {left} need the plugin's code: run its tests."
+            "No mistakes. {passed} passed. The stories and {left} need the plugin's code: run its tests.{to_read}"
         )?);
     }
     let council = from_document(&compiled.json).map_err(|problems| {
@@ -170,7 +187,7 @@ pub(super) fn prove(
     let passed = run_stories(book, options, out)?;
     Ok(writeln!(
         out,
-        "No mistakes. {} and {} passed.",
+        "No mistakes. {} and {} passed.{to_read}",
         counted(examples.passed, "example"),
         counted(passed, "story")
     )?)

@@ -2,6 +2,7 @@
 
 mod check;
 pub mod compare;
+mod trial;
 
 use std::fs::{File, Permissions};
 use std::io::Write;
@@ -35,7 +36,7 @@ enum Command {
         /// Code of the council, such as `anytown`
         code: CouncilCode,
     },
-    /// Report mistakes, run the examples and stories, and show where each clause acts
+    /// Report mistakes, try each clause on invented children, and run the examples and stories
     Check(check::Options),
     /// Show the rules that a rulebook is expanded into, or the page for officers
     Explain {
@@ -60,9 +61,12 @@ enum Command {
     },
     /// Write the JSON Schema of a rulebook, for completion in an editor
     Schema {
-        /// Write the reference of all keys, facts and codes instead, as Markdown
+        /// Write the officer's reference of keys, facts and codes instead, as Markdown
         #[arg(long)]
         reference: bool,
+        /// With --reference: the page for plugin authors, with the long form
+        #[arg(long, requires = "reference")]
+        long: bool,
     },
     /// Show what a draft would change on the weekly list
     Compare(compare::Options),
@@ -78,7 +82,8 @@ pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<()
             explain(&read(file)?, clause.as_ref(), *on, out)
         }
         Command::Build { file, out: target } => write_built(file, target.as_deref(), out),
-        Command::Schema { reference: true } => Ok(write!(out, "{}", build::reference())?),
+        Command::Schema { long: true, .. } => Ok(write!(out, "{}", build::long_reference())?),
+        Command::Schema { reference: true, .. } => Ok(write!(out, "{}", build::reference())?),
         Command::Schema { .. } => Ok(writeln!(out, "{:#}", build::schema())?),
         Command::Compare(options) => compare::run(options, config, out),
     }

@@ -3,7 +3,7 @@ council: { code: anytown, name: Anytown Council, gss: E00000000 }   # put in you
 edition: { id: "1", title: Permanence procedure }
 # These three lines are a complete council: the law of England always applies.
 # The rest is an example. Replace it with your policy, and run: permanence rulebook check anytown.yaml
-# Every key, fact and code: permanence rulebook schema --reference
+# The keys, facts and codes: permanence rulebook schema --reference
 
 panels:
   permanence_panel:

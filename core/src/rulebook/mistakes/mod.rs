@@ -9,7 +9,6 @@ mod panels;
 mod periods;
 mod quorum;
 mod records;
-mod silent;
 mod types;
 mod words;
 
@@ -49,7 +48,6 @@ pub fn mistakes(rulebook: &Rulebook) -> Vec<Mistake> {
         found.at(format!("rule {}", index + 1));
         mechanisms::check(rule, &mut found);
     }
-    silent::check(&mut found);
     periods::check(&mut found);
     found.mistakes()
 }

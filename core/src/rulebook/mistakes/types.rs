@@ -195,12 +195,14 @@ impl<'a> Typed<'a> {
     /// How a condition tests it.
     pub fn advice(&self) -> &'static str {
         match self.noun() {
-            "a date" | "a month" => "Use before or after with a day such as 2026-03-31, or known.",
+            "a date" | "a month" => {
+                "Use before or after with a day such as 2026-03-31, or recorded."
+            }
             "yes or no" => "Use is: true or is: false.",
             "a number" => "Use at_least, at_most or is with a whole number.",
-            "a code" | "a text" => "Use is, is_not or one_of with a code.",
-            "a list" => "Use contains, or at_least for the number of its entries.",
-            _ => "Use known.",
+            "a code" | "a text" => "Use is with a code, or with a list of codes.",
+            "a list" => "Use has, or at_least for the number of its entries.",
+            _ => "Use recorded.",
         }
     }
 

@@ -6,12 +6,14 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::Arc;
 
+use permanence_api::auth::Role;
 use permanence_api::plugins::{Digest, from_document};
 use permanence_api::stories::{self, Book};
 use tempfile::tempdir;
 
 use crate::databases::TestDatabase;
-use crate::support::library;
+use crate::imports::texts;
+use crate::support::{TestApp, library};
 
 fn docs() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs")
@@ -126,6 +128,7 @@ fn the_stories_of_the_short_format_pass_on_postgres() {
         "examples/fellside.yaml",
         "examples/spiretown.yaml",
         "../tests/data/policies/short/anytown.yaml",
+        "../plugins/sdk/example/anytown.yaml",
     ];
     let books = files.map(|file| {
         let document = permanence_plugin::build::compile(&docs().join(file)).unwrap();
@@ -140,4 +143,56 @@ fn the_stories_of_the_short_format_pass_on_postgres() {
             report.outcomes.iter().filter_map(|it| it.failure.as_ref()).collect();
         assert!(!report.outcomes.is_empty() && failures.is_empty(), "{failures:#?}");
     }
+}
+
+#[test]
+fn the_examples_of_the_reference_act_without_a_warning() {
+    let checked = run(&docs(), "check ../plugins/sdk/example/anytown.yaml --quiet").unwrap();
+    assert!(checked.contains("3 stories passed") && !checked.contains("warning"), "{checked}");
+}
+
+/// Each clause of that file says what its warning must contain, or that it is fine.
+#[test]
+fn a_trial_tells_clauses_that_cannot_act_from_those_for_rare_cases() {
+    let checked = run(&docs(), "check ../tests/data/policies/tried.yaml").unwrap();
+    let clauses: Vec<_> = checked
+        .lines()
+        .filter(|it| it.starts_with("TRY-"))
+        .filter_map(|it| it.split_once(": "))
+        .collect();
+    assert!(clauses.len() > 10, "{checked}");
+    for (id, says) in clauses {
+        let warning = checked.lines().find(|it| it.starts_with(&format!("warning: clause {id}:")));
+        assert!(warning.unwrap_or("fine").contains(says), "{id}: {warning:?}");
+    }
+    for words in [
+        "of 100 invented children: fired for ",
+        "for example, on ",
+        "only returns can use the law and TRY-RETURNS.",
+    ] {
+        assert!(checked.contains(words), "{words} is not in {checked}");
+    }
+}
+
+#[test]
+fn a_child_without_a_plan_has_no_option() {
+    let checked = run(&docs(), "check ../tests/data/policies/plans/anytown.yaml --quiet").unwrap();
+    assert!(checked.contains("1 story passed") && !checked.contains("warning"), "{checked}");
+}
+
+#[tokio::test]
+async fn a_listed_plan_without_its_day_puts_the_child_under_missing_data() {
+    let file = docs().join("../tests/data/policies/plans/anytown.yaml");
+    let council = from_document(&permanence_plugin::build::compile(&file).unwrap()).unwrap();
+    let councils = std::iter::once(Arc::new(council)).collect();
+    let app = TestApp::with(TestDatabase::sqlite(), councils, "2026-03-02T09:00:00Z", &[]).await;
+    let list = "Child Unique ID,Date Started to be Looked After,Child's Legal Status,What is the permanence plan for this child?,\
+        Start Date of Most Recent Placement,Placement Type,Date of Latest Statutory Review,Date Ceased to be Looked After\n\
+        CH1,2025-01-06,C2,Long-term fostering,2025-01-06,U6,2026-02-02,\n";
+    let by = |role| app.user("anytown", "user", role, &[]);
+    by(Role::IntegrationClient).import_files(texts(&[("list 8 2026-03-02.csv", list)])).await;
+    let missing =
+        by(Role::HeadOfService).get("/overdue-children?list=missing_data").ok().await["items"]
+            .to_string();
+    assert!(missing.contains("ANY-MEETING-02") && missing.contains("optionChosenOn"), "{missing}");
 }

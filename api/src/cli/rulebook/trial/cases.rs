@@ -1,0 +1,165 @@
+//! The cases on which one clause is tried. They have only the facts that the server would have for it.
+
+use std::collections::BTreeSet;
+
+use chrono::TimeDelta;
+use permanence_core::contract::{fact, origin};
+use permanence_core::evaluator::Verdict;
+use permanence_core::facts::{FactType, FactValue};
+use permanence_core::mechanism::Mechanism;
+use permanence_core::rulebook::{Clause, IfUnknown, Panel, Rule};
+use permanence_core::{Capability, FactName, Facts, Question};
+use serde_json::json;
+
+use super::values::Values;
+use super::{Trial, is_technical, names, never_known};
+use crate::cli::Failure;
+
+/// Which facts get random values.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Mode {
+    /// Those that no invented life has, such as the fields of forms and what staff enter by hand.
+    Usual,
+    /// The same, but staff have entered nothing by hand.
+    WithoutEntries,
+    /// The same as usual, in lives that are varied.
+    Varied,
+}
+
+pub(super) struct Cases<'a> {
+    pub trial: &'a Trial<'a>,
+    pub rules: Vec<&'a Rule>,
+    /// What is counted.
+    pub noun: &'static str,
+    pub is_about_children: bool,
+    /// Whether it is written with `due`, `requires` or `task`.
+    pub is_short: bool,
+    clause: &'a Clause,
+    panels: Vec<&'a Panel>,
+    never: BTreeSet<FactName>,
+    reads: BTreeSet<FactName>,
+    values: Values<'a>,
+}
+
+impl<'a> Cases<'a> {
+    pub fn new(trial: &'a Trial<'a>, clause: &'a Clause) -> Self {
+        let policy = trial.policy;
+        let rules: Vec<&Rule> = policy.rules_of(&clause.id).collect();
+        let noun = match clause.capability() {
+            Some(Capability::Sittings | Capability::Quorum) => "sittings",
+            Some(Capability::Booking | Capability::Paperwork | Capability::Routing) => "bookings",
+            Some(Capability::Decision | Capability::UrgentDecision | Capability::FollowUp) => {
+                "decisions"
+            }
+            _ => "children",
+        };
+        let mut asked = rules.iter().flat_map(|it| it.also.clone()).chain(clause.capability());
+        let is_about_children =
+            asked.all(|it| matches!(it, Capability::Checkpoints | Capability::Exceptions));
+        let is_short = rules.iter().all(|it| {
+            it.if_unknown == IfUnknown::Report || matches!(it.rule, Mechanism::CreateActions(_))
+        });
+        let mut panels: Vec<&Panel> = policy.rulebook.panels.iter().collect();
+        panels.retain(|it| {
+            !is_about_children && rules.iter().any(|rule| !rule.is_for_other_panels(&it.code))
+        });
+        let never = never_known(policy, clause);
+        let mut reads = &policy.facts_of(&clause.id) - &never;
+        reads.extend([fact::PANEL, fact::STEPS_UNKNOWN_UNTIL].into_iter().flat_map(FactName::new));
+        let checklists: Vec<&Rule> = policy
+            .rules(Capability::Paperwork)
+            .filter(|_| reads.contains(fact::DOCUMENTS))
+            .collect();
+        let mut derived = policy.rulebook.derived.clone();
+        derived.retain(|name, _| {
+            policy
+                .dictionary()
+                .derived_from(name.as_str())
+                .into_iter()
+                .flatten()
+                .all(|it| reads.contains(it))
+        });
+        let values = Values::new(policy, trial.as_of, &json!([rules, checklists, derived]));
+        Self {
+            trial,
+            rules,
+            noun,
+            is_about_children,
+            is_short,
+            clause,
+            panels,
+            never,
+            reads,
+            values,
+        }
+    }
+
+    /// What the clause needs and can never have.
+    pub fn lack(&self) -> Option<String> {
+        if self.panels.is_empty() && matches!(self.noun, "bookings" | "decisions") && self.is_short
+        {
+            return Some("it never fires, because its panel is not under panels.".to_owned());
+        }
+        let never = names(self.never.iter().filter(|it| !is_technical(it)));
+        (self.is_short && !never.is_empty()).then(|| {
+            format!(
+                "it can never act on {never}, which the server does not have for {}. If the clause is about a booking or a decision, say so with about; for a child's hearing write {{ heard_at: PANEL }}.",
+                self.noun
+            )
+        })
+    }
+
+    /// One case for each invented child, with what the clause does.
+    pub fn round(&mut self, mode: Mode) -> Result<Vec<(Question, Verdict)>, Failure> {
+        let Trial { policy, survey, children, .. } = self.trial;
+        let is_of_lives = |name: &FactName| {
+            let supplier = policy.dictionary().vocabulary().supplier(name.as_str());
+            // The lives have only some of the records from which a rulebook's own facts follow.
+            (mode != Mode::Varied || (self.is_short && supplier.is_some()))
+                && children
+                    .iter()
+                    .any(|child| child.get(name.as_str()).is_some_and(FactValue::is_answered))
+        };
+        let is_answer = |name: &FactName| {
+            policy.dictionary().get(name.as_str()).is_some_and(|it| it.kind == FactType::Answer)
+        };
+        let mut drawn = self.reads.clone();
+        drawn.retain(|name| match mode {
+            _ if is_technical(name) || is_of_lives(name) => false,
+            Mode::Usual => !is_answer(name),
+            Mode::WithoutEntries => !is_answer(name) && !origin(policy, name).is_by_hand(),
+            Mode::Varied => true,
+        });
+        let (kept, mut results) = (&self.reads - &drawn, Vec::new());
+        for child in children {
+            let question = self.question(child.only(&kept), &drawn, mode);
+            let verdict = survey.verdict(&self.clause.id, &question)?;
+            results.push((question, verdict));
+        }
+        Ok(results)
+    }
+
+    fn question(&mut self, mut facts: Facts, drawn: &BTreeSet<FactName>, mode: Mode) -> Question {
+        let values = &mut self.values;
+        // A clause may name a day that is years ahead.
+        let is_later = mode == Mode::Varied && values.random.u8(..4) == 0;
+        values.as_of = self.trial.as_of
+            + TimeDelta::weeks(if is_later { values.random.i64(0..520) } else { 0 });
+        if mode == Mode::Varied {
+            facts = values.varied(&facts, self.trial.as_of);
+        }
+        for name in drawn {
+            values.of(name).into_iter().for_each(|value| facts.insert(name.clone(), value));
+        }
+        if let Some(panel) = values.random.choice(&self.panels) {
+            facts = values
+                .add_item(facts, panel, &self.rules, self.noun == "decisions")
+                .only(&self.reads);
+            // What follows a decision is asked about again later.
+            if mode == Mode::Varied && self.noun == "decisions" && !self.is_short {
+                values.as_of += TimeDelta::days(values.random.i64(0..100));
+            }
+        }
+        Question { as_of: values.as_of, facts }
+    }
+}

@@ -1,0 +1,118 @@
+//! Why a clause does not act as its author can have meant.
+
+use std::collections::BTreeSet;
+
+use permanence_core::FactName;
+use permanence_core::code::snake;
+use permanence_core::condition::Condition;
+use permanence_core::evaluator::Verdict;
+use permanence_core::mechanism::{Context, Mechanism};
+use permanence_core::rulebook::Rule;
+
+use super::cases::Cases;
+use super::{CHILDREN, Results, count, is_unknown};
+
+/// What the clause has not done in any case so far, and why.
+pub(super) fn fault(cases: &Cases<'_>, results: &Results) -> Option<String> {
+    let never = |is: fn(&Verdict) -> bool| count(results, is) == 0;
+    let can_be = |condition: &Condition, wanted: bool| {
+        results.iter().any(|(question, _)| {
+            let question = cases.trial.policy.with_derived(cases.rules.iter().copied(), question);
+            condition.settled(&Context::new(cases.trial.policy, question.as_of, &question.facts))
+                == Some(wanted)
+        })
+    };
+    let whole = cases.rules.iter().filter_map(|rule| rule.when.as_ref());
+    let mut parts = whole.clone().flat_map(parts);
+    if never(|it| it.applies) {
+        return Some(match parts.chain(whole).find(|it| !can_be(it, true)) {
+            Some(when) => format!(
+                "it never fires, because its condition on {} never holds. Look for tests that exclude each other, or for a code that the records or the panel never have. For one of several codes write is: [a, b].",
+                facts_of(when)
+            ),
+            None => "it never fires, because its clock never starts, or until or the end of care has always ended it. To test for a yes, write is: true."
+                .to_owned(),
+        });
+    }
+    if let Some(asked) = cases.rules.iter().find_map(|rule| demand(rule)) {
+        if never(|it| it.fires) {
+            return Some(format!(
+                "it never fires, because every case that it applies to meets it by {asked}, or it stops applying before it is due."
+            ));
+        }
+        // The step that meets a deadline can also end the clause.
+        let is_requirement = |rule: &&Rule| matches!(rule.rule, Mechanism::MustBeRecorded(_));
+        if never(|it| it.is_met) && cases.rules.iter().any(is_requirement) {
+            return Some(format!(
+                "it always fires, because no value of {asked} meets it while it applies."
+            ));
+        }
+    }
+    parts.find_map(|part| match part {
+        Condition::Any(_) if cases.is_short && !can_be(part, false) => Some(format!(
+            "its condition on {} always holds. Write all in place of any if each test must pass.",
+            facts_of(part)
+        )),
+        Condition::Any(ways) if cases.is_short => {
+            let way = ways.iter().find(|way| !can_be(way, true))?;
+            Some(format!("one of its alternatives, on {}, never holds.", facts_of(way)))
+        }
+        _ => None,
+    })
+}
+
+/// The conditions that must each hold.
+fn parts(condition: &Condition) -> Vec<&Condition> {
+    match condition {
+        Condition::All(all) => all.iter().flat_map(parts).collect(),
+        _ => vec![condition],
+    }
+}
+
+/// The facts that would meet a deadline or a requirement.
+fn demand(rule: &Rule) -> Option<String> {
+    match rule.flag().map(|_| &rule.rule)? {
+        Mechanism::MustBeRecorded(it) => Some(facts_of(&it.requires)),
+        Mechanism::DueDate(it) if !it.met_by.is_empty() => Some(names(&it.met_by)),
+        _ => None,
+    }
+}
+
+fn facts_of(condition: &Condition) -> String {
+    let mut facts = BTreeSet::new();
+    condition.facts(&mut facts);
+    names(&facts)
+}
+
+pub(super) fn names<'a>(facts: impl IntoIterator<Item = &'a FactName>) -> String {
+    facts.into_iter().map(FactName::as_str).collect::<Vec<_>>().join(" and ")
+}
+
+/// A warning if the clause puts many children under missing data, and hardly any on the list.
+pub(super) fn mostly_unknown(results: &Results) -> Option<String> {
+    let (unknown, fired) = (count(results, is_unknown), count(results, |it| it.fires));
+    (unknown * 4 >= results.len() && fired * 10 <= unknown).then(|| {
+        format!(
+            "it cannot be known for {unknown} of {CHILDREN} invented children, because their records lack {}. They would be under missing data. To count a fact that is not recorded as no, add recorded: true to its test.",
+            missing(results)
+        )
+    })
+}
+
+/// A warning if the clause applies to several cases, and can be known for none of them.
+pub(super) fn always_unknown(results: &Results) -> Option<String> {
+    let (applying, unknown) =
+        (count(results, |it| it.applies), count(results, |it| it.applies && is_unknown(it)));
+    (unknown > 2 && unknown == applying).then(|| {
+        format!(
+            "it cannot be known wherever it applies, because those records lack {}.",
+            missing(results)
+        )
+    })
+}
+
+fn missing(results: &Results) -> String {
+    let names: BTreeSet<String> =
+        results.iter().flat_map(|(_, it)| &it.missing).map(|it| snake(it)).collect();
+    Vec::from_iter(names).join(" or ")
+}
